@@ -27,7 +27,7 @@ const ROUNDS = 9;
 const SCHEDULES = 200;
 const YARDS = 20_000;
 const CALLS = 1_000;
-const SETTINGS = { version: 'bench', patienceMs: 30_000 };
+const SETTINGS = { version: 'bench', responseTimeoutMs: 30_000 };
 /** Never changed: what schedules cost is counted in these. */
 const MESSAGE = {
   jsonrpc: '2.0',
@@ -78,7 +78,7 @@ async function calls(folder: string): Promise<object> {
   const command = `${process.execPath} ${fileURLToPath(new URL('support/echo-child.mjs', import.meta.url))}`;
   const trial = new Trial({
     ...SETTINGS,
-    known: new Map(),
+    compositeCache: new Map(),
     name: 'run',
     target: stdioTarget(command),
     dataDir: () => folder,

@@ -44,7 +44,7 @@ async function isFoundBySearch(target: string | CreateHooks): Promise<boolean> {
   const options = { searchOnly: true, runs: RUNS, failFast: true, signal: found.signal };
   const run = new ConformanceRun(typeof target === 'string' ? 'sink' : 'hooks', target, options);
   const searching = (_played: number, _of: unknown, failures: number) => failures > 0 && found.abort();
-  await run.judge((asked) => runSuite(run.role, { ...asked, searching }));
+  await run.judge((asked) => runSuite(run.role, { ...asked, onSearchProgress: searching }));
   return found.signal.aborted;
 }
 

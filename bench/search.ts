@@ -37,14 +37,14 @@ async function firstFailure(role: string, opened: Pick<SuiteOptions, 'target' | 
   const { random } = await runSuite(roleFrom(role), {
     ...opened,
     version: 'bench',
-    patienceMs: 30_000,
+    responseTimeoutMs: 30_000,
     level: 'MUST',
     jobs: opened.target.needsFolder ? 2 : 1,
     dataDir: () => (opened.target.needsFolder ? mkdtempSync(join(folder, 'data-')) : `memory-${++folders}`),
     only: [],
     search: { mostFailures: 1 },
     signal: stop.signal,
-    searching: (_played, _of, failures) => void (failures > 0 && stop.abort('a failure is found')),
+    onSearchProgress: (_played, _of, failures) => void (failures > 0 && stop.abort('a failure is found')),
   });
   const found = random?.found[0];
   return found && `${found.label} in schedule ${found.run}`;

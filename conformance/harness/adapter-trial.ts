@@ -1,4 +1,7 @@
-/** A trial of an implementation that speaks JSON-RPC through an adapter, and whose trace the monitors of properties watch. */
+/**
+ * A trial of a target that speaks JSON-RPC, by itself or through an *adapter* that its vendor has written. The trial records a trace, in
+ * which a monitor watches each property, such as "no effect happens twice".
+ */
 
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import { type Judgement, judgementFor, type Property, type PropertyId } from '../../properties/property.ts';
@@ -12,32 +15,33 @@ import { ERROR_CODES } from '../kit/contract/errors.ts';
 import { Incarnations, type Surroundings } from './process/incarnations.ts';
 import type { Target } from './process/targets/target.ts';
 import { Recorder } from './runner/recorder.ts';
-import { scheduleLines, type Telling } from './runner/schedule-lines.ts';
+import { scheduleLines, type TraceFormat } from './runner/schedule-lines.ts';
 import { trialTimeline } from './runner/trial-timeline.ts';
 import { type Check, Trial, type TrialOptions } from './trial.ts';
 
 const JUDGEMENT = judgementFor(REFERENCE_SWITCHES, 'harness');
 
 export interface Monitors {
-  /** A property in place of its id has a monitor of its own for this role. */
+  /** The ids of the properties to watch. A role that has its own monitor for a property gives the property in place of its id. */
   readonly properties: readonly (PropertyId | Property)[];
+  /** The assumptions under which the monitors judge, where they differ from the default. */
   readonly judgement?: Partial<Judgement>;
-  /** Whether more time could have avoided a violation of the property; absent: it could not. */
+  /** True if more time could have avoided a violation of the property. By default it could not. */
   readonly mayBeLate?: (id: PropertyId) => boolean;
-  readonly telling: Telling;
+  readonly traceFormat: TraceFormat;
 }
 
 export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
-  /** The implementation over all its starts in this trial's folder; a role makes it with `connect`. */
+  /** The target over all its starts in this trial's folder. A role makes this with `connect`. */
   abstract readonly incarnations: Incarnations<M>;
   readonly recorder: Recorder;
   readonly dataDir: string;
-  private readonly telling: Telling;
+  private readonly traceFormat: TraceFormat;
 
-  constructor(options: TrialOptions, { properties, judgement, mayBeLate, telling }: Monitors) {
+  constructor(options: TrialOptions, { properties, judgement, mayBeLate, traceFormat }: Monitors) {
     super(options);
     this.dataDir = options.dataDir();
-    this.telling = telling;
+    this.traceFormat = traceFormat;
     this.recorder = new Recorder(
       properties.map((each) => (typeof each === 'string' ? property(each) : each)),
       { ...JUDGEMENT, ...judgement },
@@ -57,7 +61,7 @@ export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
     super.check(check.ok ? check : { ...check, after: check.after ?? this.recorder.trace.length });
   }
 
-  /** Without `serve`, the implementation may call no method of the harness. */
+  /** Without `serve`, the target may call no method of the harness. */
   protected connect(contract: Contract<M>, surroundings: Partial<Surroundings<M>> = {}): Incarnations<M> {
     const oddity = (what: string) => this.remark('outside-contract', what);
     const serve = (method: string) => {
@@ -82,10 +86,10 @@ export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
   }
 
   /**
-   * Plays what the contract demands from `version` on, as the last part of a case. For a target that follows an older
-   * version, a failure in it is a warning. `demand` is an imperative.
+   * Checks what the contract demands only from `version` on, as the last part of a case. For a target that follows an older version, a
+   * failure in `work` is a warning. `demand` continues the sentence "it does not …".
    */
-  async since(version: string, demand: string, work: () => Promise<void>): Promise<void> {
+  async sinceVersion(version: string, demand: string, work: () => Promise<void>): Promise<void> {
     if (this.follows(version)) return work();
     const failures = await this.withoutVerdict(() =>
       work().catch((error: unknown) => {
@@ -108,26 +112,26 @@ export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
     this.caseWarning = remark('newer-contract', text);
   }
 
-  get lastAsked(): string | undefined {
+  get lastRequest(): string | undefined {
     return this.incarnations.lastAsked;
   }
 
-  /** Why it cannot be killed and started again; null if it can. */
+  /** Why the target cannot be killed and started again, or null if it can. */
   get cannotCrash(): string | null {
     return this.options.target.cannotCrash;
   }
 
-  /** It was killed, and not started again. */
+  /** True if the target was killed, and not started again. */
   get isDown(): boolean {
     return this.incarnations.isDown;
   }
 
   schedule(trace = this.recorder.trace): readonly ScheduleStep[] {
-    return scheduleLines(trace, this.telling);
+    return scheduleLines(trace, this.traceFormat);
   }
 
   timeline(): Timeline {
-    return trialTimeline(this.recorder, this.telling, this.failures);
+    return trialTimeline(this.recorder, this.traceFormat, this.failures);
   }
 
   async end(): Promise<void> {

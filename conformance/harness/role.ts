@@ -1,4 +1,14 @@
-/** A role under test, as one definition. The runner and the commands know no more of it; `runs/roles.ts` lists them all. */
+/**
+ * A *role* is a kind of program that can be tested, such as a sink, a vendor's hooks or a decision log. Its definition has its test suite,
+ * and is all that the runner and the commands know of it. `runs/roles.ts` lists the roles.
+ *
+ * For `finality test sink stdio:./bank`, the members are used in this order:
+ *
+ * 1. `RoleTargets` turns the name `stdio:./bank` and the options into the *target*, which is the program under test.
+ * 2. `RoleSelection` chooses among the `cases`.
+ * 3. For each case, the runner calls `open`, starts the trial, and calls `learn`, `notApplicable`, `run` and `learn` again.
+ * 4. The `generator` gives further, generated cases, and `summary` ends the result.
+ */
 
 import * as z from 'zod';
 import type { DocumentKind } from '../../model/files/document.ts';
@@ -26,91 +36,102 @@ export interface CaseGroup {
 }
 
 /**
- * `Learnt`: what the cases so far have shown of the implementation, as JSON that is stored with every result. `Named`: the target that
- * a name, a file or a value stands for. `Tested`: the target that a trial gets, which differs only if the role has `withExtras`.
+ * How a role gets its target. The harness itself knows the names `stdio:COMMAND`, `http://…`, `module:FILE` and `builtin:NAME`.
+ * `Named` is the target that a name, a file or a value stands for. `Tested` is the target that a trial gets, after `withExtras`.
  */
+interface RoleTargets<Named extends TargetBase, Tested extends TargetBase> {
+  /** Reads a kind of name that only this role has, such as the URL of a store. It is asked first, and returns undefined for other names. */
+  targetNamed?(name: string, commands: HttpCommands): Parsed<Named> | Promise<Parsed<Named>> | undefined;
+  /** For a role whose targets are described in files: `of` returns the file that a name stands for, and `jsonSchema` the schema of such files. */
+  readonly file?: { of(name: string): TargetFile<Named> | undefined; jsonSchema?(): object };
+  /** For a role that speaks no JSON-RPC: turns the value that a user's test passes to the library into a target. */
+  targetOfValue?(name: string, value: object): Parsed<Named>;
+  /** The name of the function that the module of `module:FILE` exports. */
+  readonly factory: string;
+  /** Wraps that function, if what it returns has an interface of the role's own in place of JSON-RPC methods. */
+  adaptFactory?(create: CreateTarget): CreateTarget;
+  /** Reads what follows `builtin:`, such as `reference`, which is the role's correct implementation. */
+  builtin(name: string): Parsed<CreateTarget>;
+  /** The built-in targets that differ from the reference: mutants, which must fail, and correct variants. */
+  readonly mutants?: readonly MutantRow[];
+  /** True if the built-in targets need a real data folder, and call the harness over HTTP. */
+  readonly builtinUsesFiles?: true;
+  /** Of the flags that not every role has, those that this role obeys. Any other is refused. */
+  readonly options?: RoleOptions;
+  /** Adds the options of the user's test, such as `database`, to the target. This is the last step. */
+  withExtras?(target: Named, extras: TargetExtras): Parsed<Tested>;
+}
+
+/** Which cases a run has, and how a test runner shows them. A case that these leave out is not in the result at all. */
+interface RoleSelection<Case, Learnt> {
+  /** The cases, in the order in which they run. The others depend on what the first one finds out. */
+  readonly cases: readonly Case[];
+  /** False if the case is for another profile, such as a sink that cannot reserve. A case that the user has named runs all the same. */
+  isInProfile?(testCase: Case, learnt: Learnt): boolean;
+  /** True if `--case short` has the case. Without `learnt`, true if it has the case for some target. */
+  isInShortRun?(testCase: NoInfer<Case>, learnt?: NoInfer<Learnt>): boolean;
+  /** Returns the group of a case that is only for some targets. */
+  groupOf?(testCase: Case, extras: TargetExtras): CaseGroup | undefined;
+}
+
+/** `Learnt` is what the cases so far have found out about the target. It is JSON, and is stored with the result of each case. */
 export interface RoleDefinition<
   Case extends CaseRow,
-  T extends Trial,
+  RoleTrial extends Trial,
   Learnt extends object,
   Scenario = unknown,
   Named extends TargetBase = Target,
   Tested extends TargetBase = Named,
-> {
-  /** As on the command line, and as `initialize` calls the role. */
+> extends RoleTargets<Named, Tested>,
+    RoleSelection<Case, Learnt> {
+  /** The name on the command line, which the harness also sends in `initialize`. */
   readonly name: string;
-  /** Version of the suite: it rises with every change of what is judged. */
+  /** The version of the suite. It rises with every change of what is checked. */
   readonly suite: string;
-  /** In the order in which they run; the others depend on what the first one learns. */
-  readonly cases: readonly Case[];
-  /** What a revision of the draft requires of the role. A list is never changed; a new revision gets a new one. */
+  /** What a revision of the specification requires of the role. A list is never changed; a new revision gets a new one. */
   readonly requirements: { readonly id: string };
-  /** What the contract itself demands, beside the clauses of the draft: a sentence for each id. */
+  /** What the contract between harness and target demands, beside the clauses of the specification. It has a sentence for each id. */
   readonly rules: Readonly<Record<string, string>>;
-  /** The methods of an implementation, and those of a probe that looks at the real system behind it. */
+  /** The methods that `finality schema` prints: those of the target, and those of a probe that looks at the real system behind it. */
   readonly published: { readonly methods: Published; readonly probe?: Published };
-  /** The function that a module exports (`module:FILE`). */
-  readonly factory: string;
-  /** What comes after `builtin:`. */
-  builtin(name: string): Parsed<CreateTarget>;
-  /** The mutants and right variants among the built-in targets. */
-  readonly mutants?: readonly MutantRow[];
-  /** They keep files, and call over HTTP. */
-  readonly builtinUsesFiles?: true;
-  /** Targets of kinds that only this role has, such as a store by its URL; undefined if the name is none of them. */
-  own?(name: string, commands: HttpCommands): Parsed<Named> | Promise<Parsed<Named>> | undefined;
-  /** Of a role whose targets are documents: the file that a name stands for, if any, and the schema of such files. */
-  readonly file?: { of(name: string): TargetFile<Named> | undefined; jsonSchema?(): object };
-  /** Of a role that speaks no JSON-RPC: the target for a value that the library is given. */
-  given?(name: string, value: object): Parsed<Named>;
-  /** Of a role that obeys these options: the target that has them. */
-  withExtras?(target: Named, extras: TargetExtras): Parsed<Tested>;
-  /** Whether a module runs this case in a process of its own, so that a kill takes its variables. */
-  isolates?(each: Case): boolean;
-  /** The group of a case that is only for some targets. */
-  onlyFor?(each: Case, extras: TargetExtras): CaseGroup | undefined;
-  /** What a module exports may have an interface of the role's own. */
-  adapted?(create: CreateTarget): CreateTarget;
-  /** Of the options that not every role has, those that this one obeys. Any other is refused. */
-  readonly options?: RoleOptions;
-  /** Generated schedules, which are searched after the named cases; absent if the role has none. */
-  readonly generator?: ScheduleGenerator<Scenario, Case, Learnt>;
-  /** What `finality init` writes, by language. */
+  /** The example programs that `finality init` writes, by language. */
   readonly starters: Readonly<Record<string, Starter>>;
 
-  /** A trial that has not started. `learnt` is one object for the whole run; a checkup has no case. */
-  open(options: TrialOptions<Tested>, learnt: Learnt, each?: Case): T;
-  /** Why the case does not apply, from what the target declared or its kind cannot do; null if it applies. */
-  notApplicable(each: Case, trial: T): string | null;
-  /** Reports through `trial.check` alone. */
-  play(each: Case, trial: T): Promise<void>;
-  /** The steps of `finality doctor`, from the start of the trial. */
-  doctor(trial: T, note: NoteStep): Promise<void>;
+  /** Returns a trial that has not started. There is no `testCase` if the trial only starts the target, or serves `finality doctor`. */
+  open(options: TrialOptions<Tested>, learnt: Learnt, testCase?: Case): RoleTrial;
+  /** Returns why the case does not apply to the started target, or null if it applies. The result lists the case with that reason. */
+  notApplicable(testCase: Case, trial: RoleTrial): string | null;
+  /** Runs the case, which reports through `trial.check` alone. */
+  run(testCase: Case, trial: RoleTrial): Promise<void>;
+  /** True if a target that is a module runs this case in a process of its own, so that a kill makes it forget its variables. */
+  isolates?(testCase: Case): boolean;
+  /** Takes the steps of `finality doctor`, beginning with the start of the trial. */
+  doctor(trial: RoleTrial, note: NoteStep): Promise<void>;
+  /** Generates the schedules that are searched after the named cases. A role without it has no search. */
+  readonly generator?: ScheduleGenerator<Scenario, Case, Learnt>;
 
-  /** Every member has a default. Over the cases the first value that is not null stays, flags stay set, and lists grow. */
+  /** The schema of `Learnt`, in which every field has a default. Over the cases, lists grow, and any other field keeps its first real value. */
   readonly learnt?: z.ZodType<Learnt>;
-  /** Asked when a trial has started, and again when it was played. */
-  learn?(trial: T): Partial<Learnt>;
-  /** False if the case is for another profile: it is then left out of the result, unless it was named. */
-  isAsked?(each: Case, learnt: Learnt): boolean;
-  /** Only of a role with a short run: whether that run has the case. Without `learnt`, whether it has the case for some target. */
-  isInShortRun?(each: NoInfer<Case>, learnt?: NoInfer<Learnt>): boolean;
-  summary?(learnt: Learnt, question: SummaryQuestion): Summary;
+  /** Returns what the trial has found out so far. */
+  learn?(trial: RoleTrial): Partial<Learnt>;
+  summary?(learnt: Learnt, input: SummaryInput): Summary;
 }
 
+/** A role as the runner sees it, without the types of its own cases and trials. */
 export interface Role extends RoleDefinition<CaseRow, Trial, object, unknown, TargetBase> {
   readonly learnt: z.ZodType<object>;
+  /** Prepares the trial of `finality doctor`. */
   checkup(options: ExamineOptions): Checkup;
 }
 
 export function defineRole<
   Case extends CaseRow,
-  T extends Trial,
+  RoleTrial extends Trial,
   Learnt extends object,
   Scenario,
   Named extends TargetBase = Target,
   Tested extends TargetBase = Named,
->(definition: RoleDefinition<Case, T, Learnt, Scenario, Named, Tested>): Role {
+>(definition: RoleDefinition<Case, RoleTrial, Learnt, Scenario, Named, Tested>): Role {
   const role: Role = {
     ...definition,
     learnt: definition.learnt ?? z.object({}),
@@ -124,7 +145,9 @@ export function defineRole<
 
 export type { CaseRow };
 
+/** The options of a user's test that change the target. */
 export type TargetExtras = HooksOptions & {
+  /** The user confirms that the target's provider is a sandbox, in which payments cost nothing. */
   readonly yesSandbox?: boolean;
   readonly powerLoss?: boolean;
   readonly timeout?: number | string;
@@ -147,13 +170,14 @@ export interface Starter {
   readonly run: string;
 }
 
-export interface SummaryQuestion {
+/** What the runner tells a role about a finished run. */
+export interface SummaryInput {
   /** Ids of the cases that passed or failed. */
   readonly judged: readonly string[];
   readonly failed: readonly string[];
   /** Ids of the cases that apply and have no verdict. */
   readonly open: readonly string[];
-  readonly isDriven: boolean;
+  readonly hasVirtualClock: boolean;
   readonly probe: string | undefined;
   /** Only of a short run. */
   readonly omissions?: Omissions | undefined;
@@ -167,7 +191,7 @@ export interface Omissions {
   readonly hasNoSearch: boolean;
 }
 
-/** What only the role can say of a result. */
+/** The fields of a result that only the role can fill. */
 export interface Summary extends Partial<Pick<ConformanceResult, 'profile' | 'coverage' | 'posture'>> {
   readonly remarks?: readonly Remark[];
   /** What the run cannot have shown. */

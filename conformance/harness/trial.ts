@@ -1,4 +1,4 @@
-/** The base of every trial: one case, played once against one implementation, and the checks that it made. */
+/** A *trial* is one attempt at one case against the target. Each role extends this base, which collects the checks that make the verdict. */
 
 import type { WorkflowDocument } from '../../model/saga/workflow-document.ts';
 import type { Reason } from '../../properties/results/reasons/index.ts';
@@ -9,49 +9,51 @@ import type { KnownComposites } from './played/issuer.ts';
 import type { PowerLoss, PowerSupply } from './power/supply.ts';
 import type { Target, TargetBase } from './process/targets/target.ts';
 import type { Transcript } from './process/transcript.ts';
-import type { Spare } from './search/spare.ts';
+import type { ReuseSlot } from './search/reuse-slot.ts';
 
 /** What all trials of a run have in common. */
 export interface TrialSettings<Tested extends TargetBase = TargetBase> {
   readonly target: Tested;
-  /** Of the harness. */
+  /** The version of the harness. */
   readonly version: string;
-  /** Real ms to wait for an answer. */
-  readonly patienceMs: number;
-  /** A fresh, empty folder. */
+  /** How long the harness waits for a response, in real time. */
+  readonly responseTimeoutMs: number;
+  /** Returns a fresh, empty folder. */
   readonly dataDir: () => string;
   /** For the role saga: the workflow that is searched, in place of the suite's. */
   readonly workflow?: WorkflowDocument;
-  /** A command that looks at the real system. */
+  /** A command that looks at the real system behind the target, such as its database. */
   readonly probe?: string;
-  /** Begins every id, so that an implementation that outlives a run never sees the same id in two runs. */
+  /** Begins every id, so that a target that outlives a run never sees the same id in two runs. */
   readonly nonce?: string;
-  /** Composites that were issued before in trials that are alike: signing them costs most of the time. */
-  readonly known?: KnownComposites;
-  /** Aborted if the run must end before its time; the reason says why, as a clause. */
+  /** The signed transactions of earlier trials with the same name. Signing takes most of a trial's time, so tests share this cache. */
+  readonly compositeCache?: KnownComposites;
+  /** It is aborted if the run must end early. Its reason is a phrase for the report. */
   readonly signal?: AbortSignal;
-  /** With `--power-loss`, if it can run. */
+  /** It is set under `--power-loss`, if the power of this target can be cut. */
   readonly powerLoss?: PowerLoss | undefined;
-  /** Told of each case that failed or could not run. */
-  readonly heard?: (id: string, transcript: Transcript) => void;
+  /** Gets the messages of each trial that has failed or could not run. */
+  readonly onTranscript?: (id: string, transcript: Transcript) => void;
 }
 
 export interface TrialOptions<Tested extends TargetBase = Target> extends TrialSettings<Tested> {
   /** Begins the ids that the harness chooses in this trial, after the nonce. */
   readonly name: string;
   readonly transcript?: Transcript;
-  /** In real time the implementation gets so many times the usual time; absent: 1. */
-  readonly slower?: number;
-  /** ms of the trial at its start; absent: 0. */
-  readonly now?: number;
-  /** The implementation is known to have a clock of its own. */
-  readonly isReal?: boolean;
+  /** The factor on all waits in real time. It is 1 by default, and more in a retry. */
+  readonly timeoutFactor?: number;
+  /** Only in a retry: the trial of the same case that has just ended, from which a role can take what that trial has seen. */
+  readonly previousTrial?: Trial | undefined;
+  /** The time at which the trial's clock begins. The default is 0. */
+  readonly clockStartMs?: number;
+  /** True if an earlier trial has shown that the target has no virtual clock. */
+  readonly isInRealTime?: boolean;
   /**
    * Given to generated schedules only: `start` may take the process that the schedule before has left, and `end` may leave
    * it. Folders of `dataDir` last until the run ends. A failure is shrunk and confirmed without it.
    */
-  readonly spare?: Spare;
-  /** With `--power-loss`: it supervises the folders of `dataDir`, and must be told of each kill. There is no `spare` then. */
+  readonly reuse?: ReuseSlot;
+  /** Only under `--power-loss`. It supervises the folders of `dataDir`, and must be told of each kill. There is no `reuse` then. */
   readonly power?: PowerSupply | undefined;
 }
 
@@ -60,20 +62,21 @@ export interface Check {
   /** Id of a clause of the draft, a rule of the contract, or a property. */
   readonly clause: string;
   readonly ok: boolean;
+  /** What the harness has observed, as a phrase for the report. */
   readonly saw: string;
   /** Why it failed, if more is known than the rule. Advice is keyed on it. */
   readonly reason?: Reason | undefined;
   /** What to change, if that is more certain than the hint of the case. */
   readonly fix?: string | undefined;
-  /** More time could make it hold. A case is played again only if this is true of all its failed checks. */
+  /** True if more time could make the check hold. A case is run again only if this is true of all its failed checks. */
   readonly mayBeLate?: boolean | undefined;
-  /** A monitor that watches every case made it. Reports put it after the checks of the case itself. */
+  /** True if the check comes from a monitor, which watches every case. Reports put it after the checks of the case itself. */
   readonly byMonitor?: boolean;
-  /** The length of the trace when this was seen; absent: when the check is made. */
+  /** The length of the trace at the moment that the check is about. By default, that is the moment of the check. */
   readonly after?: number | undefined;
 }
 
-/** How an implementation calls itself. */
+/** The name and version that a target reports. A result has them in the field `sink`, whatever the role. */
 export type Identity = NonNullable<ConformanceResult['sink']>;
 
 const MAX_REMARKS = 100;
@@ -82,38 +85,38 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   readonly options: TrialOptions<Tested>;
   /** Begins every id that the harness chooses. */
   readonly name: string;
-  readonly slower: number;
-  private readonly made: Check[] = [];
+  readonly timeoutFactor: number;
+  private readonly madeChecks: Check[] = [];
   /** The report lists each of these once for the whole run. */
   readonly remarks: Remark[] = [];
   /** The report shows this warning with the timeline of the case, if the case passes. */
   caseWarning: Remark | undefined;
-  /** The result has its timeline, also if it passes. */
-  isDrawn = false;
-  /** Why no other case can be judged after this one, so that one failure is reported and not its hundred consequences. */
-  hopeless: string | null = null;
+  /** True if the result has the timeline also after a pass. */
+  showsTimeline = false;
+  /** A role sets this to why no other case can be judged after this one, so that one failure is reported and not its hundred consequences. */
+  fatalReason: string | null = null;
 
   constructor(options: TrialOptions<Tested>) {
     this.options = options;
     this.name = options.nonce === undefined ? options.name : `${options.nonce}.${options.name}`;
-    this.slower = options.slower ?? 1;
+    this.timeoutFactor = options.timeoutFactor ?? 1;
   }
 
   /** The only way to a verdict: a case fails if one check does, and passes if there are checks and all hold. */
   check(check: Check): void {
-    this.made.push(check);
+    this.madeChecks.push(check);
   }
 
   /** Runs the work, and returns its failed checks, which then do not count for the verdict. */
   protected async withoutVerdict(work: () => Promise<void>): Promise<readonly Check[]> {
-    const before = this.made.length;
+    const before = this.madeChecks.length;
     await work();
-    return this.made.splice(before).filter(({ ok }) => !ok);
+    return this.madeChecks.splice(before).filter(({ ok }) => !ok);
   }
 
-  /** For failed checks that a control has shown to be no fault of the implementation. */
+  /** Drops the failed checks, after a control run has shown that the target is not to blame for them. */
   withdrawFailures(): void {
-    this.made.splice(0, this.made.length, ...this.made.filter(({ ok }) => ok));
+    this.madeChecks.splice(0, this.madeChecks.length, ...this.madeChecks.filter(({ ok }) => ok));
   }
 
   /** A program can cause any number of remarks, so there is a limit. The first remark of each id is always kept. */
@@ -124,11 +127,11 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   }
 
   get checks(): readonly Check[] {
-    return this.made;
+    return this.madeChecks;
   }
 
   get failures(): readonly Check[] {
-    return this.made.filter(({ ok }) => !ok);
+    return this.madeChecks.filter(({ ok }) => !ok);
   }
 
   /** Why a check failed. It is asked when the trial is over, so a role can add what it reads from the whole trace. */
@@ -136,31 +139,32 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
     return reason === undefined ? [] : [reason];
   }
 
-  /** Whether the harness drives the implementation's clock. */
-  get isDriven(): boolean {
+  /** True if the harness moves the target's clock. */
+  get hasVirtualClock(): boolean {
     return false;
   }
 
   /** Whether real time has had no part in the trial, so that no check can have failed for being late. */
-  get isExact(): boolean {
+  get isFreeOfRealTime(): boolean {
     return false;
   }
 
   /**
-   * For `--power-loss`, asked at each sync of the target in a generated schedule: what kills it at once, in such a way that the
-   * play starts it again. Undefined if the play cannot take a kill now.
+   * Under `--power-loss`, a generated schedule may cut the power at any sync of the target, and calls this function to find out how.
+   * It returns a function that kills the target at once, after which the case restarts it. It returns undefined if the case cannot take a kill now.
    */
   interruption: () => (() => void) | undefined = () => undefined;
 
   abstract start(): Promise<unknown>;
-  /** Known once it has started. */
+  /** It is known once the trial has started. */
   abstract readonly identity: Identity;
-  /** What was asked last: the step at which a checkup broke off. */
-  abstract readonly lastAsked: string | undefined;
+  /** The name of the latest request to the target. `finality doctor` shows it as the step at which an error came. */
+  abstract readonly lastRequest: string | undefined;
+  /** Returns the time on the trial's clock, in ms. */
   abstract now(): number;
-  /** What happened, as lines for a vendor. */
+  /** Returns what has happened, as lines for a text report. */
   abstract schedule(): readonly ScheduleStep[];
-  /** The same to be drawn, with everything that was recorded. */
+  /** Returns everything that was recorded, for a report to draw. */
   abstract timeline(): Timeline;
   abstract end(): Promise<void>;
 }

@@ -3,8 +3,8 @@
  * sink: the functions `reserve`, `post`, `release` and `lookup`. The sink kit speaks the protocol for them, and the suite for sinks tests
  * that.
  *
- * For `finality test sink hooks:./hooks`, the runner calls `own` to read the name, and `withExtras` to add the options. For each case it
- * then calls `open`, `notApplicable`, `play` and `learn`, and at the end `summary`. `../harness/role.ts` describes each member.
+ * For `finality test sink hooks:./hooks`, the runner calls `targetNamed` to read the name, and `withExtras` to add the options. For each case it
+ * then calls `open`, `notApplicable`, `run` and `learn`, and at the end `summary`. `../harness/role.ts` describes each member.
  */
 
 import { refused } from '../../model/input.ts';
@@ -64,11 +64,11 @@ export const HOOKS = defineRole({
   factory: 'createHooks',
   builtin: () => refused('', 'there are no built-in hooks', '`finality init hooks python` writes some'),
   generator: KIT_GENERATOR,
-  own: (name) => hooksNamed(name),
-  given: hooksGiven,
+  targetNamed: (name) => hooksNamed(name),
+  targetOfValue: hooksGiven,
   withExtras: resolveSetup,
   /** Groups the cases that need `reverse` or an option, so that a test runner shows each group together. */
-  onlyFor({ needs }, { database, ledger, provider }) {
+  groupOf({ needs }, { database, ledger, provider }) {
     if (needs.includes('reverse')) return { targets: 'hooks with reverse', isOneTest: true };
     if (needs.includes('database') && database === undefined)
       return { targets: 'hooks with a `database`', isOneTest: true };
@@ -92,7 +92,7 @@ export const HOOKS = defineRole({
   open: (options: TrialOptions<HooksTarget>, learnt, hooksCase) => new HooksTrial(options, learnt, hooksCase),
   notApplicable: ({ needs }, trial) => whyNotApplicable(needs, trial),
   /** Runs the case, and compares all balances once more. The control runs then look for the cause of any violation. */
-  async play(hooksCase, trial) {
+  async run(hooksCase, trial) {
     const running = prepareClockForJobs(trial).then(() => hooksCase.run(trial));
     await trial.watchForFatalError(running.then(() => compareAtEnd(trial))).finally(async () => {
       await explainViolation(trial);
@@ -100,12 +100,12 @@ export const HOOKS = defineRole({
       await explainByStartUp(trial);
       await ruleOutRelay(trial);
       /**
-       * Hooks that fail the plain case would fail all others, which `hopeless` tells the runner to skip. But a baseline of known failures
+       * Hooks that fail the plain case would fail all others, which `fatalReason` tells the runner to skip. But a baseline of known failures
        * may accept what `always` finds, and then needs the verdicts of the other cases.
        */
       const isOnlyInvariant = trial.driver.accounts === undefined && trial.failures.every(isWrongBalance);
       if (hooksCase === PLAIN && trial.failures.length > 0 && !isOnlyInvariant)
-        trial.hopeless = `repair ${hooksCase.id} first`;
+        trial.fatalReason = `repair ${hooksCase.id} first`;
     });
   },
   async doctor(trial, note) {

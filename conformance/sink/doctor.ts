@@ -33,7 +33,7 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
   note(
     'time',
     true,
-    trial.isDriven
+    trial.hasVirtualClock
       ? 'driven: virtualClock is claimed'
       : 'real: without virtualClock the suite waits for its timers, a minute or more',
   );

@@ -38,7 +38,7 @@ export interface DriverContext {
   readonly variant: Variant;
   /** It begins every id that is issued. */
   readonly name: string;
-  readonly slower: number;
+  readonly timeoutFactor: number;
   readonly dataDir: string;
   readonly recorder: Recorder;
   /** The driver's `observer` shows it every response, in the moment in which that arrives. */
@@ -76,8 +76,8 @@ export class SinkDriver {
   constructor(context: DriverContext) {
     const { options, recorder } = context;
     this.context = context;
-    this.time = new TrialTime(options.now ?? 0, paceOf(context.slower), () => this.afterTimePassed());
-    if (options.isReal === true) this.time.isReal();
+    this.time = new TrialTime(options.clockStartMs ?? 0, paceOf(context.timeoutFactor), () => this.afterTimePassed());
+    if (options.isInRealTime === true) this.time.isReal();
     this.exchanges = new Exchanges(recorder, () => this.time.now());
     this.witness = new TrialWitness(recorder, {
       warn: (what) => context.warn(what),
@@ -127,7 +127,7 @@ export class SinkDriver {
       const why = `it verifies handles with ${signatures?.join(', ')}; the contract has Ed25519 and HS256`;
       throw new CouldNotRun('adapter', why);
     }
-    this.issuer ??= new Issuer(sink.sinkId, name, algorithm, options.known, variant.firstTurn);
+    this.issuer ??= new Issuer(sink.sinkId, name, algorithm, options.compositeCache, variant.firstTurn);
     time.settlesIn(await this.observer.open({ ...options, dataDir }));
     return sink;
   }
@@ -169,7 +169,7 @@ export class SinkDriver {
     const ttlMs = this.time.ttlMs(this.capabilities, wanted.ttlMs);
     const composite = this.issuing.composite(this.time.sinkTime(), { ...wanted, ttlMs });
     this.witness.children.issued.push(...composite.children);
-    this.context.recorder.say(this.time.now(), 'engine', composite, {
+    this.context.recorder.record(this.time.now(), 'engine', composite, {
       type: 'composite.issued',
       children: composite.children.map(({ childId }) => ({ child: childId, required: true })),
       joinRule: 'ALL_REQUIRED',
@@ -194,7 +194,7 @@ export class SinkDriver {
     const handleId = String(Object(params.handle).handleId);
     const knownToSink = this.broughtAbout.asKnownTo(this.incarnations.introduction.sinkId, time.sinkTime());
     witness.presents(child, handleId);
-    this.context.recorder.say(time.now(), 'coordinator', child, { type: 'prepare.sent' });
+    this.context.recorder.record(time.now(), 'coordinator', child, { type: 'prepare.sent' });
     witness.record(child, { type: 'prepare.received', truth: truthOf(child, params, knownToSink) });
     const sentAt = time.now();
     const response = await this.incarnations.ask('sink.prepare', params, (arrived) => {
@@ -231,7 +231,7 @@ export class SinkDriver {
     const { witness, time } = this;
     const { compositeId, childId } = child;
     witness.children.presented.add(child);
-    this.context.recorder.say(time.now(), 'coordinator', { compositeId, childId }, { type: 'decision.sent', value });
+    this.context.recorder.record(time.now(), 'coordinator', { compositeId, childId }, { type: 'decision.sent', value });
     witness.record(child, { type: 'decision.received', value });
     const evidence = instead.evidence === undefined ? {} : { decisionEvidence: instead.evidence };
     const params = { ...identifying(child, instead), ...evidence };
@@ -277,7 +277,7 @@ export class SinkDriver {
     }
     this.unconfirmedRevocations.delete(child);
     this.broughtAbout.revoke(child);
-    this.context.recorder.say(this.time.now(), 'engine', child, { type: 'revoked' });
+    this.context.recorder.record(this.time.now(), 'engine', child, { type: 'revoked' });
   }
 
   async setConsumeStore(state: 'up' | 'down'): Promise<void> {

@@ -30,7 +30,7 @@ export const SINK = defineRole({
   options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET, powerLoss: ANY_TARGET },
   factory: 'createSink',
   isolates: ({ needs = [] }) => needs.includes('crashes'),
-  onlyFor({ profile, needs = [] }) {
+  groupOf({ profile, needs = [] }) {
     if (profile !== undefined)
       return { targets: profile === 'mitigation' ? 'sinks that cannot reserve' : 'sinks that compensate' };
     return needs.some(isOptional) ? { targets: 'stdio targets and sinks with optional capabilities' } : undefined;
@@ -57,18 +57,18 @@ export const SINK = defineRole({
       return 'only for sinks that can reserve; this one declares that it cannot prepare (no_prepare)';
     return lackOf(trial, each.needs);
   },
-  async play(each, trial) {
+  async run(each, trial) {
     if (trial.sight === null)
-      trial.hopeless =
+      trial.fatalReason =
         'its effects cannot be seen: it has no capability world, no probe was given, and it has no sink.effects';
     else if (trial.capabilities.world === true && trial.options.probe !== undefined)
-      trial.hopeless = 'the probe would not be asked, because it claims world: leave out --probe, or the capability';
-    if (trial.hopeless !== null) throw new NotJudged(trial.hopeless);
+      trial.fatalReason = 'the probe would not be asked, because it claims world: leave out --probe, or the capability';
+    if (trial.fatalReason !== null) throw new NotJudged(trial.fatalReason);
     await playRow(each, trial);
   },
   doctor: sinkDoctor,
   learn: ({ capabilities, sight, isPlain }) => ({ capabilities, sight, isPlain }),
-  isAsked: ({ profile }, { capabilities }) =>
+  isInProfile: ({ profile }, { capabilities }) =>
     capabilities === null ||
     (profile === 'compensation'
       ? Boolean(capabilities.compensation)

@@ -1,7 +1,7 @@
 /** Which observations of a sink's trace a report shows as steps. */
 
 import type { Observation } from '../../model/observation.ts';
-import type { Telling } from '../harness/runner/schedule-lines.ts';
+import type { TraceFormat } from '../harness/runner/schedule-lines.ts';
 
 const SHOWN: readonly Observation['type'][] = [
   'prepared',
@@ -50,7 +50,7 @@ function sentenceOf(each: Observation): string | undefined {
   return undefined;
 }
 
-export const SINK_TELLING: Telling = {
+export const SINK_TELLING: TraceFormat = {
   isShown: (each, trace, index) => SHOWN.includes(each.type) || isUnanswered(each, trace, index),
   sentenceOf,
   isWrong: writesCommit,

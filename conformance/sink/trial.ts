@@ -35,15 +35,15 @@ export class Trial extends AdapterTrial<SinkMethods> {
       properties: propertiesOf(variant),
       /** However slow a sink is, one handle never has two effects, and there is no effect without COMMIT. */
       mayBeLate: (id) => id !== 'DUP' && id !== 'I1',
-      telling: SINK_TELLING,
+      traceFormat: SINK_TELLING,
     });
-    const { name, slower, dataDir, recorder, monitor } = this;
+    const { name, timeoutFactor, dataDir, recorder, monitor } = this;
     this.variant = variant;
     this.driver = new SinkDriver({
       options,
       variant,
       name,
-      slower,
+      timeoutFactor,
       dataDir,
       recorder,
       monitor,
@@ -87,7 +87,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
   async restart(): Promise<void> {
     await this.startAgain();
     /** A sink may go on recovering after it has answered `initialize`. An advance by 0 ms waits for that. */
-    if (this.isDriven) await this.advanceWithResponse(0);
+    if (this.hasVirtualClock) await this.advanceWithResponse(0);
     else await this.driver.observer.look();
   }
 
@@ -106,12 +106,12 @@ export class Trial extends AdapterTrial<SinkMethods> {
     return this.driver.time.now();
   }
 
-  override get isDriven(): boolean {
+  override get hasVirtualClock(): boolean {
     return this.driver.time.isDriven;
   }
 
-  override get isExact(): boolean {
-    return this.isDriven && !this.incarnations.callsByUrl;
+  override get isFreeOfRealTime(): boolean {
+    return this.hasVirtualClock && !this.incarnations.callsByUrl;
   }
 
   /** How long the sink may wait before it retries a call. */
@@ -128,7 +128,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
   async advanceWithResponse(ms: number): Promise<SinkAnswer<'clock.advance'>> {
     const { time, observer } = this.driver;
     await time.pass(ms);
-    if (this.isDriven) {
+    if (this.hasVirtualClock) {
       const expected = time.sinkTime();
       const response = await this.driver.call('clock.advance', { ms });
       this.monitor.reportOnce(judgeClock(ms, expected, response));

@@ -1,13 +1,13 @@
 /** What the suite cannot see of a sink, and what the harness put in the place of something real. */
 
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
-import type { SummaryQuestion } from '../harness/role.ts';
+import type { SummaryInput } from '../harness/role.ts';
 import type { Capabilities } from '../kit/contract/sink-methods.ts';
 
 export function unseenAt(
   { world, reservesAt, compensation }: Capabilities,
   sight: string | null,
-  { isDriven, probe }: SummaryQuestion,
+  { hasVirtualClock, probe }: SummaryInput,
 ): readonly string[] {
   const isWorld = world === true;
   return [
@@ -21,7 +21,7 @@ export function unseenAt(
           'a reply of the provider that is lost, and a crash at a named point of a post: it does not call world.*',
         ]),
     ...(isWorld && probe !== undefined ? ['the probe was not asked: it calls world.*'] : []),
-    isDriven
+    hasVirtualClock
       ? 'real timers: the harness drove the clock'
       : 'what takes longer than seconds: it has no virtual clock, so promises were short',
     WITHOUT_POWER_LOSS,

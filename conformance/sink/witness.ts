@@ -155,7 +155,7 @@ export class TrialWitness implements Witness {
   }
 
   logEffective(compositeId: string, value: Decision): void {
-    this.recorder.say(this.now(), 'log', { compositeId }, { type: 'log.effective', value });
+    this.recorder.record(this.now(), 'log', { compositeId }, { type: 'log.effective', value });
   }
 
   // ---- calls of the provider ----------------------------------------------------------------------------------------
@@ -252,7 +252,7 @@ export class TrialWitness implements Witness {
   }
 
   private write({ compositeId, childId, handle }: IssuedChild, body: ObservationBody): void {
-    this.recorder.say(this.now(), 'child', { compositeId, childId, handleId: handle.handleId }, body);
+    this.recorder.record(this.now(), 'child', { compositeId, childId, handleId: handle.handleId }, body);
   }
 
   private recordedOf(child: IssuedChild): Recorded {

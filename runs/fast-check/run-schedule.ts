@@ -1,7 +1,7 @@
 /** Runs one drawn schedule against a real sink or hooks, with the trial and the rules of `finality test`. */
 import fc from 'fast-check';
 import { HOOKS_OPTIONS } from '../../conformance/harness/hooks-options.ts';
-import type { Play } from '../../conformance/harness/runner/generated-case.ts';
+import type { ScheduleOutcome } from '../../conformance/harness/runner/schedule-runner.ts';
 import { runSuite } from '../../conformance/harness/runner/suite.ts';
 import type { Injection } from '../../conformance/harness/search/faults.ts';
 import { BROKEN_BEFORE } from '../../conformance/hooks/trial/money-comparison.ts';
@@ -81,7 +81,7 @@ export async function runSchedule(
 
   const run = new ConformanceRun(role, target, { ...options, schedule }, {});
   refuseUnknownCalls(schedule.steps, run.role.name === 'hooks' ? CALL_OF_HOOKS : CALL_OF_SINK);
-  let play: Play | undefined;
+  let play: ScheduleOutcome | undefined;
   let dataDir = '';
 
   /** It throws unless the schedule has passed. */

@@ -6,7 +6,8 @@ import { hooksOptionsIn } from '../../conformance/harness/hooks-options.ts';
 import type { TargetBase } from '../../conformance/harness/process/targets/target.ts';
 import type { Role } from '../../conformance/harness/role.ts';
 import { searchIn } from '../../conformance/harness/runner/plan.ts';
-import { runSuite, type SuiteOptions, type SuiteQuestion } from '../../conformance/harness/runner/suite.ts';
+import { runSuite, type SuiteOptions } from '../../conformance/harness/runner/suite.ts';
+import type { SuiteRequest } from '../../conformance/harness/runner/suite-progress.ts';
 import { type NamedSchedule, savedSchedules } from '../../conformance/harness/search/saved.ts';
 import { preciseTime } from '../../conformance/io/clock.ts';
 import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
@@ -123,7 +124,7 @@ export async function testRole(
 /** One run with one record. The target is open only while `judge` runs, which a test runner calls for each of its tests. */
 export class ConformanceRun {
   readonly role: Role;
-  readonly question: SuiteQuestion;
+  readonly question: SuiteRequest;
   readonly shown: string;
   /** From the first call of `judge` on. */
   record: OpenRun | undefined;
@@ -260,13 +261,13 @@ export class ConformanceRun {
 
   private suiteOptions(target: TargetBase, scratch: Scratch, record: OpenRun, end: AbortController): SuiteOptions {
     const { options, workflow, conceal } = this;
-    const { budgetMs, shard, patienceMs, jobs } = this.limits;
+    const { budgetMs, shard, responseTimeoutMs, jobs } = this.limits;
     const progress = new TestProgress();
     const search = searchIn(this.planned.plan);
     const began = preciseTime();
     return {
       ...this.question,
-      patienceMs,
+      responseTimeoutMs,
       jobs,
       target,
       version: VERSION,
@@ -275,15 +276,15 @@ export class ConformanceRun {
       ...(shard === null ? {} : { part: shard }),
       ...(search === undefined ? {} : { search, searchesPastKnown: isGated() }),
       ...(budgetMs === undefined ? {} : { isOutOfTime: () => preciseTime() - began > budgetMs }),
-      searching: (played, of, failures) => options.onProgress?.(progress.schedule(played, of, failures)),
+      onSearchProgress: (played, of, failures) => options.onProgress?.(progress.schedule(played, of, failures)),
       nonce: randomBytes(4).toString('hex'),
       dataDir: () => (target.needsFolder ? scratch.folder() : `memory-${++this.folders}`),
-      started: ({ id }, left) => options.onProgress?.(progress.started(id, left)),
-      heard: (id, { log, messages, trace }) => {
+      onCaseStart: ({ id }, left) => options.onProgress?.(progress.started(id, left)),
+      onTranscript: (id, { log, messages, trace }) => {
         this.logs.set(id, conceal({ id, log, messages }));
         if (record.isStored && trace !== '') written(join(FAILURES, `${id}.trace.ndjson`), conceal(trace));
       },
-      judged: ({ id, verdict }, ms) => {
+      onCaseEnd: ({ id, verdict }, ms) => {
         record.took(id, ms);
         const line = progress.judged(id, verdict.verdict === 'failed');
         if (line !== undefined) options.onProgress?.(line);

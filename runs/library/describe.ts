@@ -151,7 +151,7 @@ function testsOfCases(role: Role, options: ConformanceOptions): readonly Test[] 
   if (schedule !== undefined || searchOnly === true) return [];
   const tests = candidatesOf(role, { only: cases, cutsPower: powerLoss }).map((each): Test => {
     const { id, title } = each;
-    const group = cases?.includes(id) ? undefined : role.onlyFor?.(each, options);
+    const group = cases?.includes(id) ? undefined : role.groupOf?.(each, options);
     const test = { id, name: `${id}: ${title}`, cases: [id], seconds: secondsFor(SECONDS.case, options) };
     if (group === undefined) return test;
     /** Such a case may try every fault of a slow provider. */

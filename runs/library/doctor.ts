@@ -53,11 +53,11 @@ export async function doctor(
   if (ofModel === undefined) refuseIdle(options, `the role ${roleName}`, (name) => name === 'system' || name === 'as');
   const role = (await ofModel?.(options)) ?? roleFrom(roleName as RoleName, input);
   const { probe, signal } = options;
-  const patienceMs = integerFrom('--call-timeout', options.callTimeout ?? DOCTOR_CALL_TIMEOUT, 100, 600_000);
+  const responseTimeoutMs = integerFrom('--call-timeout', options.callTimeout ?? DOCTOR_CALL_TIMEOUT, 100, 600_000);
   return withTarget(role, input, options, async (target, scratch, conceal) => {
     options.onStart?.();
     const more = { ...(probe !== undefined && { probe }), ...(signal !== undefined && { signal }) };
-    const lives = { target, dataDir: scratch.folder(), patienceMs, version: VERSION, ...more };
+    const lives = { target, dataDir: scratch.folder(), responseTimeoutMs, version: VERSION, ...more };
     const result = { ...conceal(await examine(role.checkup(lives), lives)), target: target.name };
     const exitCode = signal?.aborted === true ? EXIT.interrupted : CODES[standingAfter(result)];
     return { ok: exitCode === EXIT.held, exitCode, result, text: checkupText(result, options.paint ?? PLAIN) };

@@ -55,7 +55,7 @@ export async function sinkOnVectors(
   const role = roleFrom('sink', input);
   const { shown } = namingOf(role, input, options);
   if (role.name === 'hooks') return verdictOnHooks(shown, vectors);
-  const { patienceMs, jobs } = limitsOf(options);
+  const { responseTimeoutMs, jobs } = limitsOf(options);
   let folders = 0;
   return withTarget(role, input, { ...options, beforeLoading: openRecord }, (target, scratch, conceal) => {
     openRecord();
@@ -64,12 +64,12 @@ export async function sinkOnVectors(
         target,
         level: 'MUST',
         version: VERSION,
-        patienceMs,
+        responseTimeoutMs,
         jobs,
         signal,
         nonce: randomBytes(4).toString('hex'),
         dataDir: () => (target.needsFolder ? scratch.folder() : `memory-${++folders}`),
-        started: ({ title }) => options.onProgress?.(`Running the vectors on the sink (${title})`),
+        onCaseStart: ({ title }) => options.onProgress?.(`Running the vectors on the sink (${title})`),
         ...(options.probe !== undefined && { probe: options.probe }),
       });
       try {

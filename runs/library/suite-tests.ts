@@ -1,7 +1,7 @@
 /** The tests of one suite in a test runner. They add up to one run, whose record ends only once every test has run. */
 
 import { resolve } from 'node:path';
-import { SuiteInPieces } from '../../conformance/harness/runner/suite.ts';
+import { SuiteInPieces } from '../../conformance/harness/runner/suite-in-pieces.ts';
 import { areTimersFake } from '../../conformance/io/timers.ts';
 import { isWarning, type Remark, textsOf } from '../../properties/results/remarks/index.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
@@ -196,7 +196,7 @@ export class SuiteTests {
 
   private async runPiece(test: Test, { run, suite }: BegunSuite): Promise<Verdict> {
     const isSearch = test.cases.length === 0;
-    const wasHopeless = suite.isHopeless;
+    const wasHopeless = suite.hasFailedFatally;
     const piece = await run.judge(
       ({ search, ...asked }) => suite.run({ ...asked, only: test.cases, ...(isSearch && search && { search }) }),
       test.seconds,

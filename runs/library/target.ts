@@ -147,8 +147,9 @@ async function opened(role: Role, input: AnyTarget, name: string, commands: Http
   if (file !== undefined) return parsed(fileFrom(file.path, file.kind));
   if (typeof input === 'string') return targetNamed(role, input, commands);
   if (isTarget(input)) return parsed(input);
-  if (role.given !== undefined) return role.given(name, input);
-  const adapted = (create: unknown): CreateTarget => role.adapted?.(create as CreateTarget) ?? (create as CreateTarget);
+  if (role.targetOfValue !== undefined) return role.targetOfValue(name, input);
+  const adapted = (create: unknown): CreateTarget =>
+    role.adaptFactory?.(create as CreateTarget) ?? (create as CreateTarget);
   if (typeof input === 'function') {
     const target = withServer(inProcessTarget(name, adapted(input), true), commands);
     return parsed(withSharedState(target, role.isolates ? 'module:FILE' : 'stdio:COMMAND'));

@@ -24,7 +24,7 @@ export function limitsOf({ callTimeout, jobs, timeout, timeBudget, shard, source
   const absent = sources.filter((path) => asked([path]).length === 0);
   if (absent.length > 0) throw usageError(`--sources ${absent.join(' ')}: there is no such file that could be read`);
   return {
-    patienceMs: integerFrom('--call-timeout', callTimeout ?? CONFORMANCE_DEFAULTS.callTimeout, 100, 600_000),
+    responseTimeoutMs: integerFrom('--call-timeout', callTimeout ?? CONFORMANCE_DEFAULTS.callTimeout, 100, 600_000),
     jobs: integerFrom('--jobs', jobs ?? CONFORMANCE_DEFAULTS.jobs, 1, 64),
     seconds: timeout === undefined ? undefined : integerFrom('--timeout', timeout, 1, 1_000_000),
     budgetMs: timeBudget === undefined ? undefined : durationFrom('--time-budget', String(timeBudget)),

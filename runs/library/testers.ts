@@ -2,7 +2,8 @@
 import type * as z from 'zod';
 import type { Role } from '../../conformance/harness/role.ts';
 import { versionIn } from '../../conformance/harness/runner/case-record.ts';
-import { planSchemaOf, resultOfParts } from '../../conformance/harness/runner/plan.ts';
+import { resultOfShards } from '../../conformance/harness/runner/merge-shards.ts';
+import { planSchemaOf } from '../../conformance/harness/runner/plan.ts';
 import { EFFECTS_TESTER, PARTY_TESTER } from '../extras/testers.ts';
 import { badInput } from '../input-error.ts';
 import { DEFAULT_ROLE, ROLES } from '../roles.ts';
@@ -27,7 +28,7 @@ const withContract = (role: Role): Tester<z.infer<ReturnType<typeof planSchemaOf
       throw badInput(
         `the parts are of several versions of the ${role.name}: ${[...versions].join(', ')}; run all parts with one of them`,
       );
-    const sum = resultOfParts(roleOfParts(role, plan.suite, parts), plan, journal);
+    const sum = resultOfShards(roleOfParts(role, plan.suite, parts), plan, journal);
     if ('missing' in sum) throw badInput(`${sum.missing} are in none of the files; nothing was judged`);
     return sum;
   },

@@ -27,7 +27,7 @@ for (const each of programs) {
     if (!enough.signal.aborted && isBlamed(result)) blamed.push(result);
     if ('breaks' in each && result.verdict.verdict === 'failed') enough.abort('the fault is found');
   };
-  await casesOn(batch, variant, { only, judged, signal: enough.signal });
+  await casesOn(batch, variant, { only, onCaseEnd: judged, signal: enough.signal });
   const found = Object.fromEntries(blamed.map((result) => [result.id, brokenIn(result)]));
   for (const file of isFirst ? (['first-run.json', 'caught-by.json'] as const) : (['caught-by.json'] as const)) {
     const rows = Object.entries({ ...resultsOf(batch, file), [variant]: found });

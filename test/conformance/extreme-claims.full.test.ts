@@ -24,7 +24,7 @@ async function failuresOf(claims: object, mutants: readonly SinkMutant[], only?:
   const { cases } = await runSuite(SINK, {
     target: inProcessTarget('a sink', claiming(claims, mutants)),
     version: 'test',
-    patienceMs: 20_000,
+    responseTimeoutMs: 20_000,
     level: 'MUST',
     dataDir: () => `memory-${++folders}`,
     ...(only === undefined ? {} : { only }),

@@ -61,7 +61,7 @@ afterEach(async () => {
 function livesOf(target: Target): Incarnations<SagaMethods> {
   return new Incarnations(
     SAGA_CONTRACT,
-    { target, dataDir, patienceMs: 10_000, version: '0' },
+    { target, dataDir, responseTimeoutMs: 10_000, version: '0' },
     {
       opening: (common) => ({ ...common, role: 'saga' }),
       serve: () => ({ kind: 'silence' }),

@@ -80,7 +80,7 @@ export async function variantOf(
 export async function casesOn(
   batch: Batch,
   variant: string,
-  options: Pick<SuiteOptions, 'only' | 'signal' | 'judged'>,
+  options: Pick<SuiteOptions, 'only' | 'signal' | 'onCaseEnd'>,
 ): Promise<readonly CaseResult[]> {
   const scratch = mkdtempSync(join(tmpdir(), 'finality-programs-'));
   const opened = await variantOf(batch, variant, join(scratch, 'world'));
@@ -88,7 +88,7 @@ export async function casesOn(
     const { cases } = await runSuite(batch.role, {
       ...opened,
       version: 'test',
-      patienceMs: 30_000,
+      responseTimeoutMs: 30_000,
       jobs: 4,
       level: 'MUST',
       dataDir: () => mkdtempSync(join(scratch, 'data-')),

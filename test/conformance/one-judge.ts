@@ -20,8 +20,8 @@ function objectionsTo(trace: string): readonly string[] {
 /** A difference fails the case under the clause CONTRACT-CLOCK, which no test of these roles expects. */
 export const withCheck = (role: Role): Role => ({
   ...role,
-  async play(each, trial) {
-    await role.play(each, trial);
+  async run(each, trial) {
+    await role.run(each, trial);
     const own = [...new Set(trial.failures.map(({ clause }) => clause).filter(isPropertyId))].sort();
     try {
       expect(objectionsTo(trial.options.transcript?.trace ?? '')).toEqual(own);

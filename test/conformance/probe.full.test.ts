@@ -25,7 +25,7 @@ const run = (mode: string, only: readonly string[], more: Partial<SuiteOptions> 
   runSuite(SINK, {
     target: stdioTarget(`${process.execPath} ${here('host.mjs')} ${mode}`),
     version: 'test',
-    patienceMs: 20_000,
+    responseTimeoutMs: 20_000,
     level: 'MUST',
     jobs: 2,
     only,
@@ -85,7 +85,7 @@ describe('a sink with a bank behind it', () => {
   ])('cannot be judged by a probe that %s, and that is the adapter', async (_, command) => {
     /** In process, so that only the probe can be late. */
     const target = inProcessTarget('without a world', withoutWorld());
-    const { cases } = await run('bank', ['commit-posts-once'], { target, probe: command, patienceMs: 1_000 });
+    const { cases } = await run('bank', ['commit-posts-once'], { target, probe: command, responseTimeoutMs: 1_000 });
     expect(cases[0]?.verdict).toMatchObject({
       verdict: 'could not run',
       fault: 'adapter',
@@ -156,7 +156,7 @@ describe('a suite that is given little time', () => {
     const { cases } = await run('stdio', ['good-handle-is-prepared', 'abort-releases', 'commit-posts-once'], {
       jobs: 1,
       signal: time.signal,
-      judged: () => time.abort('its time was over'),
+      onCaseEnd: () => time.abort('its time was over'),
     });
     const notRun = { verdict: 'could not run', fault: 'limit', why: 'its time was over' };
     expect(cases.map(({ verdict }) => verdict)).toEqual([{ verdict: 'passed' }, notRun, notRun]);

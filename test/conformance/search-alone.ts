@@ -8,7 +8,7 @@ import type { ConformanceResult } from '../../properties/results/result.ts';
 import { searchRows, sizeOf } from '../search.ts';
 import { isLeftOut, SEARCH_ALONE } from './left-out.ts';
 
-type Options = Pick<SuiteOptions, 'search' | 'searching' | 'signal'>;
+type Options = Pick<SuiteOptions, 'search' | 'onSearchProgress' | 'signal'>;
 
 export function testSearchAlone<Name extends string>(
   role: string,
@@ -26,7 +26,7 @@ export function testSearchAlone<Name extends string>(
         if (failures > 0) stop.abort('the mutant is caught');
       };
       const labelsOf = async (search: NonNullable<Options['search']>): Promise<readonly string[]> => {
-        const { random } = await run(mutant, { search, searching, signal: stop.signal });
+        const { random } = await run(mutant, { search, onSearchProgress: searching, signal: stop.signal });
         return random?.found.map(({ label }) => label) ?? [];
       };
       /** The first batch of the default search comes alone: beside the others it would end only with them. */

@@ -29,7 +29,7 @@ const run = (target: Target, only: readonly string[] | undefined): Promise<Confo
   runSuite(SINK, {
     target,
     version: 'test',
-    patienceMs: 20_000,
+    responseTimeoutMs: 20_000,
     jobs: 2,
     level: 'MUST',
     ...(only === undefined ? {} : { only }),

@@ -36,7 +36,7 @@ export async function suiteOn(role: Role, create: CreateTarget, options: Partial
     const result = await runSuite(role, {
       target: inProcessTarget('wrapped', create, role.builtinUsesFiles),
       version: 'test',
-      patienceMs: 30_000,
+      responseTimeoutMs: 30_000,
       level: 'MUST',
       dataDir: () => mkdtempSync(join(scratch, 'data-')),
       ...options,

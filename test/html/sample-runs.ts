@@ -49,7 +49,7 @@ export async function hostileSinkRun(): Promise<RunRecord> {
   const result: ConformanceResult = await runSuite(SINK, {
     target: inProcessTarget(HOSTILE_NAMES.attribute, hostileSink),
     version: 'test',
-    patienceMs: 5_000,
+    responseTimeoutMs: 5_000,
     level: 'MUST',
     only: ['timer-log-empty', 'cas-lost-to-abort', 'one-member-changed', 'hold-then-empty'],
     dataDir: () => `memory-${++folders}`,

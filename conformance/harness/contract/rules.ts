@@ -1,5 +1,6 @@
 /** Rules that cases judge: clauses of the drafts, and what the contract itself demands. */
 import { CLAUSES } from '../../../model/registry/index.ts';
+import { isPropertyId, property } from '../../../properties/registry.ts';
 import type { ConformanceLevel } from '../../../properties/results/result.ts';
 
 /** What the contract demands in every role. A role adds its own. */
@@ -34,3 +35,7 @@ export function ruleNamed(id: string, own: Readonly<Record<string, string>>): Na
     statement: clause?.statement ?? '',
   };
 }
+
+/** Returns the sentence of a property, a clause, or one of a contract's `own` rules. */
+export const statementOf = (id: string, own: Readonly<Record<string, string>>): string =>
+  isPropertyId(id) ? property(id).rule : ruleNamed(id, own).statement;

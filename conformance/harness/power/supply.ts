@@ -155,7 +155,7 @@ export class PowerSupply {
 
   /** It depends only on the last fault, so it stays the same when a schedule is replayed or shrunk. */
   private get seed(): string {
-    return this.injector?.played.at(-1)?.at ?? '';
+    return this.injector?.injected.at(-1)?.at ?? '';
   }
 
   private faultAt(point: SyncPoint): SyncFault['side'] | undefined {

@@ -34,7 +34,7 @@ export interface LivesOptions {
   /** Empty, and this implementation's alone. */
   readonly dataDir: string;
   /** Real ms to wait for an answer; ten of its own timeouts if it declares one and that is longer. */
-  readonly patienceMs: number;
+  readonly responseTimeoutMs: number;
   /** Of the harness. */
   readonly version: string;
   /** What is said is kept here, to be read after a failure. */
@@ -286,7 +286,7 @@ export class Incarnations<M extends Methods> {
     this.lastAsked = method;
     if (peer === undefined || life === undefined) throw new CouldNotRun('harness', `${method} before a start`);
     const declared = this.initialized?.capabilities.callTimeoutMs ?? 0;
-    const patience = Math.max(this.options.patienceMs, 10 * declared);
+    const patience = Math.max(this.options.responseTimeoutMs, 10 * declared);
     const heard: { answer?: Answer<ResultOf<M, K>> | CouldNotRun } = {};
     this.openCalls++;
     const schemas: Method = this.contract.methods[method] as M[K];

@@ -18,13 +18,13 @@ export class ProbeProcess<M extends Published> {
   private readonly methods: M;
   private readonly life: Life;
   private readonly peer: Peer;
-  private readonly patienceMs: number;
+  private readonly responseTimeoutMs: number;
   private hasAnswered = false;
 
-  private constructor(methods: M, life: Life, patienceMs: number) {
+  private constructor(methods: M, life: Life, responseTimeoutMs: number) {
     this.methods = methods;
     this.life = life;
-    this.patienceMs = patienceMs;
+    this.responseTimeoutMs = responseTimeoutMs;
     this.peer = new Peer((ears) => life.connect(ears), {
       serve: () => ({ kind: 'error', error: { code: -32601, message: 'a probe is asked, and asks nothing' } }),
       notified: () => {},
@@ -37,19 +37,22 @@ export class ProbeProcess<M extends Published> {
     methods: M,
     command: string,
     dataDir: string,
-    patienceMs: number,
+    responseTimeoutMs: number,
   ): Promise<ProbeProcess<M>> {
-    return new ProbeProcess(methods, startObserver(command, dataDir), patienceMs);
+    return new ProbeProcess(methods, startObserver(command, dataDir), responseTimeoutMs);
   }
 
   /** What a probe does not say is the adapter's fault, not that of the implementation. `added`: what an older probe may refuse. */
   async ask<K extends keyof M & string>(method: K, params: object, added?: object): Promise<z.infer<M[K]['result']>> {
-    const patienceMs = this.hasAnswered ? this.patienceMs : Math.max(this.patienceMs, START_MS);
-    const reply = await this.peer.request(method, { ...params, ...added }, patienceMs);
+    const responseTimeoutMs = this.hasAnswered ? this.responseTimeoutMs : Math.max(this.responseTimeoutMs, START_MS);
+    const reply = await this.peer.request(method, { ...params, ...added }, responseTimeoutMs);
     if (added && reply.kind === 'error' && reply.error.code === INVALID_PARAMS) return this.ask(method, params);
     const failure = (what: string, fix: string) => new CouldNotRun('adapter', what, { step: method, fix });
     if (reply.kind === 'silence')
-      throw failure(`the probe does not answer ${method} in ${patienceMs} ms${lastLine(this.life.log())}`, SILENT);
+      throw failure(
+        `the probe does not answer ${method} in ${responseTimeoutMs} ms${lastLine(this.life.log())}`,
+        SILENT,
+      );
     this.hasAnswered = true;
     if (reply.kind === 'gone' || reply.kind === 'no message')
       throw failure(`the probe went away: ${reply.why}${lastLine(this.life.log())}`, GONE);

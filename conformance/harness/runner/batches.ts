@@ -1,118 +1,157 @@
-/** Chooses and plays the schedules of a batch: one walk down a tree of faults, and drawn scenarios. */
+/**
+ * Chooses and runs the schedules of a numbered *batch*. A batch has one walk (`../search/walks.ts`), and is filled up with drawn scenarios,
+ * whose faults are chosen at random while they run. With a depth of 3, batch 0 may have these six schedules:
+ *
+ * 1. the first base scenario without a fault;
+ * 2. a base scenario with `reply-lost at post#1`, where the walk begins;
+ * 3. the same, and then `kill at post#2`, which is a call that the run before has made;
+ * 4. the same, with a third fault;
+ * 5. a drawn scenario;
+ * 6. another drawn scenario.
+ */
 import { isPowerFault } from '../power/faults.ts';
 import { Dice } from '../search/dice.ts';
 import { DrawingInjector } from '../search/drawn-faults.ts';
 import type { AnyGenerator } from '../search/generator.ts';
-import { pooled } from '../search/pooled.ts';
-import type { Spare } from '../search/spare.ts';
+import type { ReuseSlot } from '../search/reuse-slot.ts';
 import type { Outcome } from '../search/tally.ts';
 import { type Branch, branchText, type Calls, Walks } from '../search/walks.ts';
-import type { Play, SchedulePlayer } from './generated-case.ts';
+import type { ScheduleOutcome, ScheduleRunner } from './schedule-runner.ts';
 import { batchSize, type SearchPlan } from './search-record.ts';
 
-/** What a walk needs of a schedule that was played. `calls`: undefined if no further fault is to follow. */
+/** An outcome gets its number only when a batch counts it. */
+type UnnumberedOutcome = Omit<Outcome, 'run'>;
+
+/** The result of running one branch. */
 interface Visit {
-  readonly outcome: Omit<Outcome, 'run'>;
+  readonly outcome: UnnumberedOutcome;
+  /** The calls at which a walk can add a fault. It is undefined if the run has not passed, or has missed one of its faults. */
   readonly calls: Calls | undefined;
 }
 
 export class Batches {
   private readonly generator: AnyGenerator;
   private readonly plan: SearchPlan;
-  private readonly player: SchedulePlayer;
-  private readonly bases: readonly unknown[];
-  /** Bases without faults, and single faults: several walks pass them. */
-  private readonly visits = new Map<string, Promise<Visit>>();
-  private walks: Promise<Walks> | undefined;
-  /** With `--power-loss`: the single faults at the syncs of the bases. */
-  private sweep: Promise<Walks> | undefined;
+  private readonly runner: ScheduleRunner;
+  private readonly baseScenarios: readonly unknown[];
+  /** Several walks pass the same branch with no fault or one, so each such branch runs only once. */
+  private readonly shortBranches = new Map<string, Promise<Visit>>();
+  /** The first batch that needs one of these two makes it, by running each base scenario without a fault. */
+  private walksFromCalls: Promise<Walks> | undefined;
+  private walksFromPowerCuts: Promise<Walks> | undefined;
 
-  constructor(generator: AnyGenerator, plan: SearchPlan, player: SchedulePlayer) {
+  constructor(generator: AnyGenerator, plan: SearchPlan, runner: ScheduleRunner) {
     this.generator = generator;
     this.plan = plan;
-    this.player = player;
-    this.bases = generator.bases(player.learnt);
+    this.runner = runner;
+    this.baseScenarios = generator.baseScenarios(runner.learnt);
   }
 
-  /** A walk, and then drawn scenarios up to `count`. The first batches begin with a base without faults. */
-  async played(batch: number, count: number, spare: Spare, isOver: () => boolean): Promise<readonly Outcome[]> {
-    const first = batch * batchSize(this.plan);
+  /** Runs `count` schedules of the batch, or fewer if `shouldStop` returns true after one of them. */
+  async run(batch: number, count: number, reuse: ReuseSlot, shouldStop: () => boolean): Promise<readonly Outcome[]> {
     const outcomes: Outcome[] = [];
-    const add = ({ outcome }: Visit): boolean => outcomes.push({ run: first + outcomes.length, ...outcome }) < count;
-    for await (const visit of this.planned(batch, spare)) if (!add(visit) || isOver()) return outcomes;
-    while (add(await this.drawn(first + outcomes.length, spare)) && !isOver());
+    const nextRun = (): number => batch * batchSize(this.plan) + outcomes.length;
+    const isDone = (): boolean => outcomes.length >= count || shouldStop();
+    for await (const { outcome } of this.runSystematicPart(batch, reuse)) {
+      outcomes.push({ run: nextRun(), ...outcome });
+      if (isDone()) return outcomes;
+    }
+    do {
+      const run = nextRun();
+      outcomes.push({ run, ...(await this.runDrawnScenario(run, reuse)) });
+    } while (!isDone());
     return outcomes;
   }
 
-  /** With `--power-loss`, every other batch cuts the power at syncs, as long as there are some left. */
-  private async *planned(batch: number, spare: Spare): AsyncGenerator<Visit> {
-    if (!Object.keys(this.generator.faults).some(isPowerFault)) return yield* this.walk(batch, spare);
-    if (batch % 2 === 0) return yield* this.walk(batch / 2, spare);
-    this.sweep ??= this.learntWalks(spare, isPowerFault);
-    const sweep = await this.sweep;
+  /** A batch has the walk with its own number. Under `--power-loss`, only the even batches walk, and the odd ones cut the power. */
+  private runSystematicPart(batch: number, reuse: ReuseSlot): AsyncGenerator<Visit> {
+    const cutsPower = Object.keys(this.generator.faults).some(isPowerFault);
+    if (!cutsPower) return this.runWalk(batch, reuse);
+    return batch % 2 === 0 ? this.runWalk(batch / 2, reuse) : this.runPowerCuts(batch, reuse);
+  }
+
+  /** Adds one fault after the other, up to the depth of the plan. The first walks also count the run of one base scenario without faults. */
+  private async *runWalk(walk: number, reuse: ReuseSlot): AsyncGenerator<Visit> {
+    if (walk < this.baseScenarios.length) yield await this.visitBase(walk, reuse);
+    this.walksFromCalls ??= this.planWalks((fault) => !isPowerFault(fault), reuse);
+    const walks = await this.walksFromCalls;
+    const start = walks.start(walk);
+    if (start === undefined) return;
+
+    let branch: Branch | undefined = start.branch;
+    while (branch !== undefined) {
+      const visit: Visit = await this.visit(branch, `walk-${walk}-${branch.steps.length}`, reuse);
+      // If earlier walks have begun with the same fault, they have counted its run, and this walk takes a second fault that they have not.
+      const earlierWalks: number = branch.steps.length === 1 ? start.earlierWalks : 0;
+      if (earlierWalks === 0) yield visit;
+      if (visit.calls === undefined || branch.steps.length >= this.plan.depth) return;
+      branch = walks.next(branch, visit.calls, earlierWalks);
+    }
+  }
+
+  /** Runs the next schedules that have a single power cut at a sync, until each of those has run once. Only the starts of walks are used. */
+  private async *runPowerCuts(batch: number, reuse: ReuseSlot): AsyncGenerator<Visit> {
+    this.walksFromPowerCuts ??= this.planWalks(isPowerFault, reuse);
+    const walks = await this.walksFromPowerCuts;
+    const earlierOddBatches = (batch - 1) / 2;
     const size = batchSize(this.plan);
     for (let index = 0; index < size; index++) {
-      const start = sweep.start(((batch - 1) / 2) * size + index);
-      if (start?.lap === 0) yield await this.visit(start.branch, spare, `sweep-${batch}-${index + 1}`);
+      const start = walks.start(earlierOddBatches * size + index);
+      if (start?.earlierWalks === 0) yield await this.visit(start.branch, `sweep-${batch}-${index + 1}`, reuse);
     }
   }
 
-  private async *walk(batch: number, spare: Spare): AsyncGenerator<Visit> {
-    if (batch < this.bases.length) yield await this.visit({ base: batch, steps: [] }, spare);
-    this.walks ??= this.learntWalks(spare, (fault) => !isPowerFault(fault));
-    const walks = await this.walks;
-    const start = walks.start(batch);
-    let branch = start?.branch;
-    const rank = start?.lap ?? 0;
-    while (branch !== undefined) {
-      const visit = await this.visit(branch, spare, `walk-${batch}-${branch.steps.length}`);
-      const isSingle = branch.steps.length === 1;
-      /** A single fault counts for the first walk that passes it. */
-      if (!isSingle || rank === 0) yield visit;
-      if (visit.calls === undefined || branch.steps.length >= this.plan.depth) return;
-      branch = walks.next(branch, visit.calls, isSingle ? rank : 0);
+  /** Runs each base scenario without a fault, to see its calls. A walk can begin with any fault at those that `mayBeFirst` accepts. */
+  private async planWalks(mayBeFirst: (fault: string) => boolean, reuse: ReuseSlot): Promise<Walks> {
+    const callsByBase: (Calls | undefined)[] = [];
+    for (const base of this.baseScenarios.keys()) {
+      const { calls } = await this.visitBase(base, reuse);
+      callsByBase.push(calls && withOnlyFaults(mayBeFirst, calls));
     }
+    return new Walks(callsByBase, this.generator.faults, this.plan.seed);
   }
 
-  /** `isFirst`: the faults that a walk may begin with. */
-  private async learntWalks(spare: Spare, isFirst: (fault: string) => boolean): Promise<Walks> {
-    const roots = await pooled([...this.bases.keys()], 1, (base) => this.visit({ base, steps: [] }, spare));
-    const calls = roots.map(
-      ({ calls: all }) =>
-        all && { ...all, points: all.points.map((each) => ({ ...each, faults: each.faults.filter(isFirst) })) },
-    );
-    return new Walks(calls, this.generator.faults, this.plan.seed);
+  private visitBase(base: number, reuse: ReuseSlot): Promise<Visit> {
+    return this.visit({ base, steps: [] }, `base-${base + 1}`, reuse);
   }
 
-  private visit(branch: Branch, spare: Spare, id = `base-${branch.base + 1}`): Promise<Visit> {
-    const { base, steps } = branch;
+  private visit(branch: Branch, id: string, reuse: ReuseSlot): Promise<Visit> {
     const key = branchText(branch);
-    const visit =
-      this.visits.get(key) ??
-      this.player.play(id, { scenario: this.bases[base], steps }, { spare }).then((play) => {
-        const canGrow = play.result.verdict.verdict === 'passed' && play.schedule.steps.length === steps.length;
-        return { outcome: outcomeOf(play, false), calls: canGrow ? play.calls : undefined };
-      });
-    if (steps.length < 2) this.visits.set(key, visit);
+    const visit = this.shortBranches.get(key) ?? this.runBranch(branch, id, reuse);
+    if (branch.steps.length < 2) this.shortBranches.set(key, visit);
     return visit;
   }
 
-  private async drawn(run: number, spare: Spare): Promise<Visit> {
-    const { generator, plan, player } = this;
+  private async runBranch({ base, steps }: Branch, id: string, reuse: ReuseSlot): Promise<Visit> {
+    const outcome = await this.runner.run(id, { scenario: this.baseScenarios[base], steps }, { reuse });
+    const canGrow = outcome.result.verdict.verdict === 'passed' && outcome.schedule.steps.length === steps.length;
+    return { outcome: summarize(outcome, { isDrawn: false }), calls: canGrow ? outcome.calls : undefined };
+  }
+
+  private async runDrawnScenario(run: number, reuse: ReuseSlot): Promise<UnnumberedOutcome> {
+    const { generator, plan, runner } = this;
     const dice = new Dice(`${plan.seed}/${run}`);
-    const scenario = generator.draw(dice, player.learnt);
-    const injector = new DrawingInjector(generator.faults, dice, plan.depth);
-    const play = await player.play(`schedule-${run}`, { scenario, steps: [] }, { injector, spare });
-    return { outcome: outcomeOf(play, true), calls: undefined };
+    const scenario = generator.draw(dice, runner.learnt);
+    const drawingInjector = new DrawingInjector(generator.faults, dice, plan.depth);
+    const outcome = await runner.run(`schedule-${run}`, { scenario, steps: [] }, { drawingInjector, reuse });
+    return summarize(outcome, { isDrawn: true });
   }
 }
 
-/** A schedule that breaks only clauses below the level has passed. */
-function outcomeOf({ result, schedule, broken, remarks }: Play, isDrawn: boolean): Visit['outcome'] {
-  const [label] = broken;
-  const isExcused = result.verdict.verdict === 'failed' && label === undefined;
+const withOnlyFaults = (isKept: (fault: string) => boolean, calls: Calls): Calls => ({
+  ...calls,
+  points: calls.points.map((point) => ({ ...point, faults: point.faults.filter(isKept) })),
+});
+
+/** Returns what the journal stores of a schedule. A schedule that breaks only clauses below the level of the run has passed. */
+function summarize(
+  { result, schedule, brokenRules, remarks }: ScheduleOutcome,
+  { isDrawn }: Pick<Outcome, 'isDrawn'>,
+): UnnumberedOutcome {
+  const [label] = brokenRules;
+  const isBelowLevel = result.verdict.verdict === 'failed' && label === undefined;
   return {
-    verdict: isExcused ? { verdict: 'passed' } : result.verdict,
+    verdict: isBelowLevel ? { verdict: 'passed' } : result.verdict,
     faults: schedule.steps.length,
     isDrawn,
     ...(remarks.length > 0 && { warnings: remarks }),

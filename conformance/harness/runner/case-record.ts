@@ -1,4 +1,7 @@
-/** The result of a case, and what it showed of the implementation, as JSON. `--resume` and `finality runs merge` read it. */
+/**
+ * The record of one case in the journal of a run: its result, and the facts about the target after it. `--resume` and `finality runs merge`
+ * read the record in place of running the case. Released journals have these JSON keys, so the keys never change.
+ */
 
 import * as z from 'zod';
 import { PROPERTY_IDS } from '../../../properties/property.ts';
@@ -8,10 +11,10 @@ import type { CaseResult } from '../../../properties/results/result.ts';
 import { timelineSchema } from '../../../properties/results/timeline.ts';
 import { type CheckVerdict, FAULTS } from '../../../properties/results/verdict.ts';
 import type { Role } from '../role.ts';
-import { learn, type Notes, noteRemarks } from './one-case.ts';
+import type { TargetFacts } from './target-facts.ts';
 
 const text = z.string().max(65_536);
-const few = 10_000;
+const MAX_ITEMS = 10_000;
 
 const verdictSchema: z.ZodType<CheckVerdict> = z.discriminatedUnion('verdict', [
   z.strictObject({ verdict: z.literal('passed') }),
@@ -28,17 +31,17 @@ const resultSchema: z.ZodType<CaseResult> = z.strictObject({
   id: text,
   title: text,
   verdict: verdictSchema,
-  failed: z.array(z.strictObject({ clause: text, saw: text })).max(few),
-  kept: z.array(text).max(few),
-  violated: z.array(z.strictObject({ property: z.enum(PROPERTY_IDS), rule: text })).max(few),
+  failed: z.array(z.strictObject({ clause: text, saw: text })).max(MAX_ITEMS),
+  kept: z.array(text).max(MAX_ITEMS),
+  violated: z.array(z.strictObject({ property: z.enum(PROPERTY_IDS), rule: text })).max(MAX_ITEMS),
   schedule: z
     .array(z.strictObject({ text, from: text, to: text.nullable(), isWrong: z.literal(true).optional() }))
     .max(100_000),
   hint: text,
-  /** Records of earlier releases do not have these. */
+  /** Records of earlier releases do not have the following fields. */
   reasons: reasonsSchema,
   warning: text.optional(),
-  remarks: z.array(remarkSchema).max(few).optional(),
+  remarks: z.array(remarkSchema).max(MAX_ITEMS).optional(),
   timeline: timelineSchema.optional(),
   messages: text.optional(),
 });
@@ -50,40 +53,50 @@ const recordSchema = z.strictObject({
     isDriven: z.boolean(),
     hopeless: text.nullable(),
     now: z.number(),
-    oddities: z.array(storedRemarkSchema).max(few),
+    oddities: z.array(storedRemarkSchema).max(MAX_ITEMS),
   }),
-  /** Of the role. */
+  /** The role has the schema of this field. */
   learnt: z.unknown(),
 });
 
+/** Returns the key of a case's record in the journal. */
 export const caseKey = (id: string): string => `case ${id}`;
 
-/** Whether the implementation answers follows from the verdicts. */
-export function caseRecord(
-  result: CaseResult,
-  { remarks, answers: _, learnt, ...notes }: Notes,
-): z.infer<typeof recordSchema> {
-  return { result, notes: { ...notes, oddities: [...remarks.values()] }, learnt: { ...learnt } };
+export interface RecordedCase {
+  readonly result: CaseResult;
+  readonly facts: TargetFacts;
 }
 
-/** Which version the implementation said it was; undefined if it never answered. */
-export function versionIn(value: unknown): string | undefined {
-  const read = recordSchema.safeParse(value);
-  return read.success ? read.data.notes.identity?.version : undefined;
+/** The fact `hasPassedCase` is not stored, since it follows from the verdicts. */
+export function writeCaseRecord({ result, facts }: RecordedCase): z.infer<typeof recordSchema> {
+  const notes = {
+    identity: facts.identity,
+    isDriven: facts.hasVirtualClock,
+    hopeless: facts.fatalReason,
+    now: facts.clockMs,
+    oddities: [...facts.remarks],
+  };
+  return { result, notes, learnt: facts.learnt };
 }
 
-/** The result; what was learnt is added to the notes. Undefined, and nothing added, if it is no record of the case. */
-export function recalledCase(id: string, value: unknown, notes: Notes, role: Role): CaseResult | undefined {
-  const read = recordSchema.safeParse(value);
-  const learnt = role.learnt.safeParse(read.data?.learnt);
-  if (!read.success || read.data.result.id !== id || !learnt.success) return undefined;
-  learn(notes, learnt.data);
-  const { oddities, ...then } = read.data.notes;
-  notes.identity ??= then.identity;
-  notes.hopeless ??= then.hopeless;
-  notes.answers ||= read.data.result.verdict.verdict === 'passed';
-  notes.isDriven = then.isDriven;
-  notes.now = then.now;
-  noteRemarks(notes, oddities);
-  return read.data.result;
+/** Returns undefined if the value is no record of this case and role. */
+export function readCaseRecord(role: Role, id: string, value: unknown): RecordedCase | undefined {
+  const record = recordSchema.safeParse(value).data;
+  const learnt = role.learnt.safeParse(record?.learnt);
+  if (record?.result.id !== id || !learnt.success) return undefined;
+  const { result, notes } = record;
+  const facts: TargetFacts = {
+    identity: notes.identity,
+    hasVirtualClock: notes.isDriven,
+    fatalReason: notes.hopeless,
+    hasPassedCase: result.verdict.verdict === 'passed',
+    clockMs: notes.now,
+    remarks: notes.oddities,
+    learnt: learnt.data,
+  };
+  return { result, facts };
 }
+
+/** Returns the version that the target has reported in a record, or undefined if the target never started. */
+export const versionIn = (value: unknown): string | undefined =>
+  recordSchema.safeParse(value).data?.notes.identity?.version;

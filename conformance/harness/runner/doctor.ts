@@ -39,9 +39,9 @@ export async function examine(
     await unlessEnded(role.doctor(trial, note), signal);
   } catch (error) {
     const saw = error instanceof Error ? error.message : String(error);
-    const isPlainHttp = trial.lastAsked === 'initialize' && /\bHTTP \d{3}, and /.test(saw);
+    const isPlainHttp = trial.lastRequest === 'initialize' && /\bHTTP \d{3}, and /.test(saw);
     const { step, fix } = (error instanceof CouldNotRun ? error.culprit : undefined) ?? {};
-    note(step ?? trial.lastAsked ?? 'start', false, saw, fix ?? (isPlainHttp ? PLAIN_HTTP : fixFor(error)));
+    note(step ?? trial.lastRequest ?? 'start', false, saw, fix ?? (isPlainHttp ? PLAIN_HTTP : fixFor(error)));
   } finally {
     await trial.end();
   }

@@ -14,7 +14,7 @@ const remedy = (role: string): string =>
   `give stdio:"COMMAND", http://HOST:PORT/PATH, module:./${role}.mjs, or builtin:reference`;
 
 export async function targetNamed(role: Role, name: string, commands: HttpCommands = {}): Promise<Parsed<TargetBase>> {
-  const own = await role.own?.(name, commands);
+  const own = await role.targetNamed?.(name, commands);
   if (own !== undefined) return own;
   const fix = remedy(role.name);
   const colon = name.indexOf(':');
@@ -51,7 +51,7 @@ export const withSharedState = <Tested extends TargetBase>(target: Tested, isola
 });
 
 async function moduleTarget(
-  { factory, isolates, adapted = (create) => create }: Role,
+  { factory, isolates, adaptFactory = (create) => create }: Role,
   name: string,
   file: string,
   commands: HttpCommands,
@@ -60,7 +60,7 @@ async function moduleTarget(
     const loaded = await moduleAt(resolve(file));
     const create = loaded[factory] ?? loaded.default;
     if (typeof create === 'function') {
-      const target = withServer(inProcessTarget(name, adapted(create as CreateTarget), true), commands);
+      const target = withServer(inProcessTarget(name, adaptFactory(create as CreateTarget), true), commands);
       return parsed(isolates ? withIsolation(target, file, factory) : withSharedState(target, 'stdio:COMMAND'));
     }
     return refused(

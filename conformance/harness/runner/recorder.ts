@@ -1,4 +1,4 @@
-/** What a trial shows, as observations in the order in which they happened, with the monitors listening. */
+/** Records the trace of a trial, and passes each observation to the monitors of its transaction, which report violated properties. */
 import type { Role } from '../../../model/names.ts';
 import type { Observation, ObservationBody } from '../../../model/observation.ts';
 import { CompositeJudge } from '../../../properties/judge.ts';
@@ -15,11 +15,12 @@ export interface Violation {
   readonly reason?: Reason | undefined;
 }
 
+/** The transaction that an observation is about. `handleId` names the signed permission with which a child was asked to prepare. */
 export interface About {
   readonly compositeId: string;
   readonly childId?: string;
   readonly handleId?: string;
-  /** If a role is played by several parties; absent: the role, or the child. */
+  /** The name of the party, if several have the same role. The default is the name of the role, or of the child. */
   readonly party?: string;
 }
 
@@ -37,10 +38,10 @@ export class Recorder {
     this.judgement = judgement;
   }
 
-  say(at: number, role: Role, { compositeId, childId, handleId, party }: About, body: ObservationBody): void {
+  record(at: number, role: Role, { compositeId, childId, handleId, party }: About, body: ObservationBody): void {
     const seq = this.trace.length;
     const composite = compositeId;
-    /** Written out for each case: there are a hundred of them in a schedule. */
+    // A schedule has about a hundred observations. One literal for each shape is faster than spreading optional fields.
     const observation = (
       childId === undefined
         ? { seq, at, composite, role, party: party ?? role, ...body }

@@ -1,5 +1,6 @@
 /**
- * What a trial recorded, as lines that a vendor reads: more than the registry counts as steps, less than everything.
+ * Turns the trace of a trial into the lines that a text report prints under a failed case, such as "at 500 ms pay reads the log". The
+ * result of a case has those lines in its field `schedule`.
  */
 
 import type { Observation } from '../../../model/observation.ts';
@@ -7,78 +8,93 @@ import { eventWords } from '../../../properties/event-words.ts';
 import { arrowOf } from '../../../properties/registry-steps.ts';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 
-/** What a role tells of its trace. */
-export interface Telling {
-  isShown(each: Observation, trace: readonly Observation[], index: number): boolean;
-  /** What the party does, without its name, where the usual words would say more than was seen. */
-  sentenceOf?(each: Observation): string | undefined;
-  /** Whether the step is wrong by itself, whatever came before it. */
-  isWrong?(each: Observation): boolean;
-}
-
-export function scheduleLines(trace: readonly Observation[], telling: Telling): readonly ScheduleStep[] {
-  const shown = trace.filter((each, index) => telling.isShown(each, trace, index));
-  /** A child's name is its own only within its composite. */
-  const isOne = new Set(shown.map(({ composite }) => composite)).size < 2;
-  const lines = shown.map((each): Line => {
-    const named = (party: string) =>
-      isOne || party !== each.party ? party : `${party} in ${withoutTrial(each.composite)}`;
-    const { from, to } = arrowOf(each);
-    const what = `${named(each.party)} ${telling.sentenceOf?.(each) ?? eventWords(each)}`;
-    const isWrong = telling.isWrong?.(each) === true ? { isWrong: true as const } : {};
-    return { at: each.at, what, step: { from: named(from), to: to === null ? null : named(to), ...isWrong } };
-  });
-  return withoutRounds(lines);
+/** How a role shows its trace. */
+export interface TraceFormat {
+  /** True if the observation, which is at `index` of `trace`, gets a line. */
+  isShown(observation: Observation, trace: readonly Observation[], index: number): boolean;
+  /** Says what the party does, without its name. A role gives this where the usual words would claim more than the harness has seen. */
+  sentenceOf?(observation: Observation): string | undefined;
+  /** True if the step is wrong by itself, whatever came before it. */
+  isWrong?(observation: Observation): boolean;
 }
 
 interface Line {
-  readonly at: number;
-  readonly what: string;
-  readonly step: Omit<ScheduleStep, 'text'>;
+  readonly atMs: number;
+  /** The line without its time. */
+  readonly sentence: string;
+  readonly arrow: Omit<ScheduleStep, 'text'>;
 }
 
-/** The most lines that make up one round of what repeats. */
-const LONGEST_ROUND = 6;
+/** The most lines that can make up one round of a loop. */
+const MAX_ROUND_LENGTH = 6;
+/** Lines that repeat less often than this are printed as they are. */
+const MIN_ROUNDS = 3;
 
-/** In HOLD the log is asked thousands of times: what repeats is told once, with how often. */
-function withoutRounds(lines: readonly Line[]): readonly ScheduleStep[] {
+export function scheduleLines(trace: readonly Observation[], format: TraceFormat): readonly ScheduleStep[] {
+  const shown = trace.filter((each, index) => format.isShown(each, trace, index));
+  const isOneComposite = new Set(shown.map(({ composite }) => composite)).size < 2;
+  const lines = shown.map((observation): Line => {
+    const nameOf = (party: string): string =>
+      isOneComposite || party !== observation.party ? party : nameInComposite(party, observation.composite);
+    const { from, to } = arrowOf(observation);
+    const sentence = `${nameOf(observation.party)} ${format.sentenceOf?.(observation) ?? eventWords(observation)}`;
+    const mark = format.isWrong?.(observation) === true ? { isWrong: true as const } : {};
+    return {
+      atMs: observation.at,
+      sentence,
+      arrow: { from: nameOf(from), to: to === null ? null : nameOf(to), ...mark },
+    };
+  });
+  return collapseLoops(lines);
+}
+
+/** A participant that waits for a decision may ask the log thousands of times. This prints one round of such a loop, and then a count. */
+function collapseLoops(lines: readonly Line[]): readonly ScheduleStep[] {
   const steps: ScheduleStep[] = [];
-  for (let from = 0; from < lines.length; ) {
-    const [length, rounds] = roundsAt(lines, from);
-    for (const { at, what, step } of lines.slice(from, from + length))
-      steps.push({ text: `at ${at} ms ${what}`, ...step });
-    from += length * rounds;
-    const last = lines[from - 1];
+  let start = 0;
+  while (start < lines.length) {
+    const { length, rounds } = loopAt(lines, start) ?? { length: 1, rounds: 1 };
+    for (const { atMs, sentence, arrow } of lines.slice(start, start + length))
+      steps.push({ text: `at ${atMs} ms ${sentence}`, ...arrow });
+    start += length * rounds;
+    const last = lines[start - 1];
     if (rounds > 1 && last !== undefined) {
-      const again = `${length === 1 ? 'the same' : `the last ${length} lines`} ${rounds - 1} times more, until ${last.at} ms`;
-      steps.push({ text: again, from: last.step.from, to: null });
+      const round = length === 1 ? 'the same' : `the last ${length} lines`;
+      steps.push({ text: `${round} ${rounds - 1} times more, until ${last.atMs} ms`, from: last.arrow.from, to: null });
     }
   }
   return steps;
 }
 
-/**
- * How long a round is that begins here, and how many of them follow each other; one line, once, if nothing repeats
- * three times.
- */
-function roundsAt(lines: readonly Line[], from: number): readonly [length: number, rounds: number] {
-  for (let length = 1; length <= LONGEST_ROUND; length++) {
-    let end = from + length;
-    while (end < lines.length && lines[end]?.what === lines[end - length]?.what) end++;
-    const rounds = Math.floor((end - from) / length);
-    if (rounds > 2) return [length, rounds];
+/** Returns the shortest loop that begins at `start`. For the lines a b a b a b c, that has the length 2 and 3 rounds. */
+function loopAt(
+  lines: readonly Line[],
+  start: number,
+): { readonly length: number; readonly rounds: number } | undefined {
+  for (let length = 1; length <= MAX_ROUND_LENGTH; length++) {
+    let end = start + length;
+    while (end < lines.length && lines[end]?.sentence === lines[end - length]?.sentence) end++;
+    const rounds = Math.floor((end - start) / length);
+    if (rounds >= MIN_ROUNDS) return { length, rounds };
   }
-  return [1, 1];
+  return undefined;
 }
 
 /**
- * Names of composites begin with that of the trial, which differs from run to run if the implementation outlives a run.
+ * Removes the name of the trial from the ids in a text, since that name may differ from run to run. For example,
+ * "k3f.timer-log-empty.composite-1" becomes "composite-1".
  */
-export const withoutTrial = (text: string): string => text.replaceAll(/[\w-]+(?:\.[\w-]+)*\.(composite|saga)-/g, '$1-');
+export const withoutTrialName = (text: string): string =>
+  text.replaceAll(/[\w-]+(?:\.[\w-]+)*\.(composite|saga)-/g, '$1-');
 
-/** One crash, or restart, is recorded for each saga or task, and is told once. */
+/** Two transactions may each have a child called "pay", so a trace of several says "pay in composite-2". */
+export const nameInComposite = (party: string, composite: string): string =>
+  `${party} in ${withoutTrialName(composite)}`;
+
+/** One crash or restart is recorded once for each open saga or task. This is true for all those observations but the first. */
 export function isEcho(trace: readonly Observation[], index: number): boolean {
-  const [before, each] = [trace[index - 1], trace[index]];
-  const isOfLife = each?.type === 'crashed' || each?.type === 'restarted';
-  return isOfLife && before?.type === each.type && before.composite !== each.composite;
+  const previous = trace[index - 1];
+  const observation = trace[index];
+  const isCrashOrRestart = observation?.type === 'crashed' || observation?.type === 'restarted';
+  return isCrashOrRestart && previous?.type === observation.type && previous.composite !== observation.composite;
 }

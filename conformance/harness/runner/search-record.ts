@@ -1,5 +1,7 @@
-/** What a search is asked, what it keeps in the journal, and its result from that. `--resume` and `finality runs merge` read it. */
-
+/**
+ * The plan of a search, its entries in the journal of the run, and the result that is built from those. `--resume` and
+ * `finality runs merge` read the entries, so their keys never change.
+ */
 import * as z from 'zod';
 import { foundScheduleResultSchema } from '../../../properties/results/conformance-result.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
@@ -8,19 +10,19 @@ import { faultSchema } from '../../../properties/results/verdict.ts';
 import type { Journal } from '../../../sims/run/campaign/journal.ts';
 import { Driver, type Entry } from '../search/driver.ts';
 import type { SavedSchedule } from '../search/saved.ts';
-import { type Extent, extentSchema, type Outcome, outcomeSchema, Tally } from '../search/tally.ts';
+import { type Outcome, outcomeSchema, type SearchSize, searchSizeSchema, Tally } from '../search/tally.ts';
 
 export interface SearchPlan {
   readonly seed: string;
-  /** Null: as many as the role says, doubled for each fault that `depth` adds to the default. */
+  /** How many schedules are generated. If it is null, `search-size.ts` decides. */
   readonly runs: number | null;
   /** The most faults in a schedule of a base scenario. */
   readonly depth: number;
-  /** The search ends after so many kinds of failure. */
+  /** The search ends when this many different rules have been broken. */
   readonly mostFailures: number;
-  /** Played first. */
+  /** The saved schedules that are replayed first. */
   readonly corpus: readonly SavedSchedule[];
-  /** No option has asked for the search, so it is left out if it does not apply to the target. */
+  /** True if no option has asked for the search. It is then left out if it does not apply to the target. */
   readonly isDefault: boolean;
 }
 
@@ -33,74 +35,89 @@ export const SEARCH_DEFAULTS: SearchPlan = {
   isDefault: false,
 };
 
-export interface Searched {
-  /** Null if a default search does not apply. */
+export interface SearchResult {
+  /** The field `random` of the run's result. It is null if a default search does not apply. */
   readonly random: RandomResult | null;
   readonly isDefault?: boolean;
   readonly remarks: readonly Remark[];
+  /** The lines under `Not tested` in the report. */
   readonly limitations: readonly string[];
 }
 
-/** A batch is one walk down a tree, and as many drawn scenarios. */
+/** Says as a phrase what a merge has found in no shard, such as "the generated schedules". */
+export interface Missing {
+  readonly missing: string;
+}
+
+/** A batch has one walk of up to `depth` schedules, and about as many schedules of drawn scenarios. */
 export const batchSize = ({ depth }: SearchPlan): number => 2 * depth;
 
-const corpusSchema = z.object({
+/** `found` has the saved schedules that have failed, and `stuck` the first reason why one has shown nothing. */
+export type CorpusResult = Pick<RandomResult, 'found' | 'stuck'>;
+export const NO_CORPUS: CorpusResult = { found: [], stuck: null };
+
+const corpusResultSchema = z.object({
   found: z.array(foundScheduleResultSchema),
   stuck: z.object({ fault: faultSchema, why: z.string() }).nullable(),
 });
-export type Replayed = Pick<RandomResult, 'found' | 'stuck'>;
-export const NO_CORPUS: Replayed = { found: [], stuck: null };
+const batchSchema = z.array(outcomeSchema);
 
-/** The entries of one kind in the journal, by their numbers. */
-const entry =
-  <Value>(name: string, schema: z.ZodType<Value>) =>
-  (index = 0): Entry<Value> => ({ key: `${name} ${String(index).padStart(9, '0')}`, schema });
+const numberedKey = (name: string, index: number): string => `${name} ${String(index).padStart(9, '0')}`;
 
-export const KEPT = {
-  extent: entry('search', extentSchema),
-  corpus: entry<Replayed>('search corpus', corpusSchema),
-  batch: entry<readonly Outcome[]>('search batch', z.array(outcomeSchema)),
-  found: entry<FoundScheduleResult>('search failure', foundScheduleResultSchema),
+export const JOURNAL_ENTRIES = {
+  size: (): Entry<SearchSize> => ({ key: numberedKey('search', 0), schema: searchSizeSchema }),
+  corpus: (): Entry<CorpusResult> => ({ key: numberedKey('search corpus', 0), schema: corpusResultSchema }),
+  batch: (batch: number): Entry<readonly Outcome[]> => ({
+    key: numberedKey('search batch', batch),
+    schema: batchSchema,
+  }),
+  /** The failure of the schedule with this number, after shrinking. */
+  failure: (run: number): Entry<FoundScheduleResult> => ({
+    key: numberedKey('search failure', run),
+    schema: foundScheduleResultSchema,
+  }),
 };
 
-export interface Shown {
-  readonly extent: Extent;
-  readonly replayed: Replayed;
+/** What the steps of a search have returned. `found` has the failures of the tally, after shrinking. */
+interface SearchParts {
+  readonly size: SearchSize;
+  readonly corpus: CorpusResult;
   readonly tally: Tally;
   readonly found: readonly FoundScheduleResult[];
 }
 
-export function searchedFrom(plan: SearchPlan, { extent, replayed, tally, found }: Shown, isPart: boolean): Searched {
-  const { seed, corpus, depth, isDefault } = plan;
-  const isLeftOut = isDefault && extent.runs === 0;
-  const limitations = isLeftOut && extent.whyNot !== null ? [`generated schedules: ${extent.whyNot}`] : [];
-  if (isLeftOut && corpus.length === 0) return { random: null, remarks: [], limitations };
-  const own = tally.result(found, isPart);
-  /** Two labels may shrink to one schedule. */
-  const distinct = own.found.filter(({ id }, index) => own.found.findIndex((each) => each.id === id) === index);
-  const stuck = replayed.stuck ?? (isLeftOut ? null : own.stuck);
-  return {
-    random: { seed, kept: corpus.length, ...own, found: [...replayed.found, ...distinct], stuck, depth },
-    isDefault,
-    remarks: tally.remarks,
-    limitations,
-  };
+export function buildSearchResult(plan: SearchPlan, parts: SearchParts, isShard: boolean): SearchResult {
+  const { seed, depth, isDefault } = plan;
+  const { size, corpus, tally } = parts;
+  const isLeftOut = isDefault && size.runs === 0;
+  const limitations = isLeftOut && size.whyNot !== null ? [`generated schedules: ${size.whyNot}`] : [];
+  if (isLeftOut && plan.corpus.length === 0) return { random: null, remarks: [], limitations };
+
+  const generated = tally.result(parts.found, isShard);
+  // The failures of two rules may shrink to one schedule, which is then reported once.
+  const distinct = generated.found.filter(({ id }, index, all) => all.findIndex((each) => each.id === id) === index);
+  const found = [...corpus.found, ...distinct];
+  const stuck = corpus.stuck ?? (isLeftOut ? null : generated.stuck);
+  const random = { seed, kept: plan.corpus.length, ...generated, found, stuck, depth };
+  return { random, isDefault, remarks: tally.remarks, limitations };
 }
 
-/** What one machine would have found, from what all shards have kept. `missing`: what is in none, as a phrase. */
-export function mergedSearch(plan: SearchPlan, journal: Journal): Searched | { readonly missing: string } {
+/** Returns what one machine would have found, from the entries of all shards. */
+export function mergeSearch(plan: SearchPlan, journal: Journal): SearchResult | Missing {
   const driver = new Driver({ journal });
-  const extent = driver.recalled(KEPT.extent());
-  const replayed = plan.corpus.length === 0 ? NO_CORPUS : driver.recalled(KEPT.corpus());
-  if (extent === undefined || replayed === undefined) return { missing: 'the generated schedules' };
-  const tally = new Tally(extent, plan.mostFailures);
-  const runs = extent.whyNot === null ? (extent.runs ?? 0) : 0;
+  const size = driver.recalled(JOURNAL_ENTRIES.size());
+  const corpus = plan.corpus.length === 0 ? NO_CORPUS : driver.recalled(JOURNAL_ENTRIES.corpus());
+  if (size === undefined || corpus === undefined) return { missing: 'the generated schedules' };
+
+  const tally = new Tally(size, plan.mostFailures);
+  const runs = size.whyNot === null ? (size.runs ?? 0) : 0;
   for (let batch = 0; batch * batchSize(plan) < runs && !tally.isOver; batch++) {
-    const outcomes = driver.recalled(KEPT.batch(batch));
+    const outcomes = driver.recalled(JOURNAL_ENTRIES.batch(batch));
     if (outcomes === undefined) return { missing: `generated schedules from number ${batch * batchSize(plan)} on` };
     tally.add(outcomes);
   }
-  const found = tally.failures.flatMap(({ run }) => driver.recalled(KEPT.found(run)) ?? []);
+
+  const found = tally.failures.flatMap(({ run }) => driver.recalled(JOURNAL_ENTRIES.failure(run)) ?? []);
   if (found.length < tally.failures.length) return { missing: 'the shrunken failures of the search' };
-  return searchedFrom(plan, { extent, replayed, tally, found }, false);
+  return buildSearchResult(plan, { size, corpus, tally, found }, false);
 }

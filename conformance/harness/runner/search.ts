@@ -1,218 +1,187 @@
 /**
- * The strategy of walks, which searches a role after its named cases: the corpus, then numbered batches of generated schedules, then the
- * shrinking of what failed. A batch depends only on the seed and its number, so jobs and shards can deal them out.
+ * Searches for a schedule of faults that breaks the target, after the named cases have run:
+ *
+ * 1. The target is started once, if no case has done so, since the size of the search depends on it (`search-size.ts`).
+ * 2. The saved schedules of the user are replayed (`corpus.ts`).
+ * 3. Numbered batches of generated schedules run (`batches.ts`), until the budget is used up or enough has failed.
+ * 4. The first failure of each rule is shrunk, and run again to confirm it (`schedule-runner.ts`).
+ *
+ * A batch depends only on the seed and its number, so jobs and shards can share the batches. `Driver.once` takes a piece of work from the
+ * journal if it is there, and otherwise runs it and stores it.
  */
-
-import type { ConformanceLevel, FoundScheduleResult } from '../../../properties/results/result.ts';
-import type { Journal } from '../../../sims/run/campaign/journal.ts';
-import type { Part } from '../../../sims/run/campaign/parts.ts';
+import type { FoundScheduleResult } from '../../../properties/results/result.ts';
 import { CouldNotRun, unlessEnded } from '../../io/could-not-run.ts';
 import { isError } from '../../io/realms.ts';
-import type { Role } from '../role.ts';
 import { Driver } from '../search/driver.ts';
-import { scheduleText } from '../search/faults.ts';
-import type { AnyGenerator } from '../search/generator.ts';
-import { needsPowerLoss } from '../search/saved.ts';
-import { Spare } from '../search/spare.ts';
-import { type Extent, type Outcome, Tally } from '../search/tally.ts';
-import type { TrialSettings } from '../trial.ts';
+import { ReuseSlot } from '../search/reuse-slot.ts';
+import { type Blocker, type Failure, type Outcome, type SearchSize, Tally } from '../search/tally.ts';
 import { Batches } from './batches.ts';
-import { type Play, SchedulePlayer } from './generated-case.ts';
-import { introduced, type Notes, noteRemarks } from './one-case.ts';
+import { replayCorpus } from './corpus.ts';
+import { startTarget } from './one-trial.ts';
+import { ScheduleRunner } from './schedule-runner.ts';
+import type { SearchContext, SearchOptions } from './search-options.ts';
 import {
   batchSize,
-  KEPT,
+  buildSearchResult,
+  type CorpusResult,
+  JOURNAL_ENTRIES,
   NO_CORPUS,
-  type Replayed,
-  SEARCH_DEFAULTS,
-  type Searched,
-  type SearchPlan,
-  searchedFrom,
+  type SearchResult,
 } from './search-record.ts';
+import { defaultRuns, sizeOfSearch, sizeWithoutTarget } from './search-size.ts';
 
-export interface SearchOptions extends TrialSettings {
-  readonly level: ConformanceLevel;
-  readonly journal?: Journal;
-  readonly part?: Part;
-  /** Failures of these rules do not end the search. */
-  readonly knownRules?: ReadonlySet<string>;
-  /** True once the time budget is used up. It limits the `runs` of the plan, and raises the role's default. */
-  readonly isOutOfTime?: () => boolean;
-  /** Given if the corpus was drawn without knowing the target, so that its faults need not find their calls. It is told of each run. */
-  readonly onDrawnSchedule?: (play: Play) => void;
-  /** Told after each batch. `of`: null if the time budget decides. */
-  readonly searching?: (played: number, of: number | null, failures: number) => void;
+/** The context of a search whose target is known. */
+interface RunningSearch extends SearchContext {
+  readonly driver: Driver;
+  readonly runner: ScheduleRunner;
 }
 
-export class Search {
-  private readonly role: Role;
-  private readonly generator: AnyGenerator;
-  private readonly plan: SearchPlan;
-  private readonly options: SearchOptions;
-  private readonly notes: Notes;
+/** `jobs` returns how many schedules may run at once. It is called after the target has started. */
+export async function runSearch(context: SearchContext, jobs: () => number): Promise<SearchResult> {
+  const { state, generator, plan, options } = context;
+  const { journal, part } = options;
+  const isShard = part !== undefined;
 
-  constructor(role: Role, generator: AnyGenerator, plan: SearchPlan, options: SearchOptions, notes: Notes) {
-    this.role = role;
-    this.generator = generator;
-    this.plan = plan;
-    this.options = options;
-    this.notes = notes;
+  const startBlocker = await ensureTargetHasStarted(context);
+  const hasStarted = startBlocker === null;
+  const driver = new Driver({ journal, part, jobs: jobs() });
+  const search: RunningSearch = { ...context, driver, runner: new ScheduleRunner(state, generator, options) };
+  const size = await driver.once(
+    JOURNAL_ENTRIES.size(),
+    async () => (hasStarted ? sizeOfSearch(context) : sizeWithoutTarget(context)),
+    () => hasStarted || isShard,
+  );
+  const tally = new Tally(size, plan.mostFailures, options.knownRules);
+
+  const corpus = hasStarted ? await replayCorpusOnce(search) : { found: [], stuck: startBlocker };
+  if (!hasStarted) {
+    tally.block(startBlocker);
+    if (storesUnjudgedWork(options)) storeFailureToStart(options, startBlocker);
   }
+  const hasSchedules = size.runs !== 0 && size.whyNot === null;
+  if (hasSchedules) await runBatches(search, size, tally);
 
-  /** `jobs`: how many schedules may run at once, asked when the target is known. */
-  async result(jobs: () => number): Promise<Searched> {
-    const { role, generator, plan, options, notes } = this;
-    const { journal, part } = options;
-    const stuck = await this.startTarget();
-    const driver = new Driver({ journal, part, jobs: jobs() });
-    const player = new SchedulePlayer(role, generator, options, notes);
-    const isFinal = () => stuck === null || part !== undefined;
-    const extent = await driver.once(KEPT.extent(), async () => this.extent(stuck === null), isFinal);
-    const tally = new Tally(extent, plan.mostFailures, options.knownRules);
-    const replayed = stuck === null ? await this.replayed(driver, player) : { found: [], stuck };
-    if (stuck !== null && part !== undefined && !this.isEnded) {
-      journal?.keep(KEPT.corpus().key, replayed);
-      journal?.keep(KEPT.batch().key, [
-        { run: 0, verdict: { verdict: 'could not run', ...stuck }, faults: 0, isDrawn: false },
-      ]);
-    }
-    tally.stuck = stuck;
-    const found = await driver.search({
-      explore: async () => {
-        if (extent.runs !== 0 && extent.whyNot === null) await this.playBatches(driver, player, extent, tally);
-        return tally.failures;
-      },
-      examine: async (failure) =>
-        this.isEnded
-          ? player.finding(failure.label, failure.run, failure)
-          : driver.once(
-              KEPT.found(failure.run),
-              () => player.shrunk(failure),
-              () => !this.isEnded,
-            ),
-    });
-    return searchedFrom(plan, { extent, replayed, tally, found }, part !== undefined);
+  const found = await driver.each(tally.failures, (failure) => shrinkOnce(search, failure));
+  return buildSearchResult(plan, { size, corpus, tally, found }, isShard);
+}
+
+const isAborted = ({ signal }: SearchOptions): boolean => signal?.aborted === true;
+const blockerOfAbort = ({ signal }: SearchOptions): Blocker => ({ fault: 'limit', why: String(signal?.reason) });
+const hasVerdict = ({ verdict }: Outcome): boolean => verdict.verdict !== 'could not run';
+
+/**
+ * Work that has no verdict usually stays out of the journal, so that `--resume` tries it again. A shard that was not aborted stores such
+ * work all the same, because `runs merge` must know that it was tried.
+ */
+const storesUnjudgedWork = (options: SearchOptions): boolean => options.part !== undefined && !isAborted(options);
+
+/** Starts the target once, unless a named case has done so. Returns why no schedule can run, or null if schedules can. */
+async function ensureTargetHasStarted({ state, options }: SearchContext): Promise<Blocker | null> {
+  const { role, facts } = state;
+  if (isAborted(options)) return blockerOfAbort(options);
+  if (facts.fatalReason !== null) return { fault: 'limit', why: facts.fatalReason };
+  if (facts.identity !== null) return null;
+  const trial = role.open({ ...options, name: 'search' }, facts.learnt);
+  try {
+    const afterStart = await unlessEnded(startTarget(role, trial, facts), options.signal);
+    state.addFacts({ ...afterStart, clockMs: trial.now() });
+    return null;
+  } catch (error) {
+    if (!isError(error)) throw error;
+    return { fault: error instanceof CouldNotRun ? error.fault : 'target', why: error.message };
+  } finally {
+    await trial.end();
   }
+}
 
-  private get isEnded(): boolean {
-    return this.options.signal?.aborted === true;
-  }
+/** A merge reads the corpus and the first batch before anything else. With these entries it reports why the target did not start. */
+function storeFailureToStart({ journal }: SearchOptions, blocker: Blocker): void {
+  const corpus: CorpusResult = { found: [], stuck: blocker };
+  const firstSchedule: Outcome = {
+    run: 0,
+    verdict: { verdict: 'could not run', ...blocker },
+    faults: 0,
+    isDrawn: false,
+  };
+  journal?.keep(JOURNAL_ENTRIES.corpus().key, corpus);
+  journal?.keep(JOURNAL_ENTRIES.batch(0).key, [firstSchedule]);
+}
 
-  /** What has no verdict may get one another time, so it is not kept. But `merge` must know that a shard has tried it. */
-  private get isWholePart(): boolean {
-    return this.options.part !== undefined && !this.isEnded;
-  }
+/** Only the first shard replays the corpus. */
+async function replayCorpusOnce(search: RunningSearch): Promise<CorpusResult> {
+  const { plan, options, driver, runner } = search;
+  if (plan.corpus.length === 0 || !driver.isMine(0)) return NO_CORPUS;
+  return driver.once(
+    JOURNAL_ENTRIES.corpus(),
+    () => replayCorpus(search, runner),
+    ({ stuck }) => stuck === null || storesUnjudgedWork(options),
+  );
+}
 
-  private get ending(): NonNullable<Replayed['stuck']> {
-    return { fault: 'limit', why: String(this.options.signal?.reason) };
-  }
+/** Each job takes the next batch of this shard, until no further batch is wanted. */
+async function runBatches(search: RunningSearch, { runs }: SearchSize, tally: Tally): Promise<void> {
+  const { generator, plan, options, driver, runner } = search;
+  const batches = new Batches(generator, plan, runner);
+  const maxRuns = runs ?? Number.POSITIVE_INFINITY;
+  // The time budget does not cut the role's default short.
+  const minRuns = plan.runs === null ? defaultRuns(search) : 0;
 
-  /** Starts the target once if no named case has. Returns why nothing can be played; null if something can. */
-  private async startTarget(): Promise<Replayed['stuck']> {
-    const { role, options, notes } = this;
-    if (this.isEnded) return this.ending;
-    if (notes.hopeless !== null) return { fault: 'limit', why: notes.hopeless };
-    if (notes.identity !== null) return null;
-    const trial = role.open({ ...options, name: 'search' }, notes.learnt);
-    try {
-      await unlessEnded(introduced(role, trial, notes), options.signal);
-      notes.now = trial.now();
-      return null;
-    } catch (error) {
-      if (!isError(error)) throw error;
-      return { fault: error instanceof CouldNotRun ? error.fault : 'target', why: error.message };
-    } finally {
-      await trial.end();
-    }
-  }
+  // The second of three shards has the batches 1, 4, 7 and so on. `turn` counts the batches of this shard from 0.
+  const { index: shard, of: shards } = options.part ?? { index: 1, of: 1 };
+  const batchAt = (turn: number): number => shard - 1 + turn * shards;
+  const isWanted = (batch: number): boolean => {
+    const firstRun = batch * batchSize(plan);
+    return !tally.isOver && firstRun < maxRuns && (firstRun < minRuns || options.isOutOfTime?.() !== true);
+  };
 
-  private extent(isKnown: boolean): Extent {
-    const { generator, plan, notes } = this;
-    const { isDriven, learnt } = notes;
-    if (!isKnown) return { runs: plan.runs ?? 1, isDriven, whyNot: null };
-    const whyNot = plan.runs === 0 ? null : (generator.whyNot?.(learnt, isDriven) ?? null);
-    if (plan.isDefault && whyNot !== null) return { runs: 0, isDriven, whyNot };
-    const isOpenEnded = plan.runs === null && this.options.isOutOfTime !== undefined;
-    return { runs: isOpenEnded ? null : (plan.runs ?? this.defaultRuns), isDriven, whyNot };
-  }
-
-  private get defaultRuns(): number {
-    const { learnt, isDriven } = this.notes;
-    const { depth, isDefault } = this.plan;
-    const usual = this.generator.defaultRuns(learnt, isDriven);
-    return isDefault ? usual : Math.max(usual, batchSize(this.plan)) * 2 ** Math.max(0, depth - SEARCH_DEFAULTS.depth);
-  }
-
-  /** The first shard plays the corpus. A schedule of which no fault strikes any more has shown nothing. */
-  private async replayed(driver: Driver, player: SchedulePlayer): Promise<Replayed> {
-    if (this.plan.corpus.length === 0 || !driver.isMine(0)) return NO_CORPUS;
+  const runBatchOnce = (batch: number, reuse: ReuseSlot): Promise<readonly Outcome[]> => {
+    const count = Math.min(batchSize(plan), maxRuns - batch * batchSize(plan));
+    const shouldStop = (): boolean => tally.isOver || isAborted(options);
+    const belongsInJournal = (outcomes: readonly Outcome[]): boolean =>
+      outcomes.length === count && !isAborted(options) && (storesUnjudgedWork(options) || outcomes.every(hasVerdict));
     return driver.once(
-      KEPT.corpus(),
-      () => this.playCorpus(player),
-      ({ stuck }) => stuck === null || this.isWholePart,
+      JOURNAL_ENTRIES.batch(batch),
+      () => batches.run(batch, count, reuse, shouldStop),
+      belongsInJournal,
     );
-  }
+  };
 
-  private async playCorpus(player: SchedulePlayer): Promise<Replayed> {
-    const { onDrawnSchedule } = this.options;
-    const whyNot = onDrawnSchedule && this.generator.whyNot?.(this.notes.learnt, this.notes.isDriven);
-    if (whyNot) return { found: [], stuck: { fault: 'limit', why: whyNot } };
-    const found: FoundScheduleResult[] = [];
-    let stuck: Replayed['stuck'] = null;
-    for (const [index, saved] of this.plan.corpus.entries()) {
-      if (needsPowerLoss(saved) && this.options.powerLoss === undefined) {
-        stuck ??= { fault: 'limit', why: 'a saved schedule was found with --power-loss, and shows nothing without it' };
-        continue;
-      }
-      const play = await player.play(`saved-${index + 1}`, saved);
-      onDrawnSchedule?.(play);
-      const { verdict } = play.result;
-      const label = play.broken.find((each) => saved.breaks.includes(each)) ?? play.broken[0];
-      noteRemarks(this.notes, play.remarks);
-      if (label !== undefined) found.push(player.finding(label, null, play));
-      else if (verdict.verdict === 'could not run') stuck ??= { fault: verdict.fault, why: verdict.why };
-      else if (verdict.verdict === 'not applicable') stuck ??= { fault: 'limit', why: verdict.why };
-      else if (onDrawnSchedule === undefined && saved.steps.length > 0 && play.schedule.steps.length === 0)
-        stuck ??= { fault: 'limit', why: `the target no longer makes the calls of ${scheduleText(saved.steps)}` };
+  const addToTally = inOrder((outcomes: readonly Outcome[]) => tally.add(outcomes));
+  let nextTurn = 0;
+  const job = async (reuse: ReuseSlot): Promise<void> => {
+    while (isWanted(batchAt(nextTurn))) {
+      const turn = nextTurn++;
+      const outcomes = await runBatchOnce(batchAt(turn), reuse);
+      // A schedule that the abort has cut short says nothing about the target.
+      addToTally(turn, isAborted(options) ? outcomes.filter(hasVerdict) : outcomes);
+      options.onSearchProgress?.(tally.finished, runs, tally.failures.length);
+      if (isAborted(options)) return;
     }
-    return { found, stuck };
-  }
-
-  private async playBatches(driver: Driver, player: SchedulePlayer, { runs }: Extent, tally: Tally): Promise<void> {
-    const { part, isOutOfTime, searching } = this.options;
-    const batches = new Batches(this.generator, this.plan, player);
-    const size = batchSize(this.plan);
-    const stride = part?.of ?? 1;
-    const atLeast = this.plan.runs === null ? this.defaultRuns : 0;
-    const done = new Map<number, readonly Outcome[]>();
-    let next = (part?.index ?? 1) - 1;
-    let due = next;
-    const isWanted = (batch: number): boolean =>
-      !tally.isOver &&
-      batch * size < (runs ?? Number.POSITIVE_INFINITY) &&
-      (batch * size < atLeast || isOutOfTime?.() !== true);
-    const job = async (spare: Spare): Promise<void> => {
-      while (isWanted(next)) {
-        const batch = next;
-        next += stride;
-        const count = Math.min(size, (runs ?? Number.POSITIVE_INFINITY) - batch * size);
-        const play = () => batches.played(batch, count, spare, () => tally.isOver || this.isEnded);
-        const isFinal = (all: readonly Outcome[]) =>
-          all.length === count && (this.isWholePart || (!this.isEnded && all.every(isJudged)));
-        const outcomes = await driver.once(KEPT.batch(batch), play, isFinal);
-        done.set(batch, this.isEnded ? outcomes.filter(isJudged) : outcomes);
-        for (; done.has(due); due += stride) {
-          tally.add(done.get(due) ?? []);
-          done.delete(due);
-        }
-        searching?.(tally.played, runs, tally.failures.length);
-        if (this.isEnded) return;
-      }
-    };
-    const spares = Array.from({ length: driver.jobs }, () => new Spare());
-    await driver.each(spares, (spare) => job(spare).finally(() => spare.end()));
-    if (this.isEnded && !tally.isOver) tally.stuck = this.ending;
-  }
+  };
+  const slots = Array.from({ length: driver.jobs }, () => new ReuseSlot());
+  await driver.each(slots, (reuse) => job(reuse).finally(() => reuse.end()));
+  if (isAborted(options) && !tally.isOver) tally.block(blockerOfAbort(options));
 }
 
-const isJudged = ({ verdict }: Outcome): boolean => verdict.verdict !== 'could not run';
+/** Returns a function that takes numbered values in any order, and passes them on to `consume` in the order 0, 1, 2 and so on. */
+function inOrder<Value extends object>(consume: (value: Value) => void): (index: number, value: Value) => void {
+  const waiting = new Map<number, Value>();
+  let nextIndex = 0;
+  return (index, value) => {
+    waiting.set(index, value);
+    for (let next = waiting.get(nextIndex); next !== undefined; next = waiting.get(nextIndex)) {
+      waiting.delete(nextIndex++);
+      consume(next);
+    }
+  };
+}
+
+/** After an abort, the failure is reported as it was found, and a resumed run shrinks it. */
+async function shrinkOnce({ options, driver, runner }: RunningSearch, failure: Failure): Promise<FoundScheduleResult> {
+  if (isAborted(options)) return runner.describeFailure(failure.label, failure.run, failure);
+  return driver.once(
+    JOURNAL_ENTRIES.failure(failure.run),
+    () => runner.shrinkAndConfirm(failure),
+    () => !isAborted(options),
+  );
+}

@@ -18,6 +18,6 @@ export const candidatesOf = (role: Role, { only, cutsPower }: Selection): readon
 
 /** Whether a candidate stays in the run, after what the first case has learnt about the target. A named case always stays. */
 export function staysInRun(role: Role, { only }: Selection, candidate: CaseRow, learnt: object): boolean {
-  if (only === undefined) return role.isAsked?.(candidate, learnt) ?? true;
+  if (only === undefined) return role.isInProfile?.(candidate, learnt) ?? true;
   return only.includes(candidate.id) || role.isInShortRun?.(candidate, learnt) === true;
 }

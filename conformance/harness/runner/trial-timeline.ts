@@ -1,4 +1,13 @@
-/** What a trial recorded, as a timeline: for looking at a failed case. */
+/**
+ * Turns the trace of a trial into the timeline that a report draws, in four steps:
+ *
+ * 1. It selects the observations: those of the transaction that has violated a property, or all of them if no property was violated.
+ * 2. It finds the *witnesses* of the violation, such as the commit at one service and the abort at another, which the report marks.
+ * 3. It marks the observations that the role does not show as details, which a report folds away.
+ * 4. It inserts the first failed check as an event. If the witnesses show the failure already, it cuts the uneventful end off instead.
+ *
+ * A `seq` is the position of an observation in the whole trace. An *index* is a position in the timeline, which may have fewer events.
+ */
 
 import { childOf, type Observation } from '../../../model/observation.ts';
 import { withCauses } from '../../../properties/derived-causes.ts';
@@ -10,111 +19,144 @@ import type { Timeline, TimelineEvent } from '../../../properties/results/timeli
 import { timelineOf } from '../../../properties/timeline.ts';
 import type { Check } from '../trial.ts';
 import type { Recorder, Violation } from './recorder.ts';
-import { type Telling, withoutTrial } from './schedule-lines.ts';
+import { nameInComposite, type TraceFormat, withoutTrialName } from './schedule-lines.ts';
 
-/** In HOLD a log may be asked thousands of times. */
-const MOST_EVENTS = 1_000;
+/** A participant that waits for a decision may ask the log thousands of times, so only the last events are kept. */
+const MAX_EVENTS = 1_000;
+/** A longer text of a check would leave no room for the steps that led to the check. */
+const MAX_CHECK_CHARACTERS = 200;
 
-/** A longer sentence would leave no room for the steps that led to it. */
-const MAX_SAW = 200;
+/** A failed check that is drawn just before the observation with the number `beforeSeq`. */
+interface PlacedCheck extends Pick<Check, 'clause' | 'saw'> {
+  readonly beforeSeq: number;
+}
 
-/**
- * The first of `failures` is marked in its place, unless a step of the trace shows a violation. The observations that
- * their reasons name are steps in any case, also if they are about another composite.
- */
 export function trialTimeline(
   recorder: Pick<Recorder, 'trace' | 'violations' | 'properties' | 'judgement'>,
-  telling: Telling,
+  format: TraceFormat,
   failures: readonly Check[] = [],
 ): Timeline {
-  const needed = [...new Set(failures.flatMap(({ reason }) => reason?.events ?? []))];
-  const { trace, violations, properties, judgement } = recorder;
-  const violation = clearest(violations);
-  /** Properties judge one composite. Without a violation, what failed may lie in any of them. */
-  const composites = new Set([violation?.composite, ...needed.map((seq) => trace[seq]?.composite)]);
-  const about = violation === undefined ? trace : trace.filter(({ composite }) => composites.has(composite));
-  const isOne = new Set(about.map(({ composite }) => composite)).size < 2;
-  const completing = violation === undefined ? undefined : trace[violation.seq];
-  const other =
-    violation === undefined || completing === undefined
-      ? undefined
-      : violation.otherSeq !== undefined
-        ? trace[violation.otherSeq]
-        : otherHalfOf(
-            property(violation.property),
-            completing,
-            about.filter(({ seq, composite }) => seq < violation.seq && composite === violation.composite),
-          );
-  const timeline = timelineOf(withCauses(isOne ? about : about.map(named)), {
-    properties: isOne ? properties : [],
+  const { trace, properties, judgement } = recorder;
+  const violation = violationToShow(recorder.violations);
+  // An observation that the diagnosis of a failure cites is always shown, also if it belongs to another transaction.
+  const citedSeqs = new Set(failures.flatMap(({ reason }) => reason?.events ?? []));
+  const selected = selectObservations(trace, violation, citedSeqs);
+  const witnesses = violation === undefined ? [] : witnessesOf(violation, trace);
+
+  // A property judges one transaction, so a timeline of several has no verdicts. The timeline gets one event for each selected observation.
+  const isOneComposite = new Set(selected.map(({ composite }) => composite)).size < 2;
+  const plain = timelineOf(withCauses(isOneComposite ? selected : selected.map(withQualifiedNames)), {
+    properties: isOneComposite ? properties : [],
     judgement,
     clock: 'ms',
-    witnesses: [other, completing].filter((each) => each !== undefined),
+    witnesses,
   });
-  const events = timeline.events.map((event, index): TimelineEvent => {
-    const each = about[index];
-    const { isDetail: _, ...rest } = event;
-    if (each === undefined || !(telling.isShown(each, about, index) || needed.includes(each.seq)))
-      return { ...rest, isDetail: true };
-    const words = telling.sentenceOf?.(each);
-    return words === undefined || words === eventWords(each) ? rest : { ...rest, text: words };
+  const events = plain.events.map((event, index) => {
+    const observation = selected[index];
+    const isShown =
+      observation !== undefined && (format.isShown(observation, selected, index) || citedSeqs.has(observation.seq));
+    return isShown ? asStep(event, observation, format) : asDetail(event);
   });
-  const [failed] = failures
-    .filter(({ clause }) => !isPropertyId(clause))
-    .map(({ clause, saw, byMonitor, after = trace.length }) => {
-      /** A monitor judges an answer before it is recorded. */
-      return { clause, saw, after: after + Number(byMonitor === true && trace[after]?.type === 'child.receipt') };
-    })
-    .sort((a, b) => a.after - b.after);
-  if (failed !== undefined && (completing === undefined || completing.type === 'run.ended'))
-    return lastEvents(withCheck({ ...timeline, events }, failed), MOST_EVENTS);
-  return lastEvents({ ...timeline, events: untilSeen(events, timeline.witnesses.at(-1)) }, MOST_EVENTS);
+  const timeline = { ...plain, events };
+
+  // A violation that only the end of the run completes, such as a payment that never came, has no step that shows it.
+  const completing = witnesses.at(-1);
+  const isShownByWitnesses = completing !== undefined && completing.type !== 'run.ended';
+  const check = isShownByWitnesses ? undefined : earliestCheck(failures, trace);
+  return lastEvents(check === undefined ? withoutQuietEnd(timeline) : withCheck(timeline, check), MAX_EVENTS);
 }
 
-/** The check as an event, at the party that was heard of last. A long wait after it must not push it out. */
-function withCheck(
-  timeline: Timeline,
-  { clause, saw, after }: Pick<Check, 'clause' | 'saw'> & { readonly after: number },
-): Timeline {
-  const { events, parties } = timeline;
-  const before = events.filter(({ seq }) => seq < after);
-  const place = before.length;
-  const last = before.at(-1) ?? events[0];
-  if (last === undefined) return timeline;
-  const { party } = before.findLast((each) => parties[each.party]?.role !== 'log') ?? last;
-  const text = saw.length > MAX_SAW ? `a check of ${clause} fails` : withoutTrial(saw);
-  const later = events
-    .slice(place, place + MOST_EVENTS / 2)
-    .map((each) => (each.cause === undefined || each.cause < place ? each : { ...each, cause: each.cause + 1 }));
-  const check: TimelineEvent = { seq: last.seq, at: last.at, party, kind: 'fault', text, isOfAll: true };
-  return { ...timeline, events: [...before, check, ...later], witnesses: [place] };
-}
-
-/** Of a judged history the first contradiction: later ones are answers that only report its result. */
-function clearest(violations: readonly Violation[]): Violation | undefined {
+/**
+ * Monitors report violations in the order of the trace, so the first one is shown. A check of a whole history reports them in any order.
+ * Its earliest contradiction is shown then, since the later ones are only responses that pass the result on.
+ */
+function violationToShow(violations: readonly Violation[]): Violation | undefined {
   const [first] = violations;
-  if (first?.otherSeq === undefined) return first;
+  const isFromHistoryCheck = first?.otherSeq !== undefined;
+  if (!isFromHistoryCheck) return first;
   return violations.filter(({ composite }) => composite === first.composite).sort((a, b) => a.seq - b.seq)[0];
 }
 
-/** After a violation the case only asks how it ends, unless something more happens. */
-function untilSeen(events: readonly TimelineEvent[], violation: number | undefined): readonly TimelineEvent[] {
-  if (violation === undefined) return events;
-  return events.slice(
-    0,
-    Math.max(
-      violation,
-      events.findLastIndex(({ isDetail }) => isDetail !== true),
-    ) + 1,
-  );
+function selectObservations(
+  trace: readonly Observation[],
+  violation: Violation | undefined,
+  citedSeqs: ReadonlySet<number>,
+): readonly Observation[] {
+  if (violation === undefined) return trace;
+  const composites = new Set([violation.composite, ...[...citedSeqs].map((seq) => trace[seq]?.composite)]);
+  return trace.filter(({ composite }) => composites.has(composite));
 }
 
-/** A child's name is its own only within its composite. */
-function named(each: Observation): Observation {
-  const inFull = (child: string) => `${child} in ${withoutTrial(each.composite)}`;
-  if (each.type === 'composite.issued')
-    return { ...each, children: each.children.map((one) => ({ ...one, child: inFull(one.child) })) };
-  const child = childOf(each);
-  if (child === undefined) return each;
-  return { ...each, child: inFull(child), party: each.role === 'child' ? inFull(each.party) : each.party };
+/** Returns the observation that completes the violation, after the earlier observation that it contradicts, if there is one. */
+function witnessesOf(violation: Violation, trace: readonly Observation[]): readonly Observation[] {
+  const completing = trace[violation.seq];
+  if (completing === undefined) return [];
+  const earlier = trace.filter(({ seq, composite }) => seq < violation.seq && composite === violation.composite);
+  const contradicted =
+    violation.otherSeq === undefined
+      ? otherHalfOf(property(violation.property), completing, earlier)
+      : trace[violation.otherSeq];
+  return contradicted === undefined ? [completing] : [contradicted, completing];
+}
+
+/** A step has the role's own sentence for the observation, if the role has one. */
+function asStep(
+  { isDetail: _, ...event }: TimelineEvent,
+  observation: Observation,
+  format: TraceFormat,
+): TimelineEvent {
+  const text = format.sentenceOf?.(observation);
+  return text === undefined || text === eventWords(observation) ? event : { ...event, text };
+}
+
+const asDetail = ({ isDetail: _, ...event }: TimelineEvent): TimelineEvent => ({ ...event, isDetail: true });
+
+/** Returns the failed check of a clause that was made first. The checks of properties are shown by their witnesses instead. */
+function earliestCheck(failures: readonly Check[], trace: readonly Observation[]): PlacedCheck | undefined {
+  const place = ({ clause, saw, byMonitor, after: traceLength = trace.length }: Check): PlacedCheck => {
+    // A monitor checks a response before the response is recorded as a receipt. The reader should see the response first.
+    const isAboutNextObservation = byMonitor === true && trace[traceLength]?.type === 'child.receipt';
+    return { clause, saw, beforeSeq: isAboutNextObservation ? traceLength + 1 : traceLength };
+  };
+  const placed = failures.filter(({ clause }) => !isPropertyId(clause)).map(place);
+  return placed.sort((a, b) => a.beforeSeq - b.beforeSeq)[0];
+}
+
+/** Inserts the check as the only witness. It is drawn at the party that has acted last, unless that is the decision log. */
+function withCheck(timeline: Timeline, { clause, saw, beforeSeq }: PlacedCheck): Timeline {
+  const { events, parties } = timeline;
+  const earlier = events.filter(({ seq }) => seq < beforeSeq);
+  const checkIndex = earlier.length;
+  const previous = earlier.at(-1) ?? events[0];
+  if (previous === undefined) return timeline;
+  const { party } = earlier.findLast((each) => parties[each.party]?.role !== 'log') ?? previous;
+  const text = saw.length > MAX_CHECK_CHARACTERS ? `a check of ${clause} fails` : withoutTrialName(saw);
+  const check: TimelineEvent = { seq: previous.seq, at: previous.at, party, kind: 'fault', text, isOfAll: true };
+
+  // The `cause` of an event is an index, and the check moves all later events back by one.
+  const withShiftedCause = (event: TimelineEvent): TimelineEvent =>
+    event.cause === undefined || event.cause < checkIndex ? event : { ...event, cause: event.cause + 1 };
+  // Only the last events of a timeline are kept, so a long wait after the check is cut, or it would push the check out.
+  const later = events.slice(checkIndex, checkIndex + MAX_EVENTS / 2).map(withShiftedCause);
+  return { ...timeline, events: [...earlier, check, ...later], witnesses: [checkIndex] };
+}
+
+/** After a violation, a case mostly just asks how the transaction has ended. This drops the details after the last witness or step. */
+function withoutQuietEnd(timeline: Timeline): Timeline {
+  const { events, witnesses } = timeline;
+  const lastWitnessIndex = witnesses.at(-1);
+  if (lastWitnessIndex === undefined) return timeline;
+  const lastStepIndex = events.findLastIndex(({ isDetail }) => isDetail !== true);
+  return { ...timeline, events: events.slice(0, Math.max(lastWitnessIndex, lastStepIndex) + 1) };
+}
+
+/** Adds the transaction to each name of a child in the observation. */
+function withQualifiedNames(observation: Observation): Observation {
+  const qualify = (child: string): string => nameInComposite(child, observation.composite);
+  if (observation.type === 'composite.issued')
+    return { ...observation, children: observation.children.map((each) => ({ ...each, child: qualify(each.child) })) };
+  const child = childOf(observation);
+  if (child === undefined) return observation;
+  const party = observation.role === 'child' ? qualify(observation.party) : observation.party;
+  return { ...observation, child: qualify(child), party };
 }

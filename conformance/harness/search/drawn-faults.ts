@@ -1,4 +1,4 @@
-/** Faults for a drawn scenario. They are chosen while the calls arrive, so no play is spent on learning the calls. */
+/** Faults for a drawn scenario. They are chosen while the calls arrive, so no run is spent on finding out what the calls are. */
 import type { Dice } from './dice.ts';
 import type { FaultKind } from './faults.ts';
 import { Injector } from './injector.ts';
@@ -7,7 +7,11 @@ import { Injector } from './injector.ts';
 const RATES = [0.02, 0.05, 0.12, 0.25] as const;
 /** Recovery goes wrong more often than the usual path, so the calls that follow a fault get the next one more often. */
 const AFTERMATH = { calls: 4, rate: 0.3, killWeight: 4 } as const;
-/** A long run gets `depth` more faults for every so many calls. */
+/** The chance that a fault at a retry is the same as the fault before, as in an outage. */
+const SAME_FAULT_AGAIN = 0.4;
+/** The share of the kinds of fault that a schedule may use. Each schedule has one of these. */
+const ENABLED_SHARES = [0.3, 0.6, 1] as const;
+/** A long run gets `depth` more faults each time that it has made this many calls. */
 const CALLS_PER_ROUND = 30;
 
 export class DrawingInjector extends Injector<string> {
@@ -24,22 +28,22 @@ export class DrawingInjector extends Injector<string> {
     this.dice = dice;
     this.depth = depth;
     this.rate = dice.one(RATES);
-    const share = dice.one([0.3, 0.6, 1]);
+    const share = dice.one(ENABLED_SHARES);
     this.enabled = new Set(Object.keys(kinds).filter(() => dice.chance(share)));
   }
 
   protected override planned(_id: string, call: string, faults: readonly string[]): string | undefined {
-    const { dice, points, struck, kinds } = this;
-    const menu = faults.filter((name) => this.enabled.has(name));
+    const { dice, points, injectedAt, kinds } = this;
+    const possible = faults.filter((name) => this.enabled.has(name));
     const allowed = this.depth * (1 + Math.floor(points.length / CALLS_PER_ROUND));
-    if (menu.length === 0 || struck.length >= allowed) return undefined;
-    const last = struck.at(-1);
+    if (possible.length === 0 || injectedAt.length >= allowed) return undefined;
+    const last = injectedAt.at(-1);
     const isRetry = last !== undefined && points[last]?.call === call;
     const isAftermath = isRetry || (last !== undefined && points.length - last <= AFTERMATH.calls);
     if (!dice.chance(isAftermath ? AFTERMATH.rate : this.rate)) return undefined;
-    const again = this.played.at(-1)?.fault;
-    if (isRetry && again !== undefined && menu.includes(again) && dice.chance(0.4)) return again;
-    return dice.weighted(menu, (name) => {
+    const again = this.injected.at(-1)?.fault;
+    if (isRetry && again !== undefined && possible.includes(again) && dice.chance(SAME_FAULT_AGAIN)) return again;
+    return dice.weighted(possible, (name) => {
       const { weight = 1, kills = false } = kinds[name] ?? {};
       return isAftermath && kills ? weight * AFTERMATH.killWeight : weight;
     });

@@ -1,25 +1,17 @@
 /**
- * Drives every search. A strategy chooses the schedules: the whole tree of faults, or walks and drawn scenarios. The driver
- * runs them side by side, deals them out to shards, keeps what they show in the journal, and confirms what fails. So a result
- * depends on the plays alone, and the same search over a full journal plays nothing.
+ * Does the chores of every search, whichever schedules that search chooses: it runs work side by side, shares work out among shards, and
+ * stores finished work in the journal of the run. So the same search over a full journal runs nothing, and has the same result.
  */
 import type * as z from 'zod';
 import type { Journal } from '../../../sims/run/campaign/journal.ts';
 import type { Part } from '../../../sims/run/campaign/parts.ts';
 import { pooled } from './pooled.ts';
 
-export interface Strategy<Failure, Finding> {
-  /** Plays its schedules, and returns one failure for each label that they broke. */
-  explore(): Promise<readonly Failure[]>;
-  /** Shrinks a failure by `shrink.ts`, confirms it by `confirmed`, and describes it. */
-  examine(failure: Failure): Promise<Finding | undefined>;
-}
-
 export interface DriverOptions {
-  /** How many schedules are played at once; absent: 1. */
+  /** How many schedules run at once. The default is 1. */
   readonly jobs?: number;
   readonly journal?: Journal | undefined;
-  /** This machine's shard; absent: it plays all. */
+  /** This machine's shard. Without it, the machine does all the work. */
   readonly part?: Part | undefined;
 }
 
@@ -28,6 +20,10 @@ export interface Entry<Value> {
   readonly key: string;
   readonly schema: z.ZodType<Value>;
 }
+
+/** Shards get numbered work in turn: the second of three shards has the numbers 1, 4, 7 and so on. */
+export const belongsToShard = (workNumber: number, shard: Part | undefined): boolean =>
+  shard === undefined || workNumber % shard.of === shard.index - 1;
 
 export class Driver {
   readonly jobs: number;
@@ -38,18 +34,16 @@ export class Driver {
     this.jobs = options.jobs ?? 1;
   }
 
-  async search<Failure, Finding>(strategy: Strategy<Failure, Finding>): Promise<readonly Finding[]> {
-    return this.each(await strategy.explore(), (failure) => strategy.examine(failure));
-  }
-
-  each<Item, Result>(items: readonly Item[], work: (item: Item) => Promise<Result | undefined>) {
+  /** Does the work for each item, `jobs` at a time. Returns the results that are not undefined, in the order of the items. */
+  each<Item, Result>(
+    items: readonly Item[],
+    work: (item: Item) => Promise<Result | undefined>,
+  ): Promise<readonly Result[]> {
     return pooled(items, this.jobs, work);
   }
 
-  /** Whether the work with this number, counted from 0, is dealt to this shard. */
-  isMine(lot: number): boolean {
-    const { part } = this.options;
-    return part === undefined || lot % part.of === part.index - 1;
+  isMine(workNumber: number): boolean {
+    return belongsToShard(workNumber, this.options.part);
   }
 
   recalled<Value>({ key, schema }: Entry<Value>): Value | undefined {
@@ -68,29 +62,4 @@ export class Driver {
     if (value !== undefined && isFinal(value)) this.options.journal?.keep(entry.key, value);
     return value;
   }
-}
-
-export interface Confirmed<Candidate, Run> {
-  readonly candidate: Candidate;
-  readonly failing: readonly Run[];
-  readonly replays: number;
-}
-
-/**
- * Plays each candidate again, until one fails every time; otherwise the one that failed most often is returned. `replay`
- * gives the runs of one candidate that could be had.
- */
-export async function confirmed<Candidate, Run>(
-  candidates: Iterable<Candidate> | AsyncIterable<Candidate>,
-  replay: (candidate: Candidate) => Promise<readonly Run[]>,
-  fails: (run: Run) => boolean,
-): Promise<Confirmed<Candidate, Run> | undefined> {
-  let best: Confirmed<Candidate, Run> | undefined;
-  for await (const candidate of candidates) {
-    const runs = await replay(candidate);
-    const failing = runs.filter(fails);
-    if (best === undefined || failing.length > best.failing.length) best = { candidate, failing, replays: runs.length };
-    if (failing.length === runs.length) break;
-  }
-  return best;
 }

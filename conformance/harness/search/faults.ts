@@ -10,7 +10,7 @@ export interface FaultKind {
   readonly text: string;
   /** It ends the target's process. The walks favour a kill soon after another fault, also after another kill. */
   readonly kills?: true;
-  /** How often it is drawn, relative to the others at a call; absent: 1. Give less to a fault that is slow to play. */
+  /** How often it is drawn, relative to the others at a call; the default is 1. Give less to a fault that is slow to run. */
   readonly weight?: number;
   /** Where pruning of the tree keeps it as the second fault, at a call that the run without faults makes too. */
   readonly inPairs?: 'always' | 'at a retry';
@@ -22,9 +22,9 @@ export interface CallFault<OwnReply extends string = never> extends FaultKind {
   readonly effect: 'now' | 'late' | 'never' | 'refusal';
   /** What is held back for a while. */
   readonly delay?: 'request' | 'reply';
-  /** What the caller gets. A number is an error in place of the true answer, which each protocol says in its own way. */
+  /** What the caller gets: the `true` response, half of it, or none. A number is an error in place of the true answer, which each protocol says in its own way. */
   readonly reply: 'true' | 'cut' | 'none' | number | OwnReply;
-  /** It strikes the retries too, and counts as one fault. */
+  /** It hits the retries too, and counts as one fault. */
   readonly lasts?: true;
   /** The tree tries it at calls that only read, too. */
   readonly atReads?: true;
@@ -39,7 +39,7 @@ export const NO_FAULT: CallFault = { effect: 'now', reply: 'true', text: '' };
 
 const [kills, lasts, atReads, inPairs] = [true, true, true, 'always'] as const;
 
-/** What only some providers do. The call goes as the row says, and the provider's state makes the difference. */
+/** The faults that only some providers have. The call goes as the row says, and the provider's mock adds what the comment describes. */
 const QUIRK_FAULTS = {
   /**
    * The request takes effect and gets 500, and so does every repeat under its key. A correct program keeps the key, and
@@ -307,6 +307,7 @@ export type FaultName =
   | keyof typeof STATEMENT_FAULTS;
 
 export const CALL_FAULT_NAMES = Object.keys(CALL_FAULTS) as readonly CallFaultName[];
+/** The order is that in which `test effects` tries and reports faults. */
 export const FAULT_NAMES: readonly FaultName[] = [
   ...(Object.keys(FLOW_FAULTS) as FlowFaultName[]),
   ...(Object.keys(CLIENT_FAULTS) as ClientFaultName[]).filter((name) => name !== 'kill-at-exit'),

@@ -1,20 +1,20 @@
 /**
  * What a role gives so that it is searched. A generated schedule is a scenario and a list of faults, both JSON. The role
- * makes a case of it, which the runner plays like a named one: `open`, `start`, `notApplicable`, `play`, `end`. Budgets,
+ * makes a case of it, which the runner runs like a named one: `open`, `start`, `notApplicable`, `run`, `end`. Budgets,
  * jobs, shards, shrinking, confirming, saving, replay and reports belong to the runner.
  *
- * The runner plays each base without faults, and then single faults, pairs and triples at the calls that it made. In a
+ * The runner runs each base scenario without faults, and then single faults, pairs and triples at the calls that it made. In a
  * drawn scenario it chooses the faults while the calls arrive, often several in a row, and records them for the replay.
  *
  * - **Verdicts** come from `trial.check` alone, as in any case. A generated case cannot know the right ending, so it lets
  *   the faults stop, waits until the target has settled, and asks the monitors. Failures with the same first clause are
- *   reported once. A case throws nothing if a fault does not strike: the injector records that.
- * - **Real time.** A check that more time could mend has `mayBeLate`, and waits are multiplied by `trial.slower`. Such a
+ *   reported once. A case throws nothing if a fault is not injected: the injector records that.
+ * - **Real time.** A check that more time could mend has `mayBeLate`, and waits are multiplied by `trial.timeoutFactor`. Such a
  *   failure counts only if it comes again with more time. Schedules run side by side if `target.severalAtOnce`.
  * - **Kills** are faults that the role offers at a call (before the effect, after it), only if `target.cannotCrash` is
  *   null. Calls that the target makes while it recovers are calls like all others, so kills during recovery, and a fault
  *   followed by a kill, need nothing more. A moment without a call is a point too: `injector.at('s1 waits', ['kill'])`.
- * - **Speed.** `trial.name` is unique in a run, so ids that begin with it never meet. See `TrialOptions.spare` for one
+ * - **Speed.** `trial.name` is unique in a run, so ids that begin with it never meet. See `TrialOptions.reuse` for one
  *   process that serves many schedules.
  */
 import type * as z from 'zod';
@@ -38,38 +38,38 @@ export interface ScheduleGenerator<Scenario, Case, Learnt> {
   readonly faults: Readonly<Record<string, FaultKind>>;
   /** Further faults, which a given schedule may have, and the search never draws. */
   readonly givenFaults?: Readonly<Record<string, FaultKind>>;
-  /** How many schedules a run plays by default. `isDriven`: the target has the virtual clock. */
-  defaultRuns(learnt: Learnt, isDriven: boolean): number;
-  /** Why no schedule can be played against the target; null or absent if they can. A default run then says so, and has no search. */
-  whyNot?(learnt: Learnt, isDriven: boolean): string | null;
-  /** So many schedules run at once in real time, unless `--jobs` says more; absent: 4. */
+  /** How many schedules a search has by default. */
+  defaultRuns(learnt: Learnt, hasVirtualClock: boolean): number;
+  /** Why no schedule can run against the target; null or absent if they can. A default run then says so, and has no search. */
+  whyNot?(learnt: Learnt, hasVirtualClock: boolean): string | null;
+  /** How many schedules run at once in real time, unless `--jobs` says more. The default is 4. */
   readonly realTimeJobs?: number;
-  /** Real ms for shrinking one failure, if each play takes seconds; absent: 20 s. */
+  /** The real time for shrinking one failure, if each run takes seconds. The default is 20 s. */
   readonly shrinkingMs?: number;
   /** Only of a role whose schedules release 0.1.0 has saved. */
   readonly version1?: Version1<Scenario, unknown>;
-  /** A few small scenarios, whose trees of faults get about half of the schedules. Only those that the target can play. */
-  bases(learnt: Learnt): readonly Scenario[];
-  /** An unusual scenario that the target can play. */
+  /** A few small scenarios, whose trees of faults get about half of the schedules. Only those that the target supports. */
+  baseScenarios(learnt: Learnt): readonly Scenario[];
+  /** An unusual scenario that the target supports. */
   draw(dice: Dice, learnt: Learnt): Scenario;
   /**
    * Simpler scenarios, the boldest first (half of the sagas, then one less, then plain ids); none for the simplest. What
-   * remains must keep its name in the calls, so that the faults still strike.
+   * remains must keep its name in the calls, so that the faults are still injected.
    */
   smaller(scenario: Scenario): readonly Scenario[];
   /**
    * Schedules of one fault that may fail like `steps`, the likeliest first. Leaving faults out does not find them if one
-   * fault only leads to the call at which the other strikes.
+   * fault only leads to the call at which the other is injected.
    */
-  singles?(
+  singleFaults?(
     steps: FaultSchedule<string>,
     learnt: Learnt,
   ): readonly { scenario: Scenario; steps: FaultSchedule<string> }[];
   /**
-   * Called anew for every play. `title` says the scenario in a sentence, without the faults; the runner replaces `id`.
+   * Called anew for every run. `title` says the scenario in a sentence, without the faults; the runner replaces `id`.
    *
-   * The played parties ask `injector.at(call, faults)` once for each try of a call, with the faults that can strike there,
-   * and carry out the one that it returns. `call` is short, reads well in a report, and is the same in every play of the
+   * The simulated parties ask `injector.at(call, faults)` once for each try of a call, with the faults that are possible there,
+   * and carry out the one that it returns. `call` is short, reads well in a report, and is the same in every run of the
    * scenario whatever the order of arrival: "s2 charge", "s2 undo charge", never a key, an id of the trial or a time. Put
    * the instance first and a space behind it: calls that differ only in digits count as one kind, and the search spreads
    * over kinds. A fault that lasts is asked for once, and remembered by the role.

@@ -1,23 +1,23 @@
-/** One run's side of the search: it numbers the calls, says which fault is due, and records what was reached. */
+/** An `Injector` serves one run of a schedule. It numbers the target's calls, says which fault is due at each, and records both. */
 import type { FaultName, FaultSchedule, Injection } from './faults.ts';
 
-/** A moment of a run at which a fault can strike. */
+/** A moment of a run at which a fault can be injected. */
 export interface Point<Name extends string = FaultName> {
-  /** The same in every run that gets this far. */
+  /** The call and the number of its try, such as `post#2`. It is the same in every run that gets this far. */
   readonly id: string;
-  /** The same for all tries of one call. */
+  /** The name of the call, such as `post`, which is the same for all its tries. */
   readonly call: string;
   readonly faults: readonly Name[];
-  /** No further fault follows one at this point, and it is no part of the run's shape. */
+  /** Only for `test effects`. A fault at this point is never followed by another, and the point is ignored when runs are compared. */
   readonly isAlone?: true | undefined;
 }
 
 export class Injector<Known extends string = FaultName> {
   readonly points: Point<Known>[] = [];
-  /** For each fault that struck, the index of its point. */
-  readonly struck: number[] = [];
-  /** The faults that struck: the schedule that repeats this run. */
-  readonly played: Injection<Known>[] = [];
+  /** For each injected fault, the index of its point. */
+  readonly injectedAt: number[] = [];
+  /** The injected faults, which are the schedule that repeats this run. */
+  readonly injected: Injection<Known>[] = [];
   private readonly schedule: FaultSchedule<Known>;
   private readonly counts = new Map<string, number>();
 
@@ -25,7 +25,7 @@ export class Injector<Known extends string = FaultName> {
     this.schedule = schedule;
   }
 
-  /** Records a call at which `faults` could strike, and returns the one that the schedule has for it. */
+  /** Records a call at which `faults` could be injected, and returns the one of them that the schedule has for this try. */
   at<Name extends Known>(call: string, faults: readonly Name[]): Name | undefined {
     const count = (this.counts.get(call) ?? 0) + 1;
     this.counts.set(call, count);
@@ -33,14 +33,14 @@ export class Injector<Known extends string = FaultName> {
     const planned = this.planned(id, call, faults);
     const due = faults.find((name) => name === planned);
     if (due !== undefined) {
-      this.struck.push(this.points.length);
-      this.played.push({ at: id, fault: due });
+      this.injectedAt.push(this.points.length);
+      this.injected.push({ at: id, fault: due });
     }
     this.points.push({ id, call, faults });
     return due;
   }
 
-  /** The steps of the schedule at such calls. With it, a role can obey faults that it does not offer to the search. */
+  /** Returns the steps of the schedule at the matching calls. With those, a role can obey faults that it does not offer to the search. */
   stepsAt(calls: RegExp): FaultSchedule<Known> {
     return this.schedule.filter(({ at }) => calls.test(at));
   }

@@ -1,16 +1,17 @@
-/** A generated schedule as data, and the file that keeps one. */
+/** A generated schedule as data, and the JSON file in which a failing schedule is saved for a replay. */
 import * as z from 'zod';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Parsed, parsed } from '../../../model/input.ts';
 import { problemsOf } from '../../../model/json/schema-problems.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
+import { isObject } from '../../io/values.ts';
 import { POWER_FAULTS } from '../power/faults.ts';
 import type { FaultSchedule } from './faults.ts';
 import type { AnyGenerator } from './generator.ts';
 
 export interface Schedule {
   readonly scenario: unknown;
-  /** The faults, in the order in which they strike. */
+  /** The faults, in the order in which they are injected. */
   readonly steps: FaultSchedule<string>;
 }
 
@@ -20,6 +21,7 @@ export interface SavedSchedule extends Schedule {
   /** What the target was called, and the options that it needed. */
   readonly target: string;
   readonly options?: string | undefined;
+  /** The ids of the rules that the schedule broke when it was saved. */
   readonly breaks: readonly string[];
 }
 
@@ -31,7 +33,7 @@ export interface Searchable {
 
 const formatOf = (role: string): string => `composite-finality/${role}-schedule`;
 
-/** Derived from the content; also the name of the saved file. */
+/** Returns an id such as `sink-3fa90c12de`, from a digest of the content. The saved file has the same name. */
 export const scheduleId = (role: string, content: object): string =>
   `${role}-${actDigest(JSON.parse(JSON.stringify(content))).slice('sha256:'.length, 'sha256:'.length + 10)}`;
 
@@ -71,13 +73,13 @@ export function readSchedule(role: Searchable, value: unknown): Parsed<SavedSche
   return result.success ? parsed(result.data) : { ok: false, problems: problemsOf(result.error.issues, value) };
 }
 
-/** One that is written in code needs only its scenario and its steps. */
+/** Reads a schedule that a test gives in code. Such a schedule needs only its scenario and its steps. */
 export function readGivenSchedule(role: Searchable, given: Schedule | NamedSchedule): Parsed<SavedSchedule> {
-  const content = Object(given).schedule ?? given;
+  const content = (isObject(given) && 'schedule' in given ? given.schedule : undefined) ?? given;
   return readSchedule(role, { format: formatOf(role.name), version: 2, target: '', breaks: [], ...content });
 }
 
-/** It was found with `--power-loss`, and shows nothing without it. */
+/** True if the schedule was found with `--power-loss`, without which it shows nothing. */
 export const needsPowerLoss = ({ options = '' }: Pick<SavedSchedule, 'options'>): boolean =>
   /(^| )--power-loss( |$)/.test(options);
 
@@ -86,7 +88,7 @@ export interface NamedSchedule {
   readonly schedule: SavedSchedule;
 }
 
-/** The files of the failures that the search has found. Those of a corpus have their files already. */
+/** Returns a file for each failure that the search has found. A failure without a `run` comes from a file that exists already. */
 export function savedSchedules({ role, target, options, random }: ConformanceResult): readonly NamedSchedule[] {
   return (random?.found ?? []).flatMap(({ id, run, breaks = [], scenario, faults = [] }) => {
     const steps = faults.map(({ at, fault }) => ({ at, fault }));

@@ -1,62 +1,83 @@
-/** Shorter schedules that still fail. */
+/** Shrinks a failing schedule, as a property test shrinks its input: to fewer faults and a simpler scenario that still fail. */
 import type { FaultSchedule, Injection } from './faults.ts';
 import type { Schedule } from './saved.ts';
 
+/** One way of making a schedule simpler. It returns the candidates, the boldest first. */
+type Simplification = (schedule: Schedule) => readonly Schedule[];
+
 /**
- * Fewer faults and a simpler scenario, in turn, until neither can be had. `fails` returns the schedule with the faults
- * that struck, if it still fails. `singles`: schedules of one fault, to try when none of several can be left out.
+ * Applies each simplification for as long as it helps, and begins again until none does.
+ *
+ * - `smaller` returns simpler scenarios.
+ * - `stillFails` runs a candidate. If that fails, it returns the candidate with only those faults that were injected.
+ * - `singleFaults` returns schedules of one fault that may fail like the given faults.
  */
-export async function shrunkSchedule(
+export async function shrinkSchedule(
   schedule: Schedule,
   smaller: (scenario: unknown) => readonly unknown[],
-  fails: (schedule: Schedule) => Promise<Schedule | undefined>,
-  singles: (steps: Schedule['steps']) => readonly Schedule[] = () => [],
+  stillFails: (candidate: Schedule) => Promise<Schedule | undefined>,
+  singleFaults: (steps: Schedule['steps']) => readonly Schedule[] = () => [],
 ): Promise<Schedule> {
   const tried = new Set([JSON.stringify(schedule)]);
   const firstFailing = async (candidates: readonly Schedule[]): Promise<Schedule | undefined> => {
     for (const candidate of candidates) {
-      const { size } = tried;
-      const failing = tried.add(JSON.stringify(candidate)).size > size ? await fails(candidate) : undefined;
+      const key = JSON.stringify(candidate);
+      if (tried.has(key)) continue;
+      tried.add(key);
+      const failing = await stillFails(candidate);
       if (failing !== undefined) return failing;
     }
     return undefined;
   };
-  const simpler = ({ scenario, steps }: Schedule) => smaller(scenario).map((each) => ({ scenario: each, steps }));
-  const fewer = ({ scenario, steps }: Schedule) => withFewerFaults(steps).map((each) => ({ scenario, steps: each }));
-  /** A step that goes may take a call with it, so that the try at which a fault struck has a lower number. */
-  const simplerAndEarlier = ({ scenario, steps }: Schedule) =>
-    steps.flatMap((step, index) =>
-      step.at.endsWith('#1') ? [] : simpler({ scenario, steps: steps.with(index, oneTryEarlier(step)) }),
-    );
-  /** A single fault gives way only to the kinds that are listed before its own, which replay more reliably. */
-  const single = ({ steps }: Schedule) => {
-    const all = steps.length === 0 ? [] : singles(steps);
-    const own = steps.length === 1 ? all.findIndex((each) => each.steps[0]?.fault === steps[0]?.fault) : -1;
-    return own === -1 ? all : all.slice(0, own);
+  const simplifyRepeatedly = async (start: Schedule, simplify: Simplification): Promise<Schedule> => {
+    const simpler = await firstFailing(simplify(start));
+    return simpler === undefined ? start : simplifyRepeatedly(simpler, simplify);
   };
-  let best = schedule;
-  for (let before: Schedule | undefined; before !== best; ) {
-    before = best;
-    for (const candidatesOf of [fewer, single, simpler, simplerAndEarlier])
-      for (let next: Schedule | undefined = best; next !== undefined; next = await firstFailing(candidatesOf(best)))
-        best = next;
-  }
-  return best;
+
+  const fewerFaults: Simplification = ({ scenario, steps }) =>
+    withFewerFaults(steps).map((fewer) => ({ scenario, steps: fewer }));
+  /** A single fault gives way only to the faults that are listed before its own, which replay more reliably. */
+  const oneOtherFault: Simplification = ({ steps }) => {
+    const candidates = steps.length === 0 ? [] : singleFaults(steps);
+    const ownIndex = steps.length === 1 ? candidates.findIndex((each) => each.steps[0]?.fault === steps[0]?.fault) : -1;
+    return ownIndex === -1 ? candidates : candidates.slice(0, ownIndex);
+  };
+  const simplerScenario: Simplification = ({ scenario, steps }) =>
+    smaller(scenario).map((simpler) => ({ scenario: simpler, steps }));
+  /** A simpler scenario may make a call less often, so that a fault at `post#2` must move to `post#1`. */
+  const simplerScenarioAndEarlierFault: Simplification = ({ scenario, steps }) =>
+    steps.flatMap((step, index) =>
+      step.at.endsWith('#1') ? [] : simplerScenario({ scenario, steps: steps.with(index, oneTryEarlier(step)) }),
+    );
+
+  let simplest = schedule;
+  let beforeRound: Schedule;
+  do {
+    beforeRound = simplest;
+    for (const simplify of [fewerFaults, oneOtherFault, simplerScenario, simplerScenarioAndEarlierFault])
+      simplest = await simplifyRepeatedly(simplest, simplify);
+  } while (simplest !== beforeRound);
+  return simplest;
 }
 
+/** Moves a fault at `post#3` to `post#2`. */
 const oneTryEarlier = ({ at, fault }: Injection<string>): Injection<string> => ({
   at: at.replace(/\d+$/, (count) => `${Number(count) - 1}`),
   fault,
 });
 
-/** Without all faults, without a half, without one. A fault that goes may take a retry with it, and so renumber the later tries. */
+/** Returns the list without any fault, without each of its halves, and without each single fault. */
 function withFewerFaults(steps: FaultSchedule<string>): readonly FaultSchedule<string>[] {
-  const half = steps.length >> 1;
+  if (steps.length === 0) return [];
+  const half = Math.floor(steps.length / 2);
   const halves = half < 2 ? [] : [steps.slice(half), steps.slice(0, half)];
-  const withoutOne = steps.flatMap(({ at: gone }, index) => {
-    const call = gone.slice(0, gone.lastIndexOf('#') + 1);
-    const earlier = steps.slice(index + 1).map((step) => (step.at.startsWith(call) ? oneTryEarlier(step) : step));
-    return [steps.toSpliced(index, 1), [...steps.slice(0, index), ...earlier]];
+  const withoutOne = steps.flatMap(({ at: removedPoint }, index) => {
+    // Without the fault at `post#1` there may be no retry, so the later faults at `post` are also tried one try earlier.
+    const prefixOfCall = removedPoint.slice(0, removedPoint.lastIndexOf('#') + 1);
+    const renumbered = steps
+      .slice(index + 1)
+      .map((step) => (step.at.startsWith(prefixOfCall) ? oneTryEarlier(step) : step));
+    return [steps.toSpliced(index, 1), [...steps.slice(0, index), ...renumbered]];
   });
-  return steps.length === 0 ? [] : [[], ...halves, ...withoutOne];
+  return [[], ...halves, ...withoutOne];
 }

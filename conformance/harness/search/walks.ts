@@ -1,90 +1,118 @@
 /**
- * Walks down the trees of faults of a role's base scenarios: a single fault, then a second one at a call that this run
- * made, and so on. A walk depends only on its number, the seed and the runs that it passes, so walks can be dealt out, and
- * more of them only add schedules. Nothing here plays anything.
+ * Chooses the faults of the base scenarios. A *walk* begins with a single fault. It then adds a second fault at a call that the run with
+ * the first has made, and so on. A walk depends only on its number, on the seed and on the runs that it passes. So shards can share the
+ * walks, and a longer search only adds schedules. Nothing is run here: `../runner/batches.ts` does that.
  */
 import { Dice } from './dice.ts';
 import { type FaultKind, type FaultSchedule, type Injection, scheduleText } from './faults.ts';
 import type { Point } from './injector.ts';
 
-/** The calls of a run that passed, and in which all its faults struck. */
+/** The calls of a run that has passed, and in which all its faults were injected. */
 export interface Calls {
   readonly points: readonly Point<string>[];
-  readonly struck: readonly number[];
+  /** For each fault of the run, the index of its point. */
+  readonly injectedAt: readonly number[];
 }
 
+/** A base scenario with the faults that a walk has chosen so far. */
 export interface Branch {
-  /** Index of the base scenario. */
+  /** The index of the base scenario. */
   readonly base: number;
   readonly steps: FaultSchedule<string>;
 }
 
 export const branchText = ({ base, steps }: Branch): string => `${base}: ${scheduleText(steps)}`;
 
-/** Calls that differ only in digits are of one kind. */
-const kindOf = (call: string): string => call.replace(/\d+/g, '');
+/** The factors on the weight of a further fault. Programs go wrong most often while they deal with the fault before. */
+const FAVOUR = {
+  /** The run without faults does not make the call, so it is a retry, a compensation or a recovery. */
+  unusualCall: 4,
+  /** The call is among the next `NEAR_CALLS` after the fault before. */
+  nearCall: 2,
+  kill: 2,
+} as const;
+const NEAR_CALLS = 2;
 
-const injectionsAt = (point: Point<string>): readonly { point: Point<string>; injection: Injection<string> }[] =>
-  point.faults.map((fault) => ({ point, injection: { at: point.id, fault } }));
+/** Calls that differ only in digits, such as "s1 charge" and "s2 charge", are of one kind. */
+const kindOfCall = (call: string): string => call.replace(/\d+/g, '');
+
+const injectionsAt = ({ id, faults }: Point<string>): readonly Injection<string>[] =>
+  faults.map((fault) => ({ at: id, fault }));
 
 export class Walks {
-  /** Every single fault of every base. Each fault is tried at each kind of call before any is tried there twice. */
-  private readonly singles: readonly Branch[];
-  private readonly usual: readonly ReadonlySet<string>[];
-  private readonly kinds: Readonly<Record<string, FaultKind>>;
+  /** Every single fault of every base scenario, in the order in which walks begin with them. */
+  private readonly starts: readonly Branch[];
+  /** For each base scenario, the ids of the points that its run without faults has. */
+  private readonly usualPoints: readonly ReadonlySet<string>[];
+  private readonly faultKinds: Readonly<Record<string, FaultKind>>;
   private readonly seed: string;
 
-  /** `roots`: for each base its run without faults, unless that failed. */
-  constructor(roots: readonly (Calls | undefined)[], kinds: Readonly<Record<string, FaultKind>>, seed: string) {
-    this.kinds = kinds;
+  /** `callsByBase` has the calls of each base scenario without faults. It has undefined for a scenario that has failed even so. */
+  constructor(
+    callsByBase: readonly (Calls | undefined)[],
+    faultKinds: Readonly<Record<string, FaultKind>>,
+    seed: string,
+  ) {
+    this.faultKinds = faultKinds;
     this.seed = seed;
-    this.usual = roots.map((root) => new Set(root?.points.map(({ id }) => id)));
-    const all = roots.flatMap((root, base) =>
-      (root?.points ?? []).flatMap(injectionsAt).map((each) => ({ ...each, base })),
-    );
-    const tried = new Map<string, number>();
-    this.singles = this.likeliestFirst('singles', all, ({ injection }) => this.weightOf(injection))
-      .map(({ base, point, injection }) => {
-        const kind = `${injection.fault} ${kindOf(point.call)}`;
-        const round = tried.get(kind) ?? 0;
-        tried.set(kind, round + 1);
-        return { round, branch: { base, steps: [injection] } };
-      })
-      .sort((a, b) => a.round - b.round)
-      .map(({ branch }) => branch);
-  }
-
-  /** Where a walk begins. `lap`: how many earlier walks began there. Undefined if no base has a call. */
-  start(walk: number): { readonly branch: Branch; readonly lap: number } | undefined {
-    const branch = this.singles[walk % this.singles.length];
-    return branch && { branch, lap: Math.floor(walk / this.singles.length) };
+    this.usualPoints = callsByBase.map((calls) => new Set(calls?.points.map(({ id }) => id)));
+    this.starts = this.orderSingleFaults(callsByBase);
   }
 
   /**
-   * The branch with one more fault; each `rank` gives another. Favoured are calls that only a fault leads to (retries,
-   * compensation, recovery), the calls that come next, and kills. Undefined if there are not so many.
+   * Returns where a walk begins, or undefined if no base scenario has a call. If there are more walks than single faults, the list begins
+   * again, and `earlierWalks` says how many walks have begun at the same fault before.
    */
-  next(branch: Branch, { points, struck }: Calls, rank: number): Branch | undefined {
-    const from = (struck.at(-1) ?? -1) + 1;
-    const later = points.slice(from).flatMap((point, gap) => injectionsAt(point).map((each) => ({ ...each, gap })));
-    const chosen = this.likeliestFirst(branchText(branch), later, ({ injection, gap }) => {
-      const isNew = this.usual[branch.base]?.has(injection.at) !== true;
-      const kills = this.kinds[injection.fault]?.kills === true;
-      return this.weightOf(injection) * (isNew ? 4 : 1) * (gap < 2 ? 2 : 1) * (kills ? 2 : 1);
-    })[rank];
+  start(walk: number): { readonly branch: Branch; readonly earlierWalks: number } | undefined {
+    const branch = this.starts[walk % this.starts.length];
+    return branch && { branch, earlierWalks: Math.floor(walk / this.starts.length) };
+  }
+
+  /**
+   * Returns the branch with one more fault, at a call after its last one. The possible faults are put into a seeded order, and `choice` is
+   * an index into that order. Returns undefined if there are not so many.
+   */
+  next(branch: Branch, { points, injectedAt }: Calls, choice: number): Branch | undefined {
+    const laterPoints = points.slice((injectedAt.at(-1) ?? -1) + 1);
+    const candidates = laterPoints.flatMap((point, distance) =>
+      injectionsAt(point).map((injection) => ({ injection, distance })),
+    );
+    const chosen = this.weightedShuffle(branchText(branch), candidates, ({ injection, distance }) => {
+      const isUsual = this.usualPoints[branch.base]?.has(injection.at) === true;
+      const kills = this.faultKinds[injection.fault]?.kills === true;
+      const favour =
+        (isUsual ? 1 : FAVOUR.unusualCall) * (distance < NEAR_CALLS ? FAVOUR.nearCall : 1) * (kills ? FAVOUR.kill : 1);
+      return this.weightOf(injection) * favour;
+    })[choice];
     return chosen && { base: branch.base, steps: [...branch.steps, chosen.injection] };
   }
 
-  private weightOf({ fault }: Injection<string>): number {
-    return this.kinds[fault]?.weight ?? 1;
+  /** Orders the single faults in rounds, so that each fault is tried at each kind of call before any is tried there twice. */
+  private orderSingleFaults(callsByBase: readonly (Calls | undefined)[]): readonly Branch[] {
+    const singles = callsByBase.flatMap((calls, base) =>
+      (calls?.points ?? []).flatMap((point) => injectionsAt(point).map((injection) => ({ base, point, injection }))),
+    );
+    const shuffled = this.weightedShuffle('singles', singles, ({ injection }) => this.weightOf(injection));
+    const triesByKind = new Map<string, number>();
+    const withRounds = shuffled.map(({ base, point, injection }) => {
+      const kind = `${injection.fault} ${kindOfCall(point.call)}`;
+      const round = triesByKind.get(kind) ?? 0;
+      triesByKind.set(kind, round + 1);
+      return { round, branch: { base, steps: [injection] } };
+    });
+    return withRounds.sort((a, b) => a.round - b.round).map(({ branch }) => branch);
   }
 
-  /** A weighted shuffle (Efraimidis and Spirakis). */
-  private likeliestFirst<Item>(name: string, items: readonly Item[], weightOf: (item: Item) => number): Item[] {
+  private weightOf({ fault }: Injection<string>): number {
+    return this.faultKinds[fault]?.weight ?? 1;
+  }
+
+  /** Heavier items tend to come first (the method of Efraimidis and Spirakis). The same seed and `name` give the same order. */
+  private weightedShuffle<Item>(name: string, items: readonly Item[], weightOf: (item: Item) => number): Item[] {
     const dice = new Dice(`${this.seed}/${name}`);
     return items
-      .map((item) => ({ item, lot: dice.fraction() ** (1 / weightOf(item)) }))
-      .sort((a, b) => b.lot - a.lot)
+      .map((item) => ({ item, sortKey: dice.fraction() ** (1 / weightOf(item)) }))
+      .sort((a, b) => b.sortKey - a.sortKey)
       .map(({ item }) => item);
   }
 }

@@ -62,7 +62,7 @@ export async function learnHost(trial: HooksTrial): Promise<boolean> {
  */
 export function playAgain(trial: HooksTrial, why = NEEDS_OWN_HOST): never {
   trial.withdrawFailures();
-  trial.hopeless = null;
+  trial.fatalReason = null;
   throw new NotReached(why);
 }
 

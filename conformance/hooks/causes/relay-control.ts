@@ -85,7 +85,7 @@ export async function ruleOutRelay(trial: HooksTrial): Promise<void> {
   if (await triesOwnHost(driver, passesAtRelay)) playAgain(trial);
   trial.withdrawFailures();
   /** This makes the runner skip the remaining cases. */
-  trial.hopeless = `the hooks do not work through the relay: see the message of ${trial.options.name}`;
+  trial.fatalReason = `the hooks do not work through the relay: see the message of ${trial.options.name}`;
   throw new NotJudged(
     `a call fails through the relay at \`providerUrl\`, and works without the relay. Through the relay, ${failed.saw} ${whatToDo(relay.http.keepsHost)}`,
   );

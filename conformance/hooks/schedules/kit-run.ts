@@ -180,7 +180,7 @@ async function play(trial: HooksTrial, { decisions }: Scenario, injector: Inject
   for (const [index, child] of children.entries()) {
     await askKit('sink.stage', child);
     const isPrepared = !trial.canReserve || (await askKit('sink.prepare', child)).decision === 'PREPARED';
-    const hasInjectedFault = injector.struck.length > 0;
+    const hasInjectedFault = injector.injectedAt.length > 0;
     if (!isPrepared && !hasInjectedFault) await expectToReserve(trial);
     decisionLog.set(child.compositeId, isPrepared ? (decisions[index] ?? 'ABORT') : 'ABORT');
   }
@@ -216,7 +216,7 @@ export const KIT_GENERATOR: ScheduleGenerator<Scenario, HooksCase, Learnt> = {
     [WAIT.fault]: { text: 'almost all the time of the reservation passed' },
   },
   defaultRuns: () => 24,
-  bases: ({ canReserve }) => [{ decisions: canReserve ? ['COMMIT', 'ABORT'] : ['COMMIT'] }],
+  baseScenarios: ({ canReserve }) => [{ decisions: canReserve ? ['COMMIT', 'ABORT'] : ['COMMIT'] }],
   draw: (random, { canReserve }) => ({
     decisions: Array.from({ length: 4 }, () => (canReserve && random.chance(0.5) ? 'ABORT' : 'COMMIT')),
   }),

@@ -120,7 +120,7 @@ export class HooksDriver {
     this.setup = setup;
     this.options = options;
     this.records = records;
-    this.fixture = (needs.skipsTime ? undefined : options.spare?.take(Fixture)) ?? new Fixture(setup, options, needs);
+    this.fixture = (needs.skipsTime ? undefined : options.reuse?.take(Fixture)) ?? new Fixture(setup, options, needs);
     this.fixture.namesOfOrders = () => this.history.orders.slice(-RECENT_ORDERS).flatMap(namesOf);
     this.fixture.onUncaughtError = () => {
       for (const called of this.pending) this.openAtDeath.add(called);

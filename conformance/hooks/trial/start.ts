@@ -30,7 +30,7 @@ const mayHaveClockForJobs = (options: TrialOptions<HooksTarget>, { clockForJobs 
   whyNoClockIn(options) === undefined &&
   clockForJobsIn(options.target.setup) !== 'unusable';
 
-export const isFirstPlay = ({ slower = 1 }: TrialOptions<HooksTarget>): boolean => slower === 1;
+export const isFirstPlay = ({ timeoutFactor = 1 }: TrialOptions<HooksTarget>): boolean => timeoutFactor === 1;
 
 /** True if the case has no clock, and would get one for its jobs if it were played again. */
 export const mayPlayAgainOnClock = (

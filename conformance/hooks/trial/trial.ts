@@ -107,11 +107,11 @@ export class HooksTrial extends Trial<HooksTarget> {
     if (this.money.wasBrokenBefore) this.findings.gaps.add(BROKEN_BEFORE);
   }
 
-  /** Passes on the result of the work. If its error would repeat in every further case, `hopeless` tells the runner to skip those cases. */
+  /** Passes on the result of the work. If its error would repeat in every further case, `fatalReason` tells the runner to skip those cases. */
   watchForFatalError<T>(work: Promise<T>): Promise<T> {
     return work.catch((error: unknown) => {
       if (error instanceof Error) error.message = this.driver.fixture.withoutSecrets(error.message);
-      this.hopeless = whyFatal(error, this.driver, this.options.name) ?? this.hopeless;
+      this.fatalReason = whyFatal(error, this.driver, this.options.name) ?? this.fatalReason;
       throw error;
     });
   }
@@ -128,7 +128,7 @@ export class HooksTrial extends Trial<HooksTarget> {
 
   // The runner uses the members below.
 
-  get lastAsked(): string | undefined {
+  get lastRequest(): string | undefined {
     const last = this.driver.history.calls.at(-1);
     return last && nameOf(last);
   }
@@ -156,10 +156,10 @@ export class HooksTrial extends Trial<HooksTarget> {
 
   /** Stops the hooks. Only a generated schedule has a `spare`, in which it leaves healthy hooks running for the next schedule. */
   end(): Promise<void> {
-    const { spare } = this.options;
+    const { reuse } = this.options;
     const { fixture } = this.driver;
-    const isLeftForNext = spare !== undefined && fixture.isReusable && this.failures.length === 0 && !fixture.problem;
+    const isLeftForNext = reuse !== undefined && fixture.isReusable && this.failures.length === 0 && !fixture.problem;
     this.stopWebhooks();
-    return this.locks.releaseAfter(async () => (isLeftForNext ? spare.leave(fixture) : fixture.end()));
+    return this.locks.releaseAfter(async () => (isLeftForNext ? reuse.leave(fixture) : fixture.end()));
   }
 }

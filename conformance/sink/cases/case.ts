@@ -155,7 +155,7 @@ export class Scene {
   private async isOver(child: IssuedChild): Promise<boolean> {
     const { state } = await this.trial.driver.status(child);
     /** In HOLD it asks every `retryMs`: in driven time it has had four of them, and in real time it has a minute. */
-    if (state === 'CANNOT_POST' || (state === 'HOLD' && this.trial.isDriven)) return true;
+    if (state === 'CANNOT_POST' || (state === 'HOLD' && this.trial.hasVirtualClock)) return true;
     const hasEnded = ENDS.includes(state) || (state === 'NEVER_PREPARED' && !this.trial.driver.hasPromised(child));
     return hasEnded && !this.isReserved(child);
   }

@@ -148,7 +148,7 @@ export const DIGEST_CASES: readonly Row[] = [
         if (typeof one !== 'string') promised.push(one);
         else if (one === 'EF-023') scene.trial.isPlain = true;
         if (index > 0 || one !== 'EF-023') continue;
-        scene.trial.hopeless = 'its digests are wrong, so nothing else could be told';
+        scene.trial.fatalReason = 'its digests are wrong, so nothing else could be told';
         return;
       }
       for (const each of promised) if (!(await tookEffect(scene, each))) scene.trial.isPlain = true;

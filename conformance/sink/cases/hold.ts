@@ -24,9 +24,9 @@ const asksAgain: Step = async (player) => {
   const before = tries();
   await player.play(time.retries(ROUNDS));
   /** In real time an undeclared pause may last a minute. */
-  if (!trial.isDriven) await trial.until(() => Promise.resolve(tries() > before));
+  if (!trial.hasVirtualClock) await trial.until(() => Promise.resolve(tries() > before));
   const asked = tries() - before;
-  const isOften = asked >= (trial.isDriven ? ROUNDS - 1 : 1);
+  const isOften = asked >= (trial.hasVirtualClock ? ROUNDS - 1 : 1);
   player.check('CEF-HLD-05', isOften, `in ${ROUNDS} times its retryMs it asked the log ${count(asked, 'time')}`);
 };
 

@@ -122,7 +122,10 @@ export const KEPT_CASES: readonly Row[] = [
     given: [named('first', is.promised()), is.committed(), sink.restart, is.promised(is.LONG)],
     steps: [
       of('first', send.decision('ABORT')),
-      when(({ scene, child }) => !scene.trial.isDriven || child.ttlMs >= is.LONG_TTL_MS, of('first', time.settle)),
+      when(
+        ({ scene, child }) => !scene.trial.hasVirtualClock || child.ttlMs >= is.LONG_TTL_MS,
+        of('first', time.settle),
+      ),
       must.keep('CEF-PRE-10', 'the abort of another ended its reservation'),
     ],
     ends: [is.committing, must.post('CEF-PRE-19'), of('first', must.release('CEF-TIM-03'))],

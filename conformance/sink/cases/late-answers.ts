@@ -143,7 +143,7 @@ async function lateAnswerMeetsOpenCall(scene: Scene): Promise<boolean> {
   const { trial } = scene;
   const timeoutMs = trial.capabilities.callTimeoutMs ?? 0;
   /** In real time the promises must outlast the wait for the timeout. */
-  const wanted = trial.isDriven ? {} : { ttlMs: trial.slower * (1_000 + 3 * timeoutMs) };
+  const wanted = trial.hasVirtualClock ? {} : { ttlMs: trial.timeoutFactor * (1_000 + 3 * timeoutMs) };
   const [first, second] = [await scene.onePromised(wanted), await scene.onePromised(wanted)];
   trial.driver.decide(first, 'COMMIT');
   const late = trial.driver.script('log.read', { kind: 'reply held back' }, 1, first.compositeId);

@@ -39,7 +39,7 @@ export const MEMBER_CASES: readonly Row[] = [
     steps: async (player) => {
       if ((await wrongEnd(player)) !== undefined) throw new NotReached('it comes to no right end without them either');
       await copesWith(player, 'an unknown member');
-      await player.trial.since('0.2', 'read null as a missing field', () => copesWith(player, 'nulls'));
+      await player.trial.sinceVersion('0.2', 'read null as a missing field', () => copesWith(player, 'nulls'));
     },
   },
 ];

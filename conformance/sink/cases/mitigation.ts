@@ -26,7 +26,8 @@ const actsOnce = [
 
 function refusesAtCommit(wrong: Wrong): Step {
   return (player) => {
-    if (lackOf(player.trial, wrong.needs) !== null || (wrong.before !== undefined && !player.trial.isDriven)) return;
+    if (lackOf(player.trial, wrong.needs) !== null || (wrong.before !== undefined && !player.trial.hasVirtualClock))
+      return;
     const why = reason('sink/posted-unverified', { defect: wrong.title });
     return player.play([
       [is.issued(), ({ trial, child }) => stageFor(wrong, child, trial), log.holds('COMMIT')],

@@ -244,7 +244,7 @@ export const WRONG: readonly Wrong[] = [
     hint: 'compare handle.expiresAt with the clock at prepare: from that moment on it has expired, without leeway',
     before: (_, trial) => trial.advance(5_000),
     presented: (child, trial) => ({
-      handle: reissued(child, trial, { expiresAt: trial.driver.time.sinkTime() - (trial.isDriven ? 0 : 1_000) }),
+      handle: reissued(child, trial, { expiresAt: trial.driver.time.sinkTime() - (trial.hasVirtualClock ? 0 : 1_000) }),
     }),
   },
   {

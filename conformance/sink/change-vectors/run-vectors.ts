@@ -79,7 +79,7 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
       const sighting = await sightingAfter(player, run);
       const { child, log } = sighting.outcome;
       const isExpected = vector.allowed[1].some((each) => each.child === child && each.log === log);
-      return { sighting, mayBeLate: !isExpected && !player.trial.isExact && !run.waitsInRealTime };
+      return { sighting, mayBeLate: !isExpected && !player.trial.isFreeOfRealTime && !run.waitsInRealTime };
     };
 
   const cases = [

@@ -82,10 +82,10 @@ export class ScriptRun {
     this.player = player;
     this.script = script;
     this.timing = timing;
-    this.waitsInRealTime = !trial.isDriven && script.steps.some(isWait);
+    this.waitsInRealTime = !trial.hasVirtualClock && script.steps.some(isWait);
     const wanted = {
       children: script.position === 'any' ? 1 : 3,
-      ...(trial.isDriven && { ttlMs: timing.ttlMs }),
+      ...(trial.hasVirtualClock && { ttlMs: timing.ttlMs }),
       ...(this.waitsInRealTime && { ttlMs: TTL_FOR_REAL_WAITS_MS }),
     };
     this.child = trial.driver.issue(wanted).children[PLACES[script.position]] as IssuedChild;
@@ -103,7 +103,7 @@ export class ScriptRun {
       await player.play(this.stepsOf(step));
       if (step.do === 'advance') plannedMs += this.scaled(step.ms);
       const lateMs = player.trial.now() - began - plannedMs;
-      if (!player.trial.isDriven && lateMs >= MARGIN_IN_TTLS * child.ttlMs)
+      if (!player.trial.hasVirtualClock && lateMs >= MARGIN_IN_TTLS * child.ttlMs)
         throw new NotReached(
           `the sink has a clock of its own, and the steps took ${lateMs} ms too long for a TTL of ${child.ttlMs} ms`,
         );
@@ -116,11 +116,11 @@ export class ScriptRun {
 
   private refuseOtherTiming(): void {
     const { player, child, script, timing } = this;
-    if (timing.addedTimersMs.length > 0 && !(player.trial.isDriven && child.ttlMs === timing.ttlMs))
+    if (timing.addedTimersMs.length > 0 && !(player.trial.hasVirtualClock && child.ttlMs === timing.ttlMs))
       throw new NotJudged(
         `a draft adds a timer, so the sink needs a virtual clock, and must take a TTL of ${timing.ttlMs} ms`,
       );
-    if (script.waitsForHoldLimit === true && !(player.trial.isDriven && child.ttlMs >= timing.ttlMs))
+    if (script.waitsForHoldLimit === true && !(player.trial.hasVirtualClock && child.ttlMs >= timing.ttlMs))
       throw new NotJudged(
         `the limit of a HOLD may be an hour, so the sink needs a virtual clock, and must take a TTL of at least ${timing.ttlMs} ms`,
       );
@@ -136,7 +136,7 @@ export class ScriptRun {
 
   private get rarestRetryMs(): number {
     const { trial } = this.player;
-    return trial.isDriven ? trial.retryMs : (trial.capabilities.retryMs ?? RAREST_REAL_RETRY_MS);
+    return trial.hasVirtualClock ? trial.retryMs : (trial.capabilities.retryMs ?? RAREST_REAL_RETRY_MS);
   }
 
   private stepsOf(step: VectorStep): Steps {
@@ -202,6 +202,6 @@ export class ScriptRun {
     const usualTtlMs = trial.driver.time.ttlMs(trial.capabilities, undefined);
     if (state === 'HOLD') return waitedMs >= Math.max(WATCHED_HOLD_IN_TTLS * usualTtlMs, 2 * this.rarestRetryMs);
     const hasEnded = state === 'CANNOT_POST' || (ENDED.includes(state) && !this.player.isReserved(this.child));
-    return hasEnded && !trial.isDriven;
+    return hasEnded && !trial.hasVirtualClock;
   }
 }

@@ -97,7 +97,7 @@ interface Diagnosed {
   readonly incarnations: { readonly wasStarted: boolean; readonly exception?: Exception | undefined };
   readonly capabilities: SinkResult<'initialize'>['capabilities'];
   readonly retryMs: number;
-  readonly isDriven: boolean;
+  readonly hasVirtualClock: boolean;
   now(): number;
 }
 
@@ -136,7 +136,7 @@ export class Diagnosis {
   }
 
   private get setting(): Setting {
-    const { recorder, driver, capabilities, retryMs, isDriven } = this.trial;
+    const { recorder, driver, capabilities, retryMs, hasVirtualClock } = this.trial;
     const { prepare, world, reservesAt, decisionTrust } = capabilities;
     /** The stories are those of promises. From a compensation on, the checks bring their own reasons. */
     const { all } = driver.exchanges;
@@ -147,7 +147,7 @@ export class Diagnosis {
       world: driver.service.world,
       at: this.trial.now(),
       retryMs,
-      isDriven,
+      isDriven: hasVirtualClock,
       canPrepare: prepare,
       callsWorld: world === true,
       reservesAtWorld: world === true && reservesAt !== 'sink',

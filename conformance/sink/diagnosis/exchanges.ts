@@ -203,7 +203,7 @@ export class Exchanges {
         : exchange;
     if (compositeId === undefined || childId === undefined) return;
     exchange.events.push(this.recorder.trace.length);
-    this.recorder.say(this.now(), 'engine', { compositeId, childId }, { type: 'fault', fault });
+    this.recorder.record(this.now(), 'engine', { compositeId, childId }, { type: 'fault', fault });
   }
 }
 

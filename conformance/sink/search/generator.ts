@@ -91,7 +91,7 @@ export const SINK_GENERATOR: ScheduleGenerator<Scenario, Row, Learnt> = {
     scenarioOf: (steps: readonly Step[]) => ({ composites: [{ children: [0, 1] }, { children: [2] }], steps }),
     describe: (step: Step) => ({ text: sentenceOf(step), ...arrowOf(step) }),
   },
-  bases: () => BASES,
+  baseScenarios: () => BASES,
   draw: drawScenario,
   smaller: smallerScenarios,
   caseOf(scenario, injector, { isPlain }) {

@@ -8,8 +8,8 @@ import { ProbeProcess } from '../../harness/process/probe-process.ts';
 import { PROBE_METHODS } from '../../kit/contract/probe-methods.ts';
 import type { Eyes, SeenEffect, SeenReservation } from './eyes.ts';
 
-export async function openProbe(command: string, dataDir: string, patienceMs: number): Promise<Eyes> {
-  const probe = await ProbeProcess.start(PROBE_METHODS, command, dataDir, patienceMs);
+export async function openProbe(command: string, dataDir: string, responseTimeoutMs: number): Promise<Eyes> {
+  const probe = await ProbeProcess.start(PROBE_METHODS, command, dataDir, responseTimeoutMs);
   const { name, settleMs, claims } = await probe.ask('probe.describe', {}).catch(async (error: unknown) => {
     await probe.end();
     throw error;

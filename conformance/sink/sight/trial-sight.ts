@@ -17,7 +17,7 @@ export interface ProbeOptions {
   /** A command that looks at the real system. */
   readonly probe?: string;
   readonly dataDir: string;
-  readonly patienceMs: number;
+  readonly responseTimeoutMs: number;
 }
 
 export class TrialSight {
@@ -45,9 +45,9 @@ export class TrialSight {
   }
 
   /** Once, if the sink does not call `world.*`. Returns how many ms it may take until an effect can be seen. */
-  async open({ probe, dataDir, patienceMs }: ProbeOptions): Promise<number> {
+  async open({ probe, dataDir, responseTimeoutMs }: ProbeOptions): Promise<number> {
     if (this.isWorld || this.seen !== undefined) return 0;
-    const eyes = await (probe === undefined ? ownReport(this.sink) : openProbe(probe, dataDir, patienceMs));
+    const eyes = await (probe === undefined ? ownReport(this.sink) : openProbe(probe, dataDir, responseTimeoutMs));
     if (eyes === undefined) return 0;
     this.seen = new Sight(eyes, this.world, this.witness);
     return eyes.settleMs;

@@ -54,7 +54,7 @@ export interface Address {
 export interface ClientOptions {
   /** Of every request, for example credentials. */
   readonly headers: Readonly<Record<string, string>>;
-  readonly patienceMs: number;
+  readonly responseTimeoutMs: number;
   /** Aborted when the case is over. */
   readonly signal: AbortSignal;
   /** `>`: to the agent; `<`: from it; `!`: trouble on the wire. */
@@ -232,14 +232,14 @@ export class A2aClient {
   }
 
   private async sent(url: string, question: HttpQuestion): Promise<HttpAnswer> {
-    const { headers, patienceMs, signal } = this.options;
+    const { headers, responseTimeoutMs, signal } = this.options;
     /** The signal of `AbortSignal.any` may be forgotten while a body is read, and then it never comes. */
     const end = new AbortController();
     const cut = () => end.abort(new Error('the case is over'));
-    let left = patienceMs;
+    let left = responseTimeoutMs;
     const late = setInterval(() => {
       left -= STRETCH_MS;
-      if (left <= 0) end.abort(new Error(`no whole answer in ${patienceMs} ms`));
+      if (left <= 0) end.abort(new Error(`no whole answer in ${responseTimeoutMs} ms`));
     }, STRETCH_MS);
     signal.addEventListener('abort', cut, { once: true });
     if (signal.aborted) cut();

@@ -43,7 +43,7 @@ export class Asking {
   }
 
   async ask(question: Question): Promise<void> {
-    this.trial.lastAsked = 'a question about compensation';
+    this.trial.lastRequest = 'a question about compensation';
     const all = AT_ONCE[question] ?? [question];
     for (const each of all) this.lane.asks(each);
     const together = all.length > 1 ? barrier(all.length) : undefined;
@@ -55,7 +55,7 @@ export class Asking {
    * accident, so that is repeated a few times.
    */
   async settle(): Promise<void> {
-    const until = this.trial.now() + this.trial.patienceMs;
+    const until = this.trial.now() + this.trial.responseTimeoutMs;
     for (let accidents = 0; this.trial.now() < until; ) {
       const open = this.asked.filter((each) => isPending(each) || (isAccident(each) && accidents < ACCIDENTS));
       if (open.length === 0) return;
@@ -98,7 +98,7 @@ export class Asking {
       isOver = true;
     };
     const watching = async () => {
-      const until = this.trial.now() + this.trial.patienceMs;
+      const until = this.trial.now() + this.trial.responseTimeoutMs;
       while (!isOver && this.trial.now() < until && (await this.lane.effects()).every(({ standing }) => standing))
         await sleep(WATCH_MS);
       if (isLater) await sleep(this.trial.longestCallMs / 4);

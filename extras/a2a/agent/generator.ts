@@ -242,7 +242,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, AgentCase, Learnt> = {
   faults: FAULTS,
   defaultRuns: () => 24,
   whyNot: ({ hasExtension }) => (hasExtension === true ? null : 'its card does not declare the compensation extension'),
-  bases: ({ canCrash }) => [
+  baseScenarios: ({ canCrash }) => [
     { ...PLAIN, moment: 'after two effects', kills: canCrash ? 'at calls' : 'never', later: ['a cancel'], others: [] },
   ],
   draw,

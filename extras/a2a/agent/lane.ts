@@ -102,7 +102,7 @@ export class Lane {
     const { order } = this.trial.service;
     if (order === undefined) throw new CouldNotRun('limit', 'the agent needs an order: give --order TEXT');
     await this.trial.startProbe();
-    this.trial.lastAsked = 'the order';
+    this.trial.lastRequest = 'the order';
     const sent = this.tell('delegator', `orders: ${excerpt(order.replaceAll(/\s+/g, ' '))}`);
     const ordered = (stream: boolean) =>
       this.trial.newTask(() => this.order(order, stream), this.context !== undefined);
@@ -170,10 +170,10 @@ export class Lane {
 
   /** The first one is repeated until there is an answer: an agent may not take a cancel yet. */
   async cancel(data: Revocation = 'right'): Promise<void> {
-    this.trial.lastAsked = 'the cancel';
+    this.trial.lastRequest = 'the cancel';
     this.lateness ??= watchLateness();
     this.past.hadOtherData ||= data !== 'right';
-    const until = this.isCanceled ? 0 : this.trial.now() + this.trial.patienceMs;
+    const until = this.isCanceled ? 0 : this.trial.now() + this.trial.responseTimeoutMs;
     for (let tries = 1; ; tries++) {
       const sent = this.tell('delegator', this.isCanceled ? 'repeats the cancel' : 'cancels the task');
       if (!this.isCanceled) this.breaks({ type: 'cancel.sent' });
@@ -250,7 +250,9 @@ export class Lane {
   private async msUntilCallsAreOver(): Promise<number> {
     /** Only an answer of the probe says how long a call takes. */
     await this.effects();
-    const callMs = this.trial.saysCallMs ? this.trial.longestCallMs : this.trial.longestCallMs * this.trial.slower;
+    const callMs = this.trial.saysCallMs
+      ? this.trial.longestCallMs
+      : this.trial.longestCallMs * this.trial.timeoutFactor;
     return Math.max(0, this.canceledAt + callMs - this.trial.now());
   }
 

@@ -55,7 +55,7 @@ async function comesTo(lane: Lane, effects: number): Promise<boolean> {
 }
 
 async function hasEndedOr(lane: Lane, effects: number): Promise<void> {
-  for (const until = lane.trial.now() + lane.trial.patienceMs; lane.trial.now() < until; ) {
+  for (const until = lane.trial.now() + lane.trial.responseTimeoutMs; lane.trial.now() < until; ) {
     const task = await lane.look();
     if (task === undefined || isTerminal(task) || (await comesTo(lane, effects))) return;
   }
@@ -71,7 +71,7 @@ async function hasEndedOr(lane: Lane, effects: number): Promise<void> {
 }
 
 async function isAtWork(lane: Lane, effects: number): Promise<void> {
-  const until = lane.trial.now() + lane.trial.patienceMs;
+  const until = lane.trial.now() + lane.trial.responseTimeoutMs;
   if (!lane.trial.hasProbe) await sleep(BEGIN_MS);
   while (lane.trial.now() < until) {
     const task = await lane.look();

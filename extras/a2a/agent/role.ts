@@ -32,7 +32,7 @@ export const AGENT = defineRole({
     leftStanding: BY_URL,
   },
   factory: 'createAgent',
-  own: agentTarget,
+  targetNamed: agentTarget,
   builtin: (name) => refused('', `there is no built-in agent "${name}"`, 'there is reference'),
   starters: {},
   learnt: z.strictObject({
@@ -44,7 +44,7 @@ export const AGENT = defineRole({
   }),
   open: (options, _learnt, each) => new AgentTrial(options, sharedIn(options), each !== undefined && isAlone(each)),
   notApplicable,
-  play,
+  run: play,
   generator: GENERATOR,
   doctor: agentDoctor,
   learn: ({ card, hasProbe, service, cannotCrash, left }) => ({

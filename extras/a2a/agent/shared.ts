@@ -19,9 +19,9 @@ const RUNS = new WeakMap<object, Shared>();
 export function sharedIn(settings: TrialSettings): Shared {
   const known = RUNS.get(settings.target);
   if (known !== undefined) return known;
-  const { target, patienceMs, probe: command = target.service?.probe } = settings;
+  const { target, responseTimeoutMs, probe: command = target.service?.probe } = settings;
   const dataDir = settings.dataDir();
-  const probe = command === undefined ? undefined : new SharedProbe(command, dataDir, patienceMs);
+  const probe = command === undefined ? undefined : new SharedProbe(command, dataDir, responseTimeoutMs);
   const shared = { dataDir, probe, exclusion: new Exclusion() };
   RUNS.set(target, shared);
   return shared;
@@ -32,8 +32,8 @@ class SharedProbe {
   private running: Promise<EffectsProbe> | undefined;
   private users = 0;
 
-  constructor(command: string, dataDir: string, patienceMs: number) {
-    this.start = () => ProbeProcess.start(EFFECTS_PROBE, command, dataDir, patienceMs);
+  constructor(command: string, dataDir: string, responseTimeoutMs: number) {
+    this.start = () => ProbeProcess.start(EFFECTS_PROBE, command, dataDir, responseTimeoutMs);
   }
 
   enter(): Promise<EffectsProbe> {

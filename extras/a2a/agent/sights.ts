@@ -158,7 +158,7 @@ export class Sights {
       return expired(`every cancel is answered with ${lane.refusedCancel}, and the task completes`);
     const canDateEffects = trial.hasProbe && !this.isUnderLoad;
     let doneInTime: readonly SeenEffect[] | undefined;
-    for (const until = trial.now() + trial.patienceMs; ; await sleep(LOOK_MS)) {
+    for (const until = trial.now() + trial.responseTimeoutMs; ; await sleep(LOOK_MS)) {
       const task = await lane.look();
       const state = task?.state ?? 'unknown';
       const was = this.account().end;
@@ -168,7 +168,8 @@ export class Sights {
           { reason: endChanged(lane, was, state) },
         );
       if (task === undefined || isTerminal(task)) return this.ended(task?.state ?? 'not there any more', doneInTime);
-      if (trial.now() >= until) return expired(`the task is still ${state} ${trial.patienceMs} ms after its cancel`);
+      if (trial.now() >= until)
+        return expired(`the task is still ${state} ${trial.responseTimeoutMs} ms after its cancel`);
       if (canDateEffects && doneInTime === undefined && (await lane.mustBeQuiet()))
         doneInTime = await lane.doneBeforeTheCancel();
     }

@@ -42,7 +42,7 @@ export class AgentTrial extends Trial<Target> {
   left: string[] = [];
   /** Of its first failed check, if the rule alone does not say it. */
   harm: Reason | undefined;
-  lastAsked: string | undefined;
+  lastRequest: string | undefined;
   questions = 0;
   restarts = 0;
   private readonly shared: Shared;
@@ -71,10 +71,10 @@ export class AgentTrial extends Trial<Target> {
   }
 
   clientWith(headers: Service['headers']): A2aClient {
-    const { transcript, patienceMs } = this.options;
+    const { transcript, responseTimeoutMs } = this.options;
     return new A2aClient({
       headers,
-      patienceMs,
+      responseTimeoutMs,
       signal: this.over.signal,
       note: (sign, what) => transcript?.note(sign, what),
     });
@@ -90,7 +90,7 @@ export class AgentTrial extends Trial<Target> {
       compositeId: `task-${this.tasks.lastIndexOf(taskId) + 1}`,
       party: role === 'organization' ? 'agent' : role,
     };
-    this.recorder.say(this.now(), role, about, body);
+    this.recorder.record(this.now(), role, about, body);
     return violations.length > length;
   }
 
@@ -119,8 +119,8 @@ export class AgentTrial extends Trial<Target> {
     return this.read;
   }
 
-  get patienceMs(): number {
-    return this.options.patienceMs;
+  get responseTimeoutMs(): number {
+    return this.options.responseTimeoutMs;
   }
 
   get hasProbe(): boolean {
@@ -144,7 +144,7 @@ export class AgentTrial extends Trial<Target> {
 
   /** Anew, as a delegator does before it believes a statement. */
   async readCard(): Promise<Card> {
-    this.lastAsked = 'the card';
+    this.lastRequest = 'the card';
     const card = await this.document(this.cardAt).catch((error: unknown) => {
       throw new CouldNotRun('target', `no card can be read: ${reasonOf(error)}`);
     });
@@ -181,13 +181,13 @@ export class AgentTrial extends Trial<Target> {
   }
 
   async kill(): Promise<void> {
-    this.lastAsked = 'the restart';
+    this.lastRequest = 'the restart';
     await this.server.kill();
     this.story.tell('agent', 'is killed', 'crash');
     for (const lane of this.lanes) lane.crashed();
     await this.server.start();
     this.restarts++;
-    const until = this.now() + this.options.patienceMs;
+    const until = this.now() + this.options.responseTimeoutMs;
     while ((await this.readCard().catch(() => undefined)) === undefined && this.now() < until) await sleep(LOOK_MS);
     await this.readCard();
     this.story.tell('agent', 'is started again', 'restart');
@@ -210,7 +210,7 @@ export class AgentTrial extends Trial<Target> {
 
   /** So long that a call which is under way is over. */
   async lull(): Promise<void> {
-    await sleep(this.longestCallMs * this.slower);
+    await sleep(this.longestCallMs * this.timeoutFactor);
   }
 
   /** If not, nothing is certain that depends on how long a call takes. */

@@ -105,7 +105,7 @@ async function distrustForAWhile(trial: DelegatorTrial): Promise<void> {
   if (!(await areAll('open'))) return;
   trial.driver.trust(false);
   await trial.driver.kill();
-  if (!trial.isDriven || !(await areAll('escalated'))) return;
+  if (!trial.hasVirtualClock || !(await areAll('escalated'))) return;
   trial.driver.trust(true);
   await trial.driver.kill();
 }

@@ -195,12 +195,12 @@ export class DelegatorDriver {
   /** Waits until the delegator gives up a call that its agent does not answer, for at most half of the harness's own timeout. */
   async outwait({ task }: Delegation): Promise<void> {
     const questionsBefore = task.questions;
-    const deadline = this.clock.realNow() + this.options.patienceMs / 2;
+    const deadline = this.clock.realNow() + this.options.responseTimeoutMs / 2;
     const isStillWaiting = (): boolean => this.delegations.isResponseWithheld && task.questions === questionsBefore;
     while (isStillWaiting() && this.clock.realNow() < deadline) await this.workInRealTime();
   }
 
   private pause(realMs: number): Promise<void> {
-    return sleep(realMs * (this.options.slower ?? 1));
+    return sleep(realMs * (this.options.timeoutFactor ?? 1));
   }
 }

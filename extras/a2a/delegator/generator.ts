@@ -279,7 +279,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, DelegatorCase, Learnt> = {
   scenario: scenarioSchema,
   faults: FAULTS,
   defaultRuns: (_learnt, isDriven) => (isDriven ? 96 : 24),
-  bases: () => BASES.map((steps) => ({ steps: [...steps] })),
+  baseScenarios: () => BASES.map((steps) => ({ steps: [...steps] })),
   draw,
   smaller,
   caseOf(scenario, injector) {

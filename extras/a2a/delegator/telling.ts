@@ -1,6 +1,6 @@
 /** Which observations of a delegation a report shows, and in which words. */
 
-import { isEcho, type Telling } from '../../../conformance/harness/runner/schedule-lines.ts';
+import { isEcho, type TraceFormat } from '../../../conformance/harness/runner/schedule-lines.ts';
 import type { Observation, ObservationType } from '../../../model/observation.ts';
 
 const HIDDEN: readonly ObservationType[] = ['obligation', 'delegator.idle', 'status.received', 'evidence.confirmed'];
@@ -18,4 +18,4 @@ function sentenceOf(each: Observation): string | undefined {
   return each.type === 'writeoff.decided' ? 'writes the compensation off' : undefined;
 }
 
-export const DELEGATOR_TELLING: Telling = { isShown, sentenceOf };
+export const DELEGATOR_TELLING: TraceFormat = { isShown, sentenceOf };

@@ -50,12 +50,12 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
 
   constructor(options: TrialOptions) {
     /** A session that an earlier schedule has left has its folder already, so the base class is to make none. */
-    const spare = options.spare?.take(Session);
+    const spare = options.reuse?.take(Session);
     super(spare === undefined ? options : { ...options, dataDir: () => '' }, {
       properties: TESTED_PROPERTIES.delegator.map(({ id }) => id),
       judgement: { isComplete: true },
       mayBeLate,
-      telling: DELEGATOR_TELLING,
+      traceFormat: DELEGATOR_TELLING,
     });
     this.session = spare ?? new Session(this, this.dataDir);
     this.session.trial = this;
@@ -74,33 +74,33 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
     return this.driver.clock.now();
   }
 
-  override get isDriven(): boolean {
+  override get hasVirtualClock(): boolean {
     return this.driver.clock.isDriven;
   }
 
-  override get isExact(): boolean {
+  override get isFreeOfRealTime(): boolean {
     return this.driver.clock.isExact;
   }
 
   override async start(): Promise<ResultOf<DelegatorMethods, 'initialize'>> {
     if (this.incarnations.wasStarted) return this.incarnations.introduction;
-    const { probe: command, patienceMs } = this.options;
+    const { probe: command, responseTimeoutMs } = this.options;
     if (command !== undefined)
-      this.session.probe = await ProbeProcess.start(BUDGET_PROBE, command, this.dataDir, patienceMs);
+      this.session.probe = await ProbeProcess.start(BUDGET_PROBE, command, this.dataDir, responseTimeoutMs);
     return super.start();
   }
 
   /** Leaves the session to the next generated schedule if nothing of this one can disturb that. */
   override async end(): Promise<void> {
     const { session, driver } = this;
-    const { spare } = this.options;
+    const { reuse } = this.options;
     const hasPassed = this.checks.length > 0 && !this.hasFailed && driver.process.clockError === undefined;
     if (this.phase.name === 'running') this.phase = { name: 'ended' };
     const isTrustIntact = session.isTrusted && !this.isDistrusted;
     const isIdle = !driver.process.hasOpenCalls && !this.isDown;
-    const isReusable = spare !== undefined && hasPassed && isTrustIntact && isIdle && !session.isWorn;
+    const isReusable = reuse !== undefined && hasPassed && isTrustIntact && isIdle && !session.isWorn;
     const stillHeld = this.delegations.begun.filter(({ witness }) => witness.account.freedAt === null);
-    if (isReusable && (await session.tryToClose(stillHeld.map(({ name }) => name)))) await spare.leave(session);
+    if (isReusable && (await session.tryToClose(stillHeld.map(({ name }) => name)))) await reuse.leave(session);
     else await session.end();
   }
 
@@ -125,7 +125,7 @@ export class DelegatorTrial extends AdapterTrial<DelegatorMethods> implements De
     const { phase, recorder } = this;
     if (phase.name !== 'running') return { ...body, at: this.now() } as Observation;
     const party = side === 'organization' ? 'agent' : side;
-    recorder.say(this.now(), side, { compositeId: delegation.traceId, party }, body);
+    recorder.record(this.now(), side, { compositeId: delegation.traceId, party }, body);
     const [violation] = recorder.violations;
     if (violation !== undefined) this.report(violation.property, delegation, phase.assertion);
     return recorder.trace.at(-1) as Observation;

@@ -34,7 +34,7 @@ export function violatedBySaga(
   const ended: Observed = [{ type: 'saga.ended', quiet: true }];
   for (const [body, step] of [started, ...observations, ended]) {
     const role = BY_CHILD.test(body.type) ? 'child' : 'coordinator';
-    recorder.say(0, role, { compositeId: 'run', ...(step === undefined ? {} : { childId: step }) }, body);
+    recorder.record(0, role, { compositeId: 'run', ...(step === undefined ? {} : { childId: step }) }, body);
   }
   return recorder.violations.map((violation) => violation.property);
 }

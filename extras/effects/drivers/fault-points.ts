@@ -61,7 +61,7 @@ export class FaultPoints {
 
   /** How many faults of the schedule have been injected so far. */
   get injectedCount(): number {
-    return this.injector.struck.length;
+    return this.injector.injectedAt.length;
   }
 
   /** Does the work within this scope. With the scope null, no fault is tried during the work. */

@@ -85,7 +85,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
 
   return {
     points: pointsOf(context, recording),
-    struck: context.faults.injector.struck,
+    struck: context.faults.injector.injectedAt,
     ending: recording.ending,
     history: digestOfTries(history, recording.ending),
     broken,
@@ -335,7 +335,7 @@ function explanationOf(
   const usualWrites = root?.lastingWrites?.[context.action?.name ?? ''];
   const { findings, trace } = explain(spec, history, violations, { root, stderr, replay, scrubbed, usualWrites });
   /** The failures of a system are grouped by the edge of their last fault. */
-  const edge = edgeAt(parsePoint(context.faults.injector.played.at(-1)?.at ?? '').place);
+  const edge = edgeAt(parsePoint(context.faults.injector.injected.at(-1)?.at ?? '').place);
   const harms = findings.map(({ rule, effect, order, harm, harmKind, cause, fix, reason, isTraceable, seen }) => {
     const facts = Object.entries(reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]);
     return {

@@ -47,7 +47,7 @@ export class CallRules {
         `${name} is called, and ${early.join(' and ')} has not taken effect`,
         reason('saga/called-too-soon', { step: name, base: early.join(' and ') }),
       );
-    if (stage.now() > deadline + DEADLINE_GRACE_MS * stage.slower)
+    if (stage.now() > deadline + DEADLINE_GRACE_MS * stage.timeoutFactor)
       stage.find('SAGA-71', `${name} is called after the deadline of the saga`, lateReason(this.history));
     if (stage.isOld) return;
     of.passed ??= { input: body.input };
@@ -127,7 +127,7 @@ export class CallRules {
     /** Version 0.1 did not say whether a repetition after a GET needs a pause. */
     if (failed === undefined || (stage.isOld && failed.status !== 503)) return;
     const pause = stage.now() - failed.at;
-    if (pause + (stage.isDriven ? 1 : EARLY_MS) < backoff_ms / 2)
+    if (pause + (stage.hasVirtualClock ? 1 : EARLY_MS) < backoff_ms / 2)
       stage.find(
         'SAGA-53',
         `${called} is tried again after ${pause} ms, and the pause is to be ${backoff_ms} ms`,
@@ -137,7 +137,7 @@ export class CallRules {
 
   private retryAfter(of: StepLedger, verb: 'do' | 'read' | 'undo', called: string): void {
     const early = of[verb].notBefore - this.stage.now();
-    if (early > (this.stage.isDriven ? 0 : EARLY_MS))
+    if (early > (this.stage.hasVirtualClock ? 0 : EARLY_MS))
       this.stage.find(
         'SAGA-53',
         `${called} is repeated ${early} ms before its Retry-After is over`,

@@ -137,7 +137,7 @@ export class Effects {
     for (const each of this.isHeldBack ? [] : this.ledger.pending) {
       if (each.of === asked && (isRead || each.isRunning)) each.questions++;
       const age = stage.now() - each.at;
-      const isOverdue = !stage.isDriven && age >= LATEST_MS * stage.slower;
+      const isOverdue = !stage.hasVirtualClock && age >= LATEST_MS * stage.timeoutFactor;
       if (isOverdue || (each.questions > reads && age >= ms)) this.arrive(each);
     }
   }

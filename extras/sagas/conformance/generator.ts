@@ -131,7 +131,7 @@ export const SAGA_GENERATOR: ScheduleGenerator<Scenario, SagaCase, Learnt> = {
     /** Workflows that are code run on engines, where a start takes seconds. */
     return isDriven ? 600 : workflows === undefined || isGiven ? 300 : 60;
   },
-  bases(learnt) {
+  baseScenarios(learnt) {
     const range = rangeOf(learnt);
     const [first = MIXED] = range.workflows ?? [];
     return [baseOf(first === ORDER ? MIXED : first, range)];

@@ -1,7 +1,7 @@
 /** One orchestrator in one data folder, with its clock and the server that it calls. Several schedules may use it in turn. */
 
 import { Incarnations } from '../../../conformance/harness/process/incarnations.ts';
-import type { Reusable } from '../../../conformance/harness/search/spare.ts';
+import type { Reusable } from '../../../conformance/harness/search/reuse-slot.ts';
 import type { TrialOptions } from '../../../conformance/harness/trial.ts';
 import { wallTime } from '../../../conformance/io/clock.ts';
 import { SAGA_CONTRACT, type SagaMethods } from './contract/methods.ts';
@@ -25,7 +25,7 @@ export class Host implements Reusable {
   constructor(options: TrialOptions) {
     const dataDir = options.dataDir();
     this.dataDir = dataDir;
-    this.virtualNow = EPOCH_MS + (options.now ?? 0);
+    this.virtualNow = EPOCH_MS + (options.clockStartMs ?? 0);
     this.forget = () => options.target.forget?.(dataDir);
     this.incarnations = new Incarnations<SagaMethods>(
       SAGA_CONTRACT,

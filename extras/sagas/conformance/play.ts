@@ -37,7 +37,10 @@ export class Play {
     this.trial = trial;
     this.each = each;
     /** A failure of a generated schedule is confirmed with as much time as a named case has. */
-    this.pace = { holdMs: holdMs * trial.slower ** (isGenerated ? 2 : 1), lingerMs: lingerMs * trial.slower };
+    this.pace = {
+      holdMs: holdMs * trial.timeoutFactor ** (isGenerated ? 2 : 1),
+      lingerMs: lingerMs * trial.timeoutFactor,
+    };
     const ended = (saga: Saga, outcome: Outcome) => this.ended(saga, outcome);
     this.waiting = new Waiting({ trial, scenario: each.scenario, isGenerated, ended });
     trial.downMs = each.scenario.downMs ?? 0;
@@ -88,7 +91,7 @@ export class Play {
     const { name, recorder } = trial;
     await trial.up();
     const workflows = scenario.workflows.map((each) => {
-      const document = trial.isDriven ? each : slowed(each, trial.slower);
+      const document = trial.hasVirtualClock ? each : slowed(each, trial.timeoutFactor);
       if (each.workflow_version !== '1') return document;
       /** An orchestrator may take documents of one name and version for equal. */
       const digest = createHash('sha256').update(JSON.stringify(document)).digest('hex');
@@ -148,7 +151,7 @@ export class Play {
 
   private async do(step: Afterwards): Promise<void> {
     const { trial, waiting } = this;
-    const { sagas, slower, isDriven } = trial;
+    const { sagas, timeoutFactor, hasVirtualClock } = trial;
     await trial.up();
     switch (step) {
       case 'kill':
@@ -163,8 +166,8 @@ export class Play {
       case 'wait': {
         await waiting.until(sagas.filter(({ outcome }) => outcome === undefined));
         const left = Math.max(0, ...sagas.map(({ deadline }) => deadline - trial.now()));
-        if (isDriven || left <= LONGEST_WAIT_MS * slower)
-          await waiting.pass(left + (isDriven ? LONG_AFTER_MS : SOON_AFTER_MS));
+        if (hasVirtualClock || left <= LONGEST_WAIT_MS * timeoutFactor)
+          await waiting.pass(left + (hasVirtualClock ? LONG_AFTER_MS : SOON_AFTER_MS));
         return;
       }
       case 'stranger': {
@@ -275,7 +278,7 @@ export class Play {
     /** The source only recommends that an owner can have a step tried again. Who claims it is held to the contract. */
     if (reopened === 'SAGA-59' && why !== undefined) saga.find('CONTRACT-END', `it ends as ${state}, although ${why}`);
     const late = at - saga.deadline;
-    if (isTimed === true && late > DEADLINE_GRACE_MS * trial.slower)
+    if (isTimed === true && late > DEADLINE_GRACE_MS * trial.timeoutFactor)
       saga.find('SAGA-71', `it ends ${late} ms after its deadline`, lateReason(saga.history));
   }
 

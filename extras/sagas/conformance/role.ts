@@ -45,7 +45,7 @@ export const SAGA = defineRole({
   generator: SAGA_GENERATOR,
   open: (options) => new SagaTrial(options),
   notApplicable: (each, trial) => notApplicable(onWorkflow(each, trial), trial),
-  play: (each, trial) => playCase(onWorkflow(each, trial), trial),
+  run: (each, trial) => playCase(onWorkflow(each, trial), trial),
   doctor: sagaDoctor,
   learn: ({ capabilities, isOld, given }) => ({ capabilities, isOld, given: given ?? null }),
   summary({ capabilities, given }, { judged }) {

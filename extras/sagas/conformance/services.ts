@@ -77,7 +77,7 @@ export class Services {
   /** After a restart its tries count anew, but a refusal that it has had the time to keep still holds. */
   killed(): void {
     const { stage, stuck, stuckAt } = this;
-    const isKept = stage.now() > stuckAt + (stage.isDriven ? 0 : KEPT_AFTER_MS * stage.slower);
+    const isKept = stage.now() > stuckAt + (stage.hasVirtualClock ? 0 : KEPT_AFTER_MS * stage.timeoutFactor);
     if (stuck?.undo.isDenied !== true || !isKept) this.stuck = undefined;
     this.ledger.killed();
     for (const end of this.atKill.splice(0)) end();
@@ -275,7 +275,7 @@ export class Services {
     if (how === 'none') return null;
     if (how === 'true') return kills === true ? { ...reply, sent: () => this.stage.kill() } : reply;
     if (how === 'cut') return reply.status === 200 ? { ...reply, isCut: true } : null;
-    const seconds = this.stage.isDriven
+    const seconds = this.stage.hasVirtualClock
       ? this.ledger.workflow.deadline_ms > 86_400_000 && count % 2 === 1
         ? 7_200
         : 12

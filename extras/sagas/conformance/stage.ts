@@ -5,13 +5,13 @@ import type { Added } from './faults.ts';
 export interface Stage {
   now(): number;
   /** The orchestrator has the virtual clock. */
-  readonly isDriven: boolean;
+  readonly hasVirtualClock: boolean;
   /** It follows version 0.1 of the contract. */
   readonly isOld: boolean;
   readonly cannotCrash: string | null;
   /** The search may choose a further kill. */
   readonly mayKill: boolean;
-  readonly slower: number;
+  readonly timeoutFactor: number;
   /** How long a call that was sent in time may take to arrive, in ms. */
   readonly graceMs: number;
   /** No fault strikes meanwhile. */

@@ -1,6 +1,6 @@
 /** What is told of a saga: calls, effects, faults, crashes and how it ends. A service is called after its step. */
 
-import { isEcho, type Telling, withoutTrial } from '../../../conformance/harness/runner/schedule-lines.ts';
+import { isEcho, type TraceFormat, withoutTrialName } from '../../../conformance/harness/runner/schedule-lines.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { eventWords } from '../../../properties/event-words.ts';
 
@@ -36,11 +36,11 @@ function sentenceOf(each: Observation): string {
     case 'fault':
       return each.fault;
     default:
-      return withoutTrial(eventWords(each));
+      return withoutTrialName(eventWords(each));
   }
 }
 
-export const SAGA_TELLING: Telling = {
+export const SAGA_TELLING: TraceFormat = {
   isShown: ({ type }, trace, index) => !HIDDEN.includes(type) && !isEcho(trace, index),
   sentenceOf,
 };

@@ -27,7 +27,7 @@ const MONITORS = {
   properties: SAGA_PROPERTY_NAMES,
   /** The services show every effect, and every call. */
   judgement: { isComplete: true },
-  telling: SAGA_TELLING,
+  traceFormat: SAGA_TELLING,
 };
 
 /** In real time, a call that was sent in time may arrive so much later. */
@@ -79,7 +79,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   private zero: number | undefined;
 
   constructor(options: TrialOptions) {
-    const host = options.spare?.take(Host) ?? new Host(options);
+    const host = options.reuse?.take(Host) ?? new Host(options);
     super({ ...options, dataDir: () => host.dataDir }, MONITORS);
     this.host = host;
     this.incarnations = host.incarnations;
@@ -106,7 +106,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     return { name, version };
   }
 
-  override get isDriven(): boolean {
+  override get hasVirtualClock(): boolean {
     return this.host.isDriven;
   }
 
@@ -124,7 +124,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   }
 
   get graceMs(): number {
-    return this.isDriven ? 0 : GRACE_MS * this.slower;
+    return this.hasVirtualClock ? 0 : GRACE_MS * this.timeoutFactor;
   }
 
   /** An orchestrator that cannot be started anew has lived through the cases before, so its virtual time goes on. */
@@ -135,7 +135,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   override async start(): Promise<ResultOf<SagaMethods, 'initialize'>> {
     await this.host.server.open();
     if (this.isDown) await super.start();
-    this.zero = this.host.now() - (this.isDriven ? (this.options.now ?? 0) : 0);
+    this.zero = this.host.now() - (this.hasVirtualClock ? (this.options.clockStartMs ?? 0) : 0);
     return this.incarnations.introduction;
   }
 
@@ -195,7 +195,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   override interruption = () => (this.isSpared || this.isDown || !this.mayKill ? undefined : () => this.kill());
 
   killInPause(ms: number): void {
-    this.killFrom ??= preciseTime() + (this.isDriven ? 0 : Math.min(ms / 3, INTO_A_PAUSE_MS));
+    this.killFrom ??= preciseTime() + (this.hasVirtualClock ? 0 : Math.min(ms / 3, INTO_A_PAUSE_MS));
   }
 
   /** Starts it again if it is down, as often as it is killed meanwhile, and repeats every start that it has not answered. */
@@ -203,9 +203,9 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     while (this.isDown) {
       await this.incarnations.dead();
       await this.host.server.drain();
-      if (this.isDriven) this.host.virtualNow += this.downMs;
+      if (this.hasVirtualClock) this.host.virtualNow += this.downMs;
       else {
-        if (this.downMs > 0) await sleep(this.downMs * this.slower);
+        if (this.downMs > 0) await sleep(this.downMs * this.timeoutFactor);
         this.downMs = 0;
       }
       for (const { witness } of this.sagas) witness.restarted();
@@ -238,6 +238,6 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     host.sagas += this.sagas.length;
     host.server.serve = () => undefined;
     const isReusable = this.isClean && !this.isDown && host.sagas < MOST_SAGAS_IN_A_HOST;
-    await (isReusable && options.spare !== undefined ? options.spare.leave(host) : host.end());
+    await (isReusable && options.reuse !== undefined ? options.reuse.leave(host) : host.end());
   }
 }

@@ -85,7 +85,7 @@ export class Waiting {
     for (let ms = 0; awaited.size > 0; ) {
       if (trial.isDown) ms = 0;
       await trial.up();
-      if (trial.isDriven) await this.advance(ms);
+      if (trial.hasVirtualClock) await this.advance(ms);
       if (preciseTime() >= (trial.killFrom ?? Number.POSITIVE_INFINITY)) trial.kill();
       if (trial.isDown) continue;
       if (scenario.startsAgain === 'always' && trial.now() - this.startedAgainAt >= START_AGAIN_MS) {
@@ -93,7 +93,7 @@ export class Waiting {
         for (const saga of [...awaited.keys()]) await trial.startSaga(saga);
       }
       for (const [saga, each] of awaited) if (this.isDue(saga, each)) each.asking = this.ask(saga, each);
-      if (trial.isDriven) await Promise.all([...awaited.values()].map(({ asking }) => asking));
+      if (trial.hasVirtualClock) await Promise.all([...awaited.values()].map(({ asking }) => asking));
       if (this.error !== undefined) throw this.error;
       if (trial.isDown) continue;
       const { hasFailed } = trial;
@@ -101,7 +101,7 @@ export class Waiting {
         if (hasFailed && isGenerated) this.giveUp(saga, false);
         else this.watch(saga, each, isGenerated || hasFailed);
       if (awaited.size === 0) break;
-      if (trial.isDriven) ms = this.stride();
+      if (trial.hasVirtualClock) ms = this.stride();
       else await this.doze();
     }
     trial.killFrom = undefined;
@@ -110,14 +110,14 @@ export class Waiting {
   /** Lets so much time pass, in which the orchestrator does what is due. */
   async pass(ms: number): Promise<void> {
     await this.trial.up();
-    await (this.trial.isDriven ? this.advance(ms) : sleep(ms));
+    await (this.trial.hasVirtualClock ? this.advance(ms) : sleep(ms));
   }
 
   /** The time in which an orchestrator that has ended its sagas may show that it has not. */
   async linger(realMs: number): Promise<void> {
     const { trial } = this;
-    await this.pass(trial.isDriven ? 0 : realMs);
-    if (trial.isDriven && this.next !== undefined && this.next - trial.now() <= LONGEST_PAUSE_MS)
+    await this.pass(trial.hasVirtualClock ? 0 : realMs);
+    if (trial.hasVirtualClock && this.next !== undefined && this.next - trial.now() <= LONGEST_PAUSE_MS)
       await this.pass(Math.max(0, this.next - trial.now()));
   }
 
@@ -127,15 +127,15 @@ export class Waiting {
     const { trial } = this;
     if (each.asking !== undefined || trial.isDown) return false;
     const isOverdue = this.isSilent || this.isLate(saga);
-    if (saga.isCutOff && (trial.isDriven || this.options.scenario.isUnasked === true)) {
-      const mayCall = !trial.isDriven || this.next !== undefined;
+    if (saga.isCutOff && (trial.hasVirtualClock || this.options.scenario.isUnasked === true)) {
+      const mayCall = !trial.hasVirtualClock || this.next !== undefined;
       if (mayCall && !isOverdue && trial.now() < saga.deadline) return false;
       if (trial.now() < saga.deadline) each.callsUnasked ??= saga.ledger.calls;
       trial.lastCall = trial.now();
       saga.isCutOff = false;
       return true;
     }
-    if (!trial.isDriven) return preciseTime() >= each.askFrom;
+    if (!trial.hasVirtualClock) return preciseTime() >= each.askFrom;
     return this.awaited.size <= 3 || each.calls !== saga.ledger.calls || isOverdue || trial.now() >= saga.deadline;
   }
 
@@ -159,7 +159,7 @@ export class Waiting {
       }
       const { state, open = [] } = answer.result;
       if (state === 'running') {
-        const quietFor = trial.isDriven ? 0 : (trial.now() - trial.lastCall) / 2;
+        const quietFor = trial.hasVirtualClock ? 0 : (trial.now() - trial.lastCall) / 2;
         const wait = each.calls === saga.ledger.calls ? Math.max(quietFor, this.awaited.size) : 0;
         each.askFrom = preciseTime() + Math.min(ASK_AT_LATEST_MS, ASK_AFTER_MS + wait);
         return;
@@ -168,8 +168,8 @@ export class Waiting {
       this.options.ended(saga, { state, open, at: trial.now() });
     } catch (error) {
       /** A request that it keeps open for longer than the patience is made again. */
-      const isKeptOpen = error instanceof Unanswered && preciseTime() - since >= trial.options.patienceMs - 1;
-      if ((!isKeptOpen || trial.isDriven) && this.awaited.get(saga) === each) this.error ??= error;
+      const isKeptOpen = error instanceof Unanswered && preciseTime() - since >= trial.options.responseTimeoutMs - 1;
+      if ((!isKeptOpen || trial.hasVirtualClock) && this.awaited.get(saga) === each) this.error ??= error;
     } finally {
       each.asking = undefined;
       this.wake?.();
@@ -211,9 +211,9 @@ export class Waiting {
       if (saga.outcome !== undefined)
         saga.find(saga.sinceTheEnd, `it had ended as ${saga.outcome.state}, and runs again`, changedEndReason(saga));
       this.giveUp(saga, true);
-    } else if (!trial.isDriven && isImpatient && saga.deadline - trial.now() > NEAR_MS * trial.slower) {
+    } else if (!trial.hasVirtualClock && isImpatient && saga.deadline - trial.now() > NEAR_MS * trial.timeoutFactor) {
       const [idleMs, polls] = [trial.now() - each.progress.at, ledger.calls - each.progress.calls];
-      const hasAsked = polls >= this.polls || (polls > 0 && idleMs > LATEST_MS * trial.slower);
+      const hasAsked = polls >= this.polls || (polls > 0 && idleMs > LATEST_MS * trial.timeoutFactor);
       if (ledger.isBlocked && hasAsked) this.giveUp(saga, false);
       else if (polls > 10 * this.polls && idleMs > this.quietMs) this.giveUp(saga, true);
     }
@@ -230,9 +230,9 @@ export class Waiting {
   private isLate({ deadline, outcome }: Saga): boolean {
     const { trial } = this;
     if (outcome !== undefined) return false;
-    if (trial.isDriven) return trial.now() >= deadline + DEADLINE_GRACE_MS;
+    if (trial.hasVirtualClock) return trial.now() >= deadline + DEADLINE_GRACE_MS;
     if (trial.restartedAt !== undefined && trial.now() < trial.restartedAt + this.quietMs) return false;
-    return trial.now() > deadline + 2 * DEADLINE_GRACE_MS * trial.slower;
+    return trial.now() > deadline + 2 * DEADLINE_GRACE_MS * trial.timeoutFactor;
   }
 
   private get isSilent(): boolean {
@@ -240,8 +240,8 @@ export class Waiting {
   }
 
   private get quietMs(): number {
-    const { options, slower, isDriven } = this.trial;
-    if (!isDriven) return options.patienceMs * QUIET * slower;
+    const { options, timeoutFactor, hasVirtualClock } = this.trial;
+    if (!hasVirtualClock) return options.responseTimeoutMs * QUIET * timeoutFactor;
     const pauses = [...this.awaited.keys()].map(({ ledger }) => ledger.longestPauseMs);
     return Math.max(LONGEST_PAUSE_MS, ...pauses) + DEADLINE_GRACE_MS;
   }

@@ -39,7 +39,7 @@ export class SagaWitness {
 
   private say(role: Role, step: string | undefined, body: ObservationBody): void {
     const about = { compositeId: this.saga, party: PARTIES[role] ?? role };
-    this.recorder.say(this.now(), role, step === undefined ? about : { ...about, childId: step }, body);
+    this.recorder.record(this.now(), role, step === undefined ? about : { ...about, childId: step }, body);
     this.lines.push(...this.recorder.trace.slice(-1));
   }
 

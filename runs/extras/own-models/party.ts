@@ -64,7 +64,7 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
   const options = { ...(saved && { as: saved.as, ...(isOwn && { system: saved.system }) }), ...given };
   /** A failure that was found under power cuts may not show without them. */
   const powerLoss = options.powerLoss === true || saved?.options === '--power-loss';
-  const { seconds, patienceMs, jobs } = limitsOf(options);
+  const { seconds, responseTimeoutMs, jobs } = limitsOf(options);
   const runs = integerFrom('--runs', options.runs ?? DEFAULT_RUNS, 0, 1_000_000);
   const system = systemGiven(options, saved?.system);
   const tested = testedRoleOf(system, options.as);
@@ -83,7 +83,7 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
       const party = new PARTY.Run(tested, {
         target,
         version: VERSION,
-        patienceMs,
+        responseTimeoutMs,
         dataDir: () => scratch.folder(),
         signal,
         origin,

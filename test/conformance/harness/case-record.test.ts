@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { recalledCase } from '../../../conformance/harness/runner/case-record.ts';
-import { emptyNotes } from '../../../conformance/harness/runner/one-case.ts';
+import { readCaseRecord } from '../../../conformance/harness/runner/case-record.ts';
+import { RunState } from '../../../conformance/harness/runner/run-state.ts';
 import { roleNamed } from '../../../runs/roles.ts';
 
 const failed = [{ clause: 'CEF-TIM-01', saw: 'its timer fired, and it did not ask the log' }];
@@ -11,10 +11,11 @@ const result = { id: 'a', title: 'b', verdict, failed, kept: [], violated: [], s
 function recall(name: string, ...stored: readonly unknown[]) {
   const role = roleNamed(name);
   if (role === undefined) throw new RangeError(name);
-  const notes = emptyNotes(role);
+  const state = new RunState(role);
   const then = { identity: null, isDriven: true, hopeless: null, now: 0, oddities: [] };
-  const results = stored.map((learnt) => recalledCase('a', { result, notes: then, learnt }, notes, role));
-  return { results, learnt: notes.learnt };
+  const recorded = stored.map((learnt) => readCaseRecord(role, 'a', { result, notes: then, learnt }));
+  for (const each of recorded) state.addFacts(each?.facts ?? {});
+  return { results: recorded.map((each) => each?.result), learnt: state.facts.learnt };
 }
 
 const AGENT = { hasExtension: true, hasProbe: true, hasCardKey: false, canCrash: false, left: ['order-1'] };

@@ -3,7 +3,7 @@ import { Trial } from '../../../conformance/harness/trial.ts';
 
 export class EmptyTrial extends Trial {
   readonly identity = { name: 'a target', version: '1' };
-  readonly lastAsked = undefined;
+  readonly lastRequest = undefined;
   start = async () => {};
   now = () => 0;
   schedule = () => [];

@@ -1,9 +1,9 @@
-/** The runner with the smallest role there can be: what checks come to, and when a case is played again. */
+/** The runner with the smallest role there can be: what checks come to, and when a case is run again. */
 import { expect, test } from 'vitest';
 import { inProcessTarget } from '../../../conformance/harness/process/targets/in-process.ts';
 import { defineRole } from '../../../conformance/harness/role.ts';
-import { emptyNotes, runCase } from '../../../conformance/harness/runner/one-case.ts';
-import { Turns } from '../../../conformance/harness/runner/turns.ts';
+import { runCase } from '../../../conformance/harness/runner/one-case.ts';
+import { RunState } from '../../../conformance/harness/runner/run-state.ts';
 import type { Check } from '../../../conformance/harness/trial.ts';
 import { CouldNotRun, NotApplicable, NotJudged, NotReached } from '../../../conformance/io/could-not-run.ts';
 import { refused } from '../../../model/input.ts';
@@ -28,7 +28,7 @@ async function verdictOf(...seen: readonly Seen[]) {
     starters: {},
     open: (options) => new EmptyTrial(options),
     notApplicable: () => null,
-    async play({ id }, trial) {
+    async run({ id }, trial) {
       const sees = id === 'beside' || (waiting.shift() ?? new Error('no more trials were expected'));
       if (sees instanceof Error) throw sees;
       for (const check of typeof sees === 'boolean' ? [{ ...LATE, ok: sees }] : sees) trial.check(check);
@@ -38,17 +38,30 @@ async function verdictOf(...seen: readonly Seen[]) {
   const settings = {
     target: inProcessTarget('a target', async () => ({ handle: async () => ({}) })),
     version: 'test',
-    patienceMs: 1_000,
+    responseTimeoutMs: 1_000,
     dataDir: () => '',
   };
-  const notes = emptyNotes(role);
-  const turns = new Turns();
-  const run = (id: string) =>
-    turns.beside(() => runCase(() => ({ id, title: '', clauses: ['RULE'], hint: '' }), role, settings, notes, turns));
+  const state = new RunState(role);
+  const run = (id: string) => {
+    const row = { id, title: '', clauses: ['RULE'], hint: '' };
+    return runCase({ first: row, again: () => row }, state.contextWith(settings), state);
+  };
   /** Another case ends in the same moment, and must not prevent the repetition. */
-  const [result] = await Promise.all([run('a-case'), run('beside')]);
-  return { ...result, notes };
+  const [{ result, facts, trial }] = await Promise.all([run('a-case'), run('beside')]);
+  return { ...result, facts, trial, sharedFacts: state.facts };
 }
+
+test('a case returns what it has found out, and leaves the facts of the run alone', async () => {
+  const { facts, sharedFacts } = await verdictOf(true);
+  expect(facts).toMatchObject({ identity: { name: 'a target' }, hasPassedCase: true });
+  expect(sharedFacts).toMatchObject({ identity: null, hasPassedCase: false });
+});
+
+test('a retry has longer timeouts, and knows the trial before it', async () => {
+  const { trial } = await verdictOf(false, true);
+  expect(trial.timeoutFactor).toBe(4);
+  expect(trial.options.previousTrial).toMatchObject({ timeoutFactor: 1, failures: [LATE] });
+});
 
 test('one failed check that cannot be late makes the failure final', async () => {
   const { verdict } = await verdictOf([LATE, { ...LATE, mayBeLate: false }], true);
@@ -68,9 +81,9 @@ test('a failure that is seen again counts', async () => {
 });
 
 test('a failure that is not seen with more time is excused, and the result says so', async () => {
-  const { verdict, notes } = await verdictOf(false, true);
+  const { verdict, facts } = await verdictOf(false, true);
   expect(verdict).toEqual({ verdict: 'passed' });
-  expect([...notes.remarks.values()]).toEqual([
+  expect(facts.remarks).toEqual([
     {
       id: 'passed-with-more-time',
       kind: 'not tested',

@@ -17,7 +17,7 @@ function recorded(...lines: readonly Line[]): Recorder {
   const recorder = new Recorder(PROPERTIES, judgement);
   for (const [index, [composite, body]] of lines.entries()) {
     const about = { compositeId: `7d47e576.a-case.composite-${composite}`, childId: 'pay', handleId: 'h' };
-    recorder.say(1_000 * index, 'child', about, body);
+    recorder.record(1_000 * index, 'child', about, body);
   }
   return recorder;
 }

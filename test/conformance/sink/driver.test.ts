@@ -17,7 +17,13 @@ test('the trace has a restart after each crash, also after one that hits the sin
     };
   };
   const target = inProcessTarget('reads at its start', create);
-  const trial = new Trial({ name: 'start', target, version: 'test', patienceMs: 5_000, dataDir: () => 'memory' });
+  const trial = new Trial({
+    name: 'start',
+    target,
+    version: 'test',
+    responseTimeoutMs: 5_000,
+    dataDir: () => 'memory',
+  });
   const { driver } = trial;
   try {
     await trial.start();
@@ -51,7 +57,13 @@ test('a revocation during which the sink is killed is repeated after the restart
     };
   };
   const target = inProcessTarget('reads before it revokes', create);
-  const trial = new Trial({ name: 'revoke', target, version: 'test', patienceMs: 5_000, dataDir: () => 'memory' });
+  const trial = new Trial({
+    name: 'revoke',
+    target,
+    version: 'test',
+    responseTimeoutMs: 5_000,
+    dataDir: () => 'memory',
+  });
   const { driver } = trial;
   try {
     await trial.start();

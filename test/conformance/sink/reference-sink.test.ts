@@ -44,7 +44,7 @@ test('killed after any write, the reference sink still owes each release that th
   await runSuite(SINK, {
     target: inProcessTarget('watched', (host) => create(watched(host, confirmed, lost))),
     version: 'test',
-    patienceMs: 20_000,
+    responseTimeoutMs: 20_000,
     jobs: 4,
     level: 'MUST',
     only: ['abort-releases', 'crash-while-it-releases', 'crash-at-world-release-call', 'cas-lost-to-abort'],

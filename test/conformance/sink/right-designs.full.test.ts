@@ -44,8 +44,8 @@ describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
       /** They may use files, and log and world over HTTP. */
       target: inProcessTarget(name, await rightSink(batch, name), true),
       version: 'test',
-      known,
-      patienceMs: 20_000,
+      compositeCache: known,
+      responseTimeoutMs: 20_000,
       jobs: 16,
       ...(meetsAll ? {} : { only: handOf(`${batch}/${name}`) }),
       search: { runs: SCHEDULES, seed: seedFor(name), isDefault: true },

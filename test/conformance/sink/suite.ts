@@ -23,11 +23,22 @@ export async function searchOf(create: CreateTarget, search: Partial<SearchPlan>
 function settingsOf(create: CreateTarget) {
   let folders = 0;
   const target = inProcessTarget('a sink', create);
-  return { target, version: 'test', patienceMs: 5_000, level: 'MUST', dataDir: () => `memory-${++folders}` } as const;
+  return {
+    target,
+    version: 'test',
+    responseTimeoutMs: 5_000,
+    level: 'MUST',
+    dataDir: () => `memory-${++folders}`,
+  } as const;
 }
 
 export function suiteOf(create: CreateTarget, only?: readonly string[], jobs = JOBS): Promise<ConformanceResult> {
-  return runSuite(SINK, { ...settingsOf(create), known, jobs, ...(only === undefined ? {} : { only }) });
+  return runSuite(SINK, {
+    ...settingsOf(create),
+    compositeCache: known,
+    jobs,
+    ...(only === undefined ? {} : { only }),
+  });
 }
 
 /** One case, after a first one that shows that the sink answers at all. */

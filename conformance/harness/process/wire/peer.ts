@@ -103,16 +103,21 @@ export class Peer {
    * `arrived` is called in the moment in which the answer's line is read, before the next line is. The promise resolves
    * a little later, when other lines may have been read already.
    */
-  request(method: string, params: object, patienceMs: number, arrived?: (reply: Arrived) => void): Promise<Reply> {
+  request(
+    method: string,
+    params: object,
+    responseTimeoutMs: number,
+    arrived?: (reply: Arrived) => void,
+  ): Promise<Reply> {
     if (this.end !== undefined) return Promise.resolve({ kind: 'gone', why: this.end });
     const id = ++this.lastId;
     return new Promise((resolve) => {
-      if (this.watch === undefined) this.watchFor(patienceMs);
+      if (this.watch === undefined) this.watchFor(responseTimeoutMs);
       const sinceThen = this.inThisStretch();
-      this.open.set(id, { resolve, arrived, until: this.spent + sinceThen + patienceMs });
-      if (sinceThen + patienceMs < this.stretch.ms) {
+      this.open.set(id, { resolve, arrived, until: this.spent + sinceThen + responseTimeoutMs });
+      if (sinceThen + responseTimeoutMs < this.stretch.ms) {
         this.spent += sinceThen;
-        this.watchFor(patienceMs);
+        this.watchFor(responseTimeoutMs);
       }
       this.wire.send({ jsonrpc: '2.0', id, method, params });
     });
@@ -122,9 +127,9 @@ export class Peer {
     return Math.min(preciseTime() - this.stretch.since, this.stretch.ms);
   }
 
-  private watchFor(patienceMs: number): void {
+  private watchFor(responseTimeoutMs: number): void {
     clearTimeout(this.watch);
-    this.stretch = { since: preciseTime(), ms: Math.min(patienceMs, STRETCH_MS) };
+    this.stretch = { since: preciseTime(), ms: Math.min(responseTimeoutMs, STRETCH_MS) };
     this.watch = setTimeout(() => {
       this.spent += this.stretch.ms;
       this.stretch = { since: preciseTime(), ms: 0 };

@@ -68,7 +68,7 @@ export const sendToTheEnd: Step = async (player) => {
 };
 
 /** What a sink does in the background gets all its time, if time can be driven. */
-const linger: Step = ({ trial }) => (trial.isDriven ? trial.until(async () => false) : trial.advance(0));
+const linger: Step = ({ trial }) => (trial.hasVirtualClock ? trial.until(async () => false) : trial.advance(0));
 
 /** `occasion`: what has happened to the compensation so far. */
 export const notTwice = (occasion: string): Steps => [

@@ -5,7 +5,7 @@ type Lack = (trial: Trial) => string | null;
 
 const NEEDS = {
   crashes: ({ cannotCrash }) => cannotCrash,
-  'virtual clock': ({ isDriven }) => (isDriven ? null : 'only for sinks with a virtual clock'),
+  'virtual clock': ({ hasVirtualClock }) => (hasVirtualClock ? null : 'only for sinks with a virtual clock'),
   concurrency: ({ capabilities: { concurrency } }) =>
     concurrency === false || concurrency === 1 ? 'only for sinks that serve concurrent calls' : null,
   revocation: ({ capabilities }) =>

@@ -14,11 +14,11 @@ type Kind = FromPlayer<Wanted>;
 
 /** A promise that stands while others settle, if the sink allows one that is so long. */
 export const OUTLASTING = ({ trial, retryMs }: Player): Wanted =>
-  trial.isDriven ? { ttlMs: Math.max(10_000, 8 * retryMs) } : {};
+  trial.hasVirtualClock ? { ttlMs: Math.max(10_000, 8 * retryMs) } : {};
 
 /** Longer than a sink may take for what it owes. */
 export const LONG_TTL_MS = 2 * time.HOUR_MS;
-export const LONG: Kind = ({ trial }) => (trial.isDriven ? { ttlMs: LONG_TTL_MS } : {});
+export const LONG: Kind = ({ trial }) => (trial.hasVirtualClock ? { ttlMs: LONG_TTL_MS } : {});
 
 /** Issues a composite, and plays the steps for each of its children. What follows is about the last one. */
 export function issued(kind: Kind = {}, ...steps: Steps[]): Step {

@@ -1,10 +1,10 @@
 /** The strategy that searches a tree of faults breadth first: no fault, every single fault, pairs, then seeded samples of three. */
 import { setImmediate } from 'node:timers/promises';
 import type * as z from 'zod';
-import { Driver, type DriverOptions, type Strategy } from '../../../../conformance/harness/search/driver.ts';
+import { Driver, type DriverOptions } from '../../../../conformance/harness/search/driver.ts';
 import { type FaultSchedule, scheduleText } from '../../../../conformance/harness/search/faults.ts';
 import type { Schedule } from '../../../../conformance/harness/search/saved.ts';
-import { shrunkSchedule } from '../../../../conformance/harness/search/shrink.ts';
+import { shrinkSchedule } from '../../../../conformance/harness/search/shrink.ts';
 import { type ConfirmationOptions, Confirmations, type Sighting } from './confirmations.ts';
 import {
   type ComesLast,
@@ -82,13 +82,13 @@ export interface TreeResult<Run extends Played> {
 export async function searchTree<Run extends Played>(options: TreeOptions<Run>): Promise<TreeResult<Run>> {
   const driver = new Driver(options);
   const tree = new TreeStrategy(driver, options);
-  const failures = await driver.search(tree);
+  const failures = await driver.each(await tree.explore(), (label) => tree.examine(label));
   const unconfirmed = tree.firstSightings.filter(({ label }) => !failures.some((each) => each.label === label));
   const { unrepeated, announced } = tree.confirmations;
   return { levels: tree.levels, failures, unconfirmed, unrepeated, announced };
 }
 
-class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<Run>> {
+class TreeStrategy<Run extends Played> {
   readonly levels: Level<Run>[] = [];
   readonly confirmations: Confirmations<Run>;
   private readonly driver: Driver;
@@ -204,7 +204,7 @@ class TreeStrategy<Run extends Played> implements Strategy<string, TreeFailure<R
       return candidate;
     };
     if (schedule.length > 2 && this.options.only === undefined)
-      await shrunkSchedule({ scenario: null, steps: schedule }, () => [], stillFails);
+      await shrinkSchedule({ scenario: null, steps: schedule }, () => [], stillFails);
     return best;
   }
 

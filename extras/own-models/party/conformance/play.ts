@@ -4,8 +4,9 @@ import { COMMON_RULES } from '../../../../conformance/harness/contract/rules.ts'
 import { blamed } from '../../../../conformance/harness/power/blame.ts';
 import type { PowerSupply } from '../../../../conformance/harness/power/supply.ts';
 import { type CaseRow, defineRole, type Role } from '../../../../conformance/harness/role.ts';
-import { emptyNotes, type Notes, runOnce } from '../../../../conformance/harness/runner/one-case.ts';
+import { runTrial } from '../../../../conformance/harness/runner/one-trial.ts';
 import { ANY_TARGET } from '../../../../conformance/harness/runner/role-options.ts';
+import { RunState } from '../../../../conformance/harness/runner/run-state.ts';
 import type { TrialSettings } from '../../../../conformance/harness/trial.ts';
 import { refused } from '../../../../model/input.ts';
 import type { CaseResult } from '../../../../properties/results/result.ts';
@@ -40,8 +41,8 @@ export function roleOf(tested: TestedRole): Role {
     rules: RULES,
     published: { methods: PARTY_CONTRACT.methods },
     factory: 'createParty',
-    adapted: adaptedParty,
-    own: (name) =>
+    adaptFactory: adaptedParty,
+    targetNamed: (name) =>
       /^(stdio|module):/.test(name)
         ? undefined
         : refused('', `"${name}" is no target for a party`, 'give stdio:"COMMAND" or module:FILE'),
@@ -55,7 +56,7 @@ export function roleOf(tested: TestedRole): Role {
       return trial;
     },
     notApplicable: () => null,
-    play: (each, trial) => trial.play(each.test.stimuli),
+    run: (each, trial) => trial.play(each.test.stimuli),
     doctor: (trial, note) => checkUp(tested, trial, note),
   });
 }
@@ -77,18 +78,16 @@ export const hasFailed = ({ result }: Played): boolean => result.verdict.verdict
 
 /** Plays tests against one target, each in a process and a folder of its own, and collects what they show of it. */
 export class Player {
-  readonly notes: Notes;
+  readonly state: RunState;
   /** Fields that some test saw left out, and reported ones that the model does not have. */
   readonly hiddenFields = new Set<string>();
   readonly unknownFields = new Set<string>();
-  private readonly role: Role;
   private readonly settings: TrialSettings;
   private count = 0;
 
   constructor(tested: TestedRole, settings: TrialSettings) {
-    this.role = roleOf(tested);
     this.settings = settings;
-    this.notes = emptyNotes(this.role);
+    this.state = new RunState(roleOf(tested));
   }
 
   play(test: PartyTest): Promise<Played> {
@@ -107,7 +106,7 @@ export class Player {
   }
 
   private async playWith(test: PartyTest, settings: TrialSettings): Promise<Played> {
-    const seen: { trial?: PartyTrial; transcript?: Played['transcript'] } = {};
+    const seen: { trial?: PartyTrial } = {};
     const row: PartyCase = {
       id: `test-${++this.count}`,
       title: '',
@@ -116,12 +115,19 @@ export class Player {
       test,
       opened: (trial) => Object.assign(seen, { trial }),
     };
-    const heard: TrialSettings['heard'] = (_, { log, messages }) =>
-      Object.assign(seen, { transcript: { log, messages } });
-    const { result, power } = await runOnce(row, this.role, { ...settings, heard }, this.notes, 1);
+    const { onTranscript: _, ...quietSettings } = settings;
+    const { result, power, facts, transcript } = await runTrial(row, this.state.contextWith(quietSettings));
+    this.state.addFacts(facts);
     for (const field of seen.trial?.comparison.state.hidden ?? []) this.hiddenFields.add(field);
     for (const field of seen.trial?.comparison.state.unknown ?? []) this.unknownFields.add(field);
     const { steps = [], hasTimedOut = false } = seen.trial ?? {};
-    return { test, result, steps, hasTimedOut, transcript: seen.transcript, power };
+    return {
+      test,
+      result,
+      steps,
+      hasTimedOut,
+      transcript: transcript && { log: transcript.log, messages: transcript.messages },
+      power,
+    };
   }
 }

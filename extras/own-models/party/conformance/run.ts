@@ -2,7 +2,7 @@
 
 import { POWER_CASE, PowerCoverage, WITHOUT_POWER_LOSS } from '../../../../conformance/harness/power/coverage.ts';
 import { powerLossFor } from '../../../../conformance/harness/power/run.ts';
-import { remarksIn } from '../../../../conformance/harness/runner/one-case.ts';
+import { sortedRemarks } from '../../../../conformance/harness/runner/target-facts.ts';
 import { pooled } from '../../../../conformance/harness/search/pooled.ts';
 import type { TrialSettings } from '../../../../conformance/harness/trial.ts';
 import { breathe } from '../../../../conformance/io/clock.ts';
@@ -208,9 +208,9 @@ export class PartyRun {
     const parties = tested.seats.map(({ id }) => id);
     const result = resultWith({
       target,
-      sink: player.notes.identity,
+      sink: player.state.facts.identity,
       cases,
-      remarks: [...remarksIn(player.notes), ...unknownFieldNotes(player.unknownFields)],
+      remarks: [...sortedRemarks(player.state.facts), ...unknownFieldNotes(player.unknownFields)],
       unseen,
       party: { system, role: tested.name, parties, tests, events, ...more },
     });

@@ -23,7 +23,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
   hasTimedOut = false;
 
   constructor(options: TrialOptions, party: string, comparison: Comparison) {
-    super(options, { properties: [], telling: { isShown: () => true } });
+    super(options, { properties: [], traceFormat: { isShown: () => true } });
     this.party = party;
     this.comparison = comparison;
     this.incarnations = this.connect(PARTY_CONTRACT, { opening: (common) => ({ ...common, role: 'party' }) });
@@ -35,7 +35,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
   }
 
   /** No check depends on real time: timers are events. */
-  override get isExact(): boolean {
+  override get isFreeOfRealTime(): boolean {
     return true;
   }
 

@@ -1,6 +1,6 @@
 /** The arrows of a coordinator's diagram. The played children record no arrival of a call, so the trace has none. */
 
-import { withoutTrial } from '../../../../conformance/harness/runner/schedule-lines.ts';
+import { withoutTrialName } from '../../../../conformance/harness/runner/schedule-lines.ts';
 import { childOf, type Observation } from '../../../../model/observation.ts';
 import type { Timeline, TimelineEvent } from '../../../../properties/results/timeline.ts';
 
@@ -12,7 +12,9 @@ export function withArrows(
 ): Timeline {
   const names = timeline.parties.map(({ name }) => name);
   const laneOf = (each: Observation): number =>
-    names.findIndex((name) => name === childOf(each) || name === `${childOf(each)} in ${withoutTrial(each.composite)}`);
+    names.findIndex(
+      (name) => name === childOf(each) || name === `${childOf(each)} in ${withoutTrialName(each.composite)}`,
+    );
   /** By composite, the coordinator's write that has no answer yet; by composite and child, its last compensating act. */
   const open = new Map<string, { readonly index: number; readonly value?: string | undefined }>();
   const events = timeline.events.map((event, index): TimelineEvent => {

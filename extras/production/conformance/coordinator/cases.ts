@@ -180,7 +180,7 @@ export const CASES: readonly CoordinatorCase[] = [
     hint: 'if a PREPARED has a registerId, compare it with that of log.read before you try COMMIT, and abort if they differ',
     schedules: [schedule(one([{ log: 'same' }, { log: 'same' }])), schedule(one([{}, { log: 'same' }]))],
     afterwards: (trial) =>
-      trial.since('0.3', 'compare the log that a promise names with its own', async () => {
+      trial.sinceVersion('0.3', 'compare the log that a promise names with its own', async () => {
         for (const [scenario, injector] of ACROSS_LOGS)
           if (trial.failures.length === 0) await new Play(trial, scenario, injector()).run();
       }),

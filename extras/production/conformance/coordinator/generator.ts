@@ -108,7 +108,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, CoordinatorCase, Learnt> = {
   scenario: scenarioSchema,
   faults: FAULTS,
   defaultRuns: () => 500,
-  bases: basesOf,
+  baseScenarios: basesOf,
   draw(dice, learnt) {
     const atEachCall = dice.chance(0.25)
       ? dice.weighted(AT_EACH_CALL, (each) => (each === 'kill-after' ? 4 : 1))

@@ -32,7 +32,7 @@ export async function playPaths(trial: CoordinatorTrial): Promise<void> {
     if (isMitigation(path) && trial.capabilities.mitigation !== true) continue;
     const { injector, ends } = await playPath(trial, path);
     if (trial.failures.length > 0) return;
-    if (injector.struck.length === path.faults.length && ends === path.ends) trial.walked.push(index);
+    if (injector.injectedAt.length === path.faults.length && ends === path.ends) trial.walked.push(index);
   }
 }
 

@@ -63,7 +63,7 @@ export class Play {
         /** The steps of a crowd would bury those that matter. */
         if (spec.n >= CROWD_FROM) return -1;
         const about = child === undefined ? { compositeId } : { compositeId, childId: child.name };
-        recorder.say(now() - this.began, role, about, body);
+        recorder.record(now() - this.began, role, about, body);
         return recorder.trace.length - 1;
       };
       return new PlayedComposite(spec, issue(spec, name, now()), say, now);
@@ -207,11 +207,11 @@ export class Play {
     const watch = setInterval(() => {
       this.isWaitedFor ||= network.open.length > 0;
       for (const call of network.open.splice(0)) call.send({ kind: 'result', result: call.composite.apply(call) });
-    }, SUSPECT_MS * trial.slower);
+    }, SUSPECT_MS * trial.timeoutFactor);
     const answer = await request.finally(() => clearInterval(watch));
     if (!this.isWaitedFor) return answer;
-    const saw = `it answered ${trial.lastAsked} only after the harness had answered its calls`;
-    trial.fail('CONTRACT-ANSWERS', saw, reason('coordinator/answer-waits', { method: trial.lastAsked ?? '' }), true);
+    const saw = `it answered ${trial.lastRequest} only after the harness had answered its calls`;
+    trial.fail('CONTRACT-ANSWERS', saw, reason('coordinator/answer-waits', { method: trial.lastRequest ?? '' }), true);
     throw new CouldNotRun('target', saw);
   }
 
@@ -219,9 +219,9 @@ export class Play {
   private async advance(ms: number, asked: readonly PlayedComposite[]): Promise<void> {
     const { trial, network } = this;
     const { incarnations } = trial;
-    const until = preciseTime() + trial.options.patienceMs;
+    const until = preciseTime() + trial.options.responseTimeoutMs;
     for (let step = ms; ; step = 0) {
-      if (trial.slower > 1 && !trial.isExact) await sleep(trial.slower);
+      if (trial.timeoutFactor > 1 && !trial.isFreeOfRealTime) await sleep(trial.timeoutFactor);
       const before = network.open.length;
       const answer = await this.unlessCut(incarnations.mustAnswer('clock.advance', { ms: step }));
       if (answer === undefined) return this.restart({});

@@ -45,7 +45,7 @@ export const COORDINATOR = defineRole({
   open: (options) => new CoordinatorTrial(options),
   notApplicable: ({ needs }, { capabilities }) =>
     needs === undefined || capabilities[needs] === true ? null : `it has no capability ${needs}`,
-  play: playCase,
+  run: playCase,
   async doctor(trial, note) {
     const { coordinator } = await trial.start();
     note('initialize', true, `${coordinator.name} ${coordinator.version}`);

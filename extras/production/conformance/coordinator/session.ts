@@ -33,7 +33,7 @@ export class Session {
   constructor(options: TrialOptions, dataDir: string) {
     this.options = options;
     this.dataDir = dataDir;
-    this.now = Math.max(EPOCH, options.now ?? 0);
+    this.now = Math.max(EPOCH, options.clockStartMs ?? 0);
     this.incarnations = new Incarnations(
       COORDINATOR_CONTRACT,
       { ...options, dataDir },

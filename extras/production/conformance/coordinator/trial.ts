@@ -2,7 +2,7 @@
 
 import { AdapterTrial, type Monitors } from '../../../../conformance/harness/adapter-trial.ts';
 import type { Incarnations } from '../../../../conformance/harness/process/incarnations.ts';
-import { withoutTrial } from '../../../../conformance/harness/runner/schedule-lines.ts';
+import { withoutTrialName } from '../../../../conformance/harness/runner/schedule-lines.ts';
 import { trialTimeline } from '../../../../conformance/harness/runner/trial-timeline.ts';
 import type { Check, Identity, TrialOptions } from '../../../../conformance/harness/trial.ts';
 import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
@@ -56,7 +56,7 @@ const MONITORS: Monitors = {
   /** The readings of mitigation allow what strict composites never show: children that are attempted last. */
   judgement: { isComplete: true, readings: { ...REFERENCE_SWITCHES, profile: 'mitigation_cdl' } },
   mayBeLate: (id) => ['TB', 'CLOSE', 'T2', 'CAUSE'].includes(id),
-  telling: { isShown: ({ type }) => !HIDDEN.includes(type) },
+  traceFormat: { isShown: ({ type }) => !HIDDEN.includes(type) },
 };
 
 export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
@@ -73,7 +73,7 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
 
   constructor(options: TrialOptions) {
     super(options, MONITORS);
-    this.session = options.spare?.take(Session) ?? new Session(options, this.dataDir);
+    this.session = options.reuse?.take(Session) ?? new Session(options, this.dataDir);
     this.incarnations = this.session.incarnations;
     this.session.listener = {
       called: () => undefined,
@@ -96,7 +96,7 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
 
   fail(clause: string, saw: string, why: Reason, mayBeLate = false): void {
     if (!this.failures.some((each) => each.clause === clause))
-      super.check({ clause, ok: false, saw: withoutTrial(saw), reason: why, mayBeLate });
+      super.check({ clause, ok: false, saw: withoutTrialName(saw), reason: why, mayBeLate });
   }
 
   /** A schedule goes on after its first wrong step, and what fails then follows from that step. */
@@ -112,11 +112,11 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
     return { name, version };
   }
 
-  override get isDriven(): boolean {
+  override get hasVirtualClock(): boolean {
     return true;
   }
 
-  override get isExact(): boolean {
+  override get isFreeOfRealTime(): boolean {
     return this.options.target.name.startsWith('builtin:');
   }
 
@@ -147,16 +147,16 @@ export class CoordinatorTrial extends AdapterTrial<CoordinatorMethods> {
       ),
     );
     return withArrows(
-      trialTimeline({ ...this.recorder, trace: this.shownTrace }, MONITORS.telling, this.failures),
+      trialTimeline({ ...this.recorder, trace: this.shownTrace }, MONITORS.traceFormat, this.failures),
       trace,
       new Set(lost),
     );
   }
 
   override async end(): Promise<void> {
-    const { spare } = this.options;
+    const { reuse } = this.options;
     const isReusable = this.isClean && this.failures.length === 0 && this.session.composites.length < MAX_COMPOSITES;
     this.session.listener = undefined;
-    await (spare !== undefined && isReusable ? spare.leave(this.session) : this.session.end());
+    await (reuse !== undefined && isReusable ? reuse.leave(this.session) : this.session.end());
   }
 }

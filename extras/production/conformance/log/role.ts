@@ -45,12 +45,12 @@ export const LOG = defineRole({
   factory: 'createLog',
   builtin: builtinLog,
   mutants: LOG_MUTANTS,
-  own: storeTarget,
-  adapted: adaptedLog,
+  targetNamed: storeTarget,
+  adaptFactory: adaptedLog,
   starters: { python: { file: 'log.py', run: 'stdio:"python3 FILE"' } },
   open: (options) => new LogTrial(options),
   notApplicable: (each, trial) => each.notFor?.(trial) ?? null,
-  async play(each, trial) {
+  async run(each, trial) {
     if (each.kills === true && trial.cannotCrash !== null) throw new NotJudged(trial.cannotCrash);
     await each.run(new LogScene(trial));
   },

@@ -1,6 +1,6 @@
 /** What is told of a log's trace: what each party learned, and what happened to the log. */
-import type { Telling } from '../../../../conformance/harness/runner/schedule-lines.ts';
+import type { TraceFormat } from '../../../../conformance/harness/runner/schedule-lines.ts';
 
-export const LOG_TELLING: Telling = {
+export const LOG_TELLING: TraceFormat = {
   isShown: ({ type }) => type === 'log.answered' || type === 'crashed' || type === 'restarted',
 };

@@ -40,7 +40,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   private isGivenUp = false;
 
   constructor(options: TrialOptions) {
-    super(options, { properties: [], telling: LOG_TELLING });
+    super(options, { properties: [], traceFormat: LOG_TELLING });
   }
 
   get identity(): Identity {
@@ -87,11 +87,11 @@ export class LogTrial extends AdapterTrial<LogMethods> {
 
   async write(writer: Writer, register: Register, value: Decision): Promise<Write['answer'] | 'failed'> {
     const about = aboutOf(writer, register);
-    this.recorder.say(this.now(), writer.role, about, { type: 'log.invoked', operation: 'cas', value });
+    this.recorder.record(this.now(), writer.role, about, { type: 'log.invoked', operation: 'cas', value });
     const begun = ++this.ticks;
     const { heard, ended } = await this.ask('log.cas', { ...register, value, writer: writer.name, role: writer.role });
     const answer = writeAnswer(heard);
-    this.recorder.say(this.now(), writer.role, about, observedWrite(value, answer));
+    this.recorder.record(this.now(), writer.role, about, observedWrite(value, answer));
     if (answer === 'failed') return answer;
     if (answer !== 'unknown') this.options.power?.committed(this.storeFolder, `the write of ${value} was answered`);
     const timed = {
@@ -109,11 +109,11 @@ export class LogTrial extends AdapterTrial<LogMethods> {
     register: Register,
   ): Promise<{ readonly answer: Read['answer']; readonly writer?: string | undefined }> {
     const about = aboutOf(reader, register);
-    this.recorder.say(this.now(), reader.role, about, { type: 'log.invoked', operation: 'read' });
+    this.recorder.record(this.now(), reader.role, about, { type: 'log.invoked', operation: 'read' });
     const begun = ++this.ticks;
     const { heard, ended } = await this.ask('log.read', register);
     const answer = readAnswer(heard);
-    this.recorder.say(this.now(), reader.role, about, observedRead(answer));
+    this.recorder.record(this.now(), reader.role, about, observedRead(answer));
     const timed = {
       register: registerName(register),
       party: reader.name,
@@ -208,7 +208,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
 
   private sayOfAll(type: 'crashed' | 'restarted'): void {
     for (const { compositeId } of this.registers.values())
-      this.recorder.say(this.now(), 'log', { compositeId }, { type });
+      this.recorder.record(this.now(), 'log', { compositeId }, { type });
   }
 
   /** A store takes connections before it has recovered. */

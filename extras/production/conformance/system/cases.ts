@@ -126,7 +126,7 @@ class Aimed extends Injector<string> {
   }
 
   protected override planned(_id: string, call: string): string | undefined {
-    if (this.strikes === undefined || this.played.length > 0) return undefined;
+    if (this.strikes === undefined || this.injected.length > 0) return undefined;
     const { fault, at, after } = this.strikes;
     return at.test(call) && (after === undefined || this.points.some((each) => after.test(each.call)))
       ? fault
@@ -150,7 +150,7 @@ export async function playCase({ scenario, injector, strikes }: SystemCase, tria
   const wanted = scenario(trial.deployment.file);
   const isHard = (wanted.isFar ?? wanted.crowd ?? wanted.hanging) !== undefined;
   const isCold = (isHard || (injector ?? strikes) !== undefined) && trial.deployment.schedules === 0;
-  trial.isDrawn = injector === undefined;
+  trial.showsTimeline = injector === undefined;
   const isSound = !isCold || (await trial.after(warmUp(trial)));
   /** What fails with one plain composite must not be put down to long times or to numbers. */
   if (isHard && !isSound) {
@@ -158,5 +158,5 @@ export async function playCase({ scenario, injector, strikes }: SystemCase, tria
     throw new NotReached('the plain composite before it did not take effect');
   }
   await new Play(trial, wanted, used).run();
-  if (strikes !== undefined && used.played.length === 0) throw new NotReached(strikes.missed);
+  if (strikes !== undefined && used.injected.length === 0) throw new NotReached(strikes.missed);
 }

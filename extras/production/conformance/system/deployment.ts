@@ -141,7 +141,7 @@ export class Deployment {
   /** A call of the harness, or one that it passes on. */
   async send(to: Member, method: string, params: object): Promise<Answer> {
     if (to.state !== 'up') return failure(ERROR_CODES.definite, `${to.name} is not reachable`);
-    const answer = await request(to, method, params, this.options.patienceMs);
+    const answer = await request(to, method, params, this.options.responseTimeoutMs);
     return to.name === 'log' ? forCaller(answer, Object(params).value) : answer;
   }
 
@@ -149,7 +149,7 @@ export class Deployment {
   async ask(to: Member, method: string, params: object): Promise<Members> {
     const step = `${method} of ${to.name}`;
     this.lastAsked = step;
-    const answer = await request(to, method, params, this.options.patienceMs);
+    const answer = await request(to, method, params, this.options.responseTimeoutMs);
     if (answer.kind === 'result') return answer.result;
     const saw = `${to.name} fails at ${method}: ${excerpt(answer.error.message)}${to.lastWords}`;
     throw new CouldNotRun('target', saw, { step });
@@ -270,8 +270,8 @@ export class Deployment {
     const command = asOneProcess(filled(probe, { data: dataDir, ...(await this.linked(probe)) }));
     if (this.isOver) throw new CannotStart('the run is over');
     const inFolder = `cd ${shellWord(this.folder)} || exit 126; ${command}`;
-    const patienceMs = Math.max(this.options.patienceMs, this.file.limits.startMs);
-    const reader = await ProbeProcess.start(PROBE_METHODS, inFolder, dataDir, patienceMs);
+    const responseTimeoutMs = Math.max(this.options.responseTimeoutMs, this.file.limits.startMs);
+    const reader = await ProbeProcess.start(PROBE_METHODS, inFolder, dataDir, responseTimeoutMs);
     this.probes.push(reader);
     const { settleMs } = await reader.ask('probe.describe', {}).catch((error: Error) => {
       throw ofProbe(name, error);

@@ -23,7 +23,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, SystemCase, z.infer<typeof l
   defaultRuns: () => 30,
   realTimeJobs: 1,
   shrinkingMs: 180_000,
-  bases: () => [ONE, { ...ONE, isPatient: true }],
+  baseScenarios: () => [ONE, { ...ONE, isPatient: true }],
   draw: (dice, { alterable }) => ({
     composites: Array.from({ length: dice.chance(0.6) ? 1 : dice.int(2, 3) }, (_, index) => ({
       n: index + 1,
@@ -39,7 +39,7 @@ export const GENERATOR: ScheduleGenerator<Scenario, SystemCase, z.infer<typeof l
     ...(Object.keys(times).length > 0 ? [{ composites }] : []),
   ],
   /** The death of the coordinator comes first: it depends on no race, so its replay is the most reliable. */
-  singles(steps, { sinks }) {
+  singleFaults(steps, { sinks }) {
     const faults = new Set([
       'coordinator-dies',
       ...steps.map(({ fault }) => fault).filter((each) => each in CALL_FAULTS),

@@ -110,7 +110,7 @@ export class Network implements Listener {
   }
 
   private at<Name extends Fault>(call: string, faults: readonly Name[]): Name | undefined {
-    return this.injector.played.length < MAX_FAULTS ? this.injector.at(call, faults) : undefined;
+    return this.injector.injected.length < MAX_FAULTS ? this.injector.at(call, faults) : undefined;
   }
 
   private kill(member: Member): void {

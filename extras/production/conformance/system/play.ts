@@ -134,7 +134,7 @@ export class Play {
     }
     const answer = await this.deployment.send(coordinator, 'coordinator.effectuate', composite.given);
     composite.isAccepted = answer.kind === 'result' && answer.result.accepted === true;
-    if (composite.isAccepted || (answer.kind === 'error' && this.injector.played.length > 0)) return;
+    if (composite.isAccepted || (answer.kind === 'error' && this.injector.injected.length > 0)) return;
     const said = answer.kind === 'error' ? answer.error.message : JSON.stringify(answer.result);
     throw new CouldNotRun(
       'target',
@@ -185,7 +185,7 @@ export class Play {
           reason('system/stray-reservation', { party: sink.name }),
           true,
         );
-      if (this.injector.played.length > 0 || isAltered) continue;
+      if (this.injector.injected.length > 0 || isAltered) continue;
       const saw =
         `without a fault, the receipt says ${outcome ?? 'no outcome'} ${composite.claimed?.code ?? ''}`.trim();
       const ok = outcome === 'EFFECTUATED';

@@ -19,7 +19,7 @@ export const SYSTEM = defineRole({
   published: { methods: {} },
   factory: 'createSystem',
   file: { of: systemFile, jsonSchema: systemJsonSchema },
-  own: (name) =>
+  targetNamed: (name) =>
     name.startsWith('builtin:')
       ? undefined
       : refused(
@@ -34,7 +34,7 @@ export const SYSTEM = defineRole({
   learnt: learntSchema,
   open: (options) => new SystemTrial(options),
   notApplicable: ({ whyNot }, { deployment }) => whyNot?.(deployment.file) ?? null,
-  play: playCase,
+  run: playCase,
   async doctor(trial, note) {
     await trial.start();
     note('start', true, [...trial.deployment.members.keys()].sort().join(', '));

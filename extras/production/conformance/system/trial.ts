@@ -3,7 +3,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Target } from '../../../../conformance/harness/process/targets/target.ts';
 import { Recorder } from '../../../../conformance/harness/runner/recorder.ts';
-import { scheduleLines, type Telling } from '../../../../conformance/harness/runner/schedule-lines.ts';
+import { scheduleLines, type TraceFormat } from '../../../../conformance/harness/runner/schedule-lines.ts';
 import { trialTimeline } from '../../../../conformance/harness/runner/trial-timeline.ts';
 import { type Check, type Identity, Trial, type TrialOptions } from '../../../../conformance/harness/trial.ts';
 import { WallClock, wallTime } from '../../../../conformance/io/clock.ts';
@@ -41,7 +41,7 @@ const HIDDEN = [
   'decision.sent',
   'log.invoked',
 ];
-const TELLING: Telling = {
+const TELLING: TraceFormat = {
   isShown: ({ type }) => !HIDDEN.includes(type),
 };
 
@@ -68,16 +68,16 @@ export class SystemTrial extends Trial<Target> {
   }
 
   get deployment(): Deployment {
-    this.taken ??= this.options.spare?.take(Deployment) ?? new Deployment(this.options);
+    this.taken ??= this.options.reuse?.take(Deployment) ?? new Deployment(this.options);
     return this.taken;
   }
 
   get ttlMs(): number {
-    return this.deployment.file.limits.ttlMs * this.slower;
+    return this.deployment.file.limits.ttlMs * this.timeoutFactor;
   }
 
   get closeMs(): number {
-    return this.deployment.file.limits.closeMs * this.slower;
+    return this.deployment.file.limits.closeMs * this.timeoutFactor;
   }
 
   /** As much of `ms` as every sink promises. */
@@ -89,7 +89,7 @@ export class SystemTrial extends Trial<Target> {
     return this.recorder.trace.filter(({ composite }) => composite === compositeId);
   }
 
-  get lastAsked(): string | undefined {
+  get lastRequest(): string | undefined {
     return this.taken?.failedStep ?? this.taken?.lastAsked;
   }
 
@@ -173,6 +173,6 @@ export class SystemTrial extends Trial<Target> {
     this.over.abort();
     if (taken === undefined) return;
     const isReusable = this.isClean && this.failures.length === 0 && taken.schedules < MAX_SCHEDULES;
-    await (options.spare !== undefined && isReusable ? options.spare.leave(taken) : taken.end());
+    await (options.reuse !== undefined && isReusable ? options.reuse.leave(taken) : taken.end());
   }
 }

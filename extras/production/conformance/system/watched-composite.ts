@@ -161,7 +161,7 @@ export class WatchedComposite {
     const isRole = party === 'engine' || party === 'coordinator' || party === 'log';
     const role = isRole ? party : this.child(party) === undefined ? 'world' : 'child';
     const { compositeId } = this.register;
-    recorder.say(this.trial.now(), role, { compositeId, party, ...(childId !== undefined && { childId }) }, body);
+    recorder.record(this.trial.now(), role, { compositeId, party, ...(childId !== undefined && { childId }) }, body);
   }
 
   sent(from: string, to: string, method: string, params: Members): void {

@@ -46,7 +46,13 @@ export async function withPowerLoss(
   };
   const scratch = enterable(tmpdir());
   try {
-    const settings = { version: 'test', patienceMs: 60_000, level: 'MUST', nonce: 'test', cutsPower: true } as const;
+    const settings = {
+      version: 'test',
+      responseTimeoutMs: 60_000,
+      level: 'MUST',
+      nonce: 'test',
+      cutsPower: true,
+    } as const;
     const role = { ...LOG, cases: [...LOG.cases.slice(0, 1), ...cases] };
     return await runSuite(role, { ...settings, target: target.value, dataDir: () => enterable(scratch) });
   } finally {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
-import { confirmed, Driver } from '../../../../conformance/harness/search/driver.ts';
+import { Driver } from '../../../../conformance/harness/search/driver.ts';
 import { seedOr } from '../../../search.ts';
 
 test('every piece of work is dealt to exactly one shard', () =>
@@ -26,14 +26,4 @@ test('work is done again until its result is final, and a damaged entry counts a
       (value) => value > 1,
     );
   expect([await ask(), await ask(), await ask()]).toEqual([1, 2, 2]);
-});
-
-test.each([
-  [['pf', 'ff', 'never played'], 'ff'],
-  [['pp', 'pf', 'fp'], 'pf'],
-])('of the candidates %j, %s is confirmed', async (candidates, best) => {
-  const replayed: string[] = [];
-  const replay = async (each: string) => (replayed.push(each) > 0 ? [...each] : []);
-  expect((await confirmed(candidates, replay, (run) => run === 'f'))?.candidate).toBe(best);
-  expect(replayed).not.toContain('never played');
 });

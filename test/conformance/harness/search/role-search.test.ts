@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import * as z from 'zod';
 import { inProcessTarget } from '../../../../conformance/harness/process/targets/in-process.ts';
 import { type CaseRow, defineRole, type Role } from '../../../../conformance/harness/role.ts';
-import { resultOfParts } from '../../../../conformance/harness/runner/plan.ts';
+import { resultOfShards } from '../../../../conformance/harness/runner/merge-shards.ts';
 import { SEARCH_DEFAULTS } from '../../../../conformance/harness/runner/search-record.ts';
 import { runSuite, type SuiteOptions } from '../../../../conformance/harness/runner/suite.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
@@ -44,7 +44,7 @@ const toy = ({ isWrong, mayBeLate, makesNoCall, whyNot, began }: Toy = {}): Role
     open: (options) => new EmptyTrial(options),
     notApplicable: () => null,
     doctor: async () => {},
-    async play({ amounts, injector }: ToyCase, trial) {
+    async run({ amounts, injector }: ToyCase, trial) {
       await began?.(trial);
       for (const amount of amounts) {
         const met: string[] = [];
@@ -64,7 +64,7 @@ const toy = ({ isWrong, mayBeLate, makesNoCall, whyNot, began }: Toy = {}): Role
       faults: { lost: { text: 'the reply was lost' }, busy: { text: 'busy' }, kill: { text: 'killed', kills: true } },
       defaultRuns: () => 120,
       whyNot: () => whyNot ?? null,
-      bases: () => [[1], [1, 2]],
+      baseScenarios: () => [[1], [1, 2]],
       draw: (dice) => Array.from({ length: dice.int(1, 12) }, () => dice.magnitude(1, 10_000)),
       smaller: (amounts: number[]) =>
         amounts.map((_, index) => amounts.toSpliced(index, 1)).filter((each) => each.length),
@@ -76,7 +76,7 @@ const run = (role: Role, options: Partial<SuiteOptions> = {}): Promise<Conforman
   runSuite(role, {
     target: inProcessTarget('a toy', async () => ({ handle: async () => ({}) })),
     version: 'test',
-    patienceMs: 1_000,
+    responseTimeoutMs: 1_000,
     dataDir: () => '',
     level: 'MUST',
     search: {},
@@ -125,17 +125,19 @@ test.each([{}, FORGETS])('jobs, shards and a resumed run give the result of one 
     await run(toy(design), { part: { index, of: 3 }, journal: { recalled: () => undefined, keep: merged.keep } });
   const plan = { ...SEARCH_DEFAULTS, corpus: [], role: 'toy', target: 'a toy', digest: null, suite: '1' };
   const asked = { ...plan, level: 'MUST', only: null, probe: null } as const;
-  expect(resultOfParts(toy(design), asked, merged)).toEqual({ result: whole });
+  expect(resultOfShards(toy(design), asked, merged)).toEqual({ result: whole });
   const journal = journalOf();
   await run(toy(design), { journal, part: { index: 1, of: 2 } });
-  expect(resultOfParts(toy(design), asked, journal)).toEqual({ missing: expect.stringContaining('from number 6') });
+  expect(resultOfShards(toy(design), asked, journal)).toEqual({ missing: expect.stringContaining('from number 6') });
   await run(toy(design), { journal });
   const began = () => expect.unreachable('nothing is played twice');
   expect(await run(toy({ ...design, began }), { journal })).toEqual(whole);
 });
 
 test('a check that holds with more time blames nothing', async () => {
-  const result = await run(toy({ mayBeLate: true, isWrong: (faults, _, { slower }) => faults !== '' && slower === 1 }));
+  const result = await run(
+    toy({ mayBeLate: true, isWrong: (faults, _, { timeoutFactor }) => faults !== '' && timeoutFactor === 1 }),
+  );
   expect(codeOf(result)).toBe(0);
   expect(result.oddities.join()).toContain('did not with more time');
 });
@@ -185,8 +187,8 @@ test('a process that schedules hand on is ended once, and serves no confirmation
     readonly number = ++started;
     end = async () => void ended++;
   }
-  const began = ({ options: { spare } }: EmptyTrial) => spare?.leave(spare.take(Process) ?? new Process());
-  const isWrong: Toy['isWrong'] = (faults, _, { options }) => faults === 'kill' && options.spare !== undefined;
+  const began = ({ options: { reuse } }: EmptyTrial) => reuse?.leave(reuse.take(Process) ?? new Process());
+  const isWrong: Toy['isWrong'] = (faults, _, { options }) => faults === 'kill' && options.reuse !== undefined;
   const { random } = await run(toy({ began, isWrong }));
   expect(random?.found).toMatchObject([{ isReproduced: false }]);
   expect(started).toBeLessThanOrEqual(4);

@@ -23,7 +23,13 @@ import { SINK } from '../../../../conformance/sink/role.ts';
 async function play(steps: Steps, needs: Row['needs'] = []) {
   const row: Row = { id: 'row', title: 'a row', clauses: ['CEF-PRE-07'], hint: 'none', needs, steps };
   const target = inProcessTarget('the reference', referenceSink());
-  const settings = { target, version: 'test', patienceMs: 5_000, level: 'MUST', dataDir: () => 'memory' } as const;
+  const settings = {
+    target,
+    version: 'test',
+    responseTimeoutMs: 5_000,
+    level: 'MUST',
+    dataDir: () => 'memory',
+  } as const;
   const [result] = (await runSuite({ ...SINK, cases: [row] }, settings)).cases;
   return { verdict: result?.verdict, saw: result?.failed.map(({ saw }) => saw) };
 }

@@ -22,7 +22,7 @@ test('the reference agent keeps every clause over A2A 0.3 too', async () => {
   const { cases } = await runSuite(AGENT, {
     target: target.value,
     version: 'test',
-    patienceMs: 30_000,
+    responseTimeoutMs: 30_000,
     jobs: 4,
     level: 'MUST',
     dataDir: () => mkdtempSync(join(folder, 'data-')),

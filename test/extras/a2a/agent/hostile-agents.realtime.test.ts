@@ -41,7 +41,7 @@ async function ending(serve: (url: string) => Serve): Promise<{ readonly verdict
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   try {
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-    const { cases } = await suiteOn(url, { patienceMs: 1_500, hasProbe: false, only: ['statement'] });
+    const { cases } = await suiteOn(url, { responseTimeoutMs: 1_500, hasProbe: false, only: ['statement'] });
     return { verdict: cases[0]?.verdict.verdict ?? '', text: JSON.stringify(cases) };
   } finally {
     server.closeAllConnections();

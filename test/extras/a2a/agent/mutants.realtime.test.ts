@@ -30,7 +30,7 @@ async function suiteOn(names: readonly AgentMutant[], only?: readonly string[], 
     return await runSuite(withCheck(AGENT), {
       target,
       version: 'test',
-      patienceMs: 10_000,
+      responseTimeoutMs: 10_000,
       jobs: 4,
       level: 'MUST',
       dataDir: () => mkdtempSync(join(folder, 'data-')),
@@ -54,7 +54,7 @@ test('the reference agent passes the cases', async () => {
 
 test('the reference agent holds generated schedules', async () => {
   const runs = sizeOf({ sample: 4, whole: 12 });
-  const { random } = await suiteOn([], [], { search: { runs, seed: String(seedOr(1)) }, patienceMs: 30_000 });
+  const { random } = await suiteOn([], [], { search: { runs, seed: String(seedOr(1)) }, responseTimeoutMs: 30_000 });
   expect(random).toMatchObject({ runs, found: [] });
 });
 

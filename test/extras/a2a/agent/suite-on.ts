@@ -19,10 +19,10 @@ for await (const line of createInterface({ input: process.stdin })) {
 export async function suiteOn(
   url: string,
   {
-    patienceMs = 30_000,
+    responseTimeoutMs = 30_000,
     hasProbe = true,
     only,
-  }: { patienceMs?: number; hasProbe?: boolean; only?: readonly string[] } = {},
+  }: { responseTimeoutMs?: number; hasProbe?: boolean; only?: readonly string[] } = {},
 ): Promise<ConformanceResult> {
   const folder = mkdtempSync(join(tmpdir(), 'finality-agent-'));
   const probe = join(folder, 'probe.mjs');
@@ -33,7 +33,7 @@ export async function suiteOn(
     return await runSuite(AGENT, {
       target: serviceTarget(url, service, new CommandedServer(null, {}, null)),
       version: 'test',
-      patienceMs,
+      responseTimeoutMs,
       jobs: 8,
       level: 'MUST',
       dataDir: () => folder,

@@ -21,7 +21,7 @@ async function seenAfter(bytes: string): Promise<readonly string[]> {
   const { cases } = await runSuite(DELEGATOR, {
     target: inProcessTarget('a delegator', async () => ({ handle })),
     version: 'test',
-    patienceMs: 30_000,
+    responseTimeoutMs: 30_000,
     level: 'MUST',
     only: ['canceled'],
     dataDir: () => 'memory',

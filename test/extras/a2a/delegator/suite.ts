@@ -36,7 +36,7 @@ export async function suiteOn(
     return await runSuite(withCheck(DELEGATOR), {
       target: await targetOf(named),
       version: 'test',
-      patienceMs: 30_000,
+      responseTimeoutMs: 30_000,
       jobs: 6,
       level: 'MUST',
       dataDir: () => mkdtempSync(join(data, 'case-')),

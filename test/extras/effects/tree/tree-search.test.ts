@@ -43,7 +43,7 @@ function run({ calls, bug }: Subject, schedule: FaultSchedule): Played {
   const history = `${points.map(({ call }) => call)} ${ending} ${lives}`;
   return {
     points,
-    struck: injector.struck,
+    struck: injector.injectedAt,
     broken: isBroken ? ['BUG'] : [],
     unjudged: null,
     ending: `${ending} ${lives}`,
@@ -188,8 +188,15 @@ describe('a failure', () => {
       const injector = new Injector(schedule);
       for (const call of ['one', 'other']) injector.at(call, [fault]);
       const isBroken = schedule.length > 0 && fails(purpose);
-      const { points, struck } = injector;
-      const played = { points, struck, broken: isBroken ? ['BUG'] : [], unjudged: null, ending: '', history: '' };
+      const { points, injectedAt } = injector;
+      const played = {
+        points,
+        struck: injectedAt,
+        broken: isBroken ? ['BUG'] : [],
+        unjudged: null,
+        ending: '',
+        history: '',
+      };
       return isBroken === undefined ? undefined : played;
     };
     return search({ calls: 0, bug: [] }, { depth: 1, play, jobs });

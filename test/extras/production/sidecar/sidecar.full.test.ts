@@ -60,7 +60,7 @@ describe.each(Object.entries(JOURNALS))('with its journal in %s', (title, journa
     let folders = 0;
     const dataDir = () => join(site.folder, String(++folders));
     const only = process.env.SINK_CASES?.split(',') ?? casesFor(title);
-    const settings = { version: 'test', patienceMs: 30_000, jobs: 1, level: 'MUST', only } as const;
+    const settings = { version: 'test', responseTimeoutMs: 30_000, jobs: 1, level: 'MUST', only } as const;
     const result = await runSuite(SINK, { ...settings, target, dataDir });
     say(`${title}: ${passedIn(result)} of ${result.cases.length} cases passed`);
     expect(blamedIn(result).map(({ id, verdict, failed, violated }) => ({ id, verdict, failed, violated }))).toEqual(

@@ -24,7 +24,7 @@ export async function sagaSuiteOn(
     return await runSuite(SAGA, {
       target: target.value,
       version: 'test',
-      patienceMs: 30_000,
+      responseTimeoutMs: 30_000,
       jobs: JOBS,
       level: 'MUST',
       dataDir: () => mkdtempSync(join(scratch, 'data-')),
@@ -45,7 +45,7 @@ export async function firstFailureOf(
     if (failures > 0) found.abort('a failure is found');
   };
   const search = { mostFailures: 1 };
-  const result = await sagaSuiteOn(name, { only: [], jobs, search, searching, signal: found.signal });
+  const result = await sagaSuiteOn(name, { only: [], jobs, search, onSearchProgress: searching, signal: found.signal });
   const { random } = result;
   if (random?.stuck && random.found.length === 0) throw new Error(`${name}: ${random.stuck.why}`);
   const [first, file] = [random?.found[0], savedSchedules(result)[0]];

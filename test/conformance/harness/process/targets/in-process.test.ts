@@ -3,7 +3,7 @@ import { type CreateTarget, ObjectLife } from '../../../../../conformance/harnes
 import { Peer } from '../../../../../conformance/harness/process/wire/peer.ts';
 
 /** The reply of an object that answers only after so many calls of its own, which it makes without a pause. */
-async function replyAfter(calls: number, patienceMs: number) {
+async function replyAfter(calls: number, responseTimeoutMs: number) {
   const create: CreateTarget = (host) => ({
     handle: async () => {
       for (let count = 0; count < calls; count++) await host.call('world.release', {});
@@ -16,7 +16,7 @@ async function replyAfter(calls: number, patienceMs: number) {
     notified: () => {},
     oddity: (what) => expect.fail(what),
   });
-  const reply = await peer.request('clock.advance', {}, patienceMs);
+  const reply = await peer.request('clock.advance', {}, responseTimeoutMs);
   peer.close('the test is over');
   await life.kill();
   return reply;

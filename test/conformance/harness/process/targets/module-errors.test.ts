@@ -11,7 +11,7 @@ async function answerAfter(members: object) {
       return { protocolVersion: '0.1', orchestrator: { name: 'throwing', version: '1' }, capabilities: {} };
     },
   }));
-  const options = { target, dataDir: 'memory', patienceMs: 10_000, version: 'test' };
+  const options = { target, dataDir: 'memory', responseTimeoutMs: 10_000, version: 'test' };
   const lives = new Incarnations(SAGA_CONTRACT, options, {
     serve: () => ({ kind: 'silence' }),
     answered() {},

@@ -31,8 +31,8 @@ function silentPeer() {
     oddities,
     ends,
     peer,
-    ask: (name: string, patienceMs: number) =>
-      void peer.request(name, {}, patienceMs).then(({ kind }) => ends.push(`${name}: ${kind}`)),
+    ask: (name: string, responseTimeoutMs: number) =>
+      void peer.request(name, {}, responseTimeoutMs).then(({ kind }) => ends.push(`${name}: ${kind}`)),
     answers: (id: number) => ears?.message({ jsonrpc: '2.0', id, result: {} }),
   };
 }

@@ -46,7 +46,7 @@ export async function resultUnderXState(tested: TestedRole, program: RoleDefinit
   const run = new PartyRun(tested, {
     target: inProcessTarget('XState', adaptedParty(xstateParty(program) as never)),
     version: '0',
-    patienceMs: 60_000,
+    responseTimeoutMs: 60_000,
     dataDir: () => String(++folders),
     origin: { target: 'XState', system: 'system', as: tested.name },
     seed: '1',

@@ -24,7 +24,12 @@ async function asVersionOne(name: keyof typeof MUTANTS, id: string) {
   const scratch = mkdtempSync(join(tmpdir(), 'finality-coordinator-'));
   onTestFinished(() => rmSync(scratch, { recursive: true }));
   const dataDir = () => mkdtempSync(join(scratch, 'data-'));
-  const settings = { target: inProcessTarget('builtin:older', create), version: 'test', patienceMs: 30_000, dataDir };
+  const settings = {
+    target: inProcessTarget('builtin:older', create),
+    version: 'test',
+    responseTimeoutMs: 30_000,
+    dataDir,
+  };
   return (await runSuite(COORDINATOR, { ...settings, level: 'MUST', only: [id] })).cases[0];
 }
 

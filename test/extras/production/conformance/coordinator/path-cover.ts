@@ -45,7 +45,7 @@ export async function walk(path: Path) {
     target,
     name: 'path',
     version: '',
-    patienceMs: 30_000,
+    responseTimeoutMs: 30_000,
     dataDir: () => 'memory',
   });
   await trial.start();
@@ -63,7 +63,7 @@ export async function chartPathsFile(): Promise<string> {
     if (walked.transitions.every((each) => transitions.has(each))) continue;
     for (const each of walked.transitions) transitions.add(each);
     kept.push(walked);
-    const last = injector.struck.at(-1);
+    const last = injector.injectedAt.at(-1);
     for (const { id, faults } of injector.points.slice(...(last === undefined ? [] : [last + 1, last + 1 + REACH])))
       for (const fault of FAULTS.filter((each) => faults.includes(each)))
         queue.push({ ...path, faults: [...path.faults, { at: id, fault }] });

@@ -13,7 +13,7 @@ import { chartPathsFile, walk } from './path-cover.ts';
 test('the statecharts pass each path, through the states and transitions that it lists', async () => {
   for (const path of CHART_PATHS) {
     const { walked, injector } = await walk(path);
-    expect(injector.played).toEqual(path.faults);
+    expect(injector.injected).toEqual(path.faults);
     expect(walked).toEqual({
       ...path,
       states: path.states.map((index) => CHART_STATES[index]),

@@ -22,7 +22,7 @@ async function run(name: string, only?: readonly string[]) {
   if (!target.ok) throw new Error(name);
   const scratch = mkdtempSync(join(tmpdir(), 'finality-coordinator-'));
   const dataDir = () => mkdtempSync(join(scratch, 'data-'));
-  const options = { target: target.value, version: 'test', patienceMs: 30_000, level: 'MUST', dataDir } as const;
+  const options = { target: target.value, version: 'test', responseTimeoutMs: 30_000, level: 'MUST', dataDir } as const;
   return runSuite(COORDINATOR, { ...options, ...(only && { only }) }).finally(() =>
     rmSync(scratch, { recursive: true }),
   );

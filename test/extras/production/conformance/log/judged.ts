@@ -21,7 +21,7 @@ export async function judged(
     return await runSuite(LOG, {
       target: target.value,
       version: 'test',
-      patienceMs: 20_000,
+      responseTimeoutMs: 20_000,
       level: 'SHOULD',
       nonce: 'test',
       dataDir: () => mkdtempSync(join(scratch, 'data-')),
@@ -47,7 +47,7 @@ export const broken = ({ cases }: ConformanceResult) =>
 export async function examined(url: string): Promise<Readonly<Record<string, string>>> {
   const target = await targetNamed(LOG, url);
   if (!target.ok) throw new Error(target.problems.map(({ reason }) => reason).join());
-  const options = { target: target.value, version: 'test', patienceMs: 20_000, dataDir: tmpdir() };
+  const options = { target: target.value, version: 'test', responseTimeoutMs: 20_000, dataDir: tmpdir() };
   try {
     const { steps } = await examine(LOG.checkup(options), options);
     return Object.fromEntries(steps.map(({ step, ok, saw }) => [step, ok ? saw : `BAD ${saw}`]));

@@ -12,7 +12,7 @@ export async function suiteOn(name: string, only?: readonly string[]): Promise<C
   return runSuite(LOG, {
     target: target.value,
     version: 'test',
-    patienceMs: 10_000,
+    responseTimeoutMs: 10_000,
     level: 'SHOULD',
     jobs: 4,
     dataDir: () => `memory-${++folders}`,

@@ -26,7 +26,7 @@ test(`the demonstration holds under ${RUNS} schedules, with PostgreSQL killed in
     seed: String(seedOr(1)),
     jobs: 3,
   });
-  const struck = caseOf.mock.calls.flatMap(([, { played }]) => played.map(({ at, fault }) => `${fault} at ${at}`));
+  const struck = caseOf.mock.calls.flatMap(([, { injected }]) => injected.map(({ at, fault }) => `${fault} at ${at}`));
   caseOf.mockRestore();
   const inMidCommit = struck.filter((each) => /^store-killed-(during|after) .*(COMMIT PREPARED|INSERT)/.test(each));
   process.stdout.write(`${struck.length} faults struck; in mid-commit: ${inMidCommit.join(', ')}\n`);

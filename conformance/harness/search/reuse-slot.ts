@@ -1,9 +1,10 @@
-/** Holds what one trial leaves to the next trial of the same job, such as a process that need not be started again. */
+/** A `ReuseSlot` holds what one trial leaves to the next trial of the same job, such as a process that need not be started again. */
+
 export interface Reusable {
   end(): Promise<void>;
 }
 
-export class Spare {
+export class ReuseSlot {
   private kept: Reusable | undefined;
 
   /** What the trial before has left, if it is of this class. The caller now has to end it, or leave it again. */

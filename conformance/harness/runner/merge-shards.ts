@@ -1,0 +1,79 @@
+/** Builds the result of a run that was split into shards, from the journals of all shards. Nothing is run here. */
+import type { ConformanceResult } from '../../../properties/results/result.ts';
+import type { Journal } from '../../../sims/run/campaign/journal.ts';
+import type { CaseRow, Role } from '../role.ts';
+import { skippedCaseResult } from './case-result.ts';
+import { mergeLegacySearch } from './legacy-shards.ts';
+import { searchIn, type TestPlan } from './plan.ts';
+import { type Missing, mergeSearch, type SearchResult } from './search-record.ts';
+import { candidatesOf } from './selection.ts';
+import {
+  casesOfRun,
+  initialProgress,
+  powerKeyOfSearch,
+  restoreCase,
+  type SuiteProgress,
+  type SuiteRequest,
+  skipReasonAfter,
+} from './suite-progress.ts';
+import { buildSuiteResult } from './suite-result.ts';
+
+/** `journal` has the entries of all shards. There is no result if a case or a part of the search is in none of them. */
+export function resultOfShards(
+  role: Role,
+  plan: TestPlan,
+  journal: Journal,
+): { readonly result: ConformanceResult } | Missing {
+  const progress = initialProgress(role, requestIn(plan));
+  restorePowerCoverageOfSearches(progress, journal);
+  restoreCases(progress, journal);
+  const missingCases = casesOfRun(progress).filter((each) => !progress.results.has(each));
+  if (missingCases.length > 0) return { missing: `the cases ${missingCases.map(({ id }) => id).join(', ')}` };
+
+  const search = restoreSearch(role, plan, journal);
+  if (search !== undefined && 'missing' in search) return search;
+  return { result: buildSuiteResult(plan.target, { ...progress, search }) };
+}
+
+const requestIn = ({ level, only, probe, powerLoss }: TestPlan): SuiteRequest => ({
+  level,
+  ...(only === null ? {} : { only }),
+  ...(probe === null ? {} : { probe }),
+  cutsPower: powerLoss === true,
+});
+
+/** The shards are numbered from 1, and the first number without an entry ends the list. */
+function restorePowerCoverageOfSearches({ powerCoverage }: SuiteProgress, journal: Journal): void {
+  for (let shard = 1; ; shard++) {
+    const wasRestored = powerCoverage?.recall(journal.recalled(powerKeyOfSearch(shard))) === true;
+    if (!wasRestored) return;
+  }
+}
+
+/** As in a run, the first case comes first, because it decides which other cases belong to the run, and whether they are skipped. */
+function restoreCases(progress: SuiteProgress, journal: Journal): void {
+  const { state, request, results } = progress;
+  const restore = (testCase: CaseRow): void => {
+    const result = restoreCase(progress, testCase, journal);
+    if (result !== undefined) results.set(testCase, result);
+  };
+  const [first] = candidatesOf(state.role, request);
+  if (first === undefined) return;
+  restore(first);
+  const skipReason = skipReasonAfter(results.get(first), state.facts);
+  for (const testCase of casesOfRun(progress).filter((each) => each !== first)) {
+    if (skipReason === null) restore(testCase);
+    else results.set(testCase, skippedCaseResult(testCase, skipReason));
+  }
+}
+
+/** Returns undefined if the plan has no search. */
+function restoreSearch(role: Role, plan: TestPlan, journal: Journal): SearchResult | Missing | undefined {
+  const search = searchIn(plan);
+  if (search === undefined) return undefined;
+  const isOfFirstRelease = plan.depth === undefined;
+  const legacyFormat = isOfFirstRelease ? role.generator?.version1 : undefined;
+  return legacyFormat === undefined
+    ? mergeSearch(search, journal)
+    : mergeLegacySearch(role, legacyFormat, search, journal);
+}

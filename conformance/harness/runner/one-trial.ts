@@ -1,0 +1,194 @@
+/**
+ * Makes one *trial*, which is one attempt at a case with a fresh data folder, and turns its checks and errors into a verdict.
+ * This is the innermost of the three layers that `one-case.ts` describes.
+ */
+import type { CaseResult } from '../../../properties/results/result.ts';
+import type { CheckVerdict } from '../../../properties/results/verdict.ts';
+import { SLOWER } from '../../io/clock.ts';
+import {
+  CannotStart,
+  CouldNotRun,
+  NotApplicable,
+  NotReached,
+  Unanswered,
+  unlessEnded,
+} from '../../io/could-not-run.ts';
+import { unlessInDoubt } from '../power/blame.ts';
+import { type Control, PowerSupply } from '../power/supply.ts';
+import type { TargetBase } from '../process/targets/target.ts';
+import { Transcript } from '../process/transcript.ts';
+import type { CaseRow, Role } from '../role.ts';
+import type { Injector } from '../search/injector.ts';
+import type { Trial, TrialOptions, TrialSettings } from '../trial.ts';
+import { buildCaseResult } from './case-result.ts';
+import { mergeFacts, type TargetFacts } from './target-facts.ts';
+
+export interface CaseSettings extends TrialSettings, Pick<TrialOptions, 'reuse'> {
+  /** Set only in a control run under `--power-loss`. It says which data the power cuts of that run must not lose. */
+  readonly control?: Control;
+}
+
+/** All that is needed to run a case, besides the case itself. */
+export interface CaseContext {
+  readonly role: Role;
+  readonly settings: CaseSettings;
+  /** What was known about the target before this trial. */
+  readonly facts: TargetFacts;
+  /** Set only in a retry, which gets longer timeouts. It is the trial of the same case that has just ended. */
+  readonly previousTrial?: Trial;
+}
+
+/** A case that comes from a generated schedule has that schedule's fault injector, which also chooses the power cuts. */
+export type RunnableCase = CaseRow & { readonly injector?: Injector<string> };
+
+export interface TrialOutcome {
+  readonly testCase: RunnableCase;
+  /** The trial has ended. */
+  readonly trial: Trial;
+  readonly result: CaseResult;
+  /** The facts of the context, with what this trial has added. */
+  readonly facts: TargetFacts;
+  /** True if the trial may have gone wrong only for lack of time, so that a retry with longer timeouts could pass. */
+  readonly mayBeLate: boolean;
+  /** The record of the trial's power cuts. It exists only under `--power-loss`. */
+  readonly power: PowerSupply | undefined;
+  /** The messages of a trial that has failed or could not run, unless the whole run was aborted. */
+  readonly transcript: Transcript | undefined;
+}
+
+/** Either the case has come to a verdict, or an error has broken it off. */
+type CaseEnding = { readonly facts: TargetFacts } & ({ readonly verdict: CheckVerdict } | { readonly error: unknown });
+
+export async function runTrial(testCase: RunnableCase, context: CaseContext): Promise<TrialOutcome> {
+  const { role, settings } = context;
+  const transcript = new Transcript();
+  const power = settings.powerLoss && new PowerSupply(settings.powerLoss, testCase.injector, settings.control);
+  const options = { ...trialOptionsOf(testCase, context, power), transcript };
+  const trial = role.open(options, context.facts.learnt, testCase);
+
+  let hasEndedWell = false;
+  const isTranscriptWanted = (): boolean => !hasEndedWell && settings.signal?.aborted !== true;
+  let outcome: Omit<TrialOutcome, 'transcript'>;
+  try {
+    const ending = await startAndRun(testCase, trial, context);
+    const verdict = 'verdict' in ending ? ending.verdict : judgeError(ending.error, trial, context);
+    hasEndedWell = verdict.verdict === 'passed' || verdict.verdict === 'not applicable';
+    const facts = mergeFacts(ending.facts, {
+      hasPassedCase: verdict.verdict === 'passed',
+      clockMs: trial.now(),
+      fatalReason: trial.fatalReason,
+      remarks: trial.remarks,
+    });
+    // The result is built before the trial ends, because an aborted case runs on for a while, and its later checks must not count.
+    const result = buildCaseResult(testCase, trial, verdict, transcript);
+    outcome = {
+      testCase,
+      trial,
+      // A pass does not count if the power cuts were unable to roll anything back.
+      result: power === undefined ? result : unlessInDoubt(result, power),
+      facts,
+      mayBeLate: couldMoreTimeHelp(trial, verdict, ending),
+      power,
+    };
+  } finally {
+    await trial.end().finally(() => power?.end(settings.target.server?.dataDir));
+    if (isTranscriptWanted()) settings.onTranscript?.(testCase.id, transcript);
+  }
+  return { ...outcome, transcript: isTranscriptWanted() ? transcript : undefined };
+}
+
+function trialOptionsOf(
+  { id }: CaseRow,
+  { settings, facts, previousTrial }: CaseContext,
+  power: PowerSupply | undefined,
+): TrialOptions<TargetBase> {
+  // A target that cannot be restarted has lived through the earlier cases, so its clock goes on from where they ended.
+  const canRestart = settings.target.cannotCrash === null;
+  return {
+    ...(power === undefined ? settings : withPowerCuts(settings, power)),
+    name: previousTrial === undefined ? id : `${id}-${SLOWER}-times-slower`,
+    clockStartMs: canRestart ? 0 : facts.clockMs,
+    timeoutFactor: previousTrial === undefined ? 1 : SLOWER,
+    isInRealTime: !facts.hasVirtualClock,
+    previousTrial,
+  };
+}
+
+/**
+ * Puts the data folders under the power supply. It also turns the reuse of processes off, because a process that has served another
+ * schedule would bring its unsynced writes along.
+ */
+function withPowerCuts(settings: CaseSettings, power: PowerSupply): Omit<TrialOptions<TargetBase>, 'name'> {
+  const { reuse: _, ...settingsWithoutReuse } = settings;
+  const { needsFolder } = settings.target;
+  const dataDir = (): string => (needsFolder ? power.supervise(settings.dataDir()) : settings.dataDir());
+  return { ...settingsWithoutReuse, power, dataDir };
+}
+
+/** Starts the target, and returns the facts with what the target says about itself. Throws if its version has changed during the run. */
+export async function startTarget(role: Role, trial: Trial, facts: TargetFacts): Promise<TargetFacts> {
+  await trial.start();
+  const { identity, hasVirtualClock } = trial;
+  // If two builds each pass some of the cases, neither has passed them all. That can also happen after `--resume`.
+  const earlierVersion = (facts.identity ?? identity).version;
+  if (earlierVersion !== identity.version)
+    throw new CouldNotRun('target', `it is version ${identity.version} now, and was ${earlierVersion} in other cases`);
+  return mergeFacts(facts, { identity, hasVirtualClock, learnt: role.learn?.(trial) ?? {} });
+}
+
+/** Starts the target and runs the case. What was found out before an error is returned with that error. */
+async function startAndRun(testCase: CaseRow, trial: Trial, context: CaseContext): Promise<CaseEnding> {
+  const { role, settings } = context;
+  let { facts } = context;
+  try {
+    facts = await unlessEnded(startTarget(role, trial, facts), settings.signal);
+    const why = role.notApplicable(testCase, trial);
+    if (why !== null) return { facts, verdict: { verdict: 'not applicable', why } };
+    // This lets the power supply kill the target in the middle of a sync.
+    if (trial.options.power !== undefined) trial.options.power.interruption = () => trial.interruption();
+    try {
+      await unlessEnded(role.run(testCase, trial), settings.signal);
+    } finally {
+      facts = mergeFacts(facts, { learnt: role.learn?.(trial) ?? {} });
+    }
+    if (trial.checks.length === 0) throw new NotReached('it never came to a check');
+    return { facts, verdict: { verdict: trial.failures.length > 0 ? 'failed' : 'passed' } };
+  } catch (error) {
+    return { facts, error };
+  }
+}
+
+/** Returns the verdict of a case that an error has broken off. If the error itself breaks the contract, the trial gets a failed check. */
+function judgeError(error: unknown, trial: Trial, context: CaseContext): CheckVerdict {
+  const saw = contractViolationIn(error, trial, context);
+  if (saw !== undefined) trial.check({ clause: 'CONTRACT-ANSWERS', ok: false, saw, mayBeLate: true });
+
+  // A check that failed before the error still counts.
+  if (trial.failures.length > 0) return { verdict: 'failed' };
+  if (error instanceof NotApplicable) return { verdict: 'not applicable', why: error.message };
+  if (error instanceof CouldNotRun) return { verdict: 'could not run', fault: error.fault, why: error.message };
+  if (error instanceof CannotStart) return { verdict: 'could not run', fault: 'target', why: error.message };
+  return { verdict: 'could not run', fault: 'harness', why: error instanceof Error ? error.message : String(error) };
+}
+
+/** A target that does not work usually gets no verdict. This returns the text of a failure in the two situations in which it fails instead. */
+function contractViolationIn(error: unknown, trial: Trial, { facts, previousTrial }: CaseContext): string | undefined {
+  // First, the target responds in other cases, but not in this one, even with longer timeouts.
+  const isRetryOfWorkingTarget = facts.hasPassedCase && previousTrial !== undefined;
+  if (isRetryOfWorkingTarget && error instanceof Unanswered) return error.message;
+
+  // Second, the target has stopped working after a power cut took some of its data.
+  const isCausedByTarget =
+    error instanceof CannotStart ||
+    (error instanceof CouldNotRun && (error.fault === 'target' || error.fault === 'adapter'));
+  const hasLostData = trial.options.power?.hasLost === true;
+  if (isCausedByTarget && hasLostData && trial.failures.length === 0) return `after a power cut: ${error.message}`;
+  return undefined;
+}
+
+/** More time could help if each failed check may be late, or if the moment that the case has waited for never came. */
+function couldMoreTimeHelp(trial: Trial, { verdict }: CheckVerdict, ending: CaseEnding): boolean {
+  if (trial.isFreeOfRealTime) return false;
+  if (verdict === 'failed') return trial.failures.every((check) => check.mayBeLate);
+  return 'error' in ending && ending.error instanceof NotReached;
+}

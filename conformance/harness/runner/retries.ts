@@ -1,0 +1,91 @@
+/**
+ * Makes up to three trials of a case, so that a busy machine causes no false alarm. The last trial counts. This is the middle one of the
+ * three layers that `one-case.ts` describes.
+ *
+ * | The first trial | The retry, with longer timeouts and a fresh process |
+ * | --- | --- |
+ * | The target did not work, although it has passed other cases. | It runs alone, with no other trial beside it. |
+ * | The trial may have gone wrong only for lack of time. | It runs beside other trials. If it may be late too, and the harness itself has stalled meanwhile, a third trial runs alone. |
+ * | anything else | There is none. |
+ */
+import { remark } from '../../../properties/results/remarks/index.ts';
+import type { CaseResult } from '../../../properties/results/result.ts';
+import { TOO_LATE_MS, watchLateness } from '../../io/clock.ts';
+import type { ReadWriteLock } from '../../io/read-write-lock.ts';
+import { type CaseContext, type RunnableCase, runTrial, type TrialOutcome } from './one-trial.ts';
+import { mergeFacts, type TargetFacts } from './target-facts.ts';
+
+/** A generated schedule needs a fresh fault injector for each trial, so each retry gets its case from `again`. */
+export interface CaseSource {
+  readonly first: RunnableCase;
+  again(): RunnableCase;
+}
+
+/** What a case can see of the other cases, which run side by side with it. */
+export interface OtherCases {
+  /** Each trial holds this lock. A retry that must have the machine to itself holds it exclusively. */
+  readonly lock: ReadWriteLock;
+  /** The facts as they are now. Another case may have passed while this one has waited for a response. */
+  readonly facts: Pick<TargetFacts, 'hasPassedCase'>;
+}
+
+export async function runWithRetries(
+  source: CaseSource,
+  context: CaseContext,
+  others: OtherCases,
+): Promise<TrialOutcome> {
+  const { lock } = others;
+  const { reuse, ...settings } = context.settings;
+  const retryAfter = async ({ facts: factsSoFar, trial: previousTrial }: TrialOutcome): Promise<TrialOutcome> => {
+    await reuse?.end();
+    const facts = mergeFacts(factsSoFar, { hasPassedCase: others.facts.hasPassedCase });
+    return runTrial(source.again(), { ...context, settings, facts, previousTrial });
+  };
+
+  const first = await lock.shared(() => runTrial(source.first, context));
+  if (others.facts.hasPassedCase && hasBrokenDown(first.result)) return lock.exclusive(() => retryAfter(first));
+  if (!first.mayBeLate) return first;
+
+  const { outcome: second, hasStalled } = await lock.shared(() => watchForStall(() => retryAfter(first)));
+  const last = hasStalled && second.mayBeLate ? await lock.exclusive(() => retryAfter(second)) : second;
+  const isAborted = context.settings.signal?.aborted === true;
+  return first.result.verdict.verdict === 'failed' ? accountForFailure(first.result, last, isAborted) : last;
+}
+
+/** True if the target did not start or respond. */
+const hasBrokenDown = ({ verdict }: CaseResult): boolean =>
+  verdict.verdict === 'could not run' && verdict.fault === 'target';
+
+/** The harness has stalled if its event loop was kept from running for so long that a timeout of the target may have passed. */
+async function watchForStall(
+  work: () => Promise<TrialOutcome>,
+): Promise<{ readonly outcome: TrialOutcome; readonly hasStalled: boolean }> {
+  const eventLoopDelay = watchLateness();
+  const outcome = await work();
+  return { outcome, hasStalled: eventLoopDelay.end() > TOO_LATE_MS };
+}
+
+/**
+ * Only a retry that passes excuses the failure of the first trial, and the report then has a remark about that failure. After a retry that
+ * has never come to its checks, the case counts as one that the target could not run.
+ */
+function accountForFailure(failure: CaseResult, last: TrialOutcome, isAborted: boolean): TrialOutcome {
+  const { verdict } = last.result;
+  if (verdict.verdict === 'passed') {
+    const text = `${failure.id} failed in real time, and did not with more time: ${describeFailure(failure)}`;
+    return { ...last, facts: mergeFacts(last.facts, { remarks: [remark('passed-with-more-time', text)] }) };
+  }
+  const hasMissedItsChecks =
+    verdict.verdict === 'not applicable' ||
+    (verdict.verdict === 'could not run' && verdict.fault === 'limit' && !isAborted);
+  if (!hasMissedItsChecks) return last;
+  const why = `it failed, and could not be tried again: ${verdict.why} (${describeFailure(failure)})`;
+  return { ...last, result: { ...last.result, verdict: { verdict: 'could not run', fault: 'target', why } } };
+}
+
+/** Lists the failed checks and the violated properties of a result in one line. */
+function describeFailure({ failed, violated }: CaseResult): string {
+  const checks = failed.map(({ clause, saw }) => `${clause}: ${saw}`);
+  const properties = violated.map(({ property }) => property);
+  return [...checks, ...properties].join('; ');
+}
