@@ -8,7 +8,6 @@
 
 import { sleep } from '../../io/clock.ts';
 import { playAgain } from '../causes/host-control.ts';
-import type { HooksSetup } from '../setup/setup.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { areBooksRelayed } from '../trial/may-skip.ts';
 import { callUnchecked, postedOrder } from '../trial/steps.ts';
@@ -17,18 +16,8 @@ import type { HooksCase } from './case.ts';
 
 const NEEDS_REAL_TIME = 'the case has not passed with the clock of the hooks ahead, so it must wait in real time';
 
-/** What a case has seen on the moved clock. */
-interface WithdrawnFailure {
-  readonly saw: string;
-  /** The hooks have broken a rule by what they did or said, and not only by giving no definite response. */
-  readonly isHarmful: boolean;
-}
-
 /** Right hooks respond so if their service turns away a request from the future. */
 const NO_DEFINITE_RESPONSE: readonly unknown[] = ['hooks/never-clear', 'hooks/throws'];
-
-/** For each run, what its cases have seen on the moved clock before they were played again, by their ids. */
-const withdrawnFailures = new WeakMap<HooksSetup, Map<string, WithdrawnFailure>>();
 
 const onlyOnMovedClock = (id: string, saw: string): string =>
   `hooks whose clock is some seconds ahead of their servers, since ${id} has passed only in real time: if clocks may differ so in production, look into this failure: ${saw}`;
@@ -60,8 +49,8 @@ async function returnToRealTime(trial: HooksTrial, clock: HooksClock): Promise<v
   if (!isPaid) await sleep(skippedMs);
 }
 
-async function runOnMovedClock({ id, run }: HooksCase, trial: HooksTrial, clock: HooksClock): Promise<void> {
-  const { driver, setup } = trial;
+async function runOnMovedClock({ run }: HooksCase, trial: HooksTrial, clock: HooksClock): Promise<void> {
+  const { driver } = trial;
   const maySkip = (await areBooksRelayed(driver, postedOrder(trial))) && !trial.findings.callsOtherMachine;
   if (maySkip) driver.provider.skipSilence = (silence) => clock.skipSilence(silence);
   try {
@@ -73,7 +62,7 @@ async function runOnMovedClock({ id, run }: HooksCase, trial: HooksTrial, clock:
     const saw = failure?.saw ?? driver.fixture.withoutSecrets(String(error));
     const isHarmful =
       failure !== undefined && failure.mayBeLate !== true && !NO_DEFINITE_RESPONSE.includes(failure.reason?.code);
-    withdrawnFailures.set(setup, new Map(withdrawnFailures.get(setup)).set(id, { saw, isHarmful }));
+    trial.findings.withdrawnFailure = { saw, isHarmful };
     trial.verdict.dropControlRuns();
     playAgain(trial, NEEDS_REAL_TIME);
   }
@@ -82,7 +71,7 @@ async function runOnMovedClock({ id, run }: HooksCase, trial: HooksTrial, clock:
 
 async function runInRealTime({ id, run }: HooksCase, trial: HooksTrial): Promise<void> {
   await run(trial);
-  const withdrawn = withdrawnFailures.get(trial.setup)?.get(id);
+  const withdrawn = trial.findings.withdrawnFailure;
   if (withdrawn === undefined) return;
   if (withdrawn.isHarmful)
     trial.remark('failed-on-moved-clock', failedOnMovedClock(id, withdrawn.saw), { subject: id });

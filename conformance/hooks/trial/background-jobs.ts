@@ -35,9 +35,6 @@ const runsWithoutSkew = new WeakSet<HooksSetup>();
 
 export const hasMovedAllClocks = (setup: HooksSetup): boolean => runsWithoutSkew.has(setup);
 
-/** For each run, the wrong balances for which its cases were played again in search of a job, by those cases. */
-const missingMoneyOfRuns = new WeakMap<HooksSetup, Map<object, string>>();
-
 type Condition = () => boolean | Promise<boolean>;
 
 export class BackgroundJobs {
@@ -48,17 +45,18 @@ export class BackgroundJobs {
   /** It is undefined until `allowSkips` is called. */
   private clock: HooksClock | undefined;
   private readonly driver: HooksDriver;
-  /** The definition of the case, which is the same object in each of its plays. */
-  private readonly hooksCase: object;
+  /** The wrong balance for which this case is run again in search of a job. */
+  private missingMoney: string | undefined;
   private readonly mayPlayAgainOnClock: boolean;
   /** For each order that may have a hold, the time on the clock at which that hold may expire. */
   private readonly expiries = new Map<Order, number>();
   /** How many processes the hooks and their service have while all workers are alive. */
   private usualProcesses = { ofHooks: 0, ofService: 0 };
 
-  constructor(driver: HooksDriver, hooksCase: object, areKnown: boolean, mayPlayAgainOnClock: boolean) {
+  /** `previous` belongs to the trial before, if this trial is a retry of the same case. */
+  constructor(driver: HooksDriver, areKnown: boolean, mayPlayAgainOnClock: boolean, previous?: BackgroundJobs) {
     this.driver = driver;
-    this.hooksCase = hooksCase;
+    this.missingMoney = previous?.missingMoney;
     this.areKnown = areKnown;
     this.mayPlayAgainOnClock = mayPlayAgainOnClock;
   }
@@ -111,15 +109,13 @@ export class BackgroundJobs {
 
   /** Like `demandClock`, for a wrong balance that only a job could excuse. `difference` says what the account shows. */
   demandClockToExplain(difference: string): void {
-    const { setup } = this.driver;
-    if (this.mayPlayAgainOnClock)
-      missingMoneyOfRuns.set(setup, new Map(missingMoneyOfRuns.get(setup)).set(this.hooksCase, difference));
+    if (this.mayPlayAgainOnClock) this.missingMoney = difference;
     this.demandClock();
   }
 
   /** The wrong balance of the first play of this case, unless a job has turned up since. */
   get unexplainedDifference(): string | undefined {
-    return this.areKnown ? undefined : missingMoneyOfRuns.get(this.driver.setup)?.get(this.hooksCase);
+    return this.areKnown ? undefined : this.missingMoney;
   }
 
   noteResponse({ hook, order, outcome }: CompletedCall): void {

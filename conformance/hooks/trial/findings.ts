@@ -2,6 +2,13 @@
 import type { Learnt } from '../record/learnt.ts';
 import type { HooksDriver } from './driver.ts';
 
+/** What a case has seen on the moved clock. */
+interface WithdrawnFailure {
+  readonly saw: string;
+  /** The hooks have broken a rule by what they did or said, and not only by giving no definite response. */
+  readonly isHarmful: boolean;
+}
+
 export class Findings {
   /** What this case could not look for, as lines under `Not tested`. */
   readonly gaps = new Set<string>();
@@ -11,10 +18,14 @@ export class Findings {
   whyServiceIsDirect: string | null;
   /** An earlier case has seen the hooks send requests of HTTP/1.1, and nothing in another protocol. */
   readonly speaksOnlyHttp: boolean;
+  /** What an earlier trial of this case has seen on the moved clock, before the case was run again in real time. */
+  withdrawnFailure: WithdrawnFailure | undefined;
   private readonly wasSeenRemote: boolean;
   private readonly driver: HooksDriver;
 
-  constructor({ whyServiceIsDirect, relayed, callsOtherMachine }: Learnt, driver: HooksDriver) {
+  /** `previous` belongs to the trial before, if this trial is a retry of the same case. */
+  constructor({ whyServiceIsDirect, relayed, callsOtherMachine }: Learnt, driver: HooksDriver, previous?: Findings) {
+    this.withdrawnFailure = previous?.withdrawnFailure;
     this.whyServiceIsDirect = whyServiceIsDirect;
     this.speaksOnlyHttp = relayed.includes('request') && !relayed.includes('store write');
     this.wasSeenRemote = callsOtherMachine;

@@ -79,10 +79,11 @@ export class HooksTrial extends Trial<HooksTarget> {
     const driver = new HooksDriver(this.setup, { ...options, name: this.name }, learnt.records, needs);
     this.driver = driver;
     this.demands = demands;
-    this.findings = new Findings(learnt, driver);
+    const previous = options.previousTrial instanceof HooksTrial ? options.previousTrial : undefined;
+    this.findings = new Findings(learnt, driver, previous?.findings);
     this.verdict = new Verdict(driver, this);
     const hasJobs = learnt.hasJobs || clockForJobsIn(this.setup) === 'needed';
-    this.jobs = new BackgroundJobs(driver, demands, hasJobs, mayPlayAgainOnClock(options, demands, needs));
+    this.jobs = new BackgroundJobs(driver, hasJobs, mayPlayAgainOnClock(options, demands, needs), previous?.jobs);
     this.money = new MoneyComparison(driver, this.jobs, this.findings.gaps, (violation, order) =>
       this.verdict.reportBalance(violation, order),
     );
