@@ -43,7 +43,7 @@ export interface Ledger {
   balance(account: LedgerAccount): LedgerBalance | LedgerTotals | PromiseLike<LedgerBalance | LedgerTotals>;
   /**
    * Adds `amount` to the free funds of the account, by the code with which your application does that. Such a top-up then runs while each
-   * hook is held. It may throw after a conflict.
+   * hook is paused. It may throw after a conflict.
    */
   deposit?(topUp: LedgerAccount & { readonly amount: number }): unknown;
   /** The act that takes this amount from the account. The default is `{ amount, currency, account }`. */
@@ -77,7 +77,7 @@ export interface StartedProvider {
    */
   readonly kills?: boolean | undefined;
   /**
-   * How often the command runs at once, each time with its own `PORT`. Concurrent calls go to different replicas, and the calls of one order
+   * How many copies of the command run at once, each with its own `PORT`. Concurrent calls go to different replicas, and the calls of one order
    * alternate. The default is 1, and more need a `database` and a `ledger`.
    */
   readonly replicas?: number | undefined;
@@ -107,14 +107,14 @@ export const HOOKS_OPTIONS = [
   'always',
 ] as const satisfies readonly (keyof HooksOptions)[];
 
-/** The names of those that are given. */
+/** Returns the names of the options that are given. */
 export const hooksOptionsIn = (options: HooksOptions): string[] =>
   HOOKS_OPTIONS.filter((name) => options[name] !== undefined);
 
 /** The name of a store that is the whole option `database`. */
 export const UNNAMED = '';
 
-/** The words by which a policy demands a store. */
+/** Returns the words by which a CI policy demands that the test has this store. */
 export const demandForStore = (name: string): string => `the store ${name}`;
 
 /** The stores of the option `database` with their names. It does not check them. */

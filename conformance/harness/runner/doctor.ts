@@ -1,6 +1,6 @@
 /**
- * One simple run, step by step, for an adapter that does not work yet: what was asked, what was answered, and what to
- * change. It judges nothing; `suite.ts` does.
+ * `finality doctor` makes a *checkup*: one simple run, step by step, for a target that does not work yet. Each step says what was asked,
+ * what came back, and what to change. A checkup gives no verdict; `suite.ts` does that.
  */
 
 import { textsOf } from '../../../properties/results/remarks/index.ts';
@@ -15,11 +15,11 @@ import type { Trial } from '../trial.ts';
 export interface ExamineOptions extends Omit<LivesOptions, 'target'> {
   readonly target: TargetBase;
   readonly probe?: string;
-  /** Aborted if it must end before its time; the reason says why. */
+  /** It is aborted if the checkup must end early. Its reason says why. */
   readonly signal?: AbortSignal;
 }
 
-/** `fix`: what to change if the step is not `ok`. `isJudged`: the target can be tested all the same, and fails there. */
+/** Records a step. `fix` says what to change if the step is not `ok`. With `isJudged`, the suite can run all the same, and fails the target. */
 export type NoteStep = (step: string, ok: boolean, saw: string, fix?: string | null, isJudged?: boolean) => void;
 
 /** A trial that has not started, and the role whose steps it will take. */
@@ -39,6 +39,7 @@ export async function examine(
     await unlessEnded(role.doctor(trial, note), signal);
   } catch (error) {
     const saw = error instanceof Error ? error.message : String(error);
+    // A service that is no JSON-RPC server responds to `initialize` with an HTTP error, which the message of the error quotes.
     const isPlainHttp = trial.lastRequest === 'initialize' && /\bHTTP \d{3}, and /.test(saw);
     const { step, fix } = (error instanceof CouldNotRun ? error.culprit : undefined) ?? {};
     note(step ?? trial.lastRequest ?? 'start', false, saw, fix ?? (isPlainHttp ? PLAIN_HTTP : fixFor(error)));
@@ -48,7 +49,7 @@ export async function examine(
   return { target: target.name, role: role.name, steps, oddities: textsOf(trial.remarks) };
 }
 
-/** The steps after `initialize` that roles with an adapter share. */
+/** Records the steps that check the target's response to `initialize`, its *introduction*. `known` has the capabilities of the role. */
 export function noteIntroduction(
   note: NoteStep,
   { contract: { versions }, introduction }: { readonly contract: Contract; readonly introduction: Introduction },
@@ -66,7 +67,7 @@ export function noteIntroduction(
 const PLAIN_HTTP =
   'name the address at which it speaks JSON-RPC; a plain HTTP service is tested as it is with `finality test effects FILE` (docs/extras/effects/applications.md)';
 
-/** What is wrong with a server or its start is said by the error itself. */
+/** Returns the advice for whoever is to blame. There is none for a target that cannot start or work, since the error's message has it. */
 function fixFor(error: unknown): string | null {
   if (error instanceof CannotStart) return null;
   if (!(error instanceof CouldNotRun)) return FIXES.harness;

@@ -38,13 +38,16 @@ export async function targetNamed(role: Role, name: string, commands: HttpComman
   }
 }
 
-/** An adapter whose data is in a server that commands start and kill. */
+/** With `--start-cmd` and `--kill-cmd`, the target keeps its data in a server, which the harness starts and kills by those commands. */
 export const withServer = (target: Target, commands: HttpCommands): Target =>
   commands.start === undefined || commands.kill === undefined
     ? target
     : { ...target, severalAtOnce: false, server: new CommandedServer(null, commands, null) };
 
-/** Of a user's code that stays in this process. `isolatedAs`: the kind of target that does not. */
+/**
+ * Marks a user's code that runs inside the harness, where a kill cannot clear the variables at the top of its module. The report says so,
+ * and suggests `isolatedAs`, which is a kind of target that has a process of its own.
+ */
 export const withSharedState = <Tested extends TargetBase>(target: Tested, isolatedAs: string): Tested => ({
   ...target,
   survivesKill: () => `state outside the instance survives a kill: use ${isolatedAs}`,
