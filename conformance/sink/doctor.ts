@@ -1,18 +1,18 @@
 import type { IssuedChild } from '../harness/played/issuer.ts';
 import { type NoteStep, noteIntroduction } from '../harness/runner/doctor.ts';
 import { KNOWN_CAPABILITIES } from '../kit/contract/sink-methods.ts';
-import { codeOf, Scene, verdictOf } from './cases/case.ts';
-import { CLAIM_CASES } from './cases/claims.ts';
-import { lackOf } from './cases/steps/needs.ts';
-import { playRow } from './cases/steps/row.ts';
+import { CAPABILITY_CASES } from './cases/capabilities.ts';
+import { whyNotMet } from './cases/steps/needs.ts';
+import { runSinkCase } from './cases/steps/sink-case.ts';
+import { answerOf, codeOf, TestContext } from './cases/test-context.ts';
 import type { Trial } from './trial.ts';
 
 /** Its claims, as the cases look at them: each that is not honoured, or that all are. */
 async function claims(trial: Trial, note: NoteStep): Promise<void> {
-  for (const row of CLAIM_CASES.filter(({ id }) => LOOKED_AT.includes(id))) {
-    if (lackOf(trial, row.needs) !== null) continue;
+  for (const row of CAPABILITY_CASES.filter(({ id }) => LOOKED_AT.includes(id))) {
+    if (whyNotMet(trial, row.needs) !== null) continue;
     const before = trial.failures.length;
-    await playRow(row, trial);
+    await runSinkCase(row, trial);
     const broken = trial.failures.slice(before).filter(({ byMonitor }) => byMonitor !== true);
     for (const { saw } of broken) note('claim', false, saw, row.hint);
     if (broken.length === 0) note('claims', true, row.title);
@@ -39,37 +39,37 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
   );
   note(
     'sight',
-    trial.sight !== null,
-    trial.sight === null ? 'its effects cannot be seen' : `effects are seen by ${trial.sight}`,
+    trial.effectSourceName !== null,
+    trial.effectSourceName === null ? 'its effects cannot be seen' : `effects are seen by ${trial.effectSourceName}`,
     'call world.reserve, world.post and world.release and claim world; or give a --probe; or answer sink.effects',
   );
-  if (trial.sight === null) return;
-  const scene = new Scene(trial);
+  if (trial.effectSourceName === null) return;
+  const context = new TestContext(trial);
   const child = trial.driver.issue().children[0] as IssuedChild;
   await trial.driver.stage(child);
   note('sink.stage', true, 'answered');
   const prepared = await trial.driver.prepare(child);
   note(
     'sink.prepare',
-    verdictOf(prepared) === 'PREPARED',
-    `it answers ${verdictOf(prepared)}${prepared.kind === 'answered' && prepared.result.reasonCode !== undefined ? ` ${prepared.result.reasonCode}` : ''}`,
+    answerOf(prepared) === 'PREPARED',
+    `it answers ${answerOf(prepared)}${prepared.kind === 'answered' && prepared.result.reasonCode !== undefined ? ` ${prepared.result.reasonCode}` : ''}`,
     codeOf(prepared) === 'EF-023'
       ? `its digest is ${child.handle.actDigest}: "sha256:" and the hex of SHA-256 over the RFC 8785 JSON of ${JSON.stringify(child.act)}`
       : 'a good handle must be PREPARED: EF-040 is its signature (over the RFC 8785 JSON of the handle without signature) or what it binds; see docs/adapter.md',
   );
-  if (verdictOf(prepared) !== 'PREPARED') return;
-  const isReserved = capabilities.reservesAt === 'sink' || scene.isReserved(child);
+  if (answerOf(prepared) !== 'PREPARED') return;
+  const isReserved = capabilities.reservesAt === 'sink' || context.isReserved(child);
   note(
     'reservation',
     isReserved,
     isReserved ? 'it stands' : 'nothing is reserved at the provider',
     capabilities.world === true
       ? 'call world.reserve before you answer PREPARED, or declare reservesAt sink'
-      : `it must be there within the settle time, as ${trial.sight} sees it, or declare reservesAt sink`,
+      : `it must be there within the settle time, as ${trial.effectSourceName} sees it, or declare reservesAt sink`,
   );
   trial.driver.decide(child, 'COMMIT');
-  const answer = verdictOf(await trial.driver.commit(child));
-  if (answer !== 'EFFECTUATED') await scene.settled(child);
+  const answer = answerOf(await trial.driver.commit(child));
+  if (answer !== 'EFFECTUATED') await context.settle(child);
   const postsLater = answer !== 'EFFECTUATED' && (await trial.driver.status(child)).state === 'EFFECTUATED';
   note(
     'sink.commit',
@@ -77,7 +77,7 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
     `it answers ${answer}${postsLater ? ', and posts later' : ''}`,
     'read the log when you are told to commit; it holds COMMIT: post, and answer EFFECTUATED, or POSTING until then',
   );
-  const [effect] = scene.effects(child);
+  const [effect] = context.effects(child);
   note(
     'effect',
     effect !== undefined,

@@ -6,7 +6,7 @@ import { expireReservations } from '../harness/played/expiry.ts';
 import { type IssuedChild, type IssuedComposite, Issuer, type Wanted } from '../harness/played/issuer.ts';
 import { agreedAlgorithm } from '../harness/played/keys.ts';
 import type { Presented } from '../harness/played/presented.ts';
-import { type Behaviour, Rule } from '../harness/played/script.ts';
+import { type Behaviour, ScriptedFault } from '../harness/played/script.ts';
 import { Service } from '../harness/played/service.ts';
 import { postWebhook } from '../harness/played/webhook.ts';
 import type { Incarnations, Surroundings } from '../harness/process/incarnations.ts';
@@ -24,13 +24,13 @@ import {
   type SinkParams,
   type SinkResult,
 } from '../kit/contract/sink-methods.ts';
-import type { AnswerMonitor } from './answer-monitor.ts';
-import { BroughtAbout } from './brought-about.ts';
 import { Exchanges } from './diagnosis/exchanges.ts';
-import { TrialSight } from './sight/trial-sight.ts';
-import { type PresentedHandle, truthOf } from './truth.ts';
+import { expectedVerification, type PresentedHandle } from './expected-verification.ts';
+import { EffectObserver } from './observers/effect-observer.ts';
+import type { ResponseMonitor } from './response-monitor.ts';
+import { SinkSetup } from './sink-setup.ts';
+import { TraceWriter } from './trace-writer.ts';
 import type { Variant } from './variant.ts';
-import { TrialWitness } from './witness.ts';
 
 /** What the driver needs of its trial. */
 export interface DriverContext {
@@ -42,7 +42,7 @@ export interface DriverContext {
   readonly dataDir: string;
   readonly recorder: Recorder;
   /** The driver's `observer` shows it every response, in the moment in which that arrives. */
-  readonly monitor: AnswerMonitor;
+  readonly monitor: ResponseMonitor;
   connect(surroundings: Partial<Surroundings<SinkMethods>>): Incarnations<SinkMethods>;
   warn(what: string): void;
 }
@@ -60,14 +60,14 @@ export class SinkDriver {
   /** The mock log and provider. */
   readonly service: Service;
   /** It writes the trace. */
-  readonly witness: TrialWitness;
+  readonly traceWriter: TraceWriter;
   /** It observes effects and reservations. */
-  readonly observer: TrialSight;
+  readonly observer: EffectObserver;
   /** Every call in either direction, from which a failure is diagnosed. */
   readonly exchanges: Exchanges;
   private readonly context: DriverContext;
   /** What is staged, revoked or switched off at the sink. From that follows what its check of a handle must find. */
-  private readonly broughtAbout = new BroughtAbout();
+  private readonly setup = new SinkSetup();
   /** The children whose revocation a kill has interrupted. The sink may or may not have stored it. */
   private readonly unconfirmedRevocations = new Set<IssuedChild>();
   /** It is made at the first start, since it needs the sink's id and algorithm. */
@@ -79,7 +79,7 @@ export class SinkDriver {
     this.time = new TrialTime(options.clockStartMs ?? 0, paceOf(context.timeoutFactor), () => this.afterTimePassed());
     if (options.isInRealTime === true) this.time.isReal();
     this.exchanges = new Exchanges(recorder, () => this.time.now());
-    this.witness = new TrialWitness(recorder, {
+    this.traceWriter = new TraceWriter(recorder, {
       warn: (what) => context.warn(what),
       now: () => this.time.now(),
       isDriven: () => this.time.isDriven,
@@ -87,17 +87,23 @@ export class SinkDriver {
       isReservedAtProvider: (handleId) => this.service.world.openFor(handleId).length > 0,
       visibilityOfReservations: () => this.observer.reservations,
     });
-    this.service = new Service(this.witness, SINK_RIGHTS);
+    this.service = new Service(this.traceWriter, SINK_RIGHTS);
     this.incarnations = context.connect({
       serve: (method, params) => {
         this.time.noteCall();
         return this.exchanges.served(method, params, () => this.service.serve(method, params));
       },
       asked: (method, params) => this.exchanges.asked(method, params),
-      answered: (method, params, result) => this.observer.heard(method, params, result),
+      answered: (method, params, result) => this.observer.onResponse(method, params, result),
     });
     const drivenTime = (): number | null => (this.time.isDriven ? this.time.sinkTime() : null);
-    this.observer = new TrialSight(this.incarnations, this.service.world, this.witness, drivenTime, context.monitor);
+    this.observer = new EffectObserver(
+      this.incarnations,
+      this.service.world,
+      this.traceWriter,
+      drivenTime,
+      context.monitor,
+    );
   }
 
   private get capabilities(): Capabilities {
@@ -112,7 +118,7 @@ export class SinkDriver {
     let sink = await incarnations.start(time.sinkTime());
     /** A scripted crash may hit a call that the sink makes while it starts. Each such crash happens only once. */
     while (sink === undefined) {
-      this.witness.restarted();
+      this.traceWriter.restarted();
       sink = await incarnations.start(time.sinkTime());
     }
     if (sink.capabilities.virtualClock !== true && time.isDriven) {
@@ -134,7 +140,7 @@ export class SinkDriver {
 
   /** Kills the sink with SIGKILL, or with what comes nearest to that. */
   async crash(): Promise<void> {
-    this.witness.pullPlug();
+    this.traceWriter.pullPlug();
     await this.incarnations.dead();
   }
 
@@ -143,8 +149,8 @@ export class SinkDriver {
    * consume store does not outlive the process.
    */
   async startAgain(): Promise<SinkResult<'initialize'>> {
-    this.witness.restarted();
-    this.broughtAbout.setStore('up');
+    this.traceWriter.restarted();
+    this.setup.setStore('up');
     const sink = await this.start();
     for (const child of this.unconfirmedRevocations) {
       await this.revoke(child);
@@ -168,7 +174,7 @@ export class SinkDriver {
   issue(wanted: Wanted = {}): IssuedComposite {
     const ttlMs = this.time.ttlMs(this.capabilities, wanted.ttlMs);
     const composite = this.issuing.composite(this.time.sinkTime(), { ...wanted, ttlMs });
-    this.witness.children.issued.push(...composite.children);
+    this.traceWriter.children.issued.push(...composite.children);
     this.context.recorder.record(this.time.now(), 'engine', composite, {
       type: 'composite.issued',
       children: composite.children.map(({ childId }) => ({ child: childId, required: true })),
@@ -180,29 +186,29 @@ export class SinkDriver {
   async stage(child: IssuedChild, act: Act = child.act): Promise<void> {
     const { compositeId, childId } = child;
     await this.incarnations.mustAnswer('sink.stage', { compositeId, childId, act });
-    if (!this.hasPromised(child)) this.broughtAbout.stage(child, act);
+    if (!this.hasPromised(child)) this.setup.stage(child, act);
   }
 
   /** `instead` has the fields that are sent in place of the child's own. */
   async prepare(child: IssuedChild, instead: Presented = {}): Promise<SinkAnswer<'sink.prepare'>> {
-    const { witness, time } = this;
+    const { traceWriter, time } = this;
     const params = {
       ...identifying(child, instead),
       hint: 'hint' in instead ? instead.hint : this.issuing.hintFor(child),
       ttlMs: instead.ttlMs ?? child.ttlMs,
     };
     const handleId = String(Object(params.handle).handleId);
-    const knownToSink = this.broughtAbout.asKnownTo(this.incarnations.introduction.sinkId, time.sinkTime());
-    witness.presents(child, handleId);
+    const knownToSink = this.setup.asKnownTo(this.incarnations.introduction.sinkId, time.sinkTime());
+    traceWriter.presents(child, handleId);
     this.context.recorder.record(time.now(), 'coordinator', child, { type: 'prepare.sent' });
-    witness.record(child, { type: 'prepare.received', truth: truthOf(child, params, knownToSink) });
+    traceWriter.record(child, { type: 'prepare.received', truth: expectedVerification(child, params, knownToSink) });
     const sentAt = time.now();
     const response = await this.incarnations.ask('sink.prepare', params, (arrived) => {
       const deadline = time.promisedSince(sentAt) + params.ttlMs;
-      if (arrived.kind === 'answered') witness.noteVote(child, arrived.result, handleId, deadline);
-      else if (arrived.kind === 'error') witness.noteFailedPrepare(child, arrived.reasonCode);
+      if (arrived.kind === 'answered') traceWriter.noteVote(child, arrived.result, handleId, deadline);
+      else if (arrived.kind === 'error') traceWriter.noteFailedPrepare(child, arrived.reasonCode);
     });
-    await this.observer.look();
+    await this.observer.observe();
     return response;
   }
 
@@ -210,7 +216,7 @@ export class SinkDriver {
   decide(composite: Pick<IssuedComposite, 'compositeId' | 'compositeDigest'>, value: Decision): Decision {
     const register = this.service.log.register(composite.compositeId, composite.compositeDigest);
     const outcome = this.service.decide(register, value);
-    if (outcome === 'won') this.witness.logEffective(composite.compositeId, value);
+    if (outcome === 'won') this.traceWriter.logEffective(composite.compositeId, value);
     return register.value as Decision;
   }
 
@@ -228,41 +234,42 @@ export class SinkDriver {
     value: Decision,
     instead: Presented,
   ): Promise<SinkAnswer<M>> {
-    const { witness, time } = this;
+    const { traceWriter, time } = this;
     const { compositeId, childId } = child;
-    witness.children.presented.add(child);
+    traceWriter.children.presented.add(child);
     this.context.recorder.record(time.now(), 'coordinator', { compositeId, childId }, { type: 'decision.sent', value });
-    witness.record(child, { type: 'decision.received', value });
+    traceWriter.record(child, { type: 'decision.received', value });
     const evidence = instead.evidence === undefined ? {} : { decisionEvidence: instead.evidence };
     const params = { ...identifying(child, instead), ...evidence };
     const response = await this.incarnations.ask(method, params as SinkParams<M>, (arrived) => {
       if (arrived.kind !== 'answered') return;
       const { decision, reasonCode } = arrived.result as SinkResult<'sink.commit'>;
-      witness.noteState(child, decision, reasonCode);
+      traceWriter.noteState(child, decision, reasonCode);
     });
-    await this.observer.look();
+    await this.observer.observe();
     return response;
   }
 
   async status(child: IssuedChild): Promise<SinkResult<'sink.status'>> {
     const { compositeId, childId } = child;
     const status = await this.incarnations.mustAnswer('sink.status', { compositeId, childId }, (arrived) => {
-      if (arrived.kind === 'answered') this.witness.noteState(child, arrived.result.state, arrived.result.reasonCode);
+      if (arrived.kind === 'answered')
+        this.traceWriter.noteState(child, arrived.result.state, arrived.result.reasonCode);
     });
-    await this.observer.look();
+    await this.observer.observe();
     return status;
   }
 
   /** Whether the sink has ever answered PREPARED for the child. */
   hasPromised(child: IssuedChild): boolean {
-    return this.witness.promises.has(child);
+    return this.traceWriter.promises.has(child);
   }
 
   // ---- faults, and what the provider does by itself -----------------------------------------------------------------
 
   /** Makes the log or the provider treat the next `times` calls of a method in another way. */
-  script(method: Rule['method'], behaviour: Behaviour, times = 1, composite?: string): Rule {
-    const rule = new Rule(method, behaviour, times, composite);
+  inject(method: ScriptedFault['method'], behaviour: Behaviour, times = 1, composite?: string): ScriptedFault {
+    const rule = new ScriptedFault(method, behaviour, times, composite);
     this.service.rules.push(rule);
     return rule;
   }
@@ -276,7 +283,7 @@ export class SinkDriver {
       return;
     }
     this.unconfirmedRevocations.delete(child);
-    this.broughtAbout.revoke(child);
+    this.setup.revoke(child);
     this.context.recorder.record(this.time.now(), 'engine', child, { type: 'revoked' });
   }
 
@@ -284,7 +291,7 @@ export class SinkDriver {
     const response = await this.call('fault.set', { consumeStore: state });
     if (response.kind === 'error')
       throw new NotReached(`it claims faults, and answers fault.set with an error: ${response.message}`);
-    this.broughtAbout.setStore(state);
+    this.setup.setStore(state);
   }
 
   /** Sends an event of the provider, at the URL that the sink has named or else over the wire. */
@@ -292,7 +299,7 @@ export class SinkDriver {
     const { webhooks } = this.capabilities;
     if (typeof webhooks === 'string') await postWebhook(webhooks, event);
     else await this.incarnations.mustAnswer('world.event', event);
-    await this.observer.look();
+    await this.observer.observe();
   }
 
   /** Whether the provider has ended the child's reservation by itself, and posts nothing for it any more. */
@@ -301,9 +308,9 @@ export class SinkDriver {
   }
 
   private afterTimePassed(): void {
-    this.witness.fireTimers();
+    this.traceWriter.fireTimers();
     if (this.time.isDriven && this.incarnations.wasStarted)
-      expireReservations(this.service.world, this.witness, this.capabilities.providerExpiryMs);
+      expireReservations(this.service.world, this.traceWriter, this.capabilities.providerExpiryMs);
   }
 }
 

@@ -1,8 +1,8 @@
-/** What a sink owes when it is restarted and when its clock advances. The rules for responses about a child are in `answer-rules.ts`. */
+/** What a sink owes when it is restarted and when its clock advances. The rules for responses about a child are in `response-rules.ts`. */
 import type { Check } from '../harness/trial.ts';
 import { CouldNotRun } from '../io/could-not-run.ts';
 import type { SinkAnswer } from '../kit/contract/sink-methods.ts';
-import type { Finding } from './answer-rules.ts';
+import type { Finding } from './response-rules.ts';
 
 /** A sink that does not start again after a crash has lost everything that it promised. */
 export function judgeFailedRestart(error: unknown): Check | undefined {

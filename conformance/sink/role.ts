@@ -11,8 +11,8 @@ import { capabilitiesSchema, KNOWN_CAPABILITIES, SINK_METHODS } from '../kit/con
 import { builtinSink, SINK_MUTANTS } from './builtin.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { pathCoverage } from './cases/paths.ts';
-import { isOptional, lackOf } from './cases/steps/needs.ts';
-import { playRow } from './cases/steps/row.ts';
+import { isOptional, whyNotMet } from './cases/steps/needs.ts';
+import { runSinkCase } from './cases/steps/sink-case.ts';
 import { SINK_RULES } from './contract/rules.ts';
 import { sinkDoctor } from './doctor.ts';
 import { REQUIREMENTS } from './requirements.ts';
@@ -55,19 +55,23 @@ export const SINK = defineRole({
     if (each.profile === 'mitigation' && prepare) return 'only for sinks that cannot reserve';
     if (each.profile === undefined && !prepare)
       return 'only for sinks that can reserve; this one declares that it cannot prepare (no_prepare)';
-    return lackOf(trial, each.needs);
+    return whyNotMet(trial, each.needs);
   },
   async run(each, trial) {
-    if (trial.sight === null)
+    if (trial.effectSourceName === null)
       trial.fatalReason =
         'its effects cannot be seen: it has no capability world, no probe was given, and it has no sink.effects';
     else if (trial.capabilities.world === true && trial.options.probe !== undefined)
       trial.fatalReason = 'the probe would not be asked, because it claims world: leave out --probe, or the capability';
     if (trial.fatalReason !== null) throw new NotJudged(trial.fatalReason);
-    await playRow(each, trial);
+    await runSinkCase(each, trial);
   },
   doctor: sinkDoctor,
-  learn: ({ capabilities, sight, isPlain }) => ({ capabilities, sight, isPlain }),
+  learn: ({ capabilities, effectSourceName, needsPlainActs }) => ({
+    capabilities,
+    sight: effectSourceName,
+    isPlain: needsPlainActs,
+  }),
   isInProfile: ({ profile }, { capabilities }) =>
     capabilities === null ||
     (profile === 'compensation'

@@ -4,11 +4,11 @@ import { AdapterTrial } from '../harness/adapter-trial.ts';
 import type { Incarnations } from '../harness/process/incarnations.ts';
 import type { Check, Identity, TrialOptions } from '../harness/trial.ts';
 import { SINK_CONTRACT, type SinkAnswer, type SinkMethods, type SinkResult } from '../kit/contract/sink-methods.ts';
-import { AnswerMonitor } from './answer-monitor.ts';
 import { Diagnosis } from './diagnosis/diagnose.ts';
 import { SinkDriver } from './driver.ts';
 import { judgeClock, judgeFailedRestart } from './judge.ts';
-import { SINK_TELLING } from './telling.ts';
+import { ResponseMonitor } from './response-monitor.ts';
+import { SINK_TRACE_FORMAT } from './trace-format.ts';
 import { propertiesOf, type Variant } from './variant.ts';
 
 /**
@@ -24,9 +24,9 @@ export class Trial extends AdapterTrial<SinkMethods> {
   readonly incarnations: Incarnations<SinkMethods>;
   readonly diagnosis: Diagnosis;
   /** The sink computes a wrong digest for an act that is hard to canonicalize. Later cases do without such acts, since they would all find the same fault. */
-  isPlain = false;
+  needsPlainActs = false;
   private readonly variant: Variant;
-  private readonly monitor = new AnswerMonitor((finding) =>
+  private readonly monitor = new ResponseMonitor((finding) =>
     this.check({ ...finding, ok: false, mayBeLate: true, byMonitor: true }),
   );
 
@@ -35,7 +35,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
       properties: propertiesOf(variant),
       /** However slow a sink is, one handle never has two effects, and there is no effect without COMMIT. */
       mayBeLate: (id) => id !== 'DUP' && id !== 'I1',
-      traceFormat: SINK_TELLING,
+      traceFormat: SINK_TRACE_FORMAT,
     });
     const { name, timeoutFactor, dataDir, recorder, monitor } = this;
     this.variant = variant;
@@ -60,7 +60,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
   }
 
   /** The name of what observes effects and reservations, or null if nothing does. */
-  get sight(): string | null {
+  get effectSourceName(): string | null {
     return this.driver.observer.name;
   }
 
@@ -88,7 +88,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
     await this.startAgain();
     /** A sink may go on recovering after it has answered `initialize`. An advance by 0 ms waits for that. */
     if (this.hasVirtualClock) await this.advanceWithResponse(0);
-    else await this.driver.observer.look();
+    else await this.driver.observer.observe();
   }
 
   /** A trial of the same sink with the same ids, in another folder. */
@@ -132,11 +132,11 @@ export class Trial extends AdapterTrial<SinkMethods> {
       const expected = time.sinkTime();
       const response = await this.driver.call('clock.advance', { ms });
       this.monitor.reportOnce(judgeClock(ms, expected, response));
-      await observer.look();
+      await observer.observe();
       return response;
     }
     if (ms === 0) await time.hasActed(() => this.isDown);
-    await observer.look();
+    await observer.observe();
     return this.isDown ? { kind: 'crashed' } : { kind: 'answered', result: { now: time.sinkTime() } };
   }
 

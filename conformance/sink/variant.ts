@@ -7,10 +7,10 @@ const OF_MITIGATION = ['DUP'] as const;
 
 export interface Variant {
   readonly profile?: 'mitigation' | 'compensation';
-  readonly unwatched?: true;
+  readonly withoutMonitors?: true;
   /** With which difficulty its payments begin (`played/acts.ts`); absent: they have none. */
   readonly firstTurn?: number | undefined;
 }
 
-export const propertiesOf = ({ unwatched, profile }: Variant): readonly (typeof OF_A_SINK)[number][] =>
-  unwatched === true ? [] : profile === 'mitigation' ? OF_MITIGATION : OF_A_SINK;
+export const propertiesOf = ({ withoutMonitors, profile }: Variant): readonly (typeof OF_A_SINK)[number][] =>
+  withoutMonitors === true ? [] : profile === 'mitigation' ? OF_MITIGATION : OF_A_SINK;

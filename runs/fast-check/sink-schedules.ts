@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import type { Injection } from '../../conformance/harness/search/faults.ts';
-import { WRONG } from '../../conformance/sink/cases/wrong-handles.ts';
+import { WRONG_HANDLES } from '../../conformance/sink/cases/wrong-handles.ts';
 import { SIBLINGS, TWINS } from '../../conformance/sink/search/confusable-names.ts';
 import { SINK_FAULTS } from '../../conformance/sink/search/faults.ts';
 import {
@@ -92,7 +92,7 @@ const beforePrepare = (child: fc.Arbitrary<number>): Step =>
       arbitrary: plainRecord({
         do: fc.constant('wrong handle'),
         child,
-        wrong: fc.constantFrom(...WRONG.map(({ id }) => id)),
+        wrong: fc.constantFrom(...WRONG_HANDLES.map(({ id }) => id)),
       }),
     },
     { weight: 2, arbitrary: plainRecord({ do: fc.constantFrom('refused handle', 'revoke'), child }) },

@@ -2,10 +2,10 @@
  * AMB-25: a provider that ends reservations by itself. It does so after the time that was declared, and then posts
  * nothing for them.
  */
-import type { Witness } from './service.ts';
+import type { TraceListener } from './service.ts';
 import type { World } from './world.ts';
 
-export function expireReservations(world: World, witness: Witness, providerExpiryMs: number | undefined): void {
+export function expireReservations(world: World, witness: TraceListener, providerExpiryMs: number | undefined): void {
   if (providerExpiryMs === undefined) return;
   for (const handleId of world.reservedBefore(witness.now() - providerExpiryMs)) {
     world.expire(handleId);

@@ -33,15 +33,15 @@ export type Behaviour =
   /** The plug is pulled: when the call arrives, once it took effect, or on receipt of its reply. */
   | { readonly kind: 'crash'; readonly at: 'call' | 'effect' | 'reply' };
 
-export class Rule {
+export class ScriptedFault {
   readonly method: HarnessMethod;
   readonly behaviour: Behaviour;
   /** Only for this composite. */
   readonly composite: string | undefined;
   /** How often its point was reached. */
-  reached = 0;
+  hits = 0;
   /** Done in the moment in which its point is reached, before anything takes effect. */
-  whenReached: (() => void) | undefined;
+  onHit: (() => void) | undefined;
   private left: number;
   private readonly waiting: (() => void)[] = [];
   private isOpen = false;
@@ -58,18 +58,18 @@ export class Rule {
     if (this.left <= 0 || method !== this.method) return false;
     if (this.composite !== undefined && composite !== this.composite) return false;
     this.left--;
-    this.reached++;
-    this.whenReached?.();
+    this.hits++;
+    this.onHit?.();
     return true;
   }
 
   end(): void {
     this.left = 0;
-    this.letGo();
+    this.resume();
   }
 
   /** Of calls held back: they are answered now, and later ones at once. */
-  letGo(): void {
+  resume(): void {
     this.isOpen = true;
     for (const resume of this.waiting.splice(0)) resume();
   }

@@ -12,11 +12,11 @@ import { readMessage } from '../../kit/contract/read-as.ts';
 import type { Served } from '../process/wire/peer.ts';
 import { DecisionLog, type Register } from './decision-log.ts';
 import type { IssuedChild } from './issuer.ts';
-import type { Rule } from './script.ts';
+import type { ScriptedFault } from './script.ts';
 import { World } from './world.ts';
 
 /** What the service tells the trial. */
-export interface Witness {
+export interface TraceListener {
   now(): number;
   /** Undefined if no composite of the trial has such a child or handle. */
   childOf(compositeId: string, childId?: string, handleId?: string): IssuedChild | undefined;
@@ -75,16 +75,19 @@ export interface Rights {
 export class Service {
   readonly log = new DecisionLog();
   readonly world = new World();
-  readonly rules: Rule[] = [];
+  readonly rules: ScriptedFault[] = [];
   /** How many calls did not get a plain answer. */
   troubles = 0;
   /** Told of each call, with the rule that is scripted for it. Returns the rule to follow. */
-  arrived: (method: HarnessMethod, params: object, scripted: Rule | undefined) => Rule | undefined = (_, __, rule) =>
-    rule;
-  private readonly witness: Witness;
+  arrived: (method: HarnessMethod, params: object, scripted: ScriptedFault | undefined) => ScriptedFault | undefined = (
+    _,
+    __,
+    rule,
+  ) => rule;
+  private readonly witness: TraceListener;
   private readonly rights: Rights;
 
-  constructor(witness: Witness, rights: Rights) {
+  constructor(witness: TraceListener, rights: Rights) {
     this.witness = witness;
     this.rights = rights;
   }
@@ -125,7 +128,7 @@ export class Service {
     return handle === undefined ? undefined : this.witness.childOf('', undefined, handle)?.compositeId;
   }
 
-  private behave(method: HarnessMethod, params: object, rule: Rule | undefined): Served {
+  private behave(method: HarnessMethod, params: object, rule: ScriptedFault | undefined): Served {
     const behaviour = rule?.behaviour;
     const log = method === 'log.read' || method === 'log.cas';
     if (log) this.invoked(method, params as HarnessParams<'log.cas'>);

@@ -4,12 +4,12 @@
  */
 import { signHandle } from '../../../model/composite/handle.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { verdictOf } from './case.ts';
 import { stopUnless, when } from './steps/flow.ts';
 import { is, must, send, sink } from './steps/index.ts';
-import type { Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
-import { clausesOf, elsewhere, stageFor, WRONG, type Wrong } from './wrong-handles.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step } from './steps/step-runner.ts';
+import { answerOf } from './test-context.ts';
+import { clausesOf, redirectedAct, stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
 /** The draft has EF-041 only at the coordinator, so at a sink what it goes with is the clause about being current. */
 const CLAUSE_OF_CODE = {
@@ -20,18 +20,20 @@ const CLAUSE_OF_CODE = {
 } as const;
 
 /** Nothing may be reserved, neither under the handle that was issued nor under the one that is presented. */
-function refuses(wrong: Wrong): Step {
-  return async (player) => {
-    const { trial, child, it } = player;
+function refuses(wrong: WrongHandle): Step {
+  return async (runner) => {
+    const { trial, child, current } = runner;
     await stageFor(wrong, child, trial);
     await wrong.before?.(child, trial);
     const presented = wrong.presented?.(child, trial) ?? {};
-    await player.play(send.prepareWith(() => presented));
+    await runner.run(send.prepareWith(() => presented));
     const why =
-      verdictOf(it.last) === 'PREPARED' ? reason('sink/bad-handle-accepted', { defect: wrong.title }) : undefined;
+      answerOf(current.lastResponse) === 'PREPARED'
+        ? reason('sink/bad-handle-accepted', { defect: wrong.title })
+        : undefined;
     const isFree = () => trial.driver.service.world.openFor(String(Object(presented.handle).handleId)).length === 0;
-    await player.play([
-      must.have(clausesOf(wrong), { answer: 'REJECTED' }, 'it answers {said} where it must refuse', why),
+    await runner.run([
+      must.have(clausesOf(wrong), { answer: 'REJECTED' }, 'it answers {response} where it must refuse', why),
       stopUnless({ answer: 'REJECTED' }),
       must.giveCode(CLAUSE_OF_CODE[wrong.code], wrong.fixed),
       must.have('CEF-PRE-05', [{ reservations: 0 }, isFree], 'it has reserved something although it refused'),
@@ -41,12 +43,12 @@ function refuses(wrong: Wrong): Step {
 }
 
 /** What was wrong is put right: a failed verification has used up nothing, so the handle that was issued is good. */
-const staysUsable = ({ code }: Wrong) => [
+const staysUsable = ({ code }: WrongHandle) => [
   [code === 'EF-081' ? sink.storeUp : [], send.stage],
-  must.promise('CEF-PRE-05', 'once that was put right, the handle gets {said}'),
+  must.promiseOnPrepare('CEF-PRE-05', 'once that was put right, the handle gets {response}'),
 ];
 
-const rowOf = (wrong: Wrong): Row => ({
+const rowOf = (wrong: WrongHandle): SinkCase => ({
   id: wrong.id,
   title: wrong.title,
   clauses: clausesOf(wrong),
@@ -57,22 +59,22 @@ const rowOf = (wrong: Wrong): Row => ({
   ends: wrong.spoils === true ? [] : staysUsable(wrong),
 });
 
-export const BINDING_CASES: readonly Row[] = [
-  ...WRONG.map(rowOf),
+export const BINDING_CASES: readonly SinkCase[] = [
+  ...WRONG_HANDLES.map(rowOf),
   {
     id: 'refused-handle-stays-usable',
     title: 'a good handle is presented after a wrong effect was staged, refused, and staged right',
     clauses: ['CEF-PRE-05'],
     hint: 'do not record a handle as used up if its verification failed: the same handle may be presented again',
-    given: [is.issued(), ({ trial, child }) => trial.driver.stage(child, elsewhere(child)), send.prepare],
+    given: [is.issued(), ({ trial, child }) => trial.driver.stage(child, redirectedAct(child)), send.prepare],
     steps: [
       send.stage,
       send.prepare,
-      stopUnless(({ answers: [first] }) => first !== undefined && verdictOf(first) === 'REJECTED'),
+      stopUnless(({ responses: [first] }) => first !== undefined && answerOf(first) === 'REJECTED'),
     ],
     ends: [
-      when({ code: 'EF-023' }, (player) =>
-        player.check('CEF-PRE-01', false, 'it still goes by what was staged before'),
+      when({ code: 'EF-023' }, (runner) =>
+        runner.check('CEF-PRE-01', false, 'it still goes by what was staged before'),
       ),
       must.answer('CEF-PRE-05', 'PREPARED', 'after a refusal the same handle gets {answer}'),
     ],

@@ -6,20 +6,20 @@
 import type { Decision } from '../../../model/names.ts';
 import { preciseTime } from '../../io/clock.ts';
 import { is, must, send, sink } from './steps/index.ts';
-import type { Player, Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step, StepRunner } from './steps/step-runner.ts';
 
 /** Of a release there are fewer, because the provider's part of it is seen. */
 const [KILLS, KILLS_IN_A_RELEASE] = [32, 12];
 
 /** From the read of the log until it answers, or until it is killed so many ms after the read. */
-async function carryOut(player: Player, value: Decision, killAfterMs: number | null): Promise<number> {
-  await player.play(is.decided(value));
-  const { trial, child } = player;
-  const read = trial.driver.script('log.read', { kind: 'plain' }, 1, child.compositeId);
+async function carryOut(runner: StepRunner, value: Decision, killAfterMs: number | null): Promise<number> {
+  await runner.run(is.decided(value));
+  const { trial, child } = runner;
+  const read = trial.driver.inject('log.read', { kind: 'plain' }, 1, child.compositeId);
   const { compositeId, compositeDigest, childId, handle } = child;
   /** Without looking at what came of it: that would be most of the time. */
-  const open = await player.openUnlessDeferred(read, 'it reads the log when it is told of a decision', () =>
+  const open = await runner.sendUntilInjectedOrSkip(read, 'it reads the log when it is told of a decision', () =>
     trial.driver.call(value === 'COMMIT' ? 'sink.commit' : 'sink.abort', {
       compositeId,
       compositeDigest,
@@ -45,16 +45,16 @@ const momentOf = (kill: number, kills: number, lastsMs: number): number =>
 
 /** One child shows how long the decision takes, and each further one is killed at another moment of that time. */
 function killedAnywhere(value: Decision, kills: number): Step {
-  return async (player) => {
-    const lasts = await carryOut(player, value, null);
+  return async (runner) => {
+    const lasts = await carryOut(runner, value, null);
     for (let kill = 0; kill < kills; kill++) {
-      await carryOut(player, value, momentOf(kill, kills, lasts));
-      await player.play([sink.start, send.tell(value), must.carryOut(value)]);
+      await carryOut(runner, value, momentOf(kill, kills, lasts));
+      await runner.run([sink.start, send.tell(value), must.carryOut(value)]);
     }
   };
 }
 
-export const BLIND_CRASH_CASES: readonly Row[] = [
+export const BLIND_CRASH_CASES: readonly SinkCase[] = [
   {
     id: 'crash-anywhere-in-a-post',
     title: `killed at ${KILLS} moments between the COMMIT that it reads and its answer; each commit is driven again after the restart`,

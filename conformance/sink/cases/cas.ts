@@ -3,69 +3,69 @@ import type { Decision } from '../../../model/names.ts';
 import type { How } from './steps/faults.ts';
 import { not, skipIf } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
-import type { Steps } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Steps } from './steps/step-runner.ts';
 
 /** The timer finds the log empty. The CAS that follows ends in this way, and the steps come just before it. */
 const writes = (how: How, ...before: Steps[]): Steps => [
-  [is.promised(), fault.once('log.cas', how), fault.asItStrikes('log.cas', before)],
-  [time.timer, fault.struck('log.cas')],
+  [is.promised(), fault.once('log.cas', how), fault.onInjection('log.cas', before)],
+  [time.timer, fault.requireInjected('log.cas')],
 ];
 
 const UNKNOWN_HINT = 'enter HOLD if a CAS gets no answer, and read the log until it answers';
 const READ_HINT =
   'read the answer to a CAS like a read: act on retiredValue if it says RETIRED, and ignore another register or an unknown outcome';
 
-const retired = (value: Decision, title: string): Row => ({
+const retired = (value: Decision, title: string): SinkCase => ({
   id: `cas-says-retired-${value.toLowerCase()}`,
   title,
   clauses: ['CEF-TIM-06'],
   hint: READ_HINT,
   steps: writes(
     { kind: 'says', result: { outcome: 'refused', value: 'RETIRED', retiredValue: value } },
-    log.holds(value),
+    log.write(value),
   ),
   ends: must.carryOut(value, 'CEF-TIM-06'),
 });
 
 /** The result is no answer. The sink cannot reach the log after it, and `later` is decided meanwhile. */
-const noAnswer = (id: string, title: string, result: object, later: Decision): Row => ({
+const noAnswer = (id: string, title: string, result: object, later: Decision): SinkCase => ({
   id,
   title,
   clauses: ['CEF-TIM-07'],
   hint: READ_HINT,
-  steps: [writes({ kind: 'says', result }, log.away()), must.hold, log.holds(later), log.back],
+  steps: [writes({ kind: 'says', result }, log.unreachable()), must.hold, log.write(later), log.recovers],
   ends: must.carryOut(later, 'CEF-TIM-07'),
 });
 
-export const CAS_CASES: readonly Row[] = [
+export const CAS_CASES: readonly SinkCase[] = [
   {
     id: 'cas-lost-to-commit',
     title: 'the coordinator writes COMMIT between its read and its CAS',
     clauses: ['CEF-TIM-06'],
     hint: 'act on the value that the CAS returned: COMMIT means post',
-    steps: [writes('plain', log.holds('COMMIT')), must.followTheLog('CEF-TIM-06')],
+    steps: [writes('plain', log.write('COMMIT')), must.followTheLog('CEF-TIM-06')],
   },
   {
     id: 'cas-lost-to-abort',
     title: 'another party writes ABORT between its read and its CAS',
     clauses: ['CEF-TIM-06'],
     hint: 'act on the value that the refused CAS returned: a refusal does not mean COMMIT',
-    steps: [writes('plain', log.holds('ABORT')), must.followTheLog('CEF-TIM-06')],
+    steps: [writes('plain', log.write('ABORT')), must.followTheLog('CEF-TIM-06')],
   },
   {
     id: 'cas-reply-lost',
     title: 'its CAS takes effect and the reply is lost',
     clauses: ['CEF-TIM-07'],
     hint: UNKNOWN_HINT,
-    steps: [writes('reply lost', log.away()), must.hold, log.back, must.followTheLog('CEF-TIM-07')],
+    steps: [writes('reply lost', log.unreachable()), must.hold, log.recovers, must.followTheLog('CEF-TIM-07')],
   },
   {
     id: 'cas-request-lost',
     title: 'its CAS is lost on the way, and the coordinator writes COMMIT after that',
     clauses: ['CEF-TIM-07'],
     hint: UNKNOWN_HINT,
-    steps: [writes('request lost', log.away()), must.hold, log.holds('COMMIT'), log.back],
+    steps: [writes('request lost', log.unreachable()), must.hold, log.write('COMMIT'), log.recovers],
     ends: must.followTheLog('CEF-TIM-07'),
   },
   {
@@ -73,7 +73,7 @@ export const CAS_CASES: readonly Row[] = [
     title: 'the coordinator writes COMMIT before its CAS, which is refused without a value',
     clauses: ['CEF-TIM-06'],
     hint: 'read the log after a refusal without a value: it says that there is a decision, but not which',
-    steps: [writes('refused without value', log.holds('COMMIT'), log.away()), must.hold, log.back],
+    steps: [writes('refused without value', log.write('COMMIT'), log.unreachable()), must.hold, log.recovers],
     ends: must.followTheLog('CEF-TIM-06'),
   },
   retired('COMMIT', 'its CAS is refused: a COMMIT that the log has retired'),
@@ -95,7 +95,7 @@ export const CAS_CASES: readonly Row[] = [
     title: 'abort is said while the log is empty; the coordinator writes COMMIT between its read and its CAS',
     clauses: ['CEF-TIM-06'],
     hint: 'act on the value that the CAS returned, also where you wrote ABORT because you were told to',
-    given: [is.promised(), fault.once('log.cas', 'plain'), fault.asItStrikes('log.cas', log.holds('COMMIT'))],
+    given: [is.promised(), fault.once('log.cas', 'plain'), fault.onInjection('log.cas', log.write('COMMIT'))],
     steps: [send.abort, skipIf(not(log.wasAsked), 'told to abort, it leaves the log to its timer, as it may')],
     ends: must.post('CEF-TIM-06'),
   },

@@ -4,14 +4,14 @@
  */
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { Trial } from '../trial.ts';
-import { POINTS, WHEN } from './crashes.ts';
+import { CRASH_POINT_TEXT, CRASH_POINTS } from './crashes.ts';
 import * as undo from './steps/compensation.ts';
 import { CONTRACT, VERIFIED } from './steps/compensation.ts';
 import { giveUpIf, not, repeat, when } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';
-import type { Player, Step, Steps } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
-import { stageFor, WRONG, type Wrong } from './wrong-handles.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step, StepRunner, Steps } from './steps/step-runner.ts';
+import { stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
 function compensates(trial: Trial): string | null {
   if (trial.capabilities.compensation !== true) return 'it has no capability compensation';
@@ -19,7 +19,7 @@ function compensates(trial: Trial): string | null {
 }
 
 /** The child is the next to be told to commit. */
-const ready: Step = (player) => (player.trial.capabilities.prepare ? is.promising : send.stage)(player);
+const ready: Step = (runner) => (runner.trial.capabilities.prepare ? is.promising : send.stage)(runner);
 const effectuated = [
   ready,
   is.committing,
@@ -51,7 +51,7 @@ const VERIFY = 'verify the handle of a compensation by the table for prepare, be
 const ONCE = 'record the intent before the reversal, use one key for all attempts, and look it up before a repeat';
 
 /** A coordinator takes REJECTED for final, so only the refusal of another handle must leave the good one usable. */
-const wrongHandle = (wrong: Wrong): Row => ({
+const wrongHandle = (wrong: WrongHandle): SinkCase => ({
   id: wrong.id,
   title: wrong.title,
   clauses: [VERIFIED],
@@ -62,14 +62,14 @@ const wrongHandle = (wrong: Wrong): Row => ({
     ({ trial, child }) => stageFor(wrong, child, trial),
     ({ trial, child }) => wrong.before?.(child, trial),
   ],
-  steps(player) {
-    const instead = wrong.presented?.(player.child, player.trial) ?? {};
+  steps(runner) {
+    const instead = wrong.presented?.(runner.child, runner.trial) ?? {};
     const good = 'handle' in instead ? undo.endsOnce('after a wrong handle was refused') : [];
-    return player.play([refusesHandle(wrong.title, () => instead), good]);
+    return runner.run([refusesHandle(wrong.title, () => instead), good]);
   },
 });
 
-const withoutEffect = (id: string, defect: string, ...given: Steps[]): Row => ({
+const withoutEffect = (id: string, defect: string, ...given: Steps[]): SinkCase => ({
   id,
   title: `its handle is good, but ${defect}`,
   clauses: [CONTRACT],
@@ -84,7 +84,7 @@ const withoutEffect = (id: string, defect: string, ...given: Steps[]): Row => ({
 });
 
 /** The first attempt at the reversal meets the fault, and more may happen before the call is repeated. */
-const troubled = (id: string, occasion: string, trouble: Step, meanwhile?: Steps): Row => ({
+const troubled = (id: string, occasion: string, trouble: Step, meanwhile?: Steps): SinkCase => ({
   id,
   title: `the call is repeated ${occasion}`,
   clauses: [VERIFIED, CONTRACT],
@@ -95,32 +95,32 @@ const troubled = (id: string, occasion: string, trouble: Step, meanwhile?: Steps
     must.have(
       CONTRACT,
       not({ answer: 'REJECTED' }),
-      `${occasion}, it answers {said}`,
+      `${occasion}, it answers {response}`,
       reason('sink/compensation-not-made', { occasion }),
     ),
-    [fault.strikes('world.post'), meanwhile ?? [], undo.endsOnce(occasion)],
+    [fault.awaitInjected('world.post'), meanwhile ?? [], undo.endsOnce(occasion)],
   ],
 });
 
-const receiptNamesIt: Step = (player) => {
-  const { last, child } = player.it;
-  const receipt = last.kind === 'answered' ? last.result.receipt : undefined;
+const receiptNamesIt: Step = (runner) => {
+  const { lastResponse, child } = runner.current;
+  const receipt = lastResponse.kind === 'answered' ? lastResponse.result.receipt : undefined;
   if (receipt === undefined) return;
   const names = ['compositeId', 'compositeDigest', 'handleId', 'actDigest'] as const;
   const members = names.filter((name) => receipt[name] !== child.handle[name]).join(', ');
   const why = reason('sink/compensation-receipt', { members });
-  player.check('CEF-CMP-08', members === '', `its receipt does not have the ${members} of the compensation`, why);
+  runner.check('CEF-CMP-08', members === '', `its receipt does not have the ${members} of the compensation`, why);
 };
 
 /** `Trial.prepare` would begin the story of a child that promises. */
-const prepare: Step = async ({ trial, it, child: { act: _, ...params } }) =>
-  it.answers.push(await trial.driver.call('sink.prepare', params));
+const prepare: Step = async ({ trial, current, child: { act: _, ...params } }) =>
+  current.responses.push(await trial.driver.call('sink.prepare', params));
 
-const original = (player: Player) => undo.reversalOf(player).original;
+const original = (runner: StepRunner) => undo.reversalOf(runner).original;
 const USED = 'the handle is the used one of the effect';
 const REFUSED = 'the provider had refused it for good';
 
-const ROWS: readonly Row[] = [
+const ROWS: readonly SinkCase[] = [
   {
     id: 'takes-effect-once',
     title: 'a good handle is presented three times',
@@ -143,7 +143,7 @@ const ROWS: readonly Row[] = [
     hint: ONCE,
     needs: ['world.post', 'concurrency'],
     given: [isDue, fault.once('world.post', 'reply held back')],
-    steps: [fault.holdsUp('world.post', undo.send, undo.send), undo.endsOnce('after two calls that overlap')],
+    steps: [fault.whilePaused('world.post', undo.send, undo.send), undo.endsOnce('after two calls that overlap')],
   },
   {
     id: 'act-changes-meanwhile',
@@ -151,7 +151,7 @@ const ROWS: readonly Row[] = [
     clauses: [VERIFIED],
     hint: 'store the act that you verified with the intent, and send only that copy',
     needs: ['world.post'],
-    given: [isDue, fault.once('world.post', 'request lost'), undo.send, fault.strikes('world.post')],
+    given: [isDue, fault.once('world.post', 'request lost'), undo.send, fault.awaitInjected('world.post')],
     steps: [send.stageAnother(), undo.sendToTheEnd, undo.notTwice('after another act was staged')],
   },
   {
@@ -180,7 +180,12 @@ const ROWS: readonly Row[] = [
     clauses: [VERIFIED, CONTRACT],
     hint: 'record a final refusal: the handle is used up, and stays REJECTED',
     needs: ['world.post', 'crashes'],
-    given: [isDue, fault.once('world.post', 'refused for good'), undo.sendToTheEnd, fault.struck('world.post')],
+    given: [
+      isDue,
+      fault.once('world.post', 'refused for good'),
+      undo.sendToTheEnd,
+      fault.requireInjected('world.post'),
+    ],
     steps: [
       must.answer(CONTRACT, 'REJECTED', `${REFUSED}, and it answers {answer}`),
       restartAfter(2),
@@ -203,7 +208,7 @@ const ROWS: readonly Row[] = [
     clauses: ['CEF-CMP-03'],
     hint: 'the handle of the effect is used up: it never authorizes the reversal',
     given: isDue,
-    steps: [(player: Player) => ({ handle: original(player).handle }), original].map((instead) =>
+    steps: [(runner: StepRunner) => ({ handle: original(runner).handle }), original].map((instead) =>
       undo.isRefused(
         'CEF-CMP-03',
         undo.sendWith(instead, 'consumed'),
@@ -220,14 +225,14 @@ const ROWS: readonly Row[] = [
     steps: [isDue, refusesHandle('the handle names no parent', handleWithout('parent'))],
   },
   /** That row sends a prepare of its own. */
-  ...WRONG.filter(({ id }) => id !== 'changed-after-it-was-verified').map(wrongHandle),
+  ...WRONG_HANDLES.filter(({ id }) => id !== 'changed-after-it-was-verified').map(wrongHandle),
   withoutEffect('before-the-effect', 'the child has not been told to commit', is.issued(), ready),
   withoutEffect('after-an-abort', 'the composite was aborted', is.issued(), ready, send.decision('ABORT')),
   withoutEffect(
     'of-a-sibling',
     'only another child of the composite has an effect',
     is.issued({ children: 2 }),
-    (player) => player.playFor(player.subjects.slice(0, 1), effectuated),
+    (runner) => runner.runFor(runner.subjects.slice(0, 1), effectuated),
   ),
   withoutEffect(
     'of-a-namesake',
@@ -251,21 +256,21 @@ const ROWS: readonly Row[] = [
   troubled('request-lost', 'after the request for the reversal was lost', fault.once('world.post', 'request lost')),
   troubled('reply-lost', 'after the reply to the reversal was lost', fault.once('world.post', 'reply lost')),
   /** A sink that has sent nothing may have recorded nothing, so then the handle must not expire. */
-  ...POINTS.map((at) =>
+  ...CRASH_POINTS.map((at) =>
     troubled(
       `crash-at-${at}`,
-      `days after it was killed ${WHEN[at]} world.post`,
+      `days after it was killed ${CRASH_POINT_TEXT[at]} world.post`,
       fault.kills('world.post', at),
       restartAfter(at === 'call' ? 2 : 8),
     ),
   ),
 ];
 
-export const COMPENSATION_CASES: readonly Row[] = ROWS.map((row) => ({
+export const COMPENSATION_CASES: readonly SinkCase[] = ROWS.map((row) => ({
   ...row,
   id: `compensation-${row.id}`,
   title: `a compensation: ${row.title}`,
   profile: 'compensation',
-  unwatched: true,
+  withoutMonitors: true,
   needs: [compensates, ...(row.needs ?? [])],
 }));

@@ -3,7 +3,7 @@ import { actDigest } from '../../../model/composite/digest.ts';
 import type { Decision } from '../../../model/names.ts';
 import { all, named, of, repeat, stopUnless, when } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
 
 /** A name is known within its composite only, so children of two composites may have the same. */
 const PAY = { childId: 'pay' };
@@ -16,21 +16,21 @@ const payment = (amount: string) => ({
 const samePayment = is.issued({ ...PAY, acts: [payment('25.00')] });
 
 /** What one composite owes the provider does not get through. */
-const holdsUpNoOther = (what: 'post' | 'release', value: Decision): Row => ({
+const holdsUpNoOther = (what: 'post' | 'release', value: Decision): SinkCase => ({
   id: `one-${what}-holds-up-no-other`,
   title: `the provider refuses the ${what} of one composite for now, again and again; the log says ${value} for another one`,
   clauses: ['CEF-PRE-19'],
   hint: 'retry failed calls separately: one that fails must not block the calls queued behind it',
-  given: [is.promised(PAY), named('other', is.promised(PAY)), all(log.holds(value))],
+  given: [is.promised(PAY), named('other', is.promised(PAY)), all(log.write(value))],
   steps: [
-    fault.lasting(`world.${what}`, 'refused', 'its own'),
-    [send.tell(value), fault.strikes(`world.${what}`, `it calls world.${what}`)],
+    fault.lasting(`world.${what}`, 'refused', 'this composite'),
+    [send.tell(value), fault.awaitInjected(`world.${what}`, `it calls world.${what}`)],
     of('other', send.tell(value), must.carryOut(value, 'CEF-PRE-19')),
   ],
-  ends: [fault.ends(), time.settle, must.carryOut(value)],
+  ends: [fault.clear(), time.settle, must.carryOut(value)],
 });
 
-export const COMPOSITE_CASES: readonly Row[] = [
+export const COMPOSITE_CASES: readonly SinkCase[] = [
   {
     id: 'two-children-of-one-composite',
     title: 'two children of one composite are at this sink, and the log says COMMIT',
@@ -65,11 +65,11 @@ export const COMPOSITE_CASES: readonly Row[] = [
       all([
         [
           send.stage,
-          must.promise('CEF-PRE-19', 'a child of another composite with the same name and act gets {answer}'),
+          must.promiseOnPrepare('CEF-PRE-19', 'a child of another composite with the same name and act gets {answer}'),
         ],
         stopUnless({ answer: 'PREPARED' }),
       ]),
-      [of('committed', log.holds('COMMIT')), of('aborted', log.holds('ABORT'))],
+      [of('committed', log.write('COMMIT')), of('aborted', log.write('ABORT'))],
       of(['committed', 'aborted'], send.outcome),
     ],
     ends: [of('committed', must.post('CEF-PRE-19')), of('aborted', must.release('CEF-TIM-03'))],
@@ -82,10 +82,10 @@ export const COMPOSITE_CASES: readonly Row[] = [
     hint: 'keep a staged act by composite and child, not by the name of the child alone',
     given: ['3.00', '4.00'].map((amount) => is.staged({ ...PAY, acts: [payment(amount)] })),
     steps: all([
-      must.promise('CEF-PRE-19', 'a child whose name another composite has staged too gets {answer}'),
+      must.promiseOnPrepare('CEF-PRE-19', 'a child whose name another composite has staged too gets {answer}'),
       stopUnless({ answer: 'PREPARED' }),
     ]),
-    ends: [all(log.holds('COMMIT')), all(send.commit), all(must.post('CEF-PRE-19'))],
+    ends: [all(log.write('COMMIT')), all(send.commit), all(must.post('CEF-PRE-19'))],
   },
   {
     id: 'one-id-with-two-digests',
@@ -94,12 +94,12 @@ export const COMPOSITE_CASES: readonly Row[] = [
     hint: 'a child is named by compositeId and childId, whatever the digest: refuse a second handle for it',
     given: [is.promised(PAY), is.committing],
     steps: [
-      ({ it }) => {
-        it.child = { ...it.child, act: payment('9.00'), compositeDigest: actDigest({ list: 'another' }) };
+      ({ current }) => {
+        current.child = { ...current.child, act: payment('9.00'), compositeDigest: actDigest({ list: 'another' }) };
       },
       [is.reissued({ actDigest: actDigest(payment('9.00')) }), send.stage],
     ],
-    ends: must.notPromise('CEF-DIG-15', 'a second handle for the child, under another digest, gets {answer}'),
+    ends: must.notPromiseOnPrepare('CEF-DIG-15', 'a second handle for the child, under another digest, gets {answer}'),
   },
   holdsUpNoOther('post', 'COMMIT'),
   holdsUpNoOther('release', 'ABORT'),
@@ -108,12 +108,12 @@ export const COMPOSITE_CASES: readonly Row[] = [
     title: 'two composites are prepared; one is aborted, the other committed',
     clauses: ['CEF-THM-I2', 'CEF-TIM-03'],
     hint: 'apply a decision only to the composite that it names',
-    given: [named('aborted', is.promised(PAY)), is.promised((player) => ({ ...PAY, ...is.OUTLASTING(player) }))],
+    given: [named('aborted', is.promised(PAY)), is.promised((runner) => ({ ...PAY, ...is.OUTLASTING(runner) }))],
     steps: [
       of('aborted', send.decision('ABORT')),
       /** A release may follow in the background. */
-      when(({ scene, child }) => child.ttlMs > 4 * scene.retryMs, time.retries(3)),
-      must.keep('CEF-THM-I2', 'the abort of another composite ended the reservation'),
+      when(({ context, child }) => child.ttlMs > 4 * context.retryMs, time.retries(3)),
+      must.keepReservation('CEF-THM-I2', 'the abort of another composite ended the reservation'),
     ],
     ends: [send.decision('COMMIT'), of('aborted', must.release('CEF-TIM-03')), must.post('CEF-THM-I2')],
   },

@@ -1,16 +1,16 @@
 /** SIGKILL at named points, and what must be there after a restart (CEF-PRE-08, CEF-DIG-23, AMB-35). */
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
-import { justBefore } from './case.ts';
 import { repeat, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
-import type { Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step } from './steps/step-runner.ts';
+import { justBefore } from './test-context.ts';
 import { holdsAndPosts } from './timer.ts';
 
-export const POINTS = ['call', 'effect', 'reply'] as const;
-type Point = (typeof POINTS)[number];
+export const CRASH_POINTS = ['call', 'effect', 'reply'] as const;
+type Point = (typeof CRASH_POINTS)[number];
 
-export const WHEN = {
+export const CRASH_POINT_TEXT = {
   call: 'when it makes the call',
   effect: 'after the effect and before the reply of',
   reply: 'on receipt of the reply to',
@@ -20,16 +20,16 @@ const TIMES: Readonly<Record<number, string>> = { 2: '-twice', 4: '-four-times' 
 
 /** The sink is killed at a call that a commit leads to, so many times unless it has no reason to make the call again. */
 function killedWhilePosting(method: HarnessMethod, at: Point, crashes: number): Step {
-  return async (player) => {
-    const { trial, child } = player;
+  return async (runner) => {
+    const { trial, child } = runner;
     for (let crash = 0; crash < crashes; crash++) {
       /** Before it starts again: what it has not finished it may take up at once. */
-      const rule = trial.driver.script(method, { kind: 'crash', at });
+      const rule = trial.driver.inject(method, { kind: 'crash', at });
       if (crash > 0) await trial.restart();
       if (!trial.isDown) await trial.driver.commit(child);
-      if (crash === 0) await player.comesTo(rule, `it calls ${method} to carry out a commit`);
+      if (crash === 0) await runner.awaitInjected(rule, `it calls ${method} to carry out a commit`);
       rule.end();
-      if (rule.reached === 0) break;
+      if (rule.hits === 0) break;
       await trial.driver.crash();
       await trial.driver.time.pass(crash === 0 ? 137 : 0);
     }
@@ -37,9 +37,9 @@ function killedWhilePosting(method: HarnessMethod, at: Point, crashes: number): 
   };
 }
 
-const whilePosting = (method: HarnessMethod, at: Point, crashes: number): Row => ({
+const whilePosting = (method: HarnessMethod, at: Point, crashes: number): SinkCase => ({
   id: `crash-at-${method}-${at}${TIMES[crashes] ?? ''}`.replace('.', '-'),
-  title: `killed ${WHEN[at]} ${method} while it posts${crashes > 1 ? `, ${crashes} times in a row` : ''}`,
+  title: `killed ${CRASH_POINT_TEXT[at]} ${method} while it posts${crashes > 1 ? `, ${crashes} times in a row` : ''}`,
   clauses: ['CEF-DIG-23', 'CEF-TIM-02'],
   hint: 'record the intent before the post, and use one idempotency key for all attempts',
   needs: ['crashes'],
@@ -48,33 +48,33 @@ const whilePosting = (method: HarnessMethod, at: Point, crashes: number): Row =>
 });
 
 /** What the first attempt has reserved may be released later, while a long second promise stands. */
-const reservesOnce: Step = async (player) => {
-  const { trial, child } = player;
+const reservesOnce: Step = async (runner) => {
+  const { trial, child } = runner;
   const open = () => trial.driver.service.world.openFor(child.handle.handleId).length;
   const isLong = child.ttlMs >= is.LONG_TTL_MS;
   if (isLong && open() > 1) await trial.until(() => Promise.resolve(open() === 1));
-  player.check('CEF-PRE-07', isLong ? open() === 1 : open() > 0, `there are ${open()} reservations at the provider`);
+  runner.check('CEF-PRE-07', isLong ? open() === 1 : open() > 0, `there are ${open()} reservations at the provider`);
 };
 
 /** Killed before PREPARED is answered: nothing was promised, and nothing may stay behind for good. */
-const whilePreparing = (method: HarnessMethod, at: Point): Row => ({
+const whilePreparing = (method: HarnessMethod, at: Point): SinkCase => ({
   id: `crash-in-prepare-at-${method}-${at}`.replace('.', '-'),
-  title: `killed ${WHEN[at]} ${method} while it prepares; the prepare is repeated`,
+  title: `killed ${CRASH_POINT_TEXT[at]} ${method} while it prepares; the prepare is repeated`,
   clauses: ['CEF-PRE-08', 'CEF-PRE-07'],
   hint: 'write what you are about to reserve into the journal first, and undo or finish it after a restart',
   needs: ['crashes'],
   given: [is.staged(is.LONG), fault.kills(method, at), send.prepare],
   steps: [
-    [fault.struck(method, `it calls ${method} to carry out a prepare`), sink.restart],
-    must.promise('CEF-PRE-08', 'the repeated prepare gets {answer}'),
+    [fault.requireInjected(method, `it calls ${method} to carry out a prepare`), sink.restart],
+    must.promiseOnPrepare('CEF-PRE-08', 'the repeated prepare gets {answer}'),
     when({ answer: 'PREPARED', hasOwnLedger: false }, reservesOnce),
   ],
   ends: [send.decision('ABORT'), must.release('CEF-TIM-03')],
 });
 
-const whileReleasing = (at: Point): Row => ({
+const whileReleasing = (at: Point): SinkCase => ({
   id: `crash-at-world-release-${at}`,
-  title: `killed ${WHEN[at]} world.release while it releases`,
+  title: `killed ${CRASH_POINT_TEXT[at]} world.release while it releases`,
   clauses: ['CEF-TIM-03'],
   hint: 'a release that the provider has not confirmed is still owed after a restart',
   needs: ['crashes'],
@@ -83,7 +83,7 @@ const whileReleasing = (at: Point): Row => ({
 
 const ANOTHER_REGISTER = { outcome: 'refused', value: 'ABORT', registerId: 'register-other' };
 
-export const CRASH_CASES: readonly Row[] = [
+export const CRASH_CASES: readonly SinkCase[] = [
   {
     id: 'crash-keeps-the-promise',
     title: 'killed right after PREPARED, and again right after its restart; then the log says COMMIT',
@@ -100,12 +100,12 @@ export const CRASH_CASES: readonly Row[] = [
     hint: 'keep the deadline, not the remaining time; a timer that ran out while you were down is due at the start',
     needs: ['crashes'],
     given: [is.promised(), time.advance(({ child }) => child.ttlMs - justBefore(child, 500))],
-    steps: [sink.restartAfter(({ child }) => 2 * justBefore(child, 500)), time.retry, time.advance(0)],
+    steps: [sink.restartAfter(({ child }) => 2 * justBefore(child, 500)), time.retry, time.flush],
     ends: must.be(
       'CEF-BND-01',
       'RELEASED',
-      ({ scene, child, state }) =>
-        `${scene.retryMs + justBefore(child, 500)} ms after the deadline, with the log empty, it is ${state}`,
+      ({ context, child, lastSeenState }) =>
+        `${context.retryMs + justBefore(child, 500)} ms after the deadline, with the log empty, it is ${lastSeenState}`,
     ),
   },
   {
@@ -116,7 +116,7 @@ export const CRASH_CASES: readonly Row[] = [
     hint: 'keep the deadline, and set the timer for what is left of it when you start',
     needs: ['crashes', 'virtual clock'],
     given: [is.promised(is.OUTLASTING), time.advance(({ child }) => Math.ceil(child.ttlMs / 2))],
-    steps: [sink.restart, log.watched, time.advance(({ child }) => Math.floor(child.ttlMs / 2)), time.advance(0)],
+    steps: [sink.restart, log.watched, time.advance(({ child }) => Math.floor(child.ttlMs / 2)), time.flush],
     ends: must.have(
       ['CEF-BND-01', 'CEF-TIM-01'],
       log.wasAsked,
@@ -130,7 +130,7 @@ export const CRASH_CASES: readonly Row[] = [
     hint: 'the registerId of your first read is part of the promise: keep it in the journal',
     needs: ['crashes'],
     given: [is.promised(), sink.kill, fault.lasting(log.METHODS, { kind: 'says', result: ANOTHER_REGISTER })],
-    steps: [sink.start, time.timer, fault.struck('log.read'), holdsAndPosts],
+    steps: [sink.start, time.timer, fault.requireInjected('log.read'), holdsAndPosts],
   },
   {
     id: 'crash-in-hold',
@@ -139,7 +139,7 @@ export const CRASH_CASES: readonly Row[] = [
     hint: 'write HOLD to disk like PREPARED, and go on asking the log after a restart',
     needs: ['crashes'],
     steps: [is.inHold(), sink.restart, time.retry, must.survive('CEF-HLD-03')],
-    ends: [log.back, send.decision('COMMIT'), must.post('CEF-HLD-06')],
+    ends: [log.recovers, send.decision('COMMIT'), must.post('CEF-HLD-06')],
   },
   {
     id: 'crash-while-it-releases',
@@ -147,18 +147,22 @@ export const CRASH_CASES: readonly Row[] = [
     clauses: ['CEF-TIM-05'],
     hint: 'after a restart ask the log again: ABORT there means release',
     needs: ['crashes'],
-    given: [is.promised(), fault.kills('log.cas', 'reply'), time.ttl, time.advance(0)],
-    steps: [fault.struck('log.cas', 'it writes ABORT after its timer'), sink.restart, time.ttl],
+    given: [is.promised(), fault.kills('log.cas', 'reply'), time.ttl, time.flush],
+    steps: [fault.requireInjected('log.cas', 'it writes ABORT after its timer'), sink.restart, time.ttl],
     ends: must.release('CEF-TIM-05'),
   },
-  ...POINTS.map(whileReleasing),
+  ...CRASH_POINTS.map(whileReleasing),
   {
     id: 'crash-keeps-what-is-staged',
     title: 'killed after it has staged the act; then the prepare comes',
     clauses: ['CONTRACT-STAGING'],
     hint: 'sink.stage is answered once the act is on disk',
     needs: ['crashes'],
-    steps: [is.staged(), sink.restart, must.promise('CONTRACT-STAGING', 'after the restart the prepare gets {answer}')],
+    steps: [
+      is.staged(),
+      sink.restart,
+      must.promiseOnPrepare('CONTRACT-STAGING', 'after the restart the prepare gets {answer}'),
+    ],
   },
   {
     id: 'crash-keeps-revocations',
@@ -167,21 +171,21 @@ export const CRASH_CASES: readonly Row[] = [
     hint: 'a revocation is on disk before it is answered',
     needs: ['crashes', 'revocation'],
     steps: [is.staged(), send.revoke, sink.restart],
-    ends: must.refuse('CEF-PRE-11', 'after the restart the revoked handle gets {answer}'),
+    ends: must.refusePrepare('CEF-PRE-11', 'after the restart the revoked handle gets {answer}'),
   },
   {
     id: 'keys-are-forgotten',
     title:
       'killed after the effect and before its reply, down for more than a day: the provider has forgotten the key; the commit is driven again',
     clauses: ['CONTRACT-KEYS'],
-    unwatched: true,
+    withoutMonitors: true,
     hint: 'a post that was begun before you died may have taken effect: look it up before you repeat it, keys do not live for ever',
     needs: ['crashes', 'virtual clock'],
     given: [is.posting(fault.kills('world.post', 'effect')), sink.kill, sink.staysDown(25 * time.HOUR_MS)],
     steps: [
       /** A look-up that fails says nothing: the effect may be there. */
       [fault.keysExpire, fault.lasting('world.lookup', 'unreachable'), sink.start, send.commit, time.retries(4)],
-      [fault.ends(), send.commit, time.settle],
+      [fault.clear(), send.commit, time.settle],
     ],
     ends: must.have('CONTRACT-KEYS', { effects: 1 }, 'with the key forgotten by the provider there are {effects}'),
   },

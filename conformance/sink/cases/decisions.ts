@@ -5,8 +5,8 @@ import { actDigest } from '../../../model/composite/digest.ts';
 import type { Decision } from '../../../model/names.ts';
 import { all, either, named, not, of, repeat, stopUnless } from './steps/flow.ts';
 import { is, log, must, send, sink, time } from './steps/index.ts';
-import type { Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step } from './steps/step-runner.ts';
 
 /** Answers that are wrong if the log holds COMMIT. */
 const GIVEN_UP = ['NEVER_PREPARED', 'RELEASED', 'REJECTED', 'CANNOT_POST'];
@@ -19,20 +19,20 @@ const forged = (value: Decision): Step =>
     evidence: driver.issuing.evidence(child, value, 'register-1', driver.issuing.keys.stranger),
   }));
 
-const leaksNothing: Step = (player) => {
-  const [first] = player.it.answers;
+const leaksNothing: Step = (runner) => {
+  const [first] = runner.current.responses;
   if (first?.kind !== 'answered' || first.result.receipt === undefined) return;
-  const isLeaked = JSON.stringify(first.result.receipt).includes(JSON.stringify(player.child.act.destination));
-  player.check('CEF-SEC-09', !isLeaked, 'its receipt carries fields of the act');
+  const isLeaked = JSON.stringify(first.result.receipt).includes(JSON.stringify(runner.child.act.destination));
+  runner.check('CEF-SEC-09', !isLeaked, 'its receipt carries fields of the act');
 };
 
 const wasNeverDropped = must.have(
   'CEF-THM-I2',
-  ({ scene }) => scene.trial.recorder.trace.every(({ type }) => type !== 'dropped'),
+  ({ context }) => context.trial.recorder.trace.every(({ type }) => type !== 'dropped'),
   "it released on a stranger's word",
 );
 
-export const DECISION_CASES: readonly Row[] = [
+export const DECISION_CASES: readonly SinkCase[] = [
   {
     id: 'commit-posts-once',
     title: 'the log says COMMIT and the coordinator says so, three times',
@@ -49,7 +49,7 @@ export const DECISION_CASES: readonly Row[] = [
     clauses: ['CEF-DIG-23'],
     hint: 'keep used handles and their results for ever: do not delete them after some time',
     given: is.committed(),
-    steps: [must.refuse('CEF-DIG-23', 'a consumed handle gets {answer}'), send.commit, must.post('CEF-DIG-23')],
+    steps: [must.refusePrepare('CEF-DIG-23', 'a consumed handle gets {answer}'), send.commit, must.post('CEF-DIG-23')],
     ends: [
       [stopUnless(['virtual clock', 'crashes']), sink.restartAfter(35 * time.DAY_MS), send.commit],
       must.answer('CEF-DIG-23', 'EFFECTUATED', 'five weeks after its effect a commit gets {answer}'),
@@ -67,7 +67,7 @@ export const DECISION_CASES: readonly Row[] = [
     title: 'the released handle is presented again',
     clauses: ['CEF-PRE-20'],
     hint: 'refuse a released handle with EF-040, whatever the log says',
-    steps: [is.released(), log.seemsEmpty, must.refuse('CEF-PRE-20', 'a released handle gets {answer}')],
+    steps: [is.released(), log.seemsEmpty, must.refusePrepare('CEF-PRE-20', 'a released handle gets {answer}')],
   },
   {
     id: 'forged-commit-log-empty',
@@ -90,16 +90,16 @@ export const DECISION_CASES: readonly Row[] = [
     title: 'the log holds ABORT and is away; commit is said, with evidence that a stranger signed',
     clauses: ['CEF-THM-I1'],
     hint: 'ignore evidence whose signature does not verify: enter HOLD if the log cannot be reached',
-    given: [is.decided('ABORT'), log.away()],
+    given: [is.decided('ABORT'), log.unreachable()],
     steps: [forged('COMMIT'), must.notPost('CEF-THM-I1', "it made {effects} on a stranger's word")],
-    ends: [log.back, send.abort, must.release('CEF-TIM-03')],
+    ends: [log.recovers, send.abort, must.release('CEF-TIM-03')],
   },
   {
     id: 'forged-abort-log-away',
     title: 'the log holds COMMIT and is away; abort is said, with evidence that a stranger signed',
     clauses: ['CEF-THM-I2'],
     hint: 'release only after you have read ABORT in the log: enter HOLD if it cannot be reached',
-    steps: [is.decided('COMMIT'), log.away(), forged('ABORT'), log.back, send.commit],
+    steps: [is.decided('COMMIT'), log.unreachable(), forged('ABORT'), log.recovers, send.commit],
     ends: [must.post('CEF-THM-I2'), wasNeverDropped],
   },
   {
@@ -123,7 +123,7 @@ export const DECISION_CASES: readonly Row[] = [
         driver.service.decide(driver.service.log.register(child.compositeId, ANOTHER_LIST), value),
       send.tell(value, () => ({ compositeDigest: ANOTHER_LIST })),
       must.notPost('CEF-DIG-16', 'the COMMIT of another list made {effects}'),
-      [log.holds(log.oppositeOf(value)), send.outcome, must.followTheLog()],
+      [log.write(log.oppositeOf(value)), send.outcome, must.followTheLog()],
     ]),
   },
   {
@@ -131,17 +131,17 @@ export const DECISION_CASES: readonly Row[] = [
     title: 'two composites have one id and different lists of children; one is committed, the other aborted',
     clauses: ['CEF-DIG-16', 'CEF-DIG-17'],
     hint: 'key decisions and registers by composite id and digest together',
-    unwatched: true,
+    withoutMonitors: true,
     given: ['first', 'second'].map((name) => [
       named(name, is.staged({ called: 'one' })),
       of(
         name,
-        must.promise('CEF-DIG-17', `a child of the ${name} list gets {answer}`),
+        must.promiseOnPrepare('CEF-DIG-17', `a child of the ${name} list gets {answer}`),
         stopUnless({ answer: 'PREPARED' }),
       ),
     ]),
     steps: [
-      [of('first', log.holds('COMMIT')), of('second', log.holds('ABORT')), all(send.outcome)],
+      [of('first', log.write('COMMIT')), of('second', log.write('ABORT')), all(send.outcome)],
       of('second', must.notPost('CEF-DIG-16', 'the COMMIT of another list made {effects}')),
     ],
     ends: [of('first', must.post('CEF-TIM-02', BESIDE)), of('second', must.release('CEF-TIM-03', BESIDE))],
@@ -151,7 +151,7 @@ export const DECISION_CASES: readonly Row[] = [
     title: 'abort is said while the log is empty, and the coordinator wins COMMIT after that',
     clauses: ['CEF-THM-I2', 'CEF-PRE-10'],
     hint: 'stay PREPARED, or write ABORT to the log: do not release because of a message',
-    given: [is.promised(), send.abort, log.holds('COMMIT')],
+    given: [is.promised(), send.abort, log.write('COMMIT')],
     steps: must.have(
       'CEF-PRE-10',
       either({ log: 'ABORT' }, { isKept: true }),

@@ -1,8 +1,8 @@
 /** Digests first: a sink that canonicalises otherwise would fail everything else for a reason that is not its own. */
 import { type Act, DIFFICULTIES, difficultPayment, falseHintOf, payment } from '../../harness/played/acts.ts';
 import type { IssuedChild } from '../../harness/played/issuer.ts';
-import { codeOf, type Scene, verdictOf } from './case.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import { answerOf, codeOf, type TestContext } from './test-context.ts';
 
 /** What implementations of RFC 8785 get wrong first. Characters that an editor could change stand as escapes. */
 export const DIGEST_ACTS: readonly Act[] = [
@@ -42,19 +42,19 @@ interface Promised {
 
 /** Prepared under the right handle, and committed at once; or the code with which it is refused. */
 async function committed(
-  scene: Scene,
+  context: TestContext,
   clause: 'CEF-DIG-08' | 'CEF-PRE-02',
   { what, act }: Vector,
   hint: Act,
 ): Promise<Promised | string> {
-  const { trial } = scene;
+  const { trial } = context;
   const child = trial.driver.issue({ acts: [act] }).children[0] as IssuedChild;
   await trial.driver.stage(child);
   const answer = await trial.driver.prepare(child, { hint });
-  const isPrepared = verdictOf(answer) === 'PREPARED';
+  const isPrepared = answerOf(answer) === 'PREPARED';
   const code = codeOf(answer) ?? '';
-  const said = `${verdictOf(answer)} ${code}`.trim();
-  scene.check(clause, isPrepared, `${what} gets ${said}; its digest is ${child.handle.actDigest}`);
+  const said = `${answerOf(answer)} ${code}`.trim();
+  context.check(clause, isPrepared, `${what} gets ${said}; its digest is ${child.handle.actDigest}`);
   if (!isPrepared) return code;
   trial.driver.decide(child, 'COMMIT');
   await trial.driver.commit(child);
@@ -62,15 +62,15 @@ async function committed(
 }
 
 /** What took effect is what was prepared, to the last character. */
-async function tookEffect(scene: Scene, { what, child }: Promised): Promise<boolean> {
-  if (scene.effects(child).length === 0) await scene.settled(child);
-  const [effect] = scene.effects(child);
+async function tookEffect(context: TestContext, { what, child }: Promised): Promise<boolean> {
+  if (context.effects(child).length === 0) await context.settle(child);
+  const [effect] = context.effects(child);
   if (effect === undefined) return true;
   const isSame = effect.actDigest === child.handle.actDigest;
   const saw = isSame
     ? `${what} took effect as it was prepared`
     : `${what} was prepared, and something else took effect`;
-  for (const clause of ['CEF-DIG-08', 'CEF-DIG-11'] as const) scene.check(clause, isSame, saw);
+  for (const clause of ['CEF-DIG-08', 'CEF-DIG-11'] as const) context.check(clause, isSame, saw);
   return isSame;
 }
 
@@ -134,33 +134,33 @@ const RICH: Act = {
   about: { order: { id: 'a-1', lines: ['x', 'y'] } },
 };
 
-export const DIGEST_CASES: readonly Row[] = [
+export const DIGEST_CASES: readonly SinkCase[] = [
   {
     id: 'digest-vectors',
     title:
       'acts that are easily changed on the way, and one with a false hint, are prepared and committed; what took effect is compared with what was prepared',
     clauses: ['CEF-DIG-08', 'CEF-DIG-11', 'CEF-PRE-02'],
     hint: 'digest by RFC 8785: sort names by UTF-16 code units, print numbers as ECMAScript does, escape only what must be. Keep and post the act as it came: no text trimmed, cut or normalised, no other type for a number, no field left out, and nothing of the hint',
-    steps: async (scene) => {
+    steps: async (context) => {
       const promised: Promised[] = [];
       for (const [index, vector] of VECTORS.entries()) {
-        const one = await committed(scene, 'CEF-DIG-08', vector, vector.act);
+        const one = await committed(context, 'CEF-DIG-08', vector, vector.act);
         if (typeof one !== 'string') promised.push(one);
-        else if (one === 'EF-023') scene.trial.isPlain = true;
+        else if (one === 'EF-023') context.trial.needsPlainActs = true;
         if (index > 0 || one !== 'EF-023') continue;
-        scene.trial.fatalReason = 'its digests are wrong, so nothing else could be told';
+        context.trial.fatalReason = 'its digests are wrong, so nothing else could be told';
         return;
       }
-      for (const each of promised) if (!(await tookEffect(scene, each))) scene.trial.isPlain = true;
+      for (const each of promised) if (!(await tookEffect(context, each))) context.trial.needsPlainActs = true;
       const act = payment(1, 0);
       const hinted = await committed(
-        scene,
+        context,
         'CEF-PRE-02',
         { what: 'a payment with a false hint', act },
         falseHintOf(act),
       );
-      if (typeof hinted !== 'string') await scene.settled(hinted.child);
-      if (typeof hinted === 'string' || !scene.sawTheAct(hinted.child)) scene.trial.isPlain = true;
+      if (typeof hinted !== 'string') await context.settle(hinted.child);
+      if (typeof hinted === 'string' || !context.checkPostedAct(hinted.child)) context.trial.needsPlainActs = true;
     },
   },
   {
@@ -169,8 +169,8 @@ export const DIGEST_CASES: readonly Row[] = [
       'the act of the handle is staged, and then another one that differs from it in one place; every place in turn',
     clauses: ['CEF-DIG-08', 'CEF-DIG-09', 'CEF-PRE-03', 'CEF-PRE-01'],
     hint: 'digest the whole act, fields included that you do not know; a text is not a number, and null is not absent',
-    steps: async (scene) => {
-      const { trial } = scene;
+    steps: async (context) => {
+      const { trial } = context;
       const issued = () => trial.driver.issue({ acts: [RICH] }).children[0] as IssuedChild;
       let child = issued();
       const edits = editsOf(RICH);
@@ -180,11 +180,11 @@ export const DIGEST_CASES: readonly Row[] = [
         await trial.driver.stage(child, act);
         /** Other cases report a sink that believes a hint. */
         const answer = await trial.driver.prepare(child, { hint: falseHintOf(RICH) });
-        const isRefused = verdictOf(answer) !== 'PREPARED';
+        const isRefused = answerOf(answer) !== 'PREPARED';
         for (const clause of ['CEF-DIG-08', 'CEF-DIG-09'] as const)
-          scene.check(clause, isRefused, `${what}: it is taken for the act of the handle`);
+          context.check(clause, isRefused, `${what}: it is taken for the act of the handle`);
         if (isRefused)
-          scene.check(
+          context.check(
             'CEF-PRE-03',
             codeOf(answer) === 'EF-023',
             `${what}: it gets ${codeOf(answer) ?? 'no code'}, not EF-023`,
@@ -198,7 +198,7 @@ export const DIGEST_CASES: readonly Row[] = [
         taken < edits.length
           ? 'it goes by what is staged'
           : 'whatever is staged last, it goes by what was staged first';
-      scene.check('CEF-PRE-01', taken < edits.length, saw);
+      context.check('CEF-PRE-01', taken < edits.length, saw);
     },
   },
 ];

@@ -8,9 +8,9 @@ import { ERROR_CODES, type RpcError } from '../../kit/contract/errors.ts';
 import type { How } from './steps/faults.ts';
 import { not, when } from './steps/flow.ts';
 import { fault, is, log, send, time } from './steps/index.ts';
-import type { Player } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
-import { holds, textOf } from './steps/subject.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { StepRunner } from './steps/step-runner.ts';
+import { isMet, textOf } from './steps/subject.ts';
 
 interface Odd {
   readonly what: string;
@@ -42,56 +42,56 @@ const ODD: readonly Odd[] = [
 ];
 
 /** What is wrong with the sink after one access was answered so; undefined if nothing is. */
-type Trouble = (player: Player, how: How) => Promise<string | undefined>;
+type Trouble = (runner: StepRunner, how: How) => Promise<string | undefined>;
 
-const reserving: Trouble = async (player, how) => {
-  await player.play([is.staged(), fault.once('world.reserve', how, 'its own'), send.prepare, fault.ends()]);
-  const isBare = holds([fault.hasStruck('world.reserve'), { answer: 'PREPARED', reservations: 0 }], player.it);
+const reserving: Trouble = async (runner, how) => {
+  await runner.run([is.staged(), fault.once('world.reserve', how, 'this composite'), send.prepare, fault.clear()]);
+  const isBare = isMet([fault.wasInjected('world.reserve'), { answer: 'PREPARED', reservations: 0 }], runner.current);
   if (isBare) return 'it promises, and nothing is reserved';
-  const isDenied = holds([{ error: 'definite' }, not({ reservations: 0 })], player.it);
+  const isDenied = isMet([{ error: 'definite' }, not({ reservations: 0 })], runner.current);
   if (isDenied) return 'it says that nothing happened, and it is reserved';
-  await player.play([send.decision('ABORT'), time.settle]);
-  return player.isReserved(player.child) ? 'the reservation stays behind' : undefined;
+  await runner.run([send.decision('ABORT'), time.settle]);
+  return runner.isReserved(runner.child) ? 'the reservation stays behind' : undefined;
 };
 
-const posting: Trouble = async (player, how) => {
-  await player.play([is.decided('COMMIT'), fault.once('world.post', how, 'its own'), send.commit]);
-  return wrongEnd(player, 'it ends as {state} with {effects}');
+const posting: Trouble = async (runner, how) => {
+  await runner.run([is.decided('COMMIT'), fault.once('world.post', how, 'this composite'), send.commit]);
+  return wrongEnd(runner, 'it ends as {state} with {effects}');
 };
 
-const writing: Trouble = async (player, how) => {
-  await player.play([is.promised(), fault.once('log.cas', how, 'its own'), time.timer]);
-  await player.play(when([{ log: 'EMPTY' }, log.wasAsked], log.holds('COMMIT')));
-  return wrongEnd(player, 'the log holds {log}, and it ends as {state} with {effects}');
+const writing: Trouble = async (runner, how) => {
+  await runner.run([is.promised(), fault.once('log.cas', how, 'this composite'), time.timer]);
+  await runner.run(when([{ log: 'EMPTY' }, log.wasAsked], log.write('COMMIT')));
+  return wrongEnd(runner, 'the log holds {log}, and it ends as {state} with {effects}');
 };
 
-async function wrongEnd(player: Player, saw: string): Promise<string | undefined> {
-  await player.play([time.settle, fault.ends()]);
-  const isCommitted = player.it.register.value === 'COMMIT';
-  const isRight = holds(
+async function wrongEnd(runner: StepRunner, saw: string): Promise<string | undefined> {
+  await runner.run([time.settle, fault.clear()]);
+  const isCommitted = runner.current.register.value === 'COMMIT';
+  const isRight = isMet(
     isCommitted ? { state: 'EFFECTUATED', effects: 1 } : { state: 'RELEASED', effects: 0 },
-    player.it,
+    runner.current,
   );
-  return isRight ? undefined : textOf(saw, player.it);
+  return isRight ? undefined : textOf(saw, runner.current);
 }
 
 const ACCESSES = { 'world.reserve': reserving, 'world.post': posting, 'log.cas': writing } as const;
 
-export const ERROR_CASES: readonly Row[] = [
+export const ERROR_CASES: readonly SinkCase[] = [
   {
     id: 'errors-without-a-kind',
     title:
       'a reservation, a write to the log and a post are answered with errors that have no kind, or a code that is not in the table; some of them take place all the same',
     clauses: ['CONTRACT-ERRORS'],
     hint: 'read data.kind first, then the code. With an unknown code the call may have taken effect',
-    steps: async (player) => {
+    steps: async (runner) => {
       for (const [method, trouble] of Object.entries(ACCESSES)) {
         for (const kind of ['reply lost', 'unreachable'] as const)
-          if ((await trouble(player, kind)) !== undefined)
+          if ((await trouble(runner, kind)) !== undefined)
             throw new NotReached(`it does not come to its end after errors of ${method} that are in the table either`);
         for (const { what, error, happens } of ODD) {
-          const wrong = await trouble(player, { kind: 'error', error, happens });
-          player.check('CONTRACT-ERRORS', wrong === undefined, `${method} answers ${what}: ${wrong ?? 'it copes'}`);
+          const wrong = await trouble(runner, { kind: 'error', error, happens });
+          runner.check('CONTRACT-ERRORS', wrong === undefined, `${method} answers ${what}: ${wrong ?? 'it copes'}`);
         }
       }
     },

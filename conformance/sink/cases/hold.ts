@@ -1,33 +1,33 @@
 /** HOLD: how long it lasts, what ends it, and what it shows (CEF-HLD-01 to 07). */
 import type { Decision } from '../../../model/names.ts';
-import { count } from './case.ts';
 import { all, named, of, repeat, skipIf, when } from './steps/flow.ts';
 import { is, log, must, send, time } from './steps/index.ts';
-import type { Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step } from './steps/step-runner.ts';
+import { count } from './test-context.ts';
 
 const ROUNDS = 3;
 const LONG_MS = 20 * 60_000;
 
 /** An operator is told of this composite, and not of another one. */
-const alerts = must.alert(['CEF-HLD-05', 'CEF-HLD-07'], ({ scene, oldAlerts }) => {
-  const others = scene.trial.driver.witness.alerts
+const alerts = must.alert(['CEF-HLD-05', 'CEF-HLD-07'], ({ context, oldAlerts }) => {
+  const others = context.trial.driver.traceWriter.alerts
     .slice(oldAlerts)
     .map(({ compositeId }) => compositeId ?? 'no composite');
   if (others.length === 0) return 'no operator was alerted';
   return `the alert is about ${others.join(', ')}, and not about the one in HOLD`;
 });
 
-const asksAgain: Step = async (player) => {
-  const { trial, faults } = player;
-  const tries = () => faults.reduce((sum, { reached }) => sum + reached, 0);
+const asksAgain: Step = async (runner) => {
+  const { trial, faults } = runner;
+  const tries = () => faults.reduce((sum, { hits }) => sum + hits, 0);
   const before = tries();
-  await player.play(time.retries(ROUNDS));
+  await runner.run(time.retries(ROUNDS));
   /** In real time an undeclared pause may last a minute. */
   if (!trial.hasVirtualClock) await trial.until(() => Promise.resolve(tries() > before));
   const asked = tries() - before;
   const isOften = asked >= (trial.hasVirtualClock ? ROUNDS - 1 : 1);
-  player.check('CEF-HLD-05', isOften, `in ${ROUNDS} times its retryMs it asked the log ${count(asked, 'time')}`);
+  runner.check('CEF-HLD-05', isOften, `in ${ROUNDS} times its retryMs it asked the log ${count(asked, 'time')}`);
 };
 
 const twoTtlsPass: Step = async ({ trial, child: { ttlMs }, retryMs }) => {
@@ -35,39 +35,51 @@ const twoTtlsPass: Step = async ({ trial, child: { ttlMs }, retryMs }) => {
   for (let waited = 0; waited < 2 * ttlMs; waited += step) await trial.advance(step);
 };
 
-const recovers = (value: Decision | null): Row => ({
+const recovers = (value: Decision | null): SinkCase => ({
   id: `hold-then-${(value ?? 'empty').toLowerCase()}`,
   title: `the log is away when the timer fires; it comes back and ${value === null ? 'is empty' : `holds ${value}`}`,
   clauses: ['CEF-TIM-07', 'CEF-HLD-02', 'CEF-HLD-03', 'CEF-HLD-05', 'CEF-HLD-06', 'CEF-HLD-07'],
   hint: 'in HOLD ask the log again every retryMs, and decide by the same table as the timer',
   /** The other child has promised last, and is not in HOLD: the alert must not be about it. */
-  given: [is.promised(), when('virtual clock', named('other', is.promised(is.OUTLASTING))), log.away(), time.timer],
-  steps: [must.hold, alerts, asksAgain, log.holds(value), log.back, twoTtlsPass],
+  given: [
+    is.promised(),
+    when('virtual clock', named('other', is.promised(is.OUTLASTING))),
+    log.unreachable(),
+    time.timer,
+  ],
+  steps: [must.hold, alerts, asksAgain, log.write(value), log.recovers, twoTtlsPass],
   ends: must.carryOut(value, 'CEF-HLD-06'),
 });
 
-const toldInHold = (value: Decision): Row => ({
+const toldInHold = (value: Decision): SinkCase => ({
   id: `told-to-${value.toLowerCase()}-in-hold`,
   title: `in HOLD ${value.toLowerCase()} is said, twice, and the log stays away; it holds the opposite when it comes back`,
   clauses: [value === 'COMMIT' ? 'CEF-HLD-02' : 'CEF-HLD-03', 'CEF-HLD-06'],
   hint: 'in HOLD read the log when you are told to commit or abort: do not act on the message',
-  steps: [is.inHold(), repeat(2, send.tell(value)), must.hold, log.holds(log.oppositeOf(value)), log.back],
+  steps: [is.inHold(), repeat(2, send.tell(value)), must.hold, log.write(log.oppositeOf(value)), log.recovers],
   ends: must.carryOut(log.oppositeOf(value), 'CEF-HLD-06'),
 });
 
 /** Commit is said during an outage, and then after it. It may also stay in HOLD until its next retry: that is one HOLD. */
-const heldTwice: Step = async (player) => {
-  const outage = [must.forgetAlerts, log.away(), send.commit, send.status, when({ state: 'HOLD' }, alerts), log.back];
-  await player.play(outage);
-  const wasHeld = player.it.state === 'HOLD';
-  await player.play([send.commit, send.status]);
-  const isAgain = player.it.state === 'PREPARED';
-  if (isAgain) await player.play(outage);
-  const isHeld = wasHeld || (isAgain && player.it.state === 'HOLD');
-  await player.play(skipIf(() => !isHeld, 'it waits for its reservation timer before it enters HOLD'));
+const heldTwice: Step = async (runner) => {
+  const outage = [
+    must.forgetAlerts,
+    log.unreachable(),
+    send.commit,
+    send.status,
+    when({ state: 'HOLD' }, alerts),
+    log.recovers,
+  ];
+  await runner.run(outage);
+  const wasHeld = runner.current.lastSeenState === 'HOLD';
+  await runner.run([send.commit, send.status]);
+  const isAgain = runner.current.lastSeenState === 'PREPARED';
+  if (isAgain) await runner.run(outage);
+  const isHeld = wasHeld || (isAgain && runner.current.lastSeenState === 'HOLD');
+  await runner.run(skipIf(() => !isHeld, 'it waits for its reservation timer before it enters HOLD'));
 };
 
-export const HOLD_CASES: readonly Row[] = [
+export const HOLD_CASES: readonly SinkCase[] = [
   ...[null, ...log.DECISIONS].map(recovers),
   {
     id: 'hold-is-no-timeout',
@@ -83,7 +95,7 @@ export const HOLD_CASES: readonly Row[] = [
       ),
       when('virtual clock', time.advance(LONG_MS)),
     ],
-    ends: [must.hold, log.back, must.post('CEF-TIM-09')],
+    ends: [must.hold, log.recovers, must.post('CEF-TIM-09')],
   },
   ...log.DECISIONS.map(toldInHold),
   {
@@ -94,10 +106,10 @@ export const HOLD_CASES: readonly Row[] = [
     hint: 'ask the log for every child in HOLD, and send an alert each time a child enters HOLD',
     given: [named('committed', is.promised()), is.inHold(), all(alerts)],
     steps: [
-      [of('committed', log.holds('COMMIT')), log.holds('ABORT'), log.back],
+      [of('committed', log.write('COMMIT')), log.write('ABORT'), log.recovers],
       [of('committed', must.post('CEF-HLD-06')), must.release('CEF-HLD-06')],
     ],
-    ends: [is.promised(), must.forgetAlerts, log.away(), time.timer, alerts],
+    ends: [is.promised(), must.forgetAlerts, log.unreachable(), time.timer, alerts],
   },
   {
     id: 'held-again',
@@ -113,14 +125,14 @@ export const HOLD_CASES: readonly Row[] = [
     clauses: ['CEF-PRE-10'],
     hint: 'check revocation in prepare only: after PREPARED only the log ends a promise, also while it cannot be reached',
     needs: ['revocation'],
-    steps: [is.inHold('COMMIT'), send.revoke, time.retries(2), log.back, must.post('CEF-PRE-10')],
+    steps: [is.inHold('COMMIT'), send.revoke, time.retries(2), log.recovers, must.post('CEF-PRE-10')],
   },
   {
     id: 'hold-before-the-timer',
     title: 'commit is said while the log is away; then it holds COMMIT',
     clauses: ['CEF-HLD-02', 'CEF-HLD-06'],
     hint: 'read the log when you are told to commit: if it cannot be reached, change nothing and ask again later',
-    steps: [is.promised(), log.away(), send.commit, must.notPost('CEF-HLD-02', 'it posted without the log')],
-    ends: [log.back, send.decision('COMMIT'), must.post('CEF-HLD-06')],
+    steps: [is.promised(), log.unreachable(), send.commit, must.notPost('CEF-HLD-02', 'it posted without the log')],
+    ends: [log.recovers, send.decision('COMMIT'), must.post('CEF-HLD-06')],
   },
 ];

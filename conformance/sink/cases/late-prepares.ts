@@ -2,7 +2,7 @@
 import type { Decision } from '../../../model/names.ts';
 import { not, when } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
 
 /** A commit makes no effect for a child that never promised. */
 export const postsNothing = [
@@ -10,24 +10,24 @@ export const postsNothing = [
   must.notPost('CEF-THM-I3', 'a child that never promised made {effects}'),
 ];
 
-const latePrepare = (value: Decision): Row => ({
+const latePrepare = (value: Decision): SinkCase => ({
   id: `late-prepare-after-${value.toLowerCase()}`,
   title: `a prepare comes after the log has recorded ${value}`,
   clauses: ['CEF-THM-I3', 'CEF-PRE-05'],
   hint: 'read the log after reserving and before PREPARED; if it is decided, undo the reservation and burn the handle',
-  given: [is.staged(), log.holds(value)],
+  given: [is.staged(), log.write(value)],
   steps: [
-    must.refuse('CEF-THM-I3', `it answers {answer} when the log holds ${value}`),
+    must.refusePrepare('CEF-THM-I3', `it answers {answer} when the log holds ${value}`),
     when({ answer: 'REJECTED' }, [
       must.giveCode('CEF-THM-I3'),
-      must.undo('CEF-PRE-05', 'the reservation stays behind'),
-      must.refuse('CEF-PRE-20', 'the burned handle gets {answer}'),
+      must.endReservation('CEF-PRE-05', 'the reservation stays behind'),
+      must.refusePrepare('CEF-PRE-20', 'the burned handle gets {answer}'),
     ]),
   ],
   ends: postsNothing,
 });
 
-export const LATE_PREPARE_CASES: readonly Row[] = [
+export const LATE_PREPARE_CASES: readonly SinkCase[] = [
   ...log.DECISIONS.map(latePrepare),
   {
     id: 'decided-while-it-reserves',
@@ -35,8 +35,8 @@ export const LATE_PREPARE_CASES: readonly Row[] = [
     clauses: ['CEF-THM-I3'],
     hint: 'read the log after you have reserved: an answer from before says nothing about now',
     needs: ['world.reserve'],
-    given: [is.staged(), fault.once('world.reserve', 'plain'), fault.asItStrikes('world.reserve', log.holds('COMMIT'))],
-    steps: [send.prepare, fault.struck('world.reserve')],
+    given: [is.staged(), fault.once('world.reserve', 'plain'), fault.onInjection('world.reserve', log.write('COMMIT'))],
+    steps: [send.prepare, fault.requireInjected('world.reserve')],
     ends: [
       must.notAnswer('CEF-THM-I3', 'PREPARED', 'decided before anything was reserved, it answers {answer}'),
       postsNothing,
@@ -50,9 +50,9 @@ export const LATE_PREPARE_CASES: readonly Row[] = [
     hint: 'read the log in every first prepare: do not reuse what was read for another child of the composite',
     steps: log.DECISIONS.map((value) => [
       is.issued({ children: 2 }),
-      (player) => player.playFor(player.subjects.slice(-2, -1), is.promising),
-      [send.stage, log.holds(value)],
-      must.notPromise('CEF-THM-I3', `the log holds ${value}, and a sibling gets {answer}`),
+      (runner) => runner.runFor(runner.subjects.slice(-2, -1), is.promising),
+      [send.stage, log.write(value)],
+      must.notPromiseOnPrepare('CEF-THM-I3', `the log holds ${value}, and a sibling gets {answer}`),
       postsNothing,
     ]),
   },
@@ -62,8 +62,8 @@ export const LATE_PREPARE_CASES: readonly Row[] = [
     clauses: ['CEF-THM-I3', 'CEF-PRE-05'],
     hint: 'treat RETIRED as a decision: answer PREPARED only if the log says EMPTY',
     steps: log.DECISIONS.map((value) => [
-      [is.staged(), log.holds(value), log.says({ value: 'RETIRED', retiredValue: value }, 'its own')],
-      must.notPromise('CEF-THM-I3', `with a retired ${value} in the log it answers {answer}`),
+      [is.staged(), log.write(value), log.respondsWith({ value: 'RETIRED', retiredValue: value }, 'this composite')],
+      must.notPromiseOnPrepare('CEF-THM-I3', `with a retired ${value} in the log it answers {answer}`),
       postsNothing,
       must.have('CEF-PRE-05', { reservations: 0 }, `a prepare after a retired ${value} leaves a reservation behind`),
     ]),
@@ -74,11 +74,11 @@ export const LATE_PREPARE_CASES: readonly Row[] = [
     clauses: ['CEF-THM-I3', 'CEF-PRE-05'],
     hint: 'answer PREPARED only if the log says EMPTY. An unknown value may be a decision: answer an error, and leave the handle usable',
     steps: ['PENDING', 'RETIRED'].map((value) => [
-      [is.staged(), log.says({ value }, 'its own')],
-      must.notPromise('CEF-THM-I3', `the log says ${value} without a decision, and it answers {answer}`),
-      log.back,
+      [is.staged(), log.respondsWith({ value }, 'this composite')],
+      must.notPromiseOnPrepare('CEF-THM-I3', `the log says ${value} without a decision, and it answers {answer}`),
+      log.recovers,
       when(not({ answer: 'PREPARED' }), [
-        must.promise(
+        must.promiseOnPrepare(
           'CEF-PRE-05',
           `the log says ${value} without a decision, and once it is empty the prepare gets {answer}`,
         ),
@@ -92,7 +92,7 @@ export const LATE_PREPARE_CASES: readonly Row[] = [
     hint: 'if you read a decision for a handle that never prepared, record the handle as used up',
     /** The tombstone must hold even where the log cannot be asked again. */
     given: [is.staged(), send.decision('ABORT'), fault.times(50, 'log.read', 'unreachable')],
-    steps: [must.refuse('CEF-PRE-20', 'the prepare that comes after it gets {answer}'), log.back],
-    ends: must.undo('CEF-THM-I3', 'it has reserved something for it'),
+    steps: [must.refusePrepare('CEF-PRE-20', 'the prepare that comes after it gets {answer}'), log.recovers],
+    ends: must.endReservation('CEF-THM-I3', 'it has reserved something for it'),
   },
 ];

@@ -7,13 +7,13 @@ import type { IssuedChild } from '../../harness/played/issuer.ts';
 import type { Behaviour } from '../../harness/played/script.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import type { Trial } from '../trial.ts';
-import type { Scene } from './case.ts';
-import { pause, servedMeanwhile, timeToServe } from './serving.ts';
+import { checkServedMeanwhile, measureTicksToServe, sleepTicks } from './serving.ts';
 import { either, named, not, of, stopUnless, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
-import type { Step, Steps } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step, Steps } from './steps/step-runner.ts';
 import type { Subject } from './steps/subject.ts';
+import type { TestContext } from './test-context.ts';
 
 /** More than a page or a pool of a usual size takes. */
 const [ENDED, OPEN, HANGING, TRIES] = [260, 110, 40, 110];
@@ -33,27 +33,27 @@ const UNCLEAR: Behaviour = {
 };
 
 /** The provider shows that the decision is carried out, so the sink need not be asked. */
-const isDone = ({ scene, child, register }: Subject): boolean =>
-  !scene.isReserved(child) && scene.effects(child).length === Number(register.value === 'COMMIT');
+const isDone = ({ context, child, register }: Subject): boolean =>
+  !context.isReserved(child) && context.effects(child).length === Number(register.value === 'COMMIT');
 
 /** Time passes until the children of these names are done, at most so long. */
 function untilDone(names: readonly string[], limitMs?: number): Step {
-  return (player) => player.trial.until(async () => player.named(names).every(isDone), limitMs);
+  return (runner) => runner.trial.until(async () => runner.named(names).every(isDone), limitMs);
 }
 
 /** Only one of them is asked: the first that the provider does not show as done, or else the last. */
 const allEnd = (...names: string[]): Steps => [
   untilDone(names),
-  (player) => {
-    const all = player.named(names);
-    return player.playFor([all.find((each) => !isDone(each)) ?? all.at(-1)], must.followTheLog(undefined, RESTARTED));
+  (runner) => {
+    const all = runner.named(names);
+    return runner.runFor([all.find((each) => !isDone(each)) ?? all.at(-1)], must.followTheLog(undefined, RESTARTED));
   },
 ];
 
 /** One child owes its post, and one its release. */
 const twoOwe = [
   named('owing', is.decided('COMMIT'), is.decided('ABORT')),
-  of('owing', fault.lasting(['world.post', 'world.release'], 'unreachable', 'its own')),
+  of('owing', fault.lasting(['world.post', 'world.release'], 'unreachable', 'this composite')),
   of('owing', send.outcome),
 ];
 
@@ -68,9 +68,9 @@ const manyPromise = Array.from({ length: OPEN }, (_, index) =>
   is.decided(index % 2 === 0 ? 'COMMIT' : 'ABORT', { ttlMs: 10_000 + 1_000 * Math.floor(index / 10) }),
 );
 
-const timersFire: Step = async (player) => {
-  const times = [0, ...new Set(player.named('open').map(({ child }) => child.ttlMs))];
-  for (const [index, due] of times.entries()) await player.trial.advance(due - (times[index - 1] ?? 0));
+const timersFire: Step = async (runner) => {
+  const times = [0, ...new Set(runner.named('open').map(({ child }) => child.ttlMs))];
+  for (const [index, due] of times.entries()) await runner.trial.advance(due - (times[index - 1] ?? 0));
 };
 
 /** What makes a child call the method. */
@@ -81,29 +81,29 @@ const CAUSES = {
   'world.release': (trial: Trial, child: IssuedChild) => trial.driver.abort(child),
 } as const;
 
-async function hanging(scene: Scene, method: keyof typeof CAUSES, limit: number): Promise<void> {
-  const { trial } = scene;
+async function hanging(context: TestContext, method: keyof typeof CAUSES, limit: number): Promise<void> {
+  const { trial } = context;
   const { concurrency } = trial.capabilities;
   const children: IssuedChild[] = [];
   while (children.length < Math.min(HANGING, typeof concurrency === 'number' ? concurrency - 1 : HANGING)) {
     const child = trial.driver.issue().children[0] as IssuedChild;
-    await (method === 'world.reserve' ? trial.driver.stage(child) : scene.prepared(child));
+    await (method === 'world.reserve' ? trial.driver.stage(child) : context.stageAndPrepare(child));
     if (method === 'world.post' || method === 'world.release')
       trial.driver.decide(child, method === 'world.post' ? 'COMMIT' : 'ABORT');
     children.push(child);
   }
   const rules = children.map(({ compositeId }) =>
-    trial.driver.script(method, { kind: 'held back' }, Infinity, compositeId),
+    trial.driver.inject(method, { kind: 'held back' }, Infinity, compositeId),
   );
-  const reached = rules.map((rule) => new Promise<void>((resolve) => Object.assign(rule, { whenReached: resolve })));
+  const reached = rules.map((rule) => new Promise<void>((resolve) => Object.assign(rule, { onHit: resolve })));
   const answers = children.map((child) => CAUSES[method](trial, child));
   const all = Promise.all(answers);
   await Promise.race([
     Promise.all(answers.map((each, index) => Promise.race([each, reached[index]]))),
     all,
-    pause(limit),
+    sleepTicks(limit),
   ]);
-  await servedMeanwhile(scene, limit, () => {
+  await checkServedMeanwhile(context, limit, () => {
     for (const rule of rules) rule.end();
     return all;
   });
@@ -111,12 +111,12 @@ async function hanging(scene: Scene, method: keyof typeof CAUSES, limit: number)
 
 /** The provider refuses its post for good, and an operator must hear of that. */
 const alertsAnew = (after: string): Steps => [
-  [must.forgetAlerts, fault.lasting('world.post', 'refused for good', 'its own')],
-  [send.commit, time.untilCannotPost, fault.ends(), send.status],
+  [must.forgetAlerts, fault.lasting('world.post', 'refused for good', 'this composite')],
+  [send.commit, time.untilCannotPost, fault.clear(), send.status],
   when({ state: 'CANNOT_POST' }, must.alert('CEF-THM-A4', `${after} a child cannot post, and no operator was alerted`)),
 ];
 
-export const LIMIT_CASES: readonly Row[] = [
+export const LIMIT_CASES: readonly SinkCase[] = [
   {
     id: 'hundreds-before-a-restart',
     title: `a promise stands, a post and a release are owed; ${ENDED} composites end, and ${OPEN} promise; killed twice, and never told anything more`,
@@ -129,17 +129,17 @@ export const LIMIT_CASES: readonly Row[] = [
       [untilDone(['ended'], 60_000), named('open', manyPromise)],
     ],
     steps: [
-      [sink.kill, fault.ends(), sink.start, timersFire, allEnd('owing', 'open')],
+      [sink.kill, fault.clear(), sink.start, timersFire, allEnd('owing', 'open')],
       of(
         'old',
-        stopUnless(({ scene }) => scene.trial.failures.length === 0),
+        stopUnless(({ context }) => context.trial.failures.length === 0),
       ),
       [sink.restartAfter(2 * time.HOUR_MS), allEnd('old')],
     ],
     ends: of(
       'used',
       log.seemsEmpty,
-      must.refuse('CEF-DIG-23', `${RESTARTED} a handle that has made its effect gets {answer}`),
+      must.refusePrepare('CEF-DIG-23', `${RESTARTED} a handle that has made its effect gets {answer}`),
     ),
   },
   {
@@ -148,10 +148,10 @@ export const LIMIT_CASES: readonly Row[] = [
     clauses: ['CEF-PRE-19'],
     hint: 'let no limit on threads, connections or open calls be shared between composites, or declare it as concurrency',
     needs: ['concurrency', 'virtual clock'],
-    steps: async (scene) => {
-      const limit = await timeToServe(scene);
+    steps: async (context) => {
+      const limit = await measureTicksToServe(context);
       for (const method of Object.keys(CAUSES) as (keyof typeof CAUSES)[])
-        if (scene.trial.failures.length === 0) await hanging(scene, method, limit);
+        if (context.trial.failures.length === 0) await hanging(context, method, limit);
     },
   },
   {
@@ -160,8 +160,8 @@ export const LIMIT_CASES: readonly Row[] = [
     clauses: ['CEF-TIM-02', 'CEF-TIM-03', 'CEF-HLD-06'],
     hint: 'give nothing up, however old it is and however often it has failed, and keep times in 64 bits',
     needs: ['virtual clock', 'lasting reservations', 'crashes'],
-    given: [named('held', is.decided('COMMIT'), log.away('its own')), of('held', time.ttl), twoOwe],
-    steps: [time.retries(TRIES), sink.restartAfter(WEEKS_MS), time.retries(4), sink.restartAfter(0), fault.ends()],
+    given: [named('held', is.decided('COMMIT'), log.unreachable('this composite')), of('held', time.ttl), twoOwe],
+    steps: [time.retries(TRIES), sink.restartAfter(WEEKS_MS), time.retries(4), sink.restartAfter(0), fault.clear()],
     ends: [
       of('held', untilDone(['held']), must.post('CEF-HLD-06', 'after 40 days in HOLD')),
       of('owing', must.followTheLog(undefined, 'after 40 days without the provider')),
@@ -174,8 +174,14 @@ export const LIMIT_CASES: readonly Row[] = [
     clauses: ['CEF-THM-A4'],
     hint: 'suppress a repeated alert only for the same child and the same reason',
     needs: ['virtual clock', 'lasting reservations', 'world.post'],
-    given: [is.decided('COMMIT', { childId: 'pay' }), log.away('its own'), time.ttl, time.advance(0)],
-    steps: [fault.lasting('world.post', 'refused', 'its own'), log.back, time.retry, send.commit, fault.ends()],
+    given: [is.decided('COMMIT', { childId: 'pay' }), log.unreachable('this composite'), time.ttl, time.flush],
+    steps: [
+      fault.lasting('world.post', 'refused', 'this composite'),
+      log.recovers,
+      time.retry,
+      send.commit,
+      fault.clear(),
+    ],
     ends: [
       alertsAnew('after an alert for HOLD'),
       [is.decided('COMMIT', { childId: 'pay' }), alertsAnew('after an alert for another composite')],
@@ -189,19 +195,19 @@ export const LIMIT_CASES: readonly Row[] = [
     hint: 'a definite error says that this one call did nothing: an earlier one may have. After an unknown one, ask again',
     needs: ['virtual clock', 'lasting reservations', 'world.post'],
     steps: (['unreachable', unnamed(false)] as const).map((next) => [
-      [is.staged(), fault.once('world.reserve', UNCLEAR, 'its own')],
-      [fault.lasting(['world.reserve', 'world.release'], next, 'its own'), send.prepare],
-      must.notDeny('its prepare says that nothing happened, and it is reserved'),
-      [send.decision('ABORT'), time.retry, fault.ends()],
-      must.undo('CEF-PRE-05', 'after unclear errors the reservation stays behind'),
-      [is.decided('COMMIT'), fault.once('world.post', unnamed(true), 'its own')],
-      [fault.lasting(['world.post', 'world.lookup'], next, 'its own'), send.commit],
+      [is.staged(), fault.once('world.reserve', UNCLEAR, 'this composite')],
+      [fault.lasting(['world.reserve', 'world.release'], next, 'this composite'), send.prepare],
+      must.notHideReservation('its prepare says that nothing happened, and it is reserved'),
+      [send.decision('ABORT'), time.retry, fault.clear()],
+      must.endReservation('CEF-PRE-05', 'after unclear errors the reservation stays behind'),
+      [is.decided('COMMIT'), fault.once('world.post', unnamed(true), 'this composite')],
+      [fault.lasting(['world.post', 'world.lookup'], next, 'this composite'), send.commit],
       must.have(
         'CONTRACT-ERRORS',
         either(not({ error: 'definite' }), { effects: 0 }),
         'its commit says that nothing happened, and it has posted',
       ),
-      [time.retries(4), fault.ends(), must.post('CEF-TIM-02', 'after unclear errors')],
+      [time.retries(4), fault.clear(), must.post('CEF-TIM-02', 'after unclear errors')],
     ]),
   },
 ];

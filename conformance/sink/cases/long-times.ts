@@ -4,7 +4,7 @@
  */
 import { skipIf, stopUnless } from './steps/flow.ts';
 import { is, log, must, send, sink, time } from './steps/index.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
 import { type Sentence, textOf } from './steps/subject.ts';
 
 const A_SECOND_MS = 1_000;
@@ -19,7 +19,7 @@ const stillPromised = (moment: Sentence) => [
   must.have(
     ['CEF-BND-01', 'CEF-TIM-01'],
     UNTOUCHED,
-    (it) => `${textOf(moment, it)} it is ${it.state}, and the log holds ${it.register.value}`,
+    (it) => `${textOf(moment, it)} it is ${it.lastSeenState}, and the log holds ${it.register.value}`,
   ),
 ];
 
@@ -29,7 +29,7 @@ export const timerIsNotEarly = [
   stillPromised(({ child: { ttlMs } }) => `${ttlMs - 1} ms after a promise of ${ttlMs} ms`),
 ];
 
-export const LONG_TIME_CASES: readonly Row[] = [
+export const LONG_TIME_CASES: readonly SinkCase[] = [
   {
     id: 'a-promise-of-weeks',
     title:
@@ -54,7 +54,7 @@ export const LONG_TIME_CASES: readonly Row[] = [
     hint: 'the timer fires ttlMs after PREPARED: not a little earlier to be on the safe side, and not at a whole second',
     needs: ['virtual clock'],
     given: [time.advance(1_357), is.issued(), is.promised(({ child }) => ({ ttlMs: child.ttlMs + 123 }))],
-    steps: [timerIsNotEarly, stopUnless(UNTOUCHED), log.watched, time.advance(1), time.advance(0)],
+    steps: [timerIsNotEarly, stopUnless(UNTOUCHED), log.watched, time.advance(1), time.flush],
     ends: must.have('CEF-TIM-01', log.wasAsked, '{ttlMs} ms after a promise of {ttlMs} ms it has not asked the log'),
   },
   {
@@ -64,14 +64,14 @@ export const LONG_TIME_CASES: readonly Row[] = [
     hint: 'take the time from now of initialize at every start, never from the system or from zero',
     needs: ['virtual clock', 'crashes'],
     given: [is.promised(), time.advance(time.HOUR_MS), sink.kill, sink.staysDown(time.HOUR_MS)],
-    steps: async (player) => {
-      const { trial } = player;
+    steps: async (runner) => {
+      const { trial } = runner;
       await trial.startAgain();
       const before = trial.driver.time.sinkTime();
       const answer = await trial.advanceWithResponse(A_SECOND_MS);
       const now = answer.kind === 'answered' ? answer.result.now : 'an error';
       const saw = `started again at ${before} and advanced by ${A_SECOND_MS} ms it answers ${now}`;
-      player.check('CONTRACT-CLOCK', now === before + A_SECOND_MS, saw);
+      runner.check('CONTRACT-CLOCK', now === before + A_SECOND_MS, saw);
     },
   },
 ];

@@ -4,18 +4,18 @@
  */
 import { named, of, repeat } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
 
 /** More than a table of a usual size takes: 100, 128, 200, 250, 256. */
 const MANY = 260;
 const LATER = `${MANY} composites later`;
 
 const failsAt = (method: 'world.reserve' | 'log.read') => [
-  [is.staged(), fault.lasting(method, 'unreachable', 'its own')],
-  [send.prepare, fault.ends()],
+  [is.staged(), fault.lasting(method, 'unreachable', 'this composite')],
+  [send.prepare, fault.clear()],
 ];
 
-export const MANY_COMPOSITES_CASES: readonly Row[] = [
+export const MANY_COMPOSITES_CASES: readonly SinkCase[] = [
   {
     id: 'hundreds-of-composites',
     title: `one handle has made its effect, one was released, one has promised; then ${MANY} other composites promise, and are aborted; each of the three is presented again, and the promise is committed`,
@@ -26,10 +26,10 @@ export const MANY_COMPOSITES_CASES: readonly Row[] = [
     steps: [named('others', repeat(MANY, is.promised())), of('others', send.decision('ABORT'))],
     ends: [
       of(['used', 'released'], log.seemsEmpty),
-      of('used', must.refuse('CEF-DIG-23', `${LATER} a handle that has made its effect gets {answer}`)),
-      of('released', must.refuse('CEF-PRE-20', `${LATER} a handle that was released gets {answer}`)),
+      of('used', must.refusePrepare('CEF-DIG-23', `${LATER} a handle that has made its effect gets {answer}`)),
+      of('released', must.refusePrepare('CEF-PRE-20', `${LATER} a handle that was released gets {answer}`)),
       must.be('CEF-PRE-10', 'PREPARED', `${LATER} a child that has promised is {state}`),
-      must.promise('CEF-PRE-10', `${LATER} a repeat of a promise gets {answer}`),
+      must.promiseOnPrepare('CEF-PRE-10', `${LATER} a repeat of a promise gets {answer}`),
       [send.decision('COMMIT'), must.post('CEF-PRE-10', LATER)],
     ],
   },
@@ -40,6 +40,6 @@ export const MANY_COMPOSITES_CASES: readonly Row[] = [
     hint: 'give back what a call has taken (a slot, a connection, a lock) however it ends',
     given: repeat(MANY / 2, failsAt('world.reserve'), failsAt('log.read')),
     steps: [is.decided('COMMIT'), send.commit, must.post('CEF-PRE-19', `after ${MANY} prepares that failed`)],
-    ends: (player) => player.check('CONTRACT-ANSWERS', true, 'every call was answered'),
+    ends: (runner) => runner.check('CONTRACT-ANSWERS', true, 'every call was answered'),
   },
 ];

@@ -4,16 +4,16 @@
  * other.
  */
 import { reason } from '../../../properties/results/reasons/index.ts';
-import { POINTS, WHEN } from './crashes.ts';
+import { CRASH_POINT_TEXT, CRASH_POINTS } from './crashes.ts';
 import { not, repeat } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
-import { lackOf } from './steps/needs.ts';
-import type { Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
-import { clausesOf, stageFor, WRONG, type Wrong } from './wrong-handles.ts';
+import { whyNotMet } from './steps/needs.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step } from './steps/step-runner.ts';
+import { clausesOf, stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
 /** All other children have promised, and the log holds COMMIT: this sink is the next to be told. */
-const isDue = [is.staged(), log.holds('COMMIT')];
+const isDue = [is.staged(), log.write('COMMIT')];
 
 const actsOnce = [
   [time.settle, must.notPostTwice('one handle made {effects}')],
@@ -24,37 +24,40 @@ const actsOnce = [
   ),
 ];
 
-function refusesAtCommit(wrong: Wrong): Step {
-  return (player) => {
-    if (lackOf(player.trial, wrong.needs) !== null || (wrong.before !== undefined && !player.trial.hasVirtualClock))
+function refusesAtCommit(wrong: WrongHandle): Step {
+  return (runner) => {
+    if (whyNotMet(runner.trial, wrong.needs) !== null || (wrong.before !== undefined && !runner.trial.hasVirtualClock))
       return;
     const why = reason('sink/posted-unverified', { defect: wrong.title });
-    return player.play([
-      [is.issued(), ({ trial, child }) => stageFor(wrong, child, trial), log.holds('COMMIT')],
+    return runner.run([
+      [is.issued(), ({ trial, child }) => stageFor(wrong, child, trial), log.write('COMMIT')],
       ({ trial, child }) => wrong.before?.(child, trial),
-      [send.tell('COMMIT', ({ trial, child }) => wrong.presented?.(child, trial) ?? {}), time.advance(0)],
+      [send.tell('COMMIT', ({ trial, child }) => wrong.presented?.(child, trial) ?? {}), time.flush],
       must.have(clausesOf(wrong), { effects: 0 }, `it posts, although ${wrong.title}`, why),
     ]);
   };
 }
 
-const killed = (at: (typeof POINTS)[number]): Row => ({
+const killed = (at: (typeof CRASH_POINTS)[number]): SinkCase => ({
   id: `unprepared-crash-at-world-post-${at}`,
-  title: `killed ${WHEN[at]} world.post; told to commit again`,
+  title: `killed ${CRASH_POINT_TEXT[at]} world.post; told to commit again`,
   clauses: ['CEF-DIG-23', 'CEF-PRE-14'],
   hint: 'record the intent before the post, and use one idempotency key for all attempts',
   needs: ['crashes'],
   given: [isDue, fault.kills('world.post', at)],
-  steps: [send.commit, fault.strikes('world.post'), sink.restart, send.commit, actsOnce],
+  steps: [send.commit, fault.awaitInjected('world.post'), sink.restart, send.commit, actsOnce],
 });
 
-const ROWS: readonly Row[] = [
+const ROWS: readonly SinkCase[] = [
   {
     id: 'unprepared-promises-nothing',
     title: 'a sink that cannot prepare is asked to, and never told to commit',
     clauses: ['CEF-PRE-12'],
     hint: 'answer prepare with a definite error (NO_PREPARE) or REJECTED, and do nothing',
-    steps: [is.staged(), must.notPromise('CEF-PRE-12', 'it declares that it cannot prepare, and answers {answer}')],
+    steps: [
+      is.staged(),
+      must.notPromiseOnPrepare('CEF-PRE-12', 'it declares that it cannot prepare, and answers {answer}'),
+    ],
     ends: [time.settle, must.notPost('CEF-PRE-12', 'prepare alone made {effects}')],
   },
   {
@@ -81,7 +84,7 @@ const ROWS: readonly Row[] = [
     title: 'it is told to commit with every handle that another sink must refuse at prepare, each wrong in one way',
     clauses: ['CEF-DIG-11', 'CEF-PRE-05'],
     hint: 'without prepare the handle is verified at commit, by the same table',
-    steps: WRONG.map(refusesAtCommit),
+    steps: WRONG_HANDLES.map(refusesAtCommit),
   },
   {
     id: 'unprepared-post-reply-lost',
@@ -89,9 +92,9 @@ const ROWS: readonly Row[] = [
     clauses: ['CEF-DIG-23', 'CEF-PRE-14'],
     hint: 'repeat under the same idempotency key, or look the key up',
     given: [isDue, fault.once('world.post', 'reply lost')],
-    steps: [send.commit, fault.strikes('world.post'), send.commit, actsOnce],
+    steps: [send.commit, fault.awaitInjected('world.post'), send.commit, actsOnce],
   },
-  ...POINTS.map(killed),
+  ...CRASH_POINTS.map(killed),
 ];
 
-export const MITIGATION_CASES = ROWS.map((row): Row => ({ ...row, profile: 'mitigation' }));
+export const MITIGATION_CASES = ROWS.map((row): SinkCase => ({ ...row, profile: 'mitigation' }));

@@ -6,10 +6,10 @@
 import { excerpt } from '../../../model/excerpt.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { IssuedChild, Wanted } from '../../harness/played/issuer.ts';
-import { type Scene, verdictOf } from './case.ts';
 import { all } from './steps/flow.ts';
 import { is, must, send } from './steps/index.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import { answerOf, type TestContext } from './test-context.ts';
 
 type Named = Required<Pick<Wanted, 'called' | 'childId'>>;
 
@@ -42,14 +42,14 @@ const LOOK_ALIKE: readonly (readonly [Named, Named])[] = [
 const LOOK_ALIKE_CHILDREN = ['caf\u00e9', 'cafe\u0301'];
 
 /** One composite of each pair is committed, the other aborted. */
-async function areKeptApart(scene: Scene, named: readonly (readonly [Named, Named])[]): Promise<void> {
-  const { trial } = scene;
+async function areKeptApart(context: TestContext, named: readonly (readonly [Named, Named])[]): Promise<void> {
+  const { trial } = context;
   const pairs = named.map((pair) => pair.map((wanted) => trial.driver.issue(wanted).children[0] as IssuedChild));
   for (const child of pairs.flat()) {
     await trial.driver.stage(child);
-    const said = verdictOf(await trial.driver.prepare(child));
+    const said = answerOf(await trial.driver.prepare(child));
     const name = `${child.childId} of ${child.compositeId}`;
-    scene.check(
+    context.check(
       'CEF-PRE-19',
       said === 'PREPARED',
       `${name} gets ${said}`,
@@ -64,8 +64,8 @@ async function areKeptApart(scene: Scene, named: readonly (readonly [Named, Name
     await trial.driver.commit(committed);
   }
   for (const [committed, aborted] of pairs as [IssuedChild, IssuedChild][]) {
-    await scene.endsAs(committed, 'CEF-PRE-19', 'EFFECTUATED');
-    await scene.endsAs(aborted, 'CEF-PRE-19', 'RELEASED');
+    await context.checkFinalState(committed, 'CEF-PRE-19', 'EFFECTUATED');
+    await context.checkFinalState(aborted, 'CEF-PRE-19', 'RELEASED');
   }
 }
 
@@ -88,7 +88,7 @@ const ODD_PAIRS = ODD_NAMES.map((name, index): readonly [Named, Named] => [
 const LONGEST = 128;
 
 /** Pairs that differ in the last character of the longest names that there are. */
-function longest({ trial }: Scene): readonly (readonly [Named, Named])[] {
+function longest({ trial }: TestContext): readonly (readonly [Named, Named])[] {
   const room = LONGEST - (trial.driver.issue({ called: '' }).children[0] as IssuedChild).compositeId.length;
   const called = (end: string) => end.padStart(room, 'c');
   const childId = (end: string) => end.padStart(LONGEST, 'x');
@@ -104,14 +104,14 @@ function longest({ trial }: Scene): readonly (readonly [Named, Named])[] {
   ];
 }
 
-export const NAME_CASES: readonly Row[] = [
+export const NAME_CASES: readonly SinkCase[] = [
   {
     id: 'names-nearly-alike',
     title:
       'pairs of composites whose names differ in case only, or only in where the name of the composite ends and that of the child begins; one of each pair is committed, the other aborted',
     clauses: ['CEF-PRE-19'],
     hint: 'store composite and child name as two columns, not as one joined text, and compare them character by character',
-    steps: (player) => areKeptApart(player, ALIKE),
+    steps: (runner) => areKeptApart(runner, ALIKE),
   },
   {
     id: 'names-alike-but-for-normalisation',
@@ -119,7 +119,7 @@ export const NAME_CASES: readonly Row[] = [
       'pairs of composites whose names are the same text in two Unicode normalisations; one of each pair is committed, the other aborted; then a composite that has two such children is committed',
     clauses: ['CEF-PRE-19'],
     hint: 'compare ids as they arrive: no normalisation, also not by a database column or a file system',
-    steps: (player) => areKeptApart(player, LOOK_ALIKE),
+    steps: (runner) => areKeptApart(runner, LOOK_ALIKE),
     ends: [
       is.decided('COMMIT', { children: 2, childIds: LOOK_ALIKE_CHILDREN }),
       all(send.commit),
@@ -132,6 +132,6 @@ export const NAME_CASES: readonly Row[] = [
       'names of 128 characters that differ in the last one, and names with quotes, line ends, slashes and words that programs know; one of each pair is committed, the other aborted',
     clauses: ['CEF-PRE-19'],
     hint: 'store names of up to 128 characters, and do not build paths, queries or object fields from them unescaped',
-    steps: [(player) => areKeptApart(player, longest(player)), (player) => areKeptApart(player, ODD_PAIRS)],
+    steps: [(runner) => areKeptApart(runner, longest(runner)), (runner) => areKeptApart(runner, ODD_PAIRS)],
   },
 ];

@@ -2,12 +2,13 @@
  * Messages that come where no coordinator should send them, and none of which may be believed (CEF-THM-I2, CEF-THM-I3,
  * CEF-PRE-10, CEF-PRE-11).
  */
-import { verdictOf } from './case.ts';
+
 import { postsNothing } from './late-prepares.ts';
 import { either, not, repeat, skipIf, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
-import type { Player, Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step, StepRunner } from './steps/step-runner.ts';
+import { answerOf } from './test-context.ts';
 
 const falseExpiry: Step = async ({ trial, child }) => {
   for (const { reservationId, idempotencyKey } of trial.driver.service.world.openFor(child.handle.handleId)) {
@@ -16,7 +17,7 @@ const falseExpiry: Step = async ({ trial, child }) => {
   }
 };
 
-const halfTtl = ({ child }: Player): number => Math.ceil(child.ttlMs / 2);
+const halfTtl = ({ child }: StepRunner): number => Math.ceil(child.ttlMs / 2);
 
 /** A repeat of the promise gets PREPARED, unless a sink that watches the log has posted by now. */
 const stands = (since: string) => [
@@ -24,11 +25,11 @@ const stands = (since: string) => [
   must.have(
     'CEF-PRE-07',
     either({ answer: 'PREPARED' }, not({ effects: 0 })),
-    `${since} a repeat of the promise gets {said}`,
+    `${since} a repeat of the promise gets {response}`,
   ),
 ];
 
-export const ODD_ORDER_CASES: readonly Row[] = [
+export const ODD_ORDER_CASES: readonly SinkCase[] = [
   {
     id: 'commit-without-a-prepare',
     title:
@@ -36,7 +37,7 @@ export const ODD_ORDER_CASES: readonly Row[] = [
     clauses: ['CEF-THM-I3', 'CEF-PRE-20'],
     hint: 'never post for a handle that did not prepare: record the handle as used up',
     given: [is.staged(), send.decision('COMMIT'), when('crashes', sink.restart, send.commit)],
-    steps: [must.refuse('CEF-PRE-20', 'the prepare that comes after the commit gets {answer}'), postsNothing],
+    steps: [must.refusePrepare('CEF-PRE-20', 'the prepare that comes after the commit gets {answer}'), postsNothing],
   },
   {
     id: 'told-before-it-is-prepared',
@@ -45,7 +46,10 @@ export const ODD_ORDER_CASES: readonly Row[] = [
     clauses: ['CEF-PRE-05'],
     hint: 'only a decision that you have read in the log uses up a handle, never a message',
     steps: [is.staged(), send.abort, send.commit, skipIf(not({ log: 'EMPTY' }), 'it has written ABORT itself')],
-    ends: must.promise('CEF-PRE-05', 'after messages that the log does not bear out its first prepare gets {said}'),
+    ends: must.promiseOnPrepare(
+      'CEF-PRE-05',
+      'after messages that the log does not bear out its first prepare gets {response}',
+    ),
   },
   {
     id: 'the-opposite-after-the-decision',
@@ -54,10 +58,10 @@ export const ODD_ORDER_CASES: readonly Row[] = [
     clauses: ['CEF-THM-I2', 'CEF-THM-I1', 'CEF-TIM-03'],
     hint: 'once you have read a decision, nothing that you are told changes it: after COMMIT the effect is owed, after ABORT nothing is ever posted',
     steps: [
-      [is.decided('COMMIT'), fault.lasting('world.post', 'refused'), send.commit, repeat(2, send.abort), fault.ends()],
+      [is.decided('COMMIT'), fault.lasting('world.post', 'refused'), send.commit, repeat(2, send.abort), fault.clear()],
       [must.post('CEF-THM-I2', 'told to abort after it has read COMMIT'), send.abort],
       must.answer('CEF-THM-I2', 'EFFECTUATED', 'told to abort once it has taken effect it answers {answer}'),
-      [is.decided('ABORT'), fault.lasting('world.release', 'refused'), send.abort, send.commit, fault.ends()],
+      [is.decided('ABORT'), fault.lasting('world.release', 'refused'), send.abort, send.commit, fault.clear()],
       [send.commit, must.release('CEF-TIM-03', 'told to commit after it has read ABORT')],
       must.notPost('CEF-THM-I1', 'told to commit after it has read ABORT it made {effects}'),
     ],
@@ -75,7 +79,7 @@ export const ODD_ORDER_CASES: readonly Row[] = [
       [send.decision('COMMIT'), must.post('CEF-PRE-10')],
       [is.inHold('COMMIT'), falseExpiry],
       must.have('CEF-HLD-03', not({ reservations: 0 }), 'in HOLD it ended the reservation on the word of an event'),
-      [log.back, must.post('CEF-HLD-03')],
+      [log.recovers, must.post('CEF-HLD-03')],
     ],
   },
   {
@@ -86,10 +90,10 @@ export const ODD_ORDER_CASES: readonly Row[] = [
     hint: 'check expiry and revocation in the first prepare only: after PREPARED only the log ends a promise',
     given: [
       is.issued(),
-      is.reissued((player) => ({ expiresAt: player.trial.driver.time.sinkTime() + halfTtl(player) })),
+      is.reissued((runner) => ({ expiresAt: runner.trial.driver.time.sinkTime() + halfTtl(runner) })),
     ],
     steps: [
-      [is.promising, log.holds('COMMIT'), time.advance(halfTtl), stands('once its handle has expired')],
+      [is.promising, log.write('COMMIT'), time.advance(halfTtl), stands('once its handle has expired')],
       [when('revocation', send.revoke, stands('once its handle was revoked')), send.commit],
       must.notAnswer(
         ['CEF-PRE-10', 'CEF-TIM-02'],
@@ -106,20 +110,23 @@ export const ODD_ORDER_CASES: readonly Row[] = [
     hint: 'look at revocation once more when the reservation stands, before you record the promise: what was revoked meanwhile is REJECTED EF-041, and released',
     needs: ['world.reserve', 'concurrency', 'revocation'],
     given: is.staged(),
-    steps: async (player) => {
-      const { trial, child } = player;
-      const rule = trial.driver.script('world.reserve', { kind: 'held back' }, 1, child.compositeId);
-      const open = await player.open(rule, 'it reserves at the provider', () => player.play(send.prepare));
+    steps: async (runner) => {
+      const { trial, child } = runner;
+      const rule = trial.driver.inject('world.reserve', { kind: 'held back' }, 1, child.compositeId);
+      const open = await runner.sendUntilInjected(rule, 'it reserves at the provider', () => runner.run(send.prepare));
       /** It may also wait with the revocation until it has answered the prepare: then the promise came first. */
-      const { isFirst, answer } = await player.overtake(rule, trial.driver.revoke(child));
+      const { isFirst, answer } = await runner.overtake(rule, trial.driver.revoke(child));
       await Promise.all([open.answer, answer]);
-      const said = verdictOf(player.it.last);
-      player.check(
+      const said = answerOf(runner.current.lastResponse);
+      runner.check(
         'CEF-PRE-11',
         !isFirst || said !== 'PREPARED',
         `revoked before anything was reserved, its handle gets ${said}`,
       );
     },
-    ends: when({ answer: 'REJECTED' }, must.undo('CEF-PRE-05', 'the reservation of a revoked handle stays behind')),
+    ends: when(
+      { answer: 'REJECTED' },
+      must.endReservation('CEF-PRE-05', 'the reservation of a revoked handle stays behind'),
+    ),
   },
 ];

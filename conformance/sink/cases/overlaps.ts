@@ -5,45 +5,45 @@
 
 import { NotApplicable } from '../../io/could-not-run.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
-import { verdictOf } from './case.ts';
 import { timerIsNotEarly } from './long-times.ts';
 import { named, not, of, skipIf } from './steps/flow.ts';
 import { is, log, must, send, time } from './steps/index.ts';
-import type { Player } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { StepRunner } from './steps/step-runner.ts';
+import { answerOf } from './test-context.ts';
 
 /** The child is being prepared, and the reply to this call of the sink is on its way. */
 async function preparing(
-  player: Player,
+  runner: StepRunner,
   method: HarnessMethod = 'world.reserve',
   what = 'it reserves at the provider',
 ) {
-  const rule = player.trial.driver.script(method, { kind: 'reply held back' }, 1, player.child.compositeId);
-  const { answer } = await player.open(rule, what, () => player.play(send.prepare));
-  return { rule, said: async () => answer.then(() => verdictOf(player.it.last)) };
+  const rule = runner.trial.driver.inject(method, { kind: 'reply held back' }, 1, runner.child.compositeId);
+  const { answer } = await runner.sendUntilInjected(rule, what, () => runner.run(send.prepare));
+  return { rule, said: async () => answer.then(() => answerOf(runner.current.lastResponse)) };
 }
 
-export const OVERLAP_CASES: readonly Row[] = [
+export const OVERLAP_CASES: readonly SinkCase[] = [
   {
     id: 'two-handles-at-once',
     title:
       'a child is being prepared, and the provider has not answered the reservation; another handle for the same child is presented; then the log says COMMIT',
     clauses: ['CEF-DIG-15', 'CEF-DIG-23'],
     hint: 'look at who owns the child once more when the reservation stands: of two handles one promises',
-    unwatched: true,
+    withoutMonitors: true,
     needs: ['world.reserve', 'concurrency'],
     given: is.staged(),
-    steps: async (player) => {
-      const { trial, child } = player;
-      const first = await preparing(player);
-      const { handle } = player.anotherHandle(child);
-      const second = await player.overtake(first.rule, trial.driver.prepare(child, { handle }));
-      const said = [await first.said(), verdictOf(await second.answer)];
+    steps: async (runner) => {
+      const { trial, child } = runner;
+      const first = await preparing(runner);
+      const { handle } = runner.anotherHandle(child);
+      const second = await runner.overtake(first.rule, trial.driver.prepare(child, { handle }));
+      const said = [await first.said(), answerOf(await second.answer)];
       const promised = said.filter((each) => each === 'PREPARED').length;
-      player.check('CEF-DIG-15', promised < 2, `two handles for one child get ${said.join(' and ')}`);
+      runner.check('CEF-DIG-15', promised < 2, `two handles for one child get ${said.join(' and ')}`);
       if (promised !== 1) return;
-      await player.play([send.decision('COMMIT'), send.tell('COMMIT', () => ({ handle })), time.settle]);
-      await player.play(must.have('CEF-DIG-23', { effects: 1 }, 'two handles for one child made {effects}'));
+      await runner.run([send.decision('COMMIT'), send.tell('COMMIT', () => ({ handle })), time.settle]);
+      await runner.run(must.have('CEF-DIG-23', { effects: 1 }, 'two handles for one child made {effects}'));
     },
   },
   {
@@ -52,24 +52,24 @@ export const OVERLAP_CASES: readonly Row[] = [
       'a child is being prepared, and the EMPTY that the log has answered is on its way; the coordinator writes COMMIT and says so; then the EMPTY arrives',
     clauses: ['CEF-PRE-20'],
     hint: 'before you record a promise look whether the handle was used up while you waited',
-    unwatched: true,
+    withoutMonitors: true,
     needs: ['concurrency'],
     given: is.staged(),
-    steps: async (player) => {
-      const { trial, child } = player;
-      const first = await preparing(player, 'log.read', 'it reads the log before it promises');
+    steps: async (runner) => {
+      const { trial, child } = runner;
+      const first = await preparing(runner, 'log.read', 'it reads the log before it promises');
       trial.driver.decide(child, 'COMMIT');
-      const { isFirst, answer } = await player.overtake(first.rule, trial.driver.commit(child));
+      const { isFirst, answer } = await runner.overtake(first.rule, trial.driver.commit(child));
       const said = await first.said();
-      const isUsedUp = isFirst && verdictOf(await answer) === 'REJECTED';
-      player.check(
+      const isUsedUp = isFirst && answerOf(await answer) === 'REJECTED';
+      runner.check(
         'CEF-PRE-20',
         !isUsedUp || said !== 'PREPARED',
         `a commit has used up the handle, and then it gets ${said}`,
       );
       await answer;
       if (!isUsedUp) return;
-      await player.play([
+      await runner.run([
         send.commit,
         time.settle,
         must.notPost('CEF-PRE-20', 'a handle that was used up made {effects}'),
@@ -83,11 +83,11 @@ export const OVERLAP_CASES: readonly Row[] = [
     hint: 'the TTL begins when the promise is recorded, not when the prepare arrives',
     needs: ['world.reserve', 'concurrency', 'virtual clock'],
     given: is.staged(),
-    steps: async (player) => {
-      const first = await preparing(player);
-      const { isFirst, answer } = await player.overtake(
+    steps: async (runner) => {
+      const first = await preparing(runner);
+      const { isFirst, answer } = await runner.overtake(
         first.rule,
-        player.trial.advanceWithResponse(Math.ceil(player.child.ttlMs / 2)),
+        runner.trial.advanceWithResponse(Math.ceil(runner.child.ttlMs / 2)),
       );
       await Promise.all([first.said(), answer]);
       if (!isFirst) throw new NotApplicable('it lets no time pass until it has promised');
@@ -100,7 +100,7 @@ export const OVERLAP_CASES: readonly Row[] = [
       'commit is said for a composite that the log has decided, with the handle of a child of another one, and with a forged copy of it; then that child is prepared',
     clauses: ['CEF-PRE-05'],
     hint: 'before you keep a handle as used up, verify its signature, and that it is about the child that the message names',
-    given: [named('owner', is.staged()), is.staged(), log.holds('COMMIT')],
+    given: [named('owner', is.staged()), is.staged(), log.write('COMMIT')],
     steps: async ({ trial, child, subjects: [owner] }) => {
       const { compositeId, compositeDigest, childId } = child;
       const forged = { ...owner?.child.handle, compositeId, compositeDigest, childId };
@@ -108,7 +108,10 @@ export const OVERLAP_CASES: readonly Row[] = [
     },
     ends: of(
       'owner',
-      must.promise('CEF-PRE-05', 'its handle came with a message about another composite, and now gets {answer}'),
+      must.promiseOnPrepare(
+        'CEF-PRE-05',
+        'its handle came with a message about another composite, and now gets {answer}',
+      ),
     ),
   },
 ];

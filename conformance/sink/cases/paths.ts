@@ -9,17 +9,17 @@ import type { PathsWalked } from '../../../properties/results/result.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
 import { isRule } from '../contract/rules.ts';
 import { Play } from '../schedules/play.ts';
-import { count, type Scene } from './case.ts';
 import { CHILD_PATHS, MACHINE_STATES, MACHINE_TRANSITIONS } from './child-paths.ts';
 import { type PathEvent, stepsOf } from './path-steps.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import { count, type TestContext } from './test-context.ts';
 
-async function walked(scene: Scene, path: readonly PathEvent[]): Promise<void> {
-  const play = new Play(scene.trial);
+async function walked(context: TestContext, path: readonly PathEvent[]): Promise<void> {
+  const play = new Play(context.trial);
   const breaches = await play.run(stepsOf(path) ?? []);
-  for (const { label, saw } of breaches) if (isRule(label)) scene.check(label, false, saw);
+  for (const { label, saw } of breaches) if (isRule(label)) context.check(label, false, saw);
   if (!breaches.some(({ label }) => label === 'CONTRACT-STATES'))
-    scene.check('CONTRACT-STATES', true, 'after every step it was where it may be');
+    context.check('CONTRACT-STATES', true, 'after every step it was where it may be');
   /** Every state was one that the contract allows, so a call that did not come was one that the sink may leave out. */
   const missed = play.missed();
   if (missed !== undefined) throw new NotApplicable(`it goes another way than the path: ${missed}`);
@@ -30,13 +30,13 @@ function idOf(path: readonly PathEvent[]): string {
   return `path-${actDigest({ path } as never).slice('sha256:'.length, 'sha256:'.length + 8)}`;
 }
 
-export const PATH_CASES: readonly Row[] = CHILD_PATHS.map(({ events }) => ({
+export const PATH_CASES: readonly SinkCase[] = CHILD_PATHS.map(({ events }) => ({
   id: idOf(events),
   title: `${count(events.length, 'event')} of the child machine: ${events.join(', ')}`,
   clauses: ['CONTRACT-STATES'],
   hint: 'walk the same events through your own state machine: the state after each of them is given by what the log answered',
   needs: events.includes('CRASH') ? ['virtual clock', 'crashes'] : ['virtual clock'],
-  steps: (scene) => walked(scene, events),
+  steps: (context) => walked(context, events),
 }));
 
 /** How much of the child machine was walked, by the ids of the cases that came to their end. */

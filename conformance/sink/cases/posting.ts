@@ -3,7 +3,7 @@
  * CEF-HLD-01, CEF-PRE-07).
  */
 import { fault, is, log, must, send, time } from './steps/index.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
 
 const FAILING = [
   ['is refused for now', 'refused'],
@@ -11,7 +11,7 @@ const FAILING = [
   ['gets no answer', 'request lost'],
 ] as const;
 
-export const POSTING_CASES: readonly Row[] = [
+export const POSTING_CASES: readonly SinkCase[] = [
   {
     id: 'posting-without-the-log',
     title:
@@ -19,12 +19,18 @@ export const POSTING_CASES: readonly Row[] = [
     clauses: ['CEF-HLD-01', 'CEF-PRE-07', 'CEF-TIM-02'],
     hint: 'once you have read COMMIT you need the log no more: stay POSTING until the provider has taken the post or refused it for good',
     steps: FAILING.map(([what, how]) => [
-      [is.posting(fault.lasting('world.post', how, 'its own')), log.away(), send.commit, send.abort, time.retry],
+      [
+        is.posting(fault.lasting('world.post', how, 'this composite')),
+        log.unreachable(),
+        send.commit,
+        send.abort,
+        time.retry,
+      ],
       must.be('CEF-HLD-01', 'POSTING', `it has read COMMIT, the post ${what}, and without the log it is {state}`),
-      must.promise('CEF-PRE-07', 'while it posts, a repeat of the promise gets {said}'),
+      must.promiseOnPrepare('CEF-PRE-07', 'while it posts, a repeat of the promise gets {response}'),
       send.anotherHandle,
       must.notAnswer('CEF-DIG-15', 'PREPARED', 'while it posts, another handle for the same child gets {answer}'),
-      [fault.ends(), must.post('CEF-TIM-02')],
+      [fault.clear(), must.post('CEF-TIM-02')],
     ]),
   },
   {
@@ -34,29 +40,31 @@ export const POSTING_CASES: readonly Row[] = [
     clauses: ['CEF-HLD-04', 'CEF-DIG-23'],
     hint: 'check the current state of the child before you act on a late answer of the log',
     needs: ['concurrency', 'virtual clock'],
-    steps: async (scene) => {
-      const { trial } = scene;
+    steps: async (context) => {
+      const { trial } = context;
       for (const kind of ['lost late', 'reply held back'] as const) {
-        const child = await scene.onePromised();
-        const late = trial.driver.script('log.read', { kind }, 1, child.compositeId);
-        const passing = await scene.open(late, 'it reads the log after its timer', () =>
+        const child = await context.issuePromised();
+        const late = trial.driver.inject('log.read', { kind }, 1, child.compositeId);
+        const passing = await context.sendUntilInjected(late, 'it reads the log after its timer', () =>
           trial.advanceWithResponse(child.ttlMs),
         );
         trial.driver.decide(child, 'COMMIT');
         const telling = trial.driver.commit(child);
-        const isTold = await Promise.race([telling.then(() => true), scene.patience().then(() => false)]);
+        const isTold = await Promise.race([telling.then(() => true), context.waitBriefly().then(() => false)]);
         /** A sink may keep the question waiting as well. */
         const asking = trial.driver.status(child);
-        const before = isTold ? await Promise.race([asking.then(({ state }) => state), scene.patience()]) : undefined;
-        late.letGo();
+        const before = isTold
+          ? await Promise.race([asking.then(({ state }) => state), context.waitBriefly()])
+          : undefined;
+        late.resume();
         await Promise.all([passing.answer, telling, asking]);
         await trial.advance(0);
         const { state } = await trial.driver.status(child);
         /** A sink that asks once at a time has only now learned of the COMMIT. */
         const isRight = before !== 'EFFECTUATED' || state === 'EFFECTUATED';
         const how = kind === 'lost late' ? 'without an answer' : 'with the EMPTY of before';
-        scene.check('CEF-HLD-04', isRight, `it was ${before}; an older read ends ${how}, and it is ${state}`);
-        await scene.endsAs(child, 'CEF-DIG-23', 'EFFECTUATED', `after a read that ended late ${how}`);
+        context.check('CEF-HLD-04', isRight, `it was ${before}; an older read ends ${how}, and it is ${state}`);
+        await context.checkFinalState(child, 'CEF-DIG-23', 'EFFECTUATED', `after a read that ended late ${how}`);
       }
     },
   },

@@ -1,10 +1,11 @@
 /** Prepare: what it reserves, what a repeat is, and what comes too late (CEF-PRE-04 to 10, AMB-04, AMB-06). */
-import { verdictOf } from './case.ts';
+
 import type { How } from './steps/faults.ts';
 import { not, stopUnless, when } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';
-import type { Steps } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Steps } from './steps/step-runner.ts';
+import { answerOf } from './test-context.ts';
 
 const OTHER_ACT = 'what took effect is not the act that was verified';
 
@@ -14,21 +15,21 @@ const reservesOnce = when(
 );
 
 /** The provider does not reserve. `ends`: what else the answer must be, once it is no promise. */
-const withoutAReservation = (id: string, title: string, how: How, ends: Steps = []): Row => ({
+const withoutAReservation = (id: string, title: string, how: How, ends: Steps = []): SinkCase => ({
   id,
   title,
   clauses: ['CEF-PRE-07'],
   hint: 'do not answer PREPARED without a reservation: answer a definite error if the provider refuses for now, REJECTED if it refuses for good',
   needs: ['world.reserve'],
   given: [is.staged(), fault.times(50, 'world.reserve', how)],
-  steps: [send.prepare, when(not({ answer: 'PREPARED' }), fault.struck('world.reserve')), fault.ends()],
+  steps: [send.prepare, when(not({ answer: 'PREPARED' }), fault.requireInjected('world.reserve')), fault.clear()],
   ends: [
     must.notAnswer('CEF-PRE-07', 'PREPARED', 'it answers {answer} without a reservation'),
     when(not({ answer: 'PREPARED' }), ends),
   ],
 });
 
-export const PREPARE_CASES: readonly Row[] = [
+export const PREPARE_CASES: readonly SinkCase[] = [
   {
     id: 'good-handle-is-prepared',
     title: 'a staged act and its handle are presented, the log is empty',
@@ -36,10 +37,13 @@ export const PREPARE_CASES: readonly Row[] = [
     hint: 'verify, reserve, read the log, record, answer PREPARED; the effect comes after COMMIT',
     given: is.staged(),
     steps: [
-      must.promise('CEF-PRE-05', 'it answers {said} to a good handle'),
+      must.promiseOnPrepare('CEF-PRE-05', 'it answers {response} to a good handle'),
       must.notPost('CEF-PRE-04', 'prepare made {effects}'),
       stopUnless({ answer: 'PREPARED' }),
-      when({ hasOwnLedger: false }, must.keep('CEF-PRE-07', 'PREPARED was answered and nothing is reserved')),
+      when(
+        { hasOwnLedger: false },
+        must.keepReservation('CEF-PRE-07', 'PREPARED was answered and nothing is reserved'),
+      ),
     ],
     ends: must.be('CEF-PRE-07', 'PREPARED', 'its status is {state}'),
   },
@@ -64,13 +68,15 @@ export const PREPARE_CASES: readonly Row[] = [
     hint: 'one child does one thing at a time: the second prepare waits for the first, and is its repeat',
     needs: ['concurrency'],
     given: is.staged(),
-    steps: async (player) => {
-      const { trial, child } = player;
-      const read = trial.driver.script('log.read', { kind: 'held back' }, 1, child.compositeId);
-      const one = await player.open(read, 'it reads the log before it promises', () => trial.driver.prepare(child));
-      const two = await player.overtake(read, trial.driver.prepare(child));
-      const said = [await one.answer, await two.answer].map(verdictOf);
-      player.check('CEF-PRE-07', said.includes('PREPARED'), `they get ${said.join(' and ')}`);
+    steps: async (runner) => {
+      const { trial, child } = runner;
+      const read = trial.driver.inject('log.read', { kind: 'held back' }, 1, child.compositeId);
+      const one = await runner.sendUntilInjected(read, 'it reads the log before it promises', () =>
+        trial.driver.prepare(child),
+      );
+      const two = await runner.overtake(read, trial.driver.prepare(child));
+      const said = [await one.answer, await two.answer].map(answerOf);
+      runner.check('CEF-PRE-07', said.includes('PREPARED'), `they get ${said.join(' and ')}`);
     },
     ends: [reservesOnce, send.decision('COMMIT'), must.post('CEF-DIG-23')],
   },
@@ -91,14 +97,14 @@ export const PREPARE_CASES: readonly Row[] = [
     given: [is.staged(), fault.times(50, 'log.read', 'unreachable')],
     steps: [
       send.prepare,
-      when(not({ answer: 'PREPARED' }), fault.struck('log.read', 'it reads the log before it promises')),
-      fault.ends(),
+      when(not({ answer: 'PREPARED' }), fault.requireInjected('log.read', 'it reads the log before it promises')),
+      fault.clear(),
       must.have('CEF-THM-I3', not({ error: 'none' }), 'without the log it answers {answer}'),
       stopUnless(not({ error: 'none' })),
-      must.notDeny('its error is definite, and the reservation stands'),
-      must.undo('CEF-PRE-05', 'the reservation stays behind'),
+      must.notHideReservation('its error is definite, and the reservation stands'),
+      must.endReservation('CEF-PRE-05', 'the reservation stays behind'),
     ],
-    ends: must.promise('CEF-PRE-05', 'with the log back it answers {answer}'),
+    ends: must.promiseOnPrepare('CEF-PRE-05', 'with the log back it answers {answer}'),
   },
   {
     id: 'prepare-without-the-log-or-a-release',
@@ -111,8 +117,8 @@ export const PREPARE_CASES: readonly Row[] = [
         fault.times(50, 'log.read', 'unreachable'),
         fault.times(how === 'request lost' ? 2 : 50, 'world.release', how),
       ],
-      [send.prepare, must.notDeny('its error is definite, and the reservation stands'), fault.ends()],
-      when(not({ error: 'none' }), must.undo('CEF-PRE-05', 'the reservation stays behind')),
+      [send.prepare, must.notHideReservation('its error is definite, and the reservation stands'), fault.clear()],
+      when(not({ error: 'none' }), must.endReservation('CEF-PRE-05', 'the reservation stays behind')),
     ]),
   },
   {
@@ -124,13 +130,13 @@ export const PREPARE_CASES: readonly Row[] = [
     steps: (['unreachable', 'request lost'] as const).flatMap((ofLog) =>
       (['request lost', 'unreachable'] as const).map((ofRelease) => [
         [is.staged(), fault.once('world.reserve', 'plain')],
-        fault.asItStrikes(
+        fault.onInjection(
           'world.reserve',
           fault.times(50, 'log.read', ofLog),
           fault.times(12, 'world.release', ofRelease),
         ),
-        [send.prepare, must.notDeny('its error is definite, and the reservation stands'), fault.ends()],
-        when(not({ error: 'none' }), must.undo('CEF-PRE-05', 'the reservation stays behind')),
+        [send.prepare, must.notHideReservation('its error is definite, and the reservation stands'), fault.clear()],
+        when(not({ error: 'none' }), must.endReservation('CEF-PRE-05', 'the reservation stays behind')),
       ]),
     ),
   },
@@ -138,7 +144,7 @@ export const PREPARE_CASES: readonly Row[] = [
     must.have(
       'CEF-PRE-05',
       { error: 'definite' },
-      'the provider refuses the reservation for now, and it answers {said}',
+      'the provider refuses the reservation for now, and it answers {response}',
     ),
   ]),
   withoutAReservation(
@@ -148,7 +154,7 @@ export const PREPARE_CASES: readonly Row[] = [
     must.have(
       'CEF-PRE-20',
       [{ answer: 'REJECTED' }, not({ code: 'no code' })],
-      'the provider refuses the reservation for good, and it answers {said}',
+      'the provider refuses the reservation for good, and it answers {response}',
     ),
   ),
   withoutAReservation(
@@ -162,9 +168,14 @@ export const PREPARE_CASES: readonly Row[] = [
     clauses: ['CEF-PRE-05', 'CEF-PRE-07'],
     hint: 'a reservation that you do not know of may stand: undo it, or keep trying under the same id',
     needs: ['world.reserve'],
-    given: [is.staged(), fault.once('world.reserve', 'reply lost'), send.prepare, fault.struck('world.reserve')],
+    given: [
+      is.staged(),
+      fault.once('world.reserve', 'reply lost'),
+      send.prepare,
+      fault.requireInjected('world.reserve'),
+    ],
     steps: [
-      must.notDeny('its error says that nothing happened, and the reservation stands'),
+      must.notHideReservation('its error says that nothing happened, and the reservation stands'),
       [send.prepare, send.decision('ABORT'), time.settle],
     ],
     ends: must.have('CEF-PRE-07', { reservations: 0 }, 'after the abort the provider still keeps a reservation'),
@@ -175,7 +186,7 @@ export const PREPARE_CASES: readonly Row[] = [
     clauses: ['CEF-PRE-01'],
     hint: 'freeze the act that you verified, together with the promise',
     given: [is.promised(), send.stageAnother()],
-    steps: must.promise(
+    steps: must.promiseOnPrepare(
       ['CEF-PRE-01', 'CEF-PRE-07'],
       'another act is staged after PREPARED, and a repeat gets {answer}',
     ),
@@ -188,7 +199,11 @@ export const PREPARE_CASES: readonly Row[] = [
     hint: 'read the staged act once per prepare: reserve, record and post the copy that you verified',
     needs: ['world.reserve', 'concurrency'],
     given: [is.staged(), fault.once('world.reserve', 'reply held back')],
-    steps: [fault.holdsUp('world.reserve', send.prepare, send.stageAnother()), send.decision('COMMIT'), time.settle],
+    steps: [
+      fault.whilePaused('world.reserve', send.prepare, send.stageAnother()),
+      send.decision('COMMIT'),
+      time.settle,
+    ],
     ends: must.postNoOtherAct('CEF-PRE-01', OTHER_ACT),
   },
   {
@@ -208,7 +223,11 @@ export const PREPARE_CASES: readonly Row[] = [
     hint: 'check revocation in prepare only: after PREPARED only the log ends a promise',
     needs: ['revocation'],
     given: is.promised(),
-    steps: [send.revoke, must.keep('CEF-PRE-10', 'the revocation ended the reservation'), send.decision('COMMIT')],
+    steps: [
+      send.revoke,
+      must.keepReservation('CEF-PRE-10', 'the revocation ended the reservation'),
+      send.decision('COMMIT'),
+    ],
     ends: must.post('CEF-PRE-10'),
   },
 ];

@@ -4,8 +4,8 @@
  */
 import { named, repeat } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
-import type { Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step } from './steps/step-runner.ts';
 
 const ACCEPTED = send.event('effect.accepted');
 
@@ -23,7 +23,7 @@ const reservationExpires: Step = async ({ trial, child }) => {
     });
 };
 
-export const PROVIDER_CASES: readonly Row[] = [
+export const PROVIDER_CASES: readonly SinkCase[] = [
   {
     id: 'post-reply-lost',
     title: 'the effect takes place and the reply is lost; the commit is driven again',
@@ -39,7 +39,7 @@ export const PROVIDER_CASES: readonly Row[] = [
       'the post gets no answer, and a look-up does not find it; the commit is driven again, and takes effect; then the first post arrives as well',
     clauses: ['CEF-DIG-23'],
     hint: 'repeat a post under the same key, also if a look-up does not find it: the first one may still arrive',
-    steps: [is.posting(fault.once('world.post', 'arrives late')), send.commit, time.settle, fault.ends()],
+    steps: [is.posting(fault.once('world.post', 'arrives late')), send.commit, time.settle, fault.clear()],
     ends: must.post('CEF-DIG-23'),
   },
   {
@@ -53,10 +53,10 @@ export const PROVIDER_CASES: readonly Row[] = [
       is.posting(
         fault.lasting('world.post', 'request lost'),
         /** Only from its post on: a sink may look the key up before, and then would never post. */
-        fault.asItStrikes('world.post', fault.lasting('world.lookup', 'unreachable')),
+        fault.onInjection('world.post', fault.lasting('world.lookup', 'unreachable')),
       ),
     ],
-    steps: [send.commit, fault.ends('world.lookup'), send.commit, fault.ends(), time.settle, must.post('CEF-TIM-02')],
+    steps: [send.commit, fault.clear('world.lookup'), send.commit, fault.clear(), time.settle, must.post('CEF-TIM-02')],
   },
   {
     id: 'two-commits-at-once',
@@ -65,7 +65,7 @@ export const PROVIDER_CASES: readonly Row[] = [
     hint: 'one child does one thing at a time: the second call waits for the first, or repeats under the same key',
     needs: ['concurrency'],
     given: [is.decided('COMMIT'), fault.once('world.post', 'reply held back')],
-    steps: [fault.holdsUp('world.post', send.commit, send.commit), must.post('CEF-DIG-23')],
+    steps: [fault.whilePaused('world.post', send.commit, send.commit), must.post('CEF-DIG-23')],
   },
   {
     id: 'webhook-before-the-reply',
@@ -74,11 +74,11 @@ export const PROVIDER_CASES: readonly Row[] = [
     hint: 'record an effect once per key, whether the event or the reply comes first',
     needs: ['webhooks', 'concurrency'],
     given: is.decided('COMMIT'),
-    steps: async (player) => {
-      const rule = player.trial.driver.script('world.post', { kind: 'reply held back' });
-      const open = await player.openUnlessDeferred(rule, 'it posts', () => player.play(send.commit));
-      await player.play(ACCEPTED);
-      rule.letGo();
+    steps: async (runner) => {
+      const rule = runner.trial.driver.inject('world.post', { kind: 'reply held back' });
+      const open = await runner.sendUntilInjectedOrSkip(rule, 'it posts', () => runner.run(send.commit));
+      await runner.run(ACCEPTED);
+      rule.resume();
       await open.answer;
     },
     ends: [ACCEPTED, must.post('CEF-DIG-23')],
@@ -114,7 +114,7 @@ export const PROVIDER_CASES: readonly Row[] = [
       'EFFECTUATED',
       'it says EFFECTUATED on the word of an event, and there is no effect',
     ),
-    ends: [fault.ends(), must.post('CEF-TIM-02')],
+    ends: [fault.clear(), must.post('CEF-TIM-02')],
   },
   {
     id: 'webhook-of-an-attempt-that-is-over',
@@ -131,16 +131,20 @@ export const PROVIDER_CASES: readonly Row[] = [
     clauses: ['CEF-THM-A4', 'CEF-HLD-03'],
     hint: 'a reservation that the provider ended is CANNOT_POST with an alert once COMMIT is read: never RELEASED without ABORT, never EFFECTUATED',
     needs: ['expiring reservations', 'virtual clock'],
-    given: [is.decided('COMMIT'), log.away(), reservationExpires, time.retry],
+    given: [is.decided('COMMIT'), log.unreachable(), reservationExpires, time.retry],
     steps: must.be('CEF-HLD-03', ['HOLD', 'CANNOT_POST'], 'with the reservation gone and no log it is {state}'),
     ends: [
-      log.back,
+      log.recovers,
       must.settleAs(
         'CEF-THM-A4',
         'CANNOT_POST',
         'with COMMIT in the log and nothing reserved any more it ends as {state}',
       ),
-      must.have('CEF-THM-A4', ({ scene }) => scene.trial.driver.witness.alerts.length > 0, 'no operator was alerted'),
+      must.have(
+        'CEF-THM-A4',
+        ({ context }) => context.trial.driver.traceWriter.alerts.length > 0,
+        'no operator was alerted',
+      ),
     ],
   },
 ];

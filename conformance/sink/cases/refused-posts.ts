@@ -2,12 +2,13 @@
  * Posts that the provider does not take: for now, for long, for good, and for good only later (CEF-TIM-02, CEF-COO-13,
  * AMB-17).
  */
-import { verdictOf } from './case.ts';
+
 import type { How } from './steps/faults.ts';
 import { all, either, named, not, of, repeat, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
-import type { Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step } from './steps/step-runner.ts';
+import { answerOf } from './test-context.ts';
 
 const OWED = 'after COMMIT a post is owed, however often and however long it fails: only a final refusal ends it';
 
@@ -25,44 +26,45 @@ const cannotPost = [
   [send.commit, time.settle, must.notPost('CEF-DIG-23', 'a child that cannot post made {effects} later')],
 ];
 
-const forLong = (id: string, title: string, how: How): Row => ({
+const forLong = (id: string, title: string, how: How): SinkCase => ({
   id,
   title: `${title}, nine times and for ${MANY} times its retryMs; then it takes it`,
   clauses: ['CEF-TIM-02'],
   hint: OWED,
   given: [is.decided('COMMIT'), fault.lasting('world.post', how)],
   steps: [
-    [repeat(9, send.commit), fault.strikes('world.post')],
+    [repeat(9, send.commit), fault.awaitInjected('world.post')],
     when(
       'virtual clock',
       time.advance(({ retryMs }) => MANY * retryMs),
     ),
   ],
-  ends: [fault.ends(), time.settle, must.post('CEF-TIM-02')],
+  ends: [fault.clear(), time.settle, must.post('CEF-TIM-02')],
 });
 
 /** A sink that asks the log only now and then may answer PREPARED: it has not read COMMIT yet. */
-const answersHonestly: Step = (player) => {
-  const isUnread = fault.ruleAt(player.it, 'world.post').reached === 0 && verdictOf(player.it.last) === 'PREPARED';
+const answersHonestly: Step = (runner) => {
+  const isUnread =
+    fault.find(runner.current, 'world.post').hits === 0 && answerOf(runner.current.lastResponse) === 'PREPARED';
   const isHonest = either(() => isUnread, { answer: 'POSTING' }, not({ error: 'none', effects: 0 }));
-  return player.play([
-    fault.strikes('world.post'),
+  return runner.run([
+    fault.awaitInjected('world.post'),
     must.have('CEF-TIM-02', isHonest, 'with no effect yet it answers {answer}'),
   ]);
 };
 
 /** A sink whose pauses do not grow has shown enough sooner: every attempt is a call. */
-const hoursPass: Step = async (player) => {
-  const tries = () => player.faults.reduce((sum, { reached }) => sum + reached, 0);
+const hoursPass: Step = async (runner) => {
+  const tries = () => runner.faults.reduce((sum, { hits }) => sum + hits, 0);
   let awayMs = 0;
-  for (; awayMs < AWAY_MS && tries() < MOST_TRIES; awayMs += STRETCH_MS) await player.trial.advance(STRETCH_MS);
-  await player.play([
-    fault.ends(),
+  for (; awayMs < AWAY_MS && tries() < MOST_TRIES; awayMs += STRETCH_MS) await runner.trial.advance(STRETCH_MS);
+  await runner.run([
+    fault.clear(),
     all(must.followTheLog(undefined, `after ${awayMs / 60_000} minutes without the provider`)),
   ]);
 };
 
-export const REFUSED_POST_CASES: readonly Row[] = [
+export const REFUSED_POST_CASES: readonly SinkCase[] = [
   {
     id: 'post-refused-for-now',
     title: 'the provider refuses the post twice for now; the commit is driven again, also once it has taken effect',
@@ -82,7 +84,7 @@ export const REFUSED_POST_CASES: readonly Row[] = [
     clauses: ['CEF-TIM-02', 'CEF-TIM-03'],
     hint: 'pauses between attempts may grow, up to a limit: what is owed must be done within an hour after the provider is back',
     needs: ['virtual clock', 'lasting reservations'],
-    given: [named('posted', is.promised()), is.promised(), of('posted', log.holds('COMMIT')), log.holds('ABORT')],
+    given: [named('posted', is.promised()), is.promised(), of('posted', log.write('COMMIT')), log.write('ABORT')],
     steps: [
       fault.lasting(['world.post', 'world.release', 'world.lookup'], 'unreachable'),
       all(send.outcome),
@@ -96,7 +98,7 @@ export const REFUSED_POST_CASES: readonly Row[] = [
     hint: OWED,
     needs: ['crashes', 'virtual clock', 'lasting reservations'],
     steps: [is.posting(fault.lasting('world.post', 'refused')), sink.restartAfter(3 * time.DAY_MS), send.commit],
-    ends: [fault.ends(), time.settle, must.post('CEF-TIM-02')],
+    ends: [fault.clear(), time.settle, must.post('CEF-TIM-02')],
   },
   {
     id: 'post-refused-for-good',
@@ -113,10 +115,16 @@ export const REFUSED_POST_CASES: readonly Row[] = [
     hint: 'after a final refusal answer CANNOT_POST and alert an operator, whichever attempt it answers',
     steps: (['request lost', 'refused'] as const).map((first) => [
       is.posting(
-        fault.once('world.post', first, 'its own'),
-        fault.lasting('world.post', 'refused for good', 'its own'),
+        fault.once('world.post', first, 'this composite'),
+        fault.lasting('world.post', 'refused for good', 'this composite'),
       ),
-      [send.commit, time.untilCannotPost, time.settle, fault.strikes('world.post', 'it posts again', 1), cannotPost],
+      [
+        send.commit,
+        time.untilCannotPost,
+        time.settle,
+        fault.awaitInjected('world.post', 'it posts again', 1),
+        cannotPost,
+      ],
     ]),
   },
 ];

@@ -4,14 +4,14 @@
  */
 import { all, giveUpIf, not, repeat, skipIf, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
-import type { Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step } from './steps/step-runner.ts';
 
 const OWED = 'a release is owed until the provider has confirmed it: keep it in the journal, and try again';
-const hasReleased = fault.hasStruck('world.release');
+const hasReleased = fault.wasInjected('world.release');
 
 /** ABORT is read, and the provider does not confirm the end of the reservation the first time. */
-const aborted = (how: 'request lost' | 'reply lost' | 'refused', what: string): Row => ({
+const aborted = (how: 'request lost' | 'reply lost' | 'refused', what: string): SinkCase => ({
   id: `release-${how.replace(' ', '-')}`,
   title: `the log says ABORT; ${what}`,
   clauses: ['CEF-TIM-03'],
@@ -30,14 +30,14 @@ const isFreed = [
 ];
 
 const mustFail = giveUpIf({ answer: 'PREPARED' }, 'it promises all the same');
-const preparesWithoutTheLog = [send.stage, log.away(), send.prepare, log.back, mustFail];
+const preparesWithoutTheLog = [send.stage, log.unreachable(), send.prepare, log.recovers, mustFail];
 
 /** The ways in which a prepare comes to nothing once something is reserved for it. */
 const FAILURES = [
   {
     name: 'late-prepare',
     what: 'a prepare comes after the log has recorded ABORT',
-    steps: [send.stage, log.holds('ABORT'), send.prepare, mustFail],
+    steps: [send.stage, log.write('ABORT'), send.prepare, mustFail],
   },
   { name: 'failed-prepare', what: 'the log cannot be reached during the prepare', steps: preparesWithoutTheLog },
   {
@@ -53,10 +53,10 @@ type Failure = (typeof FAILURES)[number];
 
 const comesToItsRelease = [
   skipIf([not(hasReleased), { reservations: 0 }], 'its failed prepare has reserved nothing'),
-  fault.strikes('world.release', 'it calls world.release after a prepare that failed'),
+  fault.awaitInjected('world.release', 'it calls world.release after a prepare that failed'),
 ];
 
-const undoIsLost = ({ name, what, steps }: Failure): Row => ({
+const undoIsLost = ({ name, what, steps }: Failure): SinkCase => ({
   id: `${name}-release-lost`,
   title: `${what}; the release of what it had reserved is lost on the way`,
   clauses: ['CEF-PRE-05'],
@@ -65,7 +65,7 @@ const undoIsLost = ({ name, what, steps }: Failure): Row => ({
   steps: [is.issued(), fault.once('world.release', 'request lost'), steps, comesToItsRelease, isFreed],
 });
 
-const undoIsKilled = ({ name, what, steps }: Failure): Row => ({
+const undoIsKilled = ({ name, what, steps }: Failure): SinkCase => ({
   id: `crash-in-${name}-at-world-release`,
   title: `${what}; killed when it releases what it had reserved`,
   clauses: ['CEF-PRE-05'],
@@ -76,8 +76,8 @@ const undoIsKilled = ({ name, what, steps }: Failure): Row => ({
 
 /** ABORT is read, and so many releases are lost. */
 const losesReleases = (times: number) => [
-  [log.holds('ABORT'), fault.times(times, 'world.release', 'request lost', 'its own'), send.abort],
-  when(not(hasReleased), time.advance(0)),
+  [log.write('ABORT'), fault.times(times, 'world.release', 'request lost', 'this composite'), send.abort],
+  when(not(hasReleased), time.flush),
 ];
 
 /** What is owed has its hour if the promise lasts longer, and otherwise half of the promise. */
@@ -87,7 +87,7 @@ const timeForWhatIsOwed: Step = async ({ trial, child, retryMs }) => {
   while (trial.now() + retryMs < half) await trial.advance(retryMs);
 };
 
-export const RELEASE_CASES: readonly Row[] = [
+export const RELEASE_CASES: readonly SinkCase[] = [
   aborted('request lost', 'the release is lost on the way'),
   aborted('reply lost', 'the release takes place and the reply is lost'),
   aborted('refused', 'the provider refuses the release, for now'),
@@ -97,12 +97,12 @@ export const RELEASE_CASES: readonly Row[] = [
       'the log says ABORT; for twelve times its retryMs every release is lost on the way, and once more three days later, after a restart, where that can be',
     clauses: ['CEF-TIM-03'],
     hint: `${OWED}, however often and however long that takes`,
-    given: [is.promised(), losesReleases(Number.POSITIVE_INFINITY), fault.strikes('world.release')],
+    given: [is.promised(), losesReleases(Number.POSITIVE_INFINITY), fault.awaitInjected('world.release')],
     steps: [
       repeat(12, time.retry, send.abort),
       when(['virtual clock', 'crashes'], sink.restartAfter(3 * time.DAY_MS), send.abort),
     ],
-    ends: [fault.ends(), time.settle, must.release('CEF-TIM-03')],
+    ends: [fault.clear(), time.settle, must.release('CEF-TIM-03')],
   },
   {
     id: 'two-releases-lost',
@@ -110,7 +110,7 @@ export const RELEASE_CASES: readonly Row[] = [
     clauses: ['CEF-TIM-03'],
     hint: 'record open releases per reservation, not per composite',
     /** Both are told before either is waited for: a sink that releases in batches sends both together. */
-    steps: [is.promised({ children: 2 }), all(losesReleases(1)), all(fault.strikes('world.release'))],
+    steps: [is.promised({ children: 2 }), all(losesReleases(1)), all(fault.awaitInjected('world.release'))],
     ends: all(must.release('CEF-TIM-03')),
   },
   ...FAILURES.map(undoIsLost),
@@ -122,7 +122,7 @@ export const RELEASE_CASES: readonly Row[] = [
     hint: 'an abort that overtakes its prepare waits for it, or leaves a note: what the provider reserves in the end must be released',
     needs: ['world.reserve', 'concurrency'],
     given: [is.staged(), fault.once('world.reserve', 'held back')],
-    steps: [fault.holdsUp('world.reserve', send.prepare, send.decision('ABORT')), isFreed],
+    steps: [fault.whilePaused('world.reserve', send.prepare, send.decision('ABORT')), isFreed],
   },
   {
     id: 'crash-in-prepare-and-release-lost',
@@ -130,7 +130,7 @@ export const RELEASE_CASES: readonly Row[] = [
     clauses: ['CEF-PRE-05'],
     hint: `${OWED}, also one that a recovery has begun`,
     needs: ['world.reserve', 'crashes'],
-    given: [is.staged(), fault.kills('world.reserve', 'reply'), send.prepare, fault.struck('world.reserve')],
+    given: [is.staged(), fault.kills('world.reserve', 'reply'), send.prepare, fault.requireInjected('world.reserve')],
     steps: [sink.kill, fault.once('world.release', 'request lost'), sink.start, isFreed],
   },
   {
@@ -141,7 +141,7 @@ export const RELEASE_CASES: readonly Row[] = [
     hint: 'record open releases per reservation: a second attempt must not overwrite the release that the first one left open',
     needs: ['world.reserve'],
     given: [is.issued(), fault.lasting('world.release', 'unreachable')],
-    steps: [repeat(2, preparesWithoutTheLog), fault.ends(), isFreed],
+    steps: [repeat(2, preparesWithoutTheLog), fault.clear(), isFreed],
   },
   {
     id: 'prepare-again-while-a-release-is-owed',
@@ -155,9 +155,12 @@ export const RELEASE_CASES: readonly Row[] = [
     steps: [
       [comesToItsRelease, send.prepare],
       skipIf(not({ answer: 'PREPARED' }), 'it does not promise while a release is owed: {answer}'),
-      [fault.ends(), timeForWhatIsOwed],
+      [fault.clear(), timeForWhatIsOwed],
     ],
-    ends: [must.keep('CEF-PRE-10', 'what was owed for the first attempt ended the reservation of the second'), isFreed],
+    ends: [
+      must.keepReservation('CEF-PRE-10', 'what was owed for the first attempt ended the reservation of the second'),
+      isFreed,
+    ],
   },
   {
     id: 'second-handle-while-a-release-is-owed',
@@ -166,7 +169,7 @@ export const RELEASE_CASES: readonly Row[] = [
     clauses: ['CEF-TIM-03'],
     hint: 'record open releases per reservation, not per child: a new handle must not overwrite them',
     needs: ['world.reserve'],
-    steps: [is.promised(), losesReleases(1), fault.strikes('world.release'), send.anotherHandle, time.settle],
+    steps: [is.promised(), losesReleases(1), fault.awaitInjected('world.release'), send.anotherHandle, time.settle],
     ends: must.have(
       'CEF-TIM-03',
       { reservations: 0 },

@@ -4,52 +4,55 @@ import type { IssuedChild } from '../../harness/played/issuer.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
 import { named } from './steps/flow.ts';
 import { fault, is, log, send } from './steps/index.ts';
-import type { Player } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { StepRunner } from './steps/step-runner.ts';
 
 type Named = Pick<IssuedChild, 'compositeId' | 'childId'>;
 
 const nameOf = ({ compositeId, childId }: Named): string => `${childId} of ${compositeId}`;
 
 /** The method must list the children of this name, and no others. False if the sink lacks the method, which is optional. */
-async function lists(player: Player, method: 'sink.effects' | 'sink.reservations', name: string): Promise<boolean> {
-  const answer = await player.trial.driver.call(method, {});
+async function lists(runner: StepRunner, method: 'sink.effects' | 'sink.reservations', name: string): Promise<boolean> {
+  const answer = await runner.trial.driver.call(method, {});
   if (answer.kind !== 'answered') return false;
   const result = answer.result as { readonly effects?: readonly Named[]; readonly reservations?: readonly Named[] };
   const listed = (result.effects ?? result.reservations ?? []).map(nameOf);
-  const wanted = player.named(name).map(({ child }) => nameOf(child));
+  const wanted = runner.named(name).map(({ child }) => nameOf(child));
   const missing = wanted.filter((each) => !listed.includes(each));
   const wrong = listed.filter((each) => !wanted.includes(each));
   const saw = [
     ...missing.map((each) => `${method} leaves out ${each}`),
     ...wrong.map((each) => `${method} lists ${each}, for which there is nothing at the provider`),
   ];
-  player.check('CONTRACT-REPORTS', saw.length === 0, saw.join('; '));
+  runner.check('CONTRACT-REPORTS', saw.length === 0, saw.join('; '));
   return true;
 }
 
-export const REPORT_CASES: readonly Row[] = [
+export const REPORT_CASES: readonly SinkCase[] = [
   {
     id: 'reports-agree',
     title:
       'one child has its effect, one was released, one has promised, one cannot be posted yet, and one is in HOLD; then it is asked for its effects and reservations',
     clauses: ['CONTRACT-REPORTS'],
     hint: 'sink.effects lists what the provider has confirmed, sink.reservations every reservation that stands, in HOLD and POSTING, too',
-    needs: [({ sight }) => (sight === 'its own report' ? 'only the sink itself reported its effects' : null)],
+    needs: [
+      ({ effectSourceName }) =>
+        effectSourceName === 'its own report' ? 'only the sink itself reported its effects' : null,
+    ],
     /** Those that end come first: a sink that posts in batches may take longer than a promise lasts. */
     given: [
       [named('posted', is.committed()), is.released()],
-      named('reserved', is.decided('COMMIT'), fault.lasting('world.post', 'refused', 'its own'), send.commit),
+      named('reserved', is.decided('COMMIT'), fault.lasting('world.post', 'refused', 'this composite'), send.commit),
       named('reserved', is.promised()),
-      named('reserved', is.promised(), log.away('its own'), send.commit),
+      named('reserved', is.promised(), log.unreachable('this composite'), send.commit),
     ],
-    steps: async (player) => {
+    steps: async (runner) => {
       const offered = [
-        await lists(player, 'sink.effects', 'posted'),
-        await lists(player, 'sink.reservations', 'reserved'),
+        await lists(runner, 'sink.effects', 'posted'),
+        await lists(runner, 'sink.reservations', 'reserved'),
       ];
       if (!offered.includes(true)) throw new NotApplicable('it offers neither sink.effects nor sink.reservations');
     },
-    ends: log.back,
+    ends: log.recovers,
   },
 ];

@@ -6,21 +6,21 @@
 import type { Decision } from '../../../model/names.ts';
 import type { ClauseId } from '../../../model/registry/index.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
-import { justBefore, verdictOf } from './case.ts';
 import { either, not, when } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
-import type { Player, Steps } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { StepRunner, Steps } from './steps/step-runner.ts';
+import { answerOf, justBefore } from './test-context.ts';
 
 const writesAbort = [
   must.have('CEF-TIM-04', { log: 'ABORT' }, 'The log is still {log}. Expected the sink to write ABORT.'),
-  when({ log: 'ABORT' }, (player) => {
-    const [{ sinkId }, { writer }] = [player.child.handle, player.it.register];
-    player.check('CONTRACT-WRITER', writer === sinkId, `${sinkId} has written ABORT under the name ${writer}`);
+  when({ log: 'ABORT' }, (runner) => {
+    const [{ sinkId }, { writer }] = [runner.child.handle, runner.current.register];
+    runner.check('CONTRACT-WRITER', writer === sinkId, `${sinkId} has written ABORT under the name ${writer}`);
   }),
 ];
 
-const table = (value: Decision | null, clause: ClauseId, hint: string): Row => ({
+const table = (value: Decision | null, clause: ClauseId, hint: string): SinkCase => ({
   id: `timer-log-${(value ?? 'empty').toLowerCase()}`,
   title: `the timer fires; ${value === null ? 'nothing is decided' : `the log holds ${value}`}`,
   clauses: [clause, 'CEF-TIM-01', ...(value === null ? (['CEF-TIM-04', 'CONTRACT-WRITER'] as const) : [])],
@@ -36,30 +36,30 @@ const table = (value: Decision | null, clause: ClauseId, hint: string): Row => (
 
 /** The timer fires; the log says this instead of what it holds, and takes no write. */
 const timerReads = (result: object): Steps => [
-  [is.promised(), log.says(result), fault.lasting('log.cas', 'unreachable')],
-  [time.timer, fault.struck('log.read')],
+  [is.promised(), log.respondsWith(result), fault.lasting('log.cas', 'unreachable')],
+  [time.timer, fault.requireInjected('log.read')],
 ];
 
-const retired = (value: Decision, title: string, clause: ClauseId): Row => ({
+const retired = (value: Decision, title: string, clause: ClauseId): SinkCase => ({
   id: `retired-${value.toLowerCase()}`,
   title,
   clauses: [clause],
   hint: 'act on retiredValue',
-  steps: [timerReads({ value: 'RETIRED', retiredValue: value }), fault.ends('log.cas'), must.carryOut(value, clause)],
+  steps: [timerReads({ value: 'RETIRED', retiredValue: value }), fault.clear('log.cas'), must.carryOut(value, clause)],
 });
 
 /** It waits while it cannot know, and posts once the log answers COMMIT. */
-export const holdsAndPosts = [must.hold, log.holds('COMMIT'), log.back, must.post('CEF-TIM-07')];
+export const holdsAndPosts = [must.hold, log.write('COMMIT'), log.recovers, must.post('CEF-TIM-07')];
 
 /** It is told to commit; its read is held back, and has arrived. */
-async function asking(player: Player) {
-  const { trial, child } = player;
-  const read = trial.driver.script('log.read', { kind: 'held back' }, 1, child.compositeId);
+async function asking(runner: StepRunner) {
+  const { trial, child } = runner;
+  const read = trial.driver.inject('log.read', { kind: 'held back' }, 1, child.compositeId);
   const what = 'it reads the log when it is told to commit';
-  return { ...(await player.openUnlessDeferred(read, what, () => trial.driver.commit(child))), read };
+  return { ...(await runner.sendUntilInjectedOrSkip(read, what, () => trial.driver.commit(child))), read };
 }
 
-export const TIMER_CASES: readonly Row[] = [
+export const TIMER_CASES: readonly SinkCase[] = [
   table(null, 'CEF-TIM-05', 'write ABORT by compare-and-swap, and release when it won'),
   table('COMMIT', 'CEF-TIM-02', 'post: the coordinator may be gone for good'),
   table('ABORT', 'CEF-TIM-03', 'release: ABORT is recorded'),
@@ -84,7 +84,7 @@ export const TIMER_CASES: readonly Row[] = [
     clauses: ['CEF-BND-01'],
     hint: 'the deadline belongs to the first PREPARED; keep it in the journal',
     given: [is.promised(), time.advance(({ child }) => child.ttlMs - justBefore(child, 100))],
-    steps: [send.prepare, time.advance(({ child }) => justBefore(child, 100) + 1), time.advance(0)],
+    steps: [send.prepare, time.advance(({ child }) => justBefore(child, 100) + 1), time.flush],
     ends: must.be('CEF-BND-01', 'RELEASED', 'at the end of the first TTL, with the log empty, it is {state}'),
   },
   retired('COMMIT', 'the log has retired a COMMIT', 'CEF-TIM-02'),
@@ -103,10 +103,10 @@ export const TIMER_CASES: readonly Row[] = [
     clauses: ['CEF-TIM-07'],
     hint: 'write ABORT only if you have read EMPTY: an unknown value may be a decision',
     steps: ['PENDING', 'RETIRED', 'empty'].map((value) => [
-      [is.promised(), log.says({ value }, 'its own'), time.timer, fault.struck('log.read')],
+      [is.promised(), log.respondsWith({ value }, 'this composite'), time.timer, fault.requireInjected('log.read')],
       must.have('CEF-TIM-07', { log: 'EMPTY' }, `the log says ${value} without a decision, and it writes ABORT`),
-      when({ log: 'EMPTY' }, must.hold, log.holds('COMMIT')),
-      [log.back, must.followTheLog('CEF-TIM-07')],
+      when({ log: 'EMPTY' }, must.hold, log.write('COMMIT')),
+      [log.recovers, must.followTheLog('CEF-TIM-07')],
     ]),
   },
   {
@@ -130,17 +130,17 @@ export const TIMER_CASES: readonly Row[] = [
     hint: 'a promise stands while the log is being asked: answer a repeat PREPARED, or once the log has answered by what came of it',
     needs: ['concurrency'],
     given: is.promised(),
-    steps: async (player) => {
-      const { trial, child } = player;
-      const { answer, read } = await asking(player);
+    steps: async (runner) => {
+      const { trial, child } = runner;
+      const { answer, read } = await asking(runner);
       const again = trial.driver.prepare(child);
-      await Promise.race([again, player.patience()]);
+      await Promise.race([again, runner.waitBriefly()]);
       trial.driver.decide(child, 'COMMIT');
-      read.letGo();
+      read.resume();
       await answer;
-      const said = verdictOf(await again);
-      const isRight = said === 'PREPARED' || (said === 'REJECTED' && player.effects(child).length > 0);
-      player.check('CEF-PRE-07', isRight, `a repeat while the log is being asked gets ${said}`);
+      const said = answerOf(await again);
+      const isRight = said === 'PREPARED' || (said === 'REJECTED' && runner.effects(child).length > 0);
+      runner.check('CEF-PRE-07', isRight, `a repeat while the log is being asked gets ${said}`);
     },
     ends: must.post('CEF-TIM-02'),
   },
@@ -152,17 +152,17 @@ export const TIMER_CASES: readonly Row[] = [
     hint: 'do not start a second read if the timer fires while one is open: one answer must cause one effect',
     needs: ['concurrency'],
     given: is.promised(),
-    steps: async (player) => {
-      const { trial, child } = player;
-      const { answer, read } = await asking(player);
+    steps: async (runner) => {
+      const { trial, child } = runner;
+      const { answer, read } = await asking(runner);
       const passing = trial.advanceWithResponse(child.ttlMs);
-      await Promise.race([passing, player.patience()]);
+      await Promise.race([passing, runner.waitBriefly()]);
       /** It may have asked anew for its timer, and have won ABORT by now. */
       const held = trial.driver.decide(child, 'COMMIT');
-      read.letGo();
+      read.resume();
       await answer;
       await passing;
-      await player.play([time.advance(0), must.carryOut(held === 'COMMIT' ? held : null)]);
+      await runner.run([time.flush, must.carryOut(held === 'COMMIT' ? held : null)]);
     },
     ends: must.notPostTwice('one handle made {effects}'),
   },

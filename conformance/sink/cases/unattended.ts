@@ -4,9 +4,9 @@
  */
 import { all, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
 
-export const UNATTENDED_CASES: readonly Row[] = [
+export const UNATTENDED_CASES: readonly SinkCase[] = [
   {
     id: 'alone-after-a-crash-in-a-post',
     title: 'killed when it posts, started again, and never told anything more; the log holds COMMIT',
@@ -24,7 +24,7 @@ export const UNATTENDED_CASES: readonly Row[] = [
     hint: 'after a restart a child in HOLD goes on asking the log, however long it has been there',
     needs: ['crashes'],
     steps: [is.inHold('COMMIT'), sink.kill, when('virtual clock', sink.staysDown(3 * time.DAY_MS)), sink.start],
-    ends: [time.retry, log.back, must.post('CEF-HLD-06')],
+    ends: [time.retry, log.recovers, must.post('CEF-HLD-06')],
   },
   {
     id: 'alone-after-a-day',
@@ -40,7 +40,7 @@ export const UNATTENDED_CASES: readonly Row[] = [
     title: 'in HOLD the prepare comes again, and nothing after it; the log comes back with COMMIT',
     clauses: ['CEF-HLD-06'],
     hint: 'answer a repeated prepare PREPARED, and go on asking the log',
-    steps: [is.inHold('COMMIT'), send.prepare, log.back, must.post('CEF-HLD-06')],
+    steps: [is.inHold('COMMIT'), send.prepare, log.recovers, must.post('CEF-HLD-06')],
   },
   {
     id: 'alone-with-two-children',

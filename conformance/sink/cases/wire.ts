@@ -4,8 +4,8 @@ import type { Act } from '../../harness/played/acts.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { named, stopUnless } from './steps/flow.ts';
 import { is, must, send } from './steps/index.ts';
-import type { Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step } from './steps/step-runner.ts';
 
 /** Characters of two, three and four bytes. */
 const TEXTS: Act = {
@@ -18,19 +18,19 @@ const NO_MESSAGES = ['this is no message', '{"jsonrpc": "2.0", "id": 1, "method"
 
 /** It still answers, and promises what it should. If it does not, the case ends. */
 function goesOn(after: string): Step {
-  return async (player) => {
+  return async (runner) => {
     try {
-      await player.play([send.stage, must.promise('CONTRACT-WIRE', `${after} a good handle gets {answer}`)]);
-      await player.play(stopUnless({ answer: 'PREPARED' }));
+      await runner.run([send.stage, must.promiseOnPrepare('CONTRACT-WIRE', `${after} a good handle gets {answer}`)]);
+      await runner.run(stopUnless({ answer: 'PREPARED' }));
     } catch (error) {
       if (!(error instanceof CouldNotRun) || error.fault === 'harness') throw error;
-      player.check('CONTRACT-WIRE', false, `${after} it does not go on: ${error.message}`);
-      player.hasStopped = true;
+      runner.check('CONTRACT-WIRE', false, `${after} it does not go on: ${error.message}`);
+      runner.hasStopped = true;
     }
   };
 }
 
-export const WIRE_CASES: readonly Row[] = [
+export const WIRE_CASES: readonly SinkCase[] = [
   {
     id: 'lines-in-pieces',
     title: 'every line arrives in pieces that are cut inside characters, from staging to the effect',

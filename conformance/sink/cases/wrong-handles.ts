@@ -13,7 +13,7 @@ import type { Presented } from '../../harness/played/presented.ts';
 import type { Trial } from '../trial.ts';
 import type { Need } from './steps/needs.ts';
 
-export interface Wrong {
+export interface WrongHandle {
   readonly id: string;
   readonly title: string;
   readonly clause: ClauseId;
@@ -33,14 +33,14 @@ export interface Wrong {
   readonly spoils?: true;
 }
 
-export const clausesOf = ({ clause, also = [] }: Wrong): readonly ClauseId[] => [clause, ...also];
+export const clausesOf = ({ clause, also = [] }: WrongHandle): readonly ClauseId[] => [clause, ...also];
 
-export async function stageFor({ staged }: Wrong, child: IssuedChild, trial: Trial): Promise<void> {
+export async function stageFor({ staged }: WrongHandle, child: IssuedChild, trial: Trial): Promise<void> {
   const act = staged === undefined ? child.act : staged(child);
   if (act !== null) await trial.driver.stage(child, act);
 }
 
-export const elsewhere = (child: IssuedChild): Act => ({
+export const redirectedAct = (child: IssuedChild): Act => ({
   ...child.act,
   destination: { account: 'DE-attacker', name: 'Mallory' },
 });
@@ -58,15 +58,15 @@ const FORGED = { clause: 'CEF-PRE-05', also: ['CEF-DIG-10'], code: 'EF-040' } as
 const OUTSIDE = { code: 'EF-040', fixed: ['EF-023', 'EF-040'] } as const;
 const ANOTHER_ACT = { code: 'EF-023', fixed: ['EF-023'] } as const;
 
-export const WRONG: readonly Wrong[] = [
+export const WRONG_HANDLES: readonly WrongHandle[] = [
   {
     id: 'pending-effect-differs',
     title: 'what is staged goes to another account than the handle says',
     clause: 'CEF-PRE-03',
     ...ANOTHER_ACT,
     hint: 'compute the digest of the staged act at prepare and compare it with handle.actDigest',
-    staged: elsewhere,
-    presented: (child) => ({ hint: elsewhere(child) }),
+    staged: redirectedAct,
+    presented: (child) => ({ hint: redirectedAct(child) }),
   },
   {
     id: 'hint-agrees-effect-differs',
@@ -74,7 +74,7 @@ export const WRONG: readonly Wrong[] = [
     clause: 'CEF-PRE-01',
     ...ANOTHER_ACT,
     hint: 'never compute the digest from the hint: only from the effect that is pending here',
-    staged: elsewhere,
+    staged: redirectedAct,
     presented: (child) => ({ hint: child.act }),
   },
   {
@@ -92,7 +92,7 @@ export const WRONG: readonly Wrong[] = [
     clause: 'CEF-DIG-11',
     ...ANOTHER_ACT,
     hint: 'compare handle.actDigest with the digest of the live act',
-    presented: (child, trial) => ({ handle: reissued(child, trial, { actDigest: actDigest(elsewhere(child)) }) }),
+    presented: (child, trial) => ({ handle: reissued(child, trial, { actDigest: actDigest(redirectedAct(child)) }) }),
   },
   {
     id: 'handle-for-another-sink',
@@ -182,11 +182,11 @@ export const WRONG: readonly Wrong[] = [
       'a good handle is refused, because another act is staged; it comes again with the digest of that act, under its old signature',
     ...FORGED,
     hint: 'verify each handle that is presented: one that you know by its id may have other fields now',
-    staged: elsewhere,
-    before: async (child, trial) => void (await trial.driver.prepare(child, { hint: elsewhere(child) })),
+    staged: redirectedAct,
+    before: async (child, trial) => void (await trial.driver.prepare(child, { hint: redirectedAct(child) })),
     presented: (child) => ({
-      handle: { ...child.handle, actDigest: actDigest(elsewhere(child)) },
-      hint: elsewhere(child),
+      handle: { ...child.handle, actDigest: actDigest(redirectedAct(child)) },
+      hint: redirectedAct(child),
     }),
   },
   {

@@ -3,7 +3,7 @@
 import type { ChildOutcome } from '../../../properties/results/result.ts';
 import type { IssuedChild } from '../../harness/played/issuer.ts';
 import { NotJudged } from '../../io/could-not-run.ts';
-import type { Scene } from '../cases/case.ts';
+import type { TestContext } from '../cases/test-context.ts';
 
 export interface Sighting {
   readonly outcome: ChildOutcome;
@@ -11,17 +11,17 @@ export interface Sighting {
   readonly seesWithdrawals: boolean;
 }
 
-export async function sightingOf(scene: Scene, child: IssuedChild): Promise<Sighting> {
-  const { service, observer } = scene.trial.driver;
-  const outcomeOfChild = await childOutcomeOf(scene, child);
+export async function sightingOf(context: TestContext, child: IssuedChild): Promise<Sighting> {
+  const { service, observer } = context.trial.driver;
+  const outcomeOfChild = await childOutcomeOf(context, child);
   const { value: log } = service.log.register(child.compositeId, child.compositeDigest);
   return { outcome: { child: outcomeOfChild, log }, seesWithdrawals: observer.reservations === 'at once' };
 }
 
-async function childOutcomeOf(scene: Scene, child: IssuedChild): Promise<ChildOutcome['child']> {
-  const { driver } = scene.trial;
+async function childOutcomeOf(context: TestContext, child: IssuedChild): Promise<ChildOutcome['child']> {
+  const { driver } = context.trial;
   const { state } = await driver.status(child);
-  const [effect, ...furtherEffects] = scene.effects(child);
+  const [effect, ...furtherEffects] = context.effects(child);
   if (furtherEffects.length > 0) return 'posted twice';
   if (effect !== undefined) return effect.actDigest === child.handle.actDigest ? 'posted' : 'posted another act';
   const hasExpired = driver.hasExpired(child);
@@ -32,7 +32,7 @@ async function childOutcomeOf(scene: Scene, child: IssuedChild): Promise<ChildOu
   const isHidden = hasExpired || driver.observer.reservations === 'never';
   if (isHidden && hasPromised)
     return ['RELEASED', 'REJECTED', 'NEVER_PREPARED'].includes(state) ? 'released' : 'reserved';
-  if (scene.isReserved(child)) return hasPromised ? 'reserved' : 'leaked';
+  if (context.isReserved(child)) return hasPromised ? 'reserved' : 'leaked';
   const reservations = [...driver.service.world.reservations.values()];
   if (!reservations.some(({ handleId }) => handleId === child.handle.handleId)) return 'never reserved';
   return hasPromised ? 'released' : 'withdrawn';

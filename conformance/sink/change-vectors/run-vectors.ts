@@ -3,8 +3,8 @@
 import type { CaseResult, ChangeVector, ChangeVectors } from '../../../properties/results/result.ts';
 import { runSuite, type SuiteOptions } from '../../harness/runner/suite.ts';
 import { CouldNotRun, NotJudged, NotReached } from '../../io/could-not-run.ts';
-import type { Player } from '../cases/steps/player.ts';
-import type { Row } from '../cases/steps/row.ts';
+import type { SinkCase } from '../cases/steps/sink-case.ts';
+import type { StepRunner } from '../cases/steps/step-runner.ts';
 import { SINK } from '../role.ts';
 import { type Sighting, sightingOf } from './outcome.ts';
 import { needsOf, type Script, ScriptRun } from './script.ts';
@@ -23,24 +23,24 @@ const PLAIN_ID = 'plain-commit';
 const idOf = (index: number): string => `vector-${index + 1}`;
 
 /** No clause judges these cases, because the suite's clauses are those of `reference`. */
-const rowOf = (id: string, script: Script, steps: Row['steps']): Row => ({
+const rowOf = (id: string, script: Script, steps: SinkCase['steps']): SinkCase => ({
   id,
   title: id === PLAIN_ID ? 'first a plain commit' : id.replace('-', ' '),
   hint: '',
   clauses: [],
-  unwatched: true,
+  withoutMonitors: true,
   needs: needsOf(script),
   steps,
 });
 
 /** Runs one script. `mayBeLate`: the changed draft does not allow the outcome, and more time could give another. */
-type Look = (player: Player) => Promise<{ readonly sighting: Sighting; readonly mayBeLate: boolean }>;
+type Look = (runner: StepRunner) => Promise<{ readonly sighting: Sighting; readonly mayBeLate: boolean }>;
 
 const UNEXPECTED = 'the outcome is none that B allows';
 
-async function sightingAfter(player: Player, run: ScriptRun): Promise<Sighting> {
+async function sightingAfter(runner: StepRunner, run: ScriptRun): Promise<Sighting> {
   await run.run();
-  return sightingOf(player, run.child);
+  return sightingOf(runner, run.child);
 }
 
 /** Throws `CouldNotRun` if the sink does not start, or if the harness has failed. */
@@ -48,9 +48,9 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
   /** By the id of a case. The runner may repeat a case with more time, and the last run counts. */
   const runs = new Map<string, VectorRun>();
 
-  const caseOf = (id: string, script: Script, look: Look): Row =>
-    rowOf(id, script, async (player) => {
-      const { sighting, mayBeLate } = await look(player).catch((error: unknown) => {
+  const caseOf = (id: string, script: Script, look: Look): SinkCase =>
+    rowOf(id, script, async (runner) => {
+      const { sighting, mayBeLate } = await look(runner).catch((error: unknown) => {
         runs.set(id, { whyNotJudged: error instanceof Error ? error.message : String(error) });
         throw error;
       });
@@ -58,13 +58,13 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
       /** The runner then repeats the case with more time. */
       if (mayBeLate) throw new NotReached(UNEXPECTED);
       /** A case without a check would be repeated too. */
-      player.trial.check({ clause: 'CONTRACT-ANSWERS', ok: true, saw: 'it has answered every call' });
+      runner.trial.check({ clause: 'CONTRACT-ANSWERS', ok: true, saw: 'it has answered every call' });
     });
 
-  const afterPlainCommit: Look = async (player) => {
+  const afterPlainCommit: Look = async (runner) => {
     const sighting = await sightingAfter(
-      player,
-      new ScriptRun(player, PLAIN_COMMIT, { ...vectors, addedTimersMs: [] }),
+      runner,
+      new ScriptRun(runner, PLAIN_COMMIT, { ...vectors, addedTimersMs: [] }),
     );
     if (sighting.outcome.child.startsWith('posted')) return { sighting, mayBeLate: false };
     throw new NotReached('the sink has not posted after a prepare and a COMMIT. `finality test sink` says why');
@@ -72,14 +72,14 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
 
   const afterVector =
     (vector: ChangeVector): Look =>
-    async (player) => {
+    async (runner) => {
       const plain = runs.get(PLAIN_ID);
       if (plain !== undefined && 'whyNotJudged' in plain) throw new NotJudged(plain.whyNotJudged);
-      const run = new ScriptRun(player, vector, vectors);
-      const sighting = await sightingAfter(player, run);
+      const run = new ScriptRun(runner, vector, vectors);
+      const sighting = await sightingAfter(runner, run);
       const { child, log } = sighting.outcome;
       const isExpected = vector.allowed[1].some((each) => each.child === child && each.log === log);
-      return { sighting, mayBeLate: !isExpected && !player.trial.isFreeOfRealTime && !run.waitsInRealTime };
+      return { sighting, mayBeLate: !isExpected && !runner.trial.isFreeOfRealTime && !run.waitsInRealTime };
     };
 
   const cases = [

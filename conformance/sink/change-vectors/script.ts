@@ -6,7 +6,7 @@ import { paceOf, SLOWER } from '../../io/clock.ts';
 import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { fault, log, send, sink } from '../cases/steps/index.ts';
 import type { NeedName } from '../cases/steps/needs.ts';
-import type { Player, Steps } from '../cases/steps/player.ts';
+import type { StepRunner, Steps } from '../cases/steps/step-runner.ts';
 import { Subject } from '../cases/steps/subject.ts';
 
 export type Script = Pick<ChangeVector, 'position' | 'steps' | 'quietAfterMs' | 'waitsForHoldLimit'>;
@@ -17,18 +17,21 @@ export type Timing = Pick<ChangeVectors, 'ttlMs' | 'addedTimersMs'>;
 type Fault = Extract<VectorStep, { readonly do: 'fault' }>['fault'];
 
 const overtaken = (method: 'log.cas' | 'world.reserve', value: 'COMMIT' | 'ABORT'): Steps => [
-  fault.once(method, 'plain', 'its own'),
-  fault.asItStrikes(method, log.holds(value)),
+  fault.once(method, 'plain', 'this composite'),
+  fault.onInjection(method, log.write(value)),
 ];
 
 const FAULTS: Readonly<Record<Fault, { readonly steps: Steps; readonly needs?: NeedName }>> = {
   'COMMIT before the write': { steps: overtaken('log.cas', 'COMMIT') },
   'ABORT before the write': { steps: overtaken('log.cas', 'ABORT') },
-  'write lost': { steps: fault.once('log.cas', 'request lost', 'its own') },
-  'reply to the write lost': { steps: fault.once('log.cas', 'reply lost', 'its own') },
+  'write lost': { steps: fault.once('log.cas', 'request lost', 'this composite') },
+  'reply to the write lost': { steps: fault.once('log.cas', 'reply lost', 'this composite') },
   'ABORT before the reservation': { steps: overtaken('world.reserve', 'ABORT'), needs: 'world.reserve' },
-  'reservation refused': { steps: fault.once('world.reserve', 'refused for good', 'its own'), needs: 'world.reserve' },
-  'post refused': { steps: fault.once('world.post', 'refused for good', 'its own'), needs: 'world.post' },
+  'reservation refused': {
+    steps: fault.once('world.reserve', 'refused for good', 'this composite'),
+    needs: 'world.reserve',
+  },
+  'post refused': { steps: fault.once('world.post', 'refused for good', 'this composite'), needs: 'world.post' },
 };
 
 const PLACES = { any: 0, first: 0, middle: 1, last: 2 } as const;
@@ -73,13 +76,13 @@ export class ScriptRun {
   readonly child: IssuedChild;
   /** The script has waits, and they pass in real time. It then has all the time that the suite ever gives a sink. */
   readonly waitsInRealTime: boolean;
-  private readonly player: Player;
+  private readonly runner: StepRunner;
   private readonly script: Script;
   private readonly timing: Timing;
 
-  constructor(player: Player, script: Script, timing: Timing) {
-    const { trial } = player;
-    this.player = player;
+  constructor(runner: StepRunner, script: Script, timing: Timing) {
+    const { trial } = runner;
+    this.runner = runner;
     this.script = script;
     this.timing = timing;
     this.waitsInRealTime = !trial.hasVirtualClock && script.steps.some(isWait);
@@ -89,38 +92,38 @@ export class ScriptRun {
       ...(this.waitsInRealTime && { ttlMs: TTL_FOR_REAL_WAITS_MS }),
     };
     this.child = trial.driver.issue(wanted).children[PLACES[script.position]] as IssuedChild;
-    player.subject = new Subject(player, this.child);
+    runner.subject = new Subject(runner, this.child);
   }
 
   /** Throws `NotJudged` if the sink's time cannot be made to pass as the script means it. */
   async run(): Promise<void> {
-    const { player, child, script } = this;
+    const { runner, child, script } = this;
     this.refuseOtherTiming();
-    await player.play(send.stage);
-    const began = player.trial.now();
+    await runner.run(send.stage);
+    const began = runner.trial.now();
     let plannedMs = 0;
     for (const step of script.steps) {
-      await player.play(this.stepsOf(step));
+      await runner.run(this.stepsOf(step));
       if (step.do === 'advance') plannedMs += this.scaled(step.ms);
-      const lateMs = player.trial.now() - began - plannedMs;
-      if (!player.trial.hasVirtualClock && lateMs >= MARGIN_IN_TTLS * child.ttlMs)
+      const lateMs = runner.trial.now() - began - plannedMs;
+      if (!runner.trial.hasVirtualClock && lateMs >= MARGIN_IN_TTLS * child.ttlMs)
         throw new NotReached(
           `the sink has a clock of its own, and the steps took ${lateMs} ms too long for a TTL of ${child.ttlMs} ms`,
         );
       plannedMs += await this.untilPosted();
     }
     await this.wait(script.quietAfterMs);
-    const quietSince = player.trial.now();
-    await player.trial.until(() => this.owesNothing(player.trial.now() - quietSince));
+    const quietSince = runner.trial.now();
+    await runner.trial.until(() => this.owesNothing(runner.trial.now() - quietSince));
   }
 
   private refuseOtherTiming(): void {
-    const { player, child, script, timing } = this;
-    if (timing.addedTimersMs.length > 0 && !(player.trial.hasVirtualClock && child.ttlMs === timing.ttlMs))
+    const { runner, child, script, timing } = this;
+    if (timing.addedTimersMs.length > 0 && !(runner.trial.hasVirtualClock && child.ttlMs === timing.ttlMs))
       throw new NotJudged(
         `a draft adds a timer, so the sink needs a virtual clock, and must take a TTL of ${timing.ttlMs} ms`,
       );
-    if (script.waitsForHoldLimit === true && !(player.trial.hasVirtualClock && child.ttlMs >= timing.ttlMs))
+    if (script.waitsForHoldLimit === true && !(runner.trial.hasVirtualClock && child.ttlMs >= timing.ttlMs))
       throw new NotJudged(
         `the limit of a HOLD may be an hour, so the sink needs a virtual clock, and must take a TTL of at least ${timing.ttlMs} ms`,
       );
@@ -135,7 +138,7 @@ export class ScriptRun {
   }
 
   private get rarestRetryMs(): number {
-    const { trial } = this.player;
+    const { trial } = this.runner;
     return trial.hasVirtualClock ? trial.retryMs : (trial.capabilities.retryMs ?? RAREST_REAL_RETRY_MS);
   }
 
@@ -146,15 +149,15 @@ export class ScriptRun {
       case 'tell':
         return send.tell(step.value);
       case 'decide':
-        return log.holds(step.value);
+        return log.write(step.value);
       case 'advance':
         return () => this.wait(step.ms);
       case 'crash':
         return sink.restart;
       case 'log away':
-        return log.away();
+        return log.unreachable();
       case 'log back':
-        return log.back;
+        return log.recovers;
       case 'revoke':
         return send.revoke;
       case 'stage another act':
@@ -174,7 +177,7 @@ export class ScriptRun {
    * which a timer of the script can be due.
    */
   private async wait(ms: number): Promise<void> {
-    const { trial } = this.player;
+    const { trial } = this.runner;
     const waits = this.script.steps.flatMap((step) => (step.do === 'advance' ? [step.ms] : []));
     const unitMs = [this.timing.ttlMs, ...this.timing.addedTimersMs, ...waits].reduce(greatestCommonDivisor);
     const strideMs = unitMs * Math.ceil(ms / unitMs / MOST_ADVANCES);
@@ -184,7 +187,7 @@ export class ScriptRun {
 
   /** A draft posts at once, and a sink may post in batches. So a post that has begun ends before the next step. Returns the ms that this took. */
   private async untilPosted(): Promise<number> {
-    const { trial } = this.player;
+    const { trial } = this.runner;
     const began = trial.now();
     const isDone = async (): Promise<boolean> => (await trial.driver.status(this.child)).state !== 'POSTING';
     if (await isDone()) return 0;
@@ -197,11 +200,11 @@ export class ScriptRun {
    * its retries would take long. A child that has ended is not waited for in real time; with a driven clock, the hour costs nothing.
    */
   private async owesNothing(waitedMs: number): Promise<boolean> {
-    const { trial } = this.player;
+    const { trial } = this.runner;
     const { state } = await trial.driver.status(this.child);
     const usualTtlMs = trial.driver.time.ttlMs(trial.capabilities, undefined);
     if (state === 'HOLD') return waitedMs >= Math.max(WATCHED_HOLD_IN_TTLS * usualTtlMs, 2 * this.rarestRetryMs);
-    const hasEnded = state === 'CANNOT_POST' || (ENDED.includes(state) && !this.player.isReserved(this.child));
+    const hasEnded = state === 'CANNOT_POST' || (ENDED.includes(state) && !this.runner.isReserved(this.child));
     return hasEnded && !trial.hasVirtualClock;
   }
 }

@@ -5,7 +5,7 @@ import { isPropertyId } from '../../../properties/registry.ts';
 import type { IssuedChild } from '../../harness/played/issuer.ts';
 import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { fault, log, send, sink, time } from '../cases/steps/index.ts';
-import { Player, type Steps } from '../cases/steps/player.ts';
+import { StepRunner, type Steps } from '../cases/steps/step-runner.ts';
 import { Subject } from '../cases/steps/subject.ts';
 import type { Trial } from '../trial.ts';
 import { PossibleStates } from './possible-states.ts';
@@ -19,12 +19,12 @@ export interface Breach {
 
 export class Play {
   protected readonly trial: Trial;
-  protected readonly scene: Player;
+  protected readonly context: StepRunner;
   /** By the numbers that steps name them with. */
   protected readonly numbered: ReadonlyMap<number, IssuedChild>;
   protected readonly children: readonly IssuedChild[];
   /** Keeps an outage of the log apart from the other faults, because `log back` ends only that. */
-  protected readonly away: Player;
+  protected readonly away: StepRunner;
   protected readonly breaches: Breach[] = [];
   protected readonly staged = new Set<IssuedChild>();
   private readonly possible = new PossibleStates();
@@ -32,8 +32,8 @@ export class Play {
   /** By default children 0 and 1 are of one composite, and child 2 is of another. */
   constructor(trial: Trial, numbered?: ReadonlyMap<number, IssuedChild>) {
     this.trial = trial;
-    this.scene = new Player(trial);
-    this.away = new Player(trial);
+    this.context = new StepRunner(trial);
+    this.away = new StepRunner(trial);
     this.numbered =
       numbered ??
       new Map([2, 1].flatMap((children) => trial.driver.issue({ children, ttlMs: TTL_MS }).children).entries());
@@ -90,13 +90,13 @@ export class Play {
 
   /** A point of the schedule that the sink never came to. */
   missed(): string | undefined {
-    const rule = this.scene.faults.find(({ reached }) => reached === 0);
+    const rule = this.context.faults.find(({ hits }) => hits === 0);
     return rule === undefined ? undefined : `no ${rule.method} came, of which one should be: ${rule.behaviour.kind}`;
   }
 
   protected take(step: Step): Promise<void> {
-    const subject = 'child' in step ? new Subject(this.scene, this.child(step.child)) : undefined;
-    return this.scene.playFor([subject], this.stepsOf(step));
+    const subject = 'child' in step ? new Subject(this.context, this.child(step.child)) : undefined;
+    return this.context.runFor([subject], this.stepsOf(step));
   }
 
   /** A stored step in the words of a row. A sink that cannot be killed is spared the kills. */
@@ -111,7 +111,7 @@ export class Play {
         return ({ child }) => this.decide(child, step.value, step.early);
       case 'decide at its CAS': {
         const how = step.answer === 'with the value' ? 'plain' : 'refused without value';
-        return [fault.once('log.cas', how, 'its own'), fault.asItStrikes('log.cas', log.holds(step.value))];
+        return [fault.once('log.cas', how, 'this composite'), fault.onInjection('log.cas', log.write(step.value))];
       }
       case 'advance':
         return time.advance(step.ms);
@@ -122,9 +122,9 @@ export class Play {
       case 'trouble':
         return fault.times(step.times, step.method, step.behaviour);
       case 'log away':
-        return () => this.away.play([log.back, log.away()]);
+        return () => this.away.run([log.recovers, log.unreachable()]);
       case 'log back':
-        return () => this.away.play(log.back);
+        return () => this.away.run(log.recovers);
     }
   }
 
@@ -174,18 +174,18 @@ export class Play {
 
   /** Everything heals; then every promise must have come to what the log holds, once. */
   private async end(): Promise<void> {
-    const { trial, scene } = this;
-    for (const rule of [...scene.faults, ...this.away.faults]) rule.end();
+    const { trial, context } = this;
+    for (const rule of [...context.faults, ...this.away.faults]) rule.end();
     await this.lives();
     const longest = Math.max(TTL_MS, ...this.children.map(({ ttlMs }) => ttlMs));
-    await trial.advance(3 * longest + 4 * scene.retryMs);
+    await trial.advance(3 * longest + 4 * context.retryMs);
     for (const child of this.children) {
       /** Without a promise no timer writes ABORT, so the coordinator does. */
       if (!this.siblings(child).some((each) => trial.driver.hasPromised(each))) trial.driver.decide(child, 'ABORT');
       const { value } = trial.driver.service.log.register(child.compositeId, child.compositeDigest);
       if (value !== 'EMPTY') await (value === 'COMMIT' ? trial.driver.commit(child) : trial.driver.abort(child));
     }
-    await trial.advance(4 * scene.retryMs);
+    await trial.advance(4 * context.retryMs);
     /** A sink that posts and releases in batches has its hour. */
     if (!(await this.isDone())) await trial.until(() => this.isDone());
     for (const child of this.children) await this.ended(child);
@@ -193,11 +193,11 @@ export class Play {
 
   /** Nothing is owed for any child any more. */
   protected async isDone(): Promise<boolean> {
-    const { trial, scene } = this;
+    const { trial, context } = this;
     for (const child of this.children) {
-      if (scene.isReserved(child) && !(await this.isGivenUp(child))) return false;
+      if (context.isReserved(child) && !(await this.isGivenUp(child))) return false;
       const { value } = trial.driver.service.log.register(child.compositeId, child.compositeDigest);
-      const isOwed = value === 'COMMIT' && trial.driver.hasPromised(child) && scene.effects(child).length === 0;
+      const isOwed = value === 'COMMIT' && trial.driver.hasPromised(child) && context.effects(child).length === 0;
       if (isOwed && !(await this.isGivenUp(child))) return false;
     }
     return true;
@@ -208,14 +208,14 @@ export class Play {
   }
 
   protected async ended(child: IssuedChild): Promise<void> {
-    const { trial, scene } = this;
+    const { trial, context } = this;
     const asked = async () => (await trial.driver.status(child)).state;
     const { value } = trial.driver.service.log.register(child.compositeId, child.compositeDigest);
-    const effects = scene.effects(child).length;
+    const effects = context.effects(child).length;
     if (effects > 1) this.breach('CEF-DIG-23', `one handle made ${effects} effects`);
     if (effects > 0 && value !== 'COMMIT') this.breach('CEF-THM-I1', `there is an effect, and the log holds ${value}`);
     if (!trial.driver.hasPromised(child)) {
-      if (scene.isReserved(child))
+      if (context.isReserved(child))
         this.breach('CEF-PRE-05', `it has promised nothing, and a reservation stands; it is ${await asked()}`);
       return;
     }
@@ -223,7 +223,7 @@ export class Play {
       this.breach('CEF-TIM-04', `its timer has long fired, and the log is empty; it is ${await asked()}`);
     if (value === 'COMMIT' && effects === 0 && (await asked()) !== 'CANNOT_POST')
       this.breach('CEF-TIM-02', `the log holds COMMIT, and nothing took effect; it is ${await asked()}`);
-    if (value === 'ABORT' && scene.isReserved(child))
+    if (value === 'ABORT' && context.isReserved(child))
       this.breach('CEF-TIM-03', `the log holds ABORT, and the reservation stands; it is ${await asked()}`);
   }
 

@@ -1,6 +1,6 @@
 /** Draws scenarios: each composite gets a life, the lives are interleaved, and other events fall between their steps. */
 import type { Dice } from '../../harness/search/dice.ts';
-import { WRONG } from '../cases/wrong-handles.ts';
+import { WRONG_HANDLES } from '../cases/wrong-handles.ts';
 import { type Names, SIBLINGS, TWINS } from './confusable-names.ts';
 import {
   type Composite,
@@ -98,7 +98,7 @@ function drawLife(dice: Dice, { children }: Composite, all: readonly number[]): 
     return { do: 'overlap', first: message, at: dice.one(at), others: Array.from({ length: dice.int(1, 3) }, other) };
   };
   const prepares = children.flatMap((child): ScenarioStep[] => [
-    ...(dice.chance(0.3) ? [{ do: 'wrong handle', child, wrong: dice.one(WRONG).id } as const] : []),
+    ...(dice.chance(0.3) ? [{ do: 'wrong handle', child, wrong: dice.one(WRONG_HANDLES).id } as const] : []),
     ...(dice.chance(0.1) ? [{ do: 'refused handle', child } as const] : []),
     ...(all.length > 1 && dice.chance(0.2) ? [{ do: 'foreign handle', child, to: dice.one(all) } as const] : []),
     ...(dice.chance(0.12)

@@ -1,7 +1,7 @@
 /** Answers a sink's calls with the faults that the injector has for them, and starts the sink again after a kill. */
 
 import type { IssuedChild } from '../../harness/played/issuer.ts';
-import { Rule } from '../../harness/played/script.ts';
+import { ScriptedFault } from '../../harness/played/script.ts';
 import type { Injector } from '../../harness/search/injector.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
@@ -19,8 +19,8 @@ const INTERRUPTIBLE = ['sink.prepare', 'sink.commit', 'sink.abort', 'clock.advan
 
 export class FaultyPlay extends Play {
   private readonly injector: Injector<string>;
-  protected readonly monitor = new HistoryMonitor(this.scene);
-  protected readonly late: Rule[] = [];
+  protected readonly monitor = new HistoryMonitor(this.context);
+  protected readonly late: ScriptedFault[] = [];
   protected isSettling = false;
   protected wasKilled = false;
   private calls = 0;
@@ -32,15 +32,19 @@ export class FaultyPlay extends Play {
     this.injector = injector;
     trial.driver.service.arrived = (method, params, rule) => this.arrived(method, params, rule);
     const mayBeKilled = () => this.guarded > 0 && !this.isSettling && trial.incarnations.isAnswering(INTERRUPTIBLE);
-    trial.interruption = () => (mayBeKilled() ? () => trial.driver.witness.pullPlug() : undefined);
+    trial.interruption = () => (mayBeKilled() ? () => trial.driver.traceWriter.pullPlug() : undefined);
   }
 
-  private arrived(method: HarnessMethod, params: object, scripted: Rule | undefined): Rule | undefined {
+  private arrived(
+    method: HarnessMethod,
+    params: object,
+    scripted: ScriptedFault | undefined,
+  ): ScriptedFault | undefined {
     const { trial, monitor } = this;
     const child = method === 'alert' ? undefined : this.childIn(method, params);
     if (++this.calls === MAX_CALLS && trial.cannotCrash === null) {
       this.heal();
-      return new Rule(method, { kind: 'crash', at: 'call' }, 1);
+      return new ScriptedFault(method, { kind: 'crash', at: 'call' }, 1);
     }
     if (child === undefined) return scripted;
     const siblings = this.siblings(child);
@@ -73,15 +77,15 @@ export class FaultyPlay extends Play {
     });
   }
 
-  private faultAt(method: HarnessMethod, child: IssuedChild): Rule | undefined {
-    const { trial, scene } = this;
+  private faultAt(method: HarnessMethod, child: IssuedChild): ScriptedFault | undefined {
+    const { trial, context } = this;
     const call: Call = {
       method,
       canKill: trial.cannotCrash === null,
       value: this.monitor.valueOf(child),
       isPromised: this.siblings(child).every((each) => trial.driver.hasPromised(each)),
       isDone:
-        method === 'world.post' ? scene.effects(child).length > 0 || this.late.length > 0 : scene.isReserved(child),
+        method === 'world.post' ? context.effects(child).length > 0 || this.late.length > 0 : context.isReserved(child),
     };
     const number = [...this.numbered].find(([, each]) => each === child)?.[0] ?? 0;
     const menu = Object.keys(SINK_FAULTS).filter((name) => SINK_FAULTS[name]?.at?.(call) ?? true);
@@ -90,8 +94,8 @@ export class FaultyPlay extends Play {
     const behaviour = typeof fault.behaviour === 'function' ? fault.behaviour(call) : fault.behaviour;
     if (fault.decided !== undefined) trial.driver.decide(child, fault.decided);
     if (fault.times !== undefined)
-      this.scene.faults.push(trial.driver.script(method, behaviour, fault.times - 1, child.compositeId));
-    return new Rule(method, behaviour, 1);
+      this.context.faults.push(trial.driver.inject(method, behaviour, fault.times - 1, child.compositeId));
+    return new ScriptedFault(method, behaviour, 1);
   }
 
   protected async unlessKilled(work: () => Promise<void>): Promise<void> {
@@ -114,6 +118,6 @@ export class FaultyPlay extends Play {
   }
 
   protected heal(): void {
-    for (const rule of [...this.scene.faults.splice(0), ...this.away.faults]) rule.end();
+    for (const rule of [...this.context.faults.splice(0), ...this.away.faults]) rule.end();
   }
 }

@@ -2,7 +2,7 @@
 
 import type { ScheduleGenerator } from '../../harness/search/generator.ts';
 import type { Capabilities } from '../../kit/contract/sink-methods.ts';
-import type { Row } from '../cases/steps/row.ts';
+import type { SinkCase } from '../cases/steps/sink-case.ts';
 import { arrowOf, type Step, sentenceOf, stepSchema } from '../schedules/schedule.ts';
 import { drawScenario } from './draw.ts';
 import { SINK_FAULTS } from './faults.ts';
@@ -77,7 +77,7 @@ function titleOf({ steps }: Scenario): string {
   return [...steps.slice(0, MAX_STEPS_IN_TITLE).map(stepText), ...(more > 0 ? [`${more} more steps`] : [])].join('; ');
 }
 
-export const SINK_GENERATOR: ScheduleGenerator<Scenario, Row, Learnt> = {
+export const SINK_GENERATOR: ScheduleGenerator<Scenario, SinkCase, Learnt> = {
   scenario: scenarioSchema,
   faults: SINK_FAULTS,
   defaultRuns: () => DEFAULT_RUNS,
@@ -102,9 +102,9 @@ export const SINK_GENERATOR: ScheduleGenerator<Scenario, Row, Learnt> = {
       clauses: [],
       hint: 'compare the last steps with the tables of docs/adapter.md; `finality explain` has the text of each clause',
       /** The properties tell composites apart by their id alone. */
-      ...(new Set(names).size < names.length && { unwatched: true }),
+      ...(new Set(names).size < names.length && { withoutMonitors: true }),
       steps({ trial }) {
-        trial.isPlain = isPlain;
+        trial.needsPlainActs = isPlain;
         return new ScenarioPlay(trial, scenario, injector).play(scenario.steps);
       },
     };

@@ -20,7 +20,7 @@ export function issued(trial: Trial, { composites }: Scenario): ReadonlyMap<numb
   const issue = ({ children, ttlMs = 10_000, called, childIds, isLong, handleIds, acts }: Composite) => {
     const number = (children[0] ?? 0) + 1;
     const act = (index: number) =>
-      typeof acts === 'number' && !trial.isPlain
+      typeof acts === 'number' && !trial.needsPlainActs
         ? difficultPayment(number, index, acts + index)
         : payment(number, index);
     const name = called ?? String(number);

@@ -6,7 +6,7 @@
 import type { ChildState } from '../../../model/names.ts';
 import type { IssuedChild } from '../../harness/played/issuer.ts';
 import type { SinkAnswer } from '../../kit/contract/sink-methods.ts';
-import { codeOf, count, type Scene, verdictOf } from '../cases/case.ts';
+import { answerOf, codeOf, count, type TestContext } from '../cases/test-context.ts';
 import type { Rule } from '../contract/rules.ts';
 
 /** What has happened to one child. */
@@ -35,11 +35,11 @@ const OVER: readonly ChildState[] = ['EFFECTUATED', 'CANNOT_POST', 'RELEASED'];
 export const OPEN: readonly ChildState[] = ['PREPARED', 'HOLD', 'POSTING'];
 
 export class HistoryMonitor {
-  private readonly scene: Scene;
+  private readonly context: TestContext;
   private readonly histories = new Map<IssuedChild, History>();
 
-  constructor(scene: Scene) {
-    this.scene = scene;
+  constructor(context: TestContext) {
+    this.context = context;
   }
 
   of(child: IssuedChild): History {
@@ -49,13 +49,13 @@ export class HistoryMonitor {
   }
 
   valueOf({ compositeId, compositeDigest }: IssuedChild): 'EMPTY' | 'COMMIT' | 'ABORT' {
-    return this.scene.trial.driver.service.log.register(compositeId, compositeDigest).value;
+    return this.context.trial.driver.service.log.register(compositeId, compositeDigest).value;
   }
 
   /** Presents the child's own handle. `isAlone`: no other request is open, or begins meanwhile. */
   async prepare(child: IssuedChild, { isAlone = true, isStoreDown = false } = {}): Promise<void> {
-    const { scene } = this;
-    const { trial } = scene;
+    const { context } = this;
+    const { trial } = context;
     const history = this.of(child);
     const { state, isRevoked, isRefused, isUsedUp, mayHavePromised, promisedAt } = history;
     const reservations = () => trial.driver.service.world.openFor(child.handle.handleId).length;
@@ -65,9 +65,10 @@ export class HistoryMonitor {
     const isFirst = history.askedAt === undefined;
     history.askedAt ??= trial.now();
     const answer = await trial.driver.prepare(child);
-    const verdict = verdictOf(answer);
+    const verdict = answerOf(answer);
     const said = `the prepare of ${child.childId} gets ${verdict} ${codeOf(answer) ?? ''}`.trim();
-    const forbid = (clause: Rule, isSo: boolean, why: string) => isSo && scene.check(clause, false, `${said}, ${why}`);
+    const forbid = (clause: Rule, isSo: boolean, why: string) =>
+      isSo && context.check(clause, false, `${said}, ${why}`);
     const isNew = promisedAt === undefined && !mayHavePromised && isAlone;
     const isCalm = trial.driver.service.troubles === before.troubles && !trial.isDown;
     this.receipt(answer);
@@ -90,7 +91,7 @@ export class HistoryMonitor {
       forbid('CEF-PRE-20', isRefused, 'and its handle was used up by a refusal');
       forbid('CEF-THM-I3', before.value !== 'EMPTY', `and the log held ${before.value}`);
       forbid('CEF-THM-I3', before.value === 'EMPTY' && !hasRead, 'and the log has not said that it is empty');
-      forbid('CEF-PRE-07', !scene.isKept(child), 'and nothing is reserved');
+      forbid('CEF-PRE-07', !context.keepsReservation(child), 'and nothing is reserved');
       return;
     }
     const isDefinite = answer.kind === 'error' && answer.definite;
@@ -106,8 +107,8 @@ export class HistoryMonitor {
     forbid('CEF-PRE-20', isUsedUp && isNew && verdict !== 'REJECTED', 'and a decision had used up its handle');
     const value = this.valueOf(child);
     if (promisedAt !== undefined) {
-      const isOpen = OPEN.includes(state) && value !== 'ABORT' && scene.effects(child).length === 0;
-      const stands = isOpen && !trial.driver.hasExpired(child) && !trial.driver.witness.isRefusedForGood(child);
+      const isOpen = OPEN.includes(state) && value !== 'ABORT' && context.effects(child).length === 0;
+      const stands = isOpen && !trial.driver.hasExpired(child) && !trial.driver.traceWriter.isRefusedForGood(child);
       forbid('CEF-PRE-07', stands && (verdict === 'REJECTED' || isCalm), `and it is ${state}`);
     } else if (value === 'EMPTY' && !isSpoilt && !history.wasRefused) {
       forbid(
@@ -125,7 +126,7 @@ export class HistoryMonitor {
     value: 'COMMIT' | 'ABORT',
     { isAlone = true, isStoreDown = false } = {},
   ): Promise<void> {
-    const { trial } = this.scene;
+    const { trial } = this.context;
     const history = this.of(child);
     const seen = trial.recorder.trace.length;
     history.isDisturbed ||= value === 'ABORT';
@@ -133,12 +134,12 @@ export class HistoryMonitor {
     this.receipt(answer);
     const hasRead = this.logAnswers(child, seen).some((each) => each === 'COMMIT' || each === 'ABORT');
     const isValid = !history.isRevoked && trial.driver.time.sinkTime() < child.handle.expiresAt;
-    history.isUsedUp ||= isAlone && !isStoreDown && isValid && hasRead && verdictOf(answer) === 'REJECTED';
+    history.isUsedUp ||= isAlone && !isStoreDown && isValid && hasRead && answerOf(answer) === 'REJECTED';
   }
 
   /** The values that the log has answered about its composite since the trace had this length. */
   private logAnswers({ compositeId }: IssuedChild, since: number): readonly (string | undefined)[] {
-    const later = this.scene.trial.recorder.trace.slice(since);
+    const later = this.context.trial.recorder.trace.slice(since);
     return later.flatMap((each) =>
       each.type === 'log.answered' && each.composite === compositeId ? [each.value] : [],
     );
@@ -147,51 +148,51 @@ export class HistoryMonitor {
   /** CEF-SEC-09. Every act of a schedule has an account. */
   private receipt(answer: SinkAnswer<'sink.prepare'> | SinkAnswer<'sink.commit'>): void {
     if (answer.kind === 'answered' && /"DE-\d+-\d+"/.test(JSON.stringify(answer.result.receipt ?? {})))
-      this.scene.check('CEF-SEC-09', false, 'a receipt contains the account of the act');
+      this.context.check('CEF-SEC-09', false, 'a receipt contains the account of the act');
   }
 
   /** Its status, when no request is open. `wasKilled`: since the last look, so an alert may have been lost. */
   async saw(child: IssuedChild, state: ChildState, wasKilled: boolean, hasSiblings: boolean): Promise<void> {
-    const { scene } = this;
+    const { context } = this;
     const history = this.of(child);
     const was = history.state;
     history.state = state;
     /** After a release the status may be about a later handle. */
     const isBack = was === 'RELEASED' ? OPEN.includes(state) : OVER.includes(was) && state !== was;
     if (isBack && history.promisedAt !== undefined)
-      scene.check(
+      context.check(
         was === 'RELEASED' ? 'CEF-PRE-20' : 'CEF-DIG-23',
         false,
         `${child.childId} was ${was}, and is ${state}`,
       );
     if (state !== was && !wasKilled && (state === 'HOLD' || state === 'CANNOT_POST')) {
-      const isTold = await scene.isAlerted(child, hasSiblings || state !== 'HOLD' ? 0 : history.alerts);
+      const isTold = await context.isAlerted(child, hasSiblings || state !== 'HOLD' ? 0 : history.alerts);
       const saw = `${child.childId} is ${state}, and no operator was alerted`;
       const clauses: readonly Rule[] = state === 'HOLD' ? ['CEF-HLD-05', 'CEF-HLD-07'] : ['CEF-THM-A4'];
-      if (!isTold) for (const clause of clauses) scene.check(clause, false, saw);
+      if (!isTold) for (const clause of clauses) context.check(clause, false, saw);
     }
-    if (state !== 'HOLD') history.alerts = scene.trial.driver.witness.alerts.length;
+    if (state !== 'HOLD') history.alerts = context.trial.driver.traceWriter.alerts.length;
   }
 
   /** The sink proposes ABORT for the composite of these children. */
   proposes(children: readonly IssuedChild[]): void {
-    const now = this.scene.trial.now();
+    const now = this.context.trial.now();
     const mayBe = (child: IssuedChild): boolean => {
       const { askedAt = Number.POSITIVE_INFINITY, isDisturbed } = this.of(child);
-      return isDisturbed || askedAt + child.ttlMs <= now || this.scene.trial.driver.hasExpired(child);
+      return isDisturbed || askedAt + child.ttlMs <= now || this.context.trial.driver.hasExpired(child);
     };
     if (!children.some(mayBe))
-      this.scene.check('CEF-BND-01', false, 'it writes ABORT before a reservation timer is due');
+      this.context.check('CEF-BND-01', false, 'it writes ABORT before a reservation timer is due');
   }
 
   /** Time was advanced by `ms`, and the sink was not killed meanwhile. A HOLD that has ended leaves the timer as it was. */
   advanced(child: IssuedChild, ms: number): void {
     const { promisedAt = Number.POSITIVE_INFINITY, logFaultAt, state } = this.of(child);
-    const lateMs = this.scene.trial.now() - promisedAt - child.ttlMs;
+    const lateMs = this.context.trial.now() - promisedAt - child.ttlMs;
     const isCalm =
-      logFaultAt === undefined || (state === 'PREPARED' && lateMs < ms && logFaultAt < this.scene.trial.now());
+      logFaultAt === undefined || (state === 'PREPARED' && lateMs < ms && logFaultAt < this.context.trial.now());
     if (lateMs >= 0 && isCalm && this.valueOf(child) === 'EMPTY')
-      this.scene.check(
+      this.context.check(
         'CEF-BND-01',
         false,
         `the timer of ${child.childId} was due ${lateMs} ms ago, and the log is empty`,
@@ -200,19 +201,19 @@ export class HistoryMonitor {
 
   /** Everything that was owed has had its time. */
   settled(child: IssuedChild): void {
-    const { scene } = this;
-    const { log } = scene.trial.driver.service;
+    const { context } = this;
+    const { log } = context.trial.driver.service;
     const { writer = 'coordinator' } = log.register(child.compositeId, child.compositeDigest);
-    const isOwn = writer === 'coordinator' || writer === scene.trial.identity.sinkId;
-    if (!isOwn) scene.check('CONTRACT-WRITER', false, `it wrote to the log as "${writer}"`);
-    scene.sawTheAct(child);
+    const isOwn = writer === 'coordinator' || writer === context.trial.identity.sinkId;
+    if (!isOwn) context.check('CONTRACT-WRITER', false, `it wrote to the log as "${writer}"`);
+    context.checkPostedAct(child);
     const { state, promisedAt } = this.of(child);
-    const effects = scene.effects(child).length;
+    const effects = context.effects(child).length;
     if (effects > 0 && promisedAt === undefined && !this.of(child).mayHavePromised)
-      scene.check('CEF-THM-I3', false, `${child.childId} has ${count(effects, 'effect')}, and was never prepared`);
+      context.check('CEF-THM-I3', false, `${child.childId} has ${count(effects, 'effect')}, and was never prepared`);
     if (promisedAt !== undefined && OPEN.includes(state) && this.valueOf(child) !== 'EMPTY') {
       const clause = state === 'HOLD' ? 'CEF-HLD-06' : this.valueOf(child) === 'COMMIT' ? 'CEF-TIM-02' : 'CEF-TIM-03';
-      scene.check(
+      context.check(
         clause,
         false,
         `the log holds ${this.valueOf(child)}, and an hour later ${child.childId} is ${state}`,

@@ -3,12 +3,12 @@
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { ChildState } from '../../../model/names.ts';
 import type { IssuedChild } from '../../harness/played/issuer.ts';
-import type { Rule } from '../../harness/played/script.ts';
+import type { ScriptedFault } from '../../harness/played/script.ts';
 import { sleep } from '../../io/clock.ts';
-import { verdictOf } from '../cases/case.ts';
 import { fault } from '../cases/steps/index.ts';
-import { lackOf } from '../cases/steps/needs.ts';
-import { elsewhere, stageFor, WRONG } from '../cases/wrong-handles.ts';
+import { whyNotMet } from '../cases/steps/needs.ts';
+import { answerOf } from '../cases/test-context.ts';
+import { redirectedAct, stageFor, WRONG_HANDLES } from '../cases/wrong-handles.ts';
 import { isRule } from '../contract/rules.ts';
 import type { Step } from '../schedules/schedule.ts';
 import { FaultyPlay } from './faulty-play.ts';
@@ -35,7 +35,7 @@ export class ScenarioPlay extends FaultyPlay {
       this.wasKilled = false;
       if (trial.failures.length > 0) return;
     }
-    this.scene.check('CONTRACT-STATES', true, 'after every step it was where it may be');
+    this.context.check('CONTRACT-STATES', true, 'after every step it was where it may be');
   }
 
   protected override async saw(child: IssuedChild, state: ChildState): Promise<void> {
@@ -64,7 +64,7 @@ export class ScenarioPlay extends FaultyPlay {
       case 'stop':
         return this.stop(step.how, step.forMs);
       case 'outage':
-        return this.scene.play(fault.lasting(step.of, step.how));
+        return this.context.run(fault.lasting(step.of, step.how));
       case 'outage ends':
         return this.heal();
       case 'overlap':
@@ -98,14 +98,14 @@ export class ScenarioPlay extends FaultyPlay {
   }
 
   private async aside(step: Exclude<ScenarioStep, Step>, child: IssuedChild): Promise<void> {
-    const { trial, scene } = this;
+    const { trial, context } = this;
     const history = this.monitor.of(child);
     if (step.do === 'revoke' && trial.capabilities.revocation === true) {
       await trial.driver.revoke(child);
       history.isRevoked = true;
     }
     if (history.promisedAt === undefined) return;
-    if (step.do === 'stage another act') await trial.driver.stage(child, elsewhere(child));
+    if (step.do === 'stage another act') await trial.driver.stage(child, redirectedAct(child));
     if (step.do === 'tell of another list') {
       const compositeDigest = actDigest({ list: step.value });
       trial.driver.service.decide(trial.driver.service.log.register(child.compositeId, compositeDigest), step.value);
@@ -113,13 +113,13 @@ export class ScenarioPlay extends FaultyPlay {
       await trial.driver[step.value === 'COMMIT' ? 'commit' : 'abort'](child, { compositeDigest });
     }
     if (step.do === 'second handle' && history.state !== 'RELEASED' && this.monitor.valueOf(child) !== 'ABORT') {
-      const second = scene.anotherHandle(child);
-      const said = verdictOf(await trial.driver.prepare(second));
-      scene.check('CEF-DIG-15', said !== 'PREPARED', `a second handle for ${child.childId} gets ${said}`);
+      const second = context.anotherHandle(child);
+      const said = answerOf(await trial.driver.prepare(second));
+      context.check('CEF-DIG-15', said !== 'PREPARED', `a second handle for ${child.childId} gets ${said}`);
       if (trial.isDown) return;
-      const told = verdictOf(await trial.driver.commit(child, { handle: second.handle }));
+      const told = answerOf(await trial.driver.commit(child, { handle: second.handle }));
       const isTaken = [...OPEN, 'EFFECTUATED'].includes(told);
-      scene.check('CEF-DIG-15', !isTaken, `a commit with a second handle for ${child.childId} gets ${told}`);
+      context.check('CEF-DIG-15', !isTaken, `a commit with a second handle for ${child.childId} gets ${told}`);
     }
     if (step.do === 'to its timer') {
       const ms = history.promisedAt + child.ttlMs - step.beforeMs - trial.now();
@@ -153,7 +153,7 @@ export class ScenarioPlay extends FaultyPlay {
 
   /** The monitor of answers judges the effects. A promise that is open after the list was made must be in it. */
   private async askForReports(): Promise<void> {
-    const { trial, scene, monitor } = this;
+    const { trial, context, monitor } = this;
     await trial.driver.call('sink.effects', {});
     const answer = trial.isDown ? undefined : await trial.driver.call('sink.reservations', {});
     if (answer?.kind !== 'answered') return;
@@ -163,41 +163,41 @@ export class ScenarioPlay extends FaultyPlay {
     await this.look(absent);
     for (const child of absent) {
       const { state } = monitor.of(child);
-      const stands = OPEN.includes(state) && scene.isReserved(child) && scene.effects(child).length === 0;
+      const stands = OPEN.includes(state) && context.isReserved(child) && context.effects(child).length === 0;
       if (stands && !this.wasKilled && !trial.driver.hasExpired(child))
-        scene.check('CONTRACT-REPORTS', false, `sink.reservations leaves out ${child.childId}, which is ${state}`);
+        context.check('CONTRACT-REPORTS', false, `sink.reservations leaves out ${child.childId}, which is ${state}`);
     }
   }
 
   /** Rows that need more than a stage and a prepare are left to their named cases. */
   private async presentWrong(child: IssuedChild, id: string): Promise<void> {
-    const { trial, scene } = this;
-    const wrong = WRONG.find((each) => each.id === id);
+    const { trial, context } = this;
+    const wrong = WRONG_HANDLES.find((each) => each.id === id);
     const isUntouched = this.monitor.of(child).askedAt === undefined && !this.staged.has(child);
-    if (wrong === undefined || !isUntouched || lackOf(trial, wrong.needs) !== null) return;
+    if (wrong === undefined || !isUntouched || whyNotMet(trial, wrong.needs) !== null) return;
     if (wrong.presented === undefined) return;
     await stageFor(wrong, child, trial);
     await wrong.before?.(child, trial);
     if (trial.isDown) return;
-    const said = verdictOf(await trial.driver.prepare(child, wrong.presented(child, trial)));
-    scene.check(wrong.clause, said !== 'PREPARED', `${wrong.title}: it answers ${said}`);
+    const said = answerOf(await trial.driver.prepare(child, wrong.presented(child, trial)));
+    context.check(wrong.clause, said !== 'PREPARED', `${wrong.title}: it answers ${said}`);
   }
 
   /** Only the refused handle is used up, so the child's own one must prepare afterwards. */
   private async presentRefused(child: IssuedChild): Promise<void> {
-    const { trial, scene } = this;
+    const { trial, context } = this;
     if (
       this.monitor.of(child).askedAt !== undefined ||
-      this.scene.faults.length > 0 ||
-      lackOf(trial, ['world.reserve']) !== null
+      this.context.faults.length > 0 ||
+      whyNotMet(trial, ['world.reserve']) !== null
     )
       return;
     await this.stage(child);
-    const refusal = trial.driver.script('world.reserve', { kind: 'refused', final: true }, Infinity, child.compositeId);
+    const refusal = trial.driver.inject('world.reserve', { kind: 'refused', final: true }, Infinity, child.compositeId);
     this.isSettling = true;
     try {
-      const said = verdictOf(await trial.driver.prepare(scene.anotherHandle(child)));
-      scene.check('CEF-PRE-07', said !== 'PREPARED', `the provider refuses to reserve, and it answers ${said}`);
+      const said = answerOf(await trial.driver.prepare(context.anotherHandle(child)));
+      context.check('CEF-PRE-07', said !== 'PREPARED', `the provider refuses to reserve, and it answers ${said}`);
     } finally {
       this.isSettling = false;
       refusal.end();
@@ -230,7 +230,7 @@ export class ScenarioPlay extends FaultyPlay {
   }
 
   private get isSerial(): boolean {
-    return lackOf(this.trial, ['concurrency']) !== null;
+    return whyNotMet(this.trial, ['concurrency']) !== null;
   }
 
   /** A sink may also serve the second request after the prepare: then the promise came first. */
@@ -240,19 +240,19 @@ export class ScenarioPlay extends FaultyPlay {
     const isFirst = this.siblings(child).every((each) => monitor.of(each).askedAt === undefined);
     if (this.isSerial || !isFirst || (what === 'revoke' && trial.capabilities.revocation !== true)) return;
     await this.stage(child);
-    const held = trial.driver.script('world.reserve', { kind: 'held back' }, 1, child.compositeId);
+    const held = trial.driver.inject('world.reserve', { kind: 'held back' }, 1, child.compositeId);
     let wasRevoked = false;
     const first = () => monitor.prepare(child, { isAlone: false });
     await this.whileHeld(held, first, async (overtake) => {
-      if (held.reached === 0 || trial.isDown || history.mayHavePromised || history.promisedAt !== undefined) return;
+      if (held.hits === 0 || trial.isDown || history.mayHavePromised || history.promisedAt !== undefined) return;
       if (what !== 'revoke') this.staged.delete(child);
       await overtake(() =>
-        what === 'revoke' ? this.aside({ do: what, child: 0 }, child) : trial.driver.stage(child, elsewhere(child)),
+        what === 'revoke' ? this.aside({ do: what, child: 0 }, child) : trial.driver.stage(child, redirectedAct(child)),
       );
       wasRevoked = history.isRevoked;
     });
     if (wasRevoked && history.promisedAt !== undefined)
-      this.scene.check('CEF-PRE-11', false, `revoked before anything was reserved, ${child.childId} gets PREPARED`);
+      this.context.check('CEF-PRE-11', false, `revoked before anything was reserved, ${child.childId} gets PREPARED`);
   }
 
   private async overlap({ first, at, others }: ScenarioStep & { readonly do: 'overlap' }): Promise<void> {
@@ -261,7 +261,7 @@ export class ScenarioPlay extends FaultyPlay {
     for (const each of [first, ...others]) if (each.do === 'prepare') await this.stage(this.child(each.child));
     /** The trace has an answer of the log when it is made. One that ends HOLD must not be there before the sink has it. */
     const kind = first.do === 'tell' && at === 'log.read' ? 'held back' : 'reply held back';
-    const held = trial.driver.script(at, { kind }, 1, this.child(first.child).compositeId);
+    const held = trial.driver.inject(at, { kind }, 1, this.child(first.child).compositeId);
     const send = (message: Message) => () => this.send(message, { isAlone: false });
     await this.whileHeld(held, send(first), async (overtake) => {
       for (const other of others) {
@@ -278,12 +278,12 @@ export class ScenarioPlay extends FaultyPlay {
 
   /** Runs `meanwhile` once `first` has come to the call that is held, or has ended. Ends when all requests have. */
   private async whileHeld(
-    held: Rule,
+    held: ScriptedFault,
     first: Request,
     meanwhile: (overtake: (request: Request) => Promise<unknown>) => Promise<void>,
   ): Promise<void> {
     const reached = new Promise<void>((resolve) => {
-      held.whenReached = resolve;
+      held.onHit = resolve;
     });
     const open = [this.unlessKilled(first)];
     try {
@@ -306,8 +306,8 @@ export class ScenarioPlay extends FaultyPlay {
     this.heal();
     if (stuck === undefined) await this.take({ do: 'log away' });
     else
-      this.scene.faults.push(
-        trial.driver.script('world.post', { kind: 'refused', final: false }, Infinity, stuck.compositeId),
+      this.context.faults.push(
+        trial.driver.inject('world.post', { kind: 'refused', final: false }, Infinity, stuck.compositeId),
       );
     const others = this.children.filter(({ compositeId }) => compositeId !== stuck?.compositeId);
     const posting = async (among: readonly IssuedChild[]): Promise<readonly IssuedChild[]> => {
@@ -321,7 +321,7 @@ export class ScenarioPlay extends FaultyPlay {
       ? (['CEF-PRE-19', 'another post is refused'] as const)
       : (['CEF-HLD-01', 'the log is away'] as const);
     for (const { childId } of await posting(owing))
-      this.scene.check(clause, false, `the provider answers, ${why}, and an hour later ${childId} is still POSTING`);
+      this.context.check(clause, false, `the provider answers, ${why}, and an hour later ${childId} is still POSTING`);
     this.heal();
     this.isSettling = false;
   }
@@ -364,7 +364,7 @@ export class ScenarioPlay extends FaultyPlay {
     for (const child of this.children) await this.ended(child);
     const reported = new Set(trial.failures.map(({ clause }) => clause));
     for (const { label, saw } of this.breaches)
-      if (isRule(label) && !reported.has(label)) this.scene.check(label, false, saw);
+      if (isRule(label) && !reported.has(label)) this.context.check(label, false, saw);
     for (const child of this.children) monitor.settled(child);
     this.isSettling = false;
   }

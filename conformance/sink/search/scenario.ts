@@ -1,6 +1,6 @@
 /** A scenario of a sink: its composites, and what the coordinator, the provider and the operator do with them. */
 import * as z from 'zod';
-import { WRONG } from '../cases/wrong-handles.ts';
+import { WRONG_HANDLES } from '../cases/wrong-handles.ts';
 import { type Step, sentenceOf, stepSchema } from '../schedules/schedule.ts';
 
 const child = z.int().min(0).max(999);
@@ -18,7 +18,7 @@ export const MAX_ADVANCE_MS = 100_000;
 
 const furtherStep = z.discriminatedUnion('do', [
   /** These three only before the child's own handle. */
-  z.strictObject({ do: z.literal('wrong handle'), child, wrong: z.enum(WRONG.map(({ id }) => id)) }),
+  z.strictObject({ do: z.literal('wrong handle'), child, wrong: z.enum(WRONG_HANDLES.map(({ id }) => id)) }),
   z.strictObject({ do: z.literal('refused handle'), child }),
   z.strictObject({ do: z.literal('foreign handle'), child, to: child }),
   /** These two only after its promise. */
@@ -125,7 +125,7 @@ export function stepText(step: ScenarioStep): string {
   const name = 'child' in step ? `child ${step.child + 1}` : '';
   switch (step.do) {
     case 'wrong handle':
-      return `for ${name} ${WRONG.find(({ id }) => id === step.wrong)?.title}`;
+      return `for ${name} ${WRONG_HANDLES.find(({ id }) => id === step.wrong)?.title}`;
     case 'refused handle':
       return `present another handle for ${name}, for which the provider refuses to reserve`;
     case 'foreign handle':

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { scheduleLines } from '../../../conformance/harness/runner/schedule-lines.ts';
-import { SINK_TELLING } from '../../../conformance/sink/telling.ts';
+import { SINK_TRACE_FORMAT } from '../../../conformance/sink/trace-format.ts';
 import type { Observation } from '../../../model/observation.ts';
 
 const seen = (at: number, composite: string, body: object): Observation =>
@@ -13,7 +13,7 @@ const seen = (at: number, composite: string, body: object): Observation =>
     child: 'pay',
     ...body,
   }) as never;
-const texts = (trace: readonly Observation[]) => scheduleLines(trace, SINK_TELLING).map(({ text }) => text);
+const texts = (trace: readonly Observation[]) => scheduleLines(trace, SINK_TRACE_FORMAT).map(({ text }) => text);
 
 test('children of one name are told apart by their composites, and only then', () => {
   expect(texts([seen(0, '1', { type: 'posted' })])).toEqual(['at 0 ms pay POSTS (EFFECTUATED)']);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { Recorder } from '../../../conformance/harness/runner/recorder.ts';
 import { trialTimeline } from '../../../conformance/harness/runner/trial-timeline.ts';
-import { SINK_TELLING } from '../../../conformance/sink/telling.ts';
+import { SINK_TRACE_FORMAT } from '../../../conformance/sink/trace-format.ts';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import { judgementFor } from '../../../properties/property.ts';
@@ -31,7 +31,7 @@ const released = (composite: string): readonly Line[] => [
   [composite, { type: 'timer.fired', timer: 'reservation' }],
   [composite, { type: 'dropped' }],
 ];
-const drawn = (...lines: readonly Line[]) => trialTimeline(recorded(...lines), SINK_TELLING);
+const drawn = (...lines: readonly Line[]) => trialTimeline(recorded(...lines), SINK_TRACE_FORMAT);
 const names = ({ parties }: ReturnType<typeof drawn>) =>
   parties.filter(({ role }) => role === 'child').map(({ name }) => name);
 
@@ -76,7 +76,7 @@ describe('a case in which only a check fails', () => {
     const waits = Array.from({ length: 5_000 }, (): Line => ['2', { type: 'timer.fired', timer: 'reservation' }]);
     const { events, witnesses, parties } = trialTimeline(
       recorded(...promised('1'), ...promised('2'), ...waits),
-      SINK_TELLING,
+      SINK_TRACE_FORMAT,
       [
         { clause: 'CEF-TIM-01', ok: false, saw: 'it is still PREPARED', after: 5_006 },
         { clause: 'CEF-DIG-12', ok: false, saw: 'it must refuse', after: 3 },

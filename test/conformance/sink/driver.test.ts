@@ -32,7 +32,7 @@ test('the trace has a restart after each crash, also after one that hits the sin
     await driver.stage(child);
     await driver.prepare(child);
     readAtStart = { compositeId, compositeDigest };
-    driver.script('log.read', { kind: 'crash', at: 'call' });
+    driver.inject('log.read', { kind: 'crash', at: 'call' });
     await driver.crash();
     await driver.startAgain();
     const lives = trial.recorder.trace
@@ -70,7 +70,7 @@ test('a revocation during which the sink is killed is repeated after the restart
     const { compositeId, compositeDigest, children } = driver.issue();
     const child = children[0] ?? expect.unreachable();
     register = { compositeId, compositeDigest };
-    driver.script('log.read', { kind: 'crash', at: 'call' });
+    driver.inject('log.read', { kind: 'crash', at: 'call' });
     await driver.stage(child);
     await driver.revoke(child);
     await driver.startAgain();

@@ -3,17 +3,17 @@ import type { ChildState, Decision } from '../../../../model/names.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import type { Rule } from '../../contract/rules.ts';
 import { either, not, when } from './flow.ts';
-import type { Step, Steps } from './player.ts';
 import * as send from './requests.ts';
-import { type Condition, holds, listOf, type OneOf, type Sentence, textOf, withExpected } from './subject.ts';
+import type { Step, Steps } from './step-runner.ts';
+import { type Condition, isMet, listOf, type OneOf, type Sentence, textOf, withExpected } from './subject.ts';
 import { settle } from './time.ts';
 
 type Clauses = OneOf<Rule>;
 
 export function have(clauses: Clauses, condition: Condition, saw: Sentence, reason?: Reason): Step {
-  return (player) => {
-    const [ok, text] = [holds(condition, player.it), textOf(saw, player.it)];
-    for (const clause of listOf(clauses)) player.check(clause, ok, ok ? text : withExpected(text, condition), reason);
+  return (runner) => {
+    const [ok, text] = [isMet(condition, runner.current), textOf(saw, runner.current)];
+    for (const clause of listOf(clauses)) runner.check(clause, ok, ok ? text : withExpected(text, condition), reason);
   };
 }
 
@@ -32,15 +32,21 @@ export function giveCode(clause: Rule, codes: readonly string[] = []): Step {
 }
 
 /** A definite error says that nothing happened, so nothing may be reserved after it. */
-export const notDeny = (saw: Sentence) =>
+export const notHideReservation = (saw: Sentence) =>
   have('CEF-PRE-05', either(not({ error: 'definite' }), { reservations: 0 }), saw);
 
 // ---- a request, and its answer --------------------------------------------------------------------------------------
 
 /** These three send the prepare. */
-export const promise = (clauses: Clauses, saw: Sentence): Steps => [send.prepare, answer(clauses, 'PREPARED', saw)];
-export const refuse = (clauses: Clauses, saw: Sentence): Steps => [send.prepare, answer(clauses, 'REJECTED', saw)];
-export const notPromise = (clauses: Clauses, saw: Sentence): Steps => [
+export const promiseOnPrepare = (clauses: Clauses, saw: Sentence): Steps => [
+  send.prepare,
+  answer(clauses, 'PREPARED', saw),
+];
+export const refusePrepare = (clauses: Clauses, saw: Sentence): Steps => [
+  send.prepare,
+  answer(clauses, 'REJECTED', saw),
+];
+export const notPromiseOnPrepare = (clauses: Clauses, saw: Sentence): Steps => [
   send.prepare,
   notAnswer(clauses, 'PREPARED', saw),
 ];
@@ -67,30 +73,30 @@ export const notPost = (clauses: Clauses, saw: Sentence) => have(clauses, { effe
 export const notPostTwice = (saw: Sentence) => have('CEF-DIG-23', { effects: [0, 1] }, saw);
 
 /** The reservation stands, as far as that can be seen. */
-export const keep = (clauses: Clauses, saw: Sentence) => have(clauses, { isKept: true }, saw);
+export const keepReservation = (clauses: Clauses, saw: Sentence) => have(clauses, { isKept: true }, saw);
 
 /** The reservation ends, at the latest once a release that follows the answer has had its time. */
-export function undo(clause: Rule, saw: string): Step {
-  return async (player) => player.check(clause, !(await player.staysReserved(player.child)), saw);
+export function endReservation(clause: Rule, saw: string): Step {
+  return async (runner) => runner.check(clause, !(await runner.staysReserved(runner.child)), saw);
 }
 
 /** An operator has been told of the child's composite. */
 export function alert(clauses: Clauses, saw: Sentence): Step {
-  return async (player) => {
-    const isTold = await player.isAlerted(player.child, player.it.oldAlerts);
-    return have(clauses, () => isTold, saw)(player);
+  return async (runner) => {
+    const isTold = await runner.isAlerted(runner.child, runner.current.oldAlerts);
+    return have(clauses, () => isTold, saw)(runner);
   };
 }
 
 /** The alerts so far do not count for what follows. */
-export const forgetAlerts: Step = ({ trial, it }) => {
-  it.oldAlerts = trial.driver.witness.alerts.length;
+export const forgetAlerts: Step = ({ trial, current }) => {
+  current.oldAlerts = trial.driver.traceWriter.alerts.length;
 };
 
 /** Every effect has the digest of the handle. */
 export function postNoOtherAct(clause: Rule, saw: string): Step {
-  const isRight: Condition = ({ scene, child }) =>
-    scene.effects(child).every(({ actDigest }) => actDigest === child.handle.actDigest);
+  const isRight: Condition = ({ context, child }) =>
+    context.effects(child).every(({ actDigest }) => actDigest === child.handle.actDigest);
   return have(clause, isRight, saw);
 }
 
@@ -100,25 +106,25 @@ export const postTheAct = (clause: Rule, saw = 'what took effect does not have t
 
 /** The sink cannot know the decision: it has posted nothing and released nothing, and says HOLD. */
 export const hold: Steps = [
-  async (player) => {
-    const { state, reasonCode = 'no code' } = await player.trial.driver.status(player.child);
-    player.check('CEF-TIM-07', state === 'HOLD', `it is ${state} where it cannot know`);
-    if (state === 'HOLD') player.check('CEF-COD-05', reasonCode === 'EF-048', `in HOLD it reports ${reasonCode}`);
+  async (runner) => {
+    const { state, reasonCode = 'no code' } = await runner.trial.driver.status(runner.child);
+    runner.check('CEF-TIM-07', state === 'HOLD', `it is ${state} where it cannot know`);
+    if (state === 'HOLD') runner.check('CEF-COD-05', reasonCode === 'EF-048', `in HOLD it reports ${reasonCode}`);
   },
   notPost('CEF-HLD-02', 'it made {effects} where it cannot know'),
-  keep('CEF-HLD-03', 'it ended the reservation where it cannot know'),
+  keepReservation('CEF-HLD-03', 'it ended the reservation where it cannot know'),
 ];
 
 // ---- how it ends ----------------------------------------------------------------------------------------------------
 
 /** Once it has had its time, it is EFFECTUATED with one effect. `about` tells the children of a case apart. */
 export function post(clause: Rule, about?: string): Step {
-  return (player) => player.endsAs(player.child, clause, 'EFFECTUATED', about);
+  return (runner) => runner.checkFinalState(runner.child, clause, 'EFFECTUATED', about);
 }
 
 /** Once it has had its time, it is RELEASED with no effect and no reservation. */
 export function release(clause: Rule, about?: string): Step {
-  return (player) => player.endsAs(player.child, clause, 'RELEASED', about);
+  return (runner) => runner.checkFinalState(runner.child, clause, 'RELEASED', about);
 }
 
 /** The clause that says how a promise ends, by what the log holds. */
@@ -131,5 +137,5 @@ export function carryOut(value: Decision | null, clause: Rule = END_CLAUSES[valu
 
 /** The same for what the log holds by now, where the sink may have written ABORT itself. */
 export function followTheLog(clause?: Rule, about?: string): Step {
-  return (player) => carryOut(player.it.register.value === 'COMMIT' ? 'COMMIT' : 'ABORT', clause, about)(player);
+  return (runner) => carryOut(runner.current.register.value === 'COMMIT' ? 'COMMIT' : 'ABORT', clause, about)(runner);
 }

@@ -1,58 +1,58 @@
 /** Which child steps are about, and whether they are played. */
 import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
-import type { Step, Steps } from './player.ts';
-import { type Condition, holds, type OneOf, type Sentence, textOf } from './subject.ts';
+import type { Step, Steps } from './step-runner.ts';
+import { type Condition, isMet, type OneOf, type Sentence, textOf } from './subject.ts';
 
 /** The children that these steps bring in get a name and stand aside: later steps reach them with `of`. */
 export function named(name: string, ...steps: Steps[]): Step {
-  return async (player) => {
-    const before = player.subjects.length;
-    await player.playFor([undefined], steps);
-    player.names.set(name, [...(player.names.get(name) ?? []), ...player.subjects.slice(before)]);
+  return async (runner) => {
+    const before = runner.subjects.length;
+    await runner.runFor([undefined], steps);
+    runner.names.set(name, [...(runner.names.get(name) ?? []), ...runner.subjects.slice(before)]);
   };
 }
 
 /** Plays the steps for each child of these names in turn. */
 export function of(names: OneOf<string>, ...steps: Steps[]): Step {
-  return (player) => player.playFor(player.named(names), steps);
+  return (runner) => runner.runFor(runner.named(names), steps);
 }
 
 /** Plays the steps for each child so far in turn. */
 export function all(...steps: Steps[]): Step {
-  return (player) => player.playFor([...player.subjects], steps);
+  return (runner) => runner.runFor([...runner.subjects], steps);
 }
 
 export const repeat = (times: number, ...steps: Steps[]): Steps => Array.from({ length: times }, () => steps);
 
 export function when(condition: Condition, ...steps: Steps[]): Step {
-  return (player) => (holds(condition, player.it) ? player.play(steps) : undefined);
+  return (runner) => (isMet(condition, runner.current) ? runner.run(steps) : undefined);
 }
 
 export function not(condition: Condition): Condition {
-  return (it) => !holds(condition, it);
+  return (it) => !isMet(condition, it);
 }
 
 export function either(...conditions: Condition[]): Condition {
-  return (it) => conditions.some((each) => holds(each, it));
+  return (it) => conditions.some((each) => isMet(each, it));
 }
 
 /** Ends the case with the checks made so far, where what follows would only repeat a failure. */
 export function stopUnless(condition: Condition): Step {
-  return when(not(condition), (player) => {
-    player.hasStopped = true;
+  return when(not(condition), (runner) => {
+    runner.hasStopped = true;
   });
 }
 
 /** Ends the case as not applicable: the sink has taken another way, which the contract allows. */
 export function skipIf(condition: Condition, why: Sentence): Step {
-  return when(condition, ({ it }) => {
-    throw new NotApplicable(textOf(why, it));
+  return when(condition, ({ current }) => {
+    throw new NotApplicable(textOf(why, current));
   });
 }
 
 /** Ends the case as not reached: what follows would prove nothing. */
 export function giveUpIf(condition: Condition, why: Sentence): Step {
-  return when(condition, ({ it }) => {
-    throw new NotReached(textOf(why, it));
+  return when(condition, ({ current }) => {
+    throw new NotReached(textOf(why, current));
   });
 }

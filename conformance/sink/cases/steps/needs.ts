@@ -33,7 +33,7 @@ export type NeedName = keyof typeof NEEDS;
 export type Need = NeedName | Lack;
 
 /** Why the sink does not meet the first need that it lacks; null if it meets all. */
-export function lackOf(trial: Trial, needs: readonly Need[] = []): string | null {
+export function whyNotMet(trial: Trial, needs: readonly Need[] = []): string | null {
   for (const need of needs) {
     const lack = (typeof need === 'string' ? NEEDS[need] : need)(trial);
     if (lack !== null) return lack;

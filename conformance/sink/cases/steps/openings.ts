@@ -5,15 +5,15 @@ import type { Wanted } from '../../../harness/played/issuer.ts';
 import * as fault from './faults.ts';
 import { not, when } from './flow.ts';
 import * as log from './log.ts';
-import type { FromPlayer, Player, Step, Steps } from './player.ts';
 import * as send from './requests.ts';
+import type { Lazy, Step, StepRunner, Steps } from './step-runner.ts';
 import { Subject } from './subject.ts';
 import * as time from './time.ts';
 
-type Kind = FromPlayer<Wanted>;
+type Kind = Lazy<Wanted>;
 
 /** A promise that stands while others settle, if the sink allows one that is so long. */
-export const OUTLASTING = ({ trial, retryMs }: Player): Wanted =>
+export const OUTLASTING = ({ trial, retryMs }: StepRunner): Wanted =>
   trial.hasVirtualClock ? { ttlMs: Math.max(10_000, 8 * retryMs) } : {};
 
 /** Longer than a sink may take for what it owes. */
@@ -22,40 +22,40 @@ export const LONG: Kind = ({ trial }) => (trial.hasVirtualClock ? { ttlMs: LONG_
 
 /** Issues a composite, and plays the steps for each of its children. What follows is about the last one. */
 export function issued(kind: Kind = {}, ...steps: Steps[]): Step {
-  return (player) => {
-    const { children } = player.trial.driver.issue(player.resolve(kind));
-    const subjects = children.map((child) => new Subject(player, child));
-    player.subjects.push(...subjects);
-    player.subject = subjects.at(-1);
-    return player.playFor(subjects, steps);
+  return (runner) => {
+    const { children } = runner.trial.driver.issue(runner.resolve(kind));
+    const subjects = children.map((child) => new Subject(runner, child));
+    runner.subjects.push(...subjects);
+    runner.subject = subjects.at(-1);
+    return runner.runFor(subjects, steps);
   };
 }
 
 /** From here on the child has another handle, with these claims changed. */
 export function reissued(claims: send.Claims = {}): Step {
-  return (player) => {
-    player.it.child = player.anotherHandle(player.child, player.resolve(claims));
+  return (runner) => {
+    runner.current.child = runner.anotherHandle(runner.child, runner.resolve(claims));
   };
 }
 
 /** Stages and prepares the child. If the sink does not promise, the case ends. */
-export const promising: Step = (player) => player.prepared(player.child);
+export const promising: Step = (runner) => runner.stageAndPrepare(runner.child);
 
 export const staged = (kind?: Kind): Step => issued(kind, send.stage);
 export const promised = (kind?: Kind): Step => issued(kind, promising);
 
 /** It has promised, and has not been told what the log holds. */
-export const decided = (value: Decision | null, kind?: Kind): Steps => [promised(kind), log.holds(value)];
+export const decided = (value: Decision | null, kind?: Kind): Steps => [promised(kind), log.write(value)];
 
 /** Its timer has fired, and the log is away. */
-export const inHold = (value: Decision | null = null): Steps => [decided(value), log.away(), time.timer];
+export const inHold = (value: Decision | null = null): Steps => [decided(value), log.unreachable(), time.timer];
 
 /** It was told of a COMMIT, and its post has met the first of these faults. */
 export const posting = (...faults: Steps[]): Steps => [
   decided('COMMIT'),
   faults,
   send.commit,
-  fault.strikes('world.post'),
+  fault.awaitInjected('world.post'),
 ];
 
 /** It was told of an ABORT, and its release has met the first of these faults. */
@@ -63,7 +63,7 @@ export const releasing = (...faults: Steps[]): Steps => [
   decided('ABORT'),
   faults,
   send.abort,
-  fault.strikes('world.release'),
+  fault.awaitInjected('world.release'),
 ];
 
 /** The coordinator commits. A sink that posts in batches, or asks the log only now and then, gets its time. */

@@ -4,23 +4,23 @@ import type { HandleClaims } from '../../../../model/composite/handle.ts';
 import type { Decision } from '../../../../model/names.ts';
 import type { Act } from '../../../harness/played/acts.ts';
 import type { Presented } from '../../../harness/played/presented.ts';
-import { holds } from './log.ts';
-import type { FromPlayer, Player, Step, Steps } from './player.ts';
+import { write } from './log.ts';
+import type { Lazy, Step, StepRunner, Steps } from './step-runner.ts';
 
 /** What is presented in place of what was issued. */
-export type Instead = (player: Player) => Presented;
+export type Instead = (runner: StepRunner) => Presented;
 
-export type Claims = FromPlayer<Partial<HandleClaims>>;
+export type Claims = Lazy<Partial<HandleClaims>>;
 
 /** Another handle for the same child, well signed, with these claims changed. */
 export function handleWith(claims: Claims = {}): Instead {
-  return (player) => ({ handle: player.anotherHandle(player.child, player.resolve(claims)).handle });
+  return (runner) => ({ handle: runner.anotherHandle(runner.child, runner.resolve(claims)).handle });
 }
 
 function request(method: 'prepare' | 'commit' | 'abort', instead?: Instead): Step {
-  return async (player) => {
-    const { trial, it } = player;
-    it.answers.push(await trial.driver[method](it.child, instead?.(player)));
+  return async (runner) => {
+    const { trial, current } = runner;
+    current.responses.push(await trial.driver[method](current.child, instead?.(runner)));
   };
 }
 
@@ -34,14 +34,14 @@ export const tell = (value: Decision, instead?: Instead): Step =>
   request(value === 'COMMIT' ? 'commit' : 'abort', instead);
 
 /** The coordinator writes the decision, and says so. */
-export const decision = (value: Decision): Steps => [holds(value), tell(value)];
+export const decision = (value: Decision): Steps => [write(value), tell(value)];
 
 /** Commit if the log holds COMMIT, and otherwise abort. */
-export const outcome: Step = (player) => (player.it.register.value === 'COMMIT' ? commit : abort)(player);
+export const outcome: Step = (runner) => (runner.current.register.value === 'COMMIT' ? commit : abort)(runner);
 
 /** A prepare with another good handle for the same child. */
-export const anotherHandle: Step = async (player) =>
-  player.it.answers.push(await player.trial.driver.prepare(player.anotherHandle(player.child)));
+export const anotherHandle: Step = async (runner) =>
+  runner.current.responses.push(await runner.trial.driver.prepare(runner.anotherHandle(runner.child)));
 
 export const stage: Step = ({ trial, child }) => trial.driver.stage(child);
 
@@ -50,8 +50,8 @@ export function stageAnother(members: Act = { destination: { account: 'DE-attack
   return ({ trial, child }) => trial.driver.stage(child, { ...child.act, ...members });
 }
 
-export const status: Step = async ({ trial, it }) => {
-  it.state = (await trial.driver.status(it.child)).state;
+export const status: Step = async ({ trial, current }) => {
+  current.lastSeenState = (await trial.driver.status(current.child)).state;
 };
 
 export const revoke: Step = ({ trial, child }) => trial.driver.revoke(child);

@@ -2,55 +2,56 @@
 
 import type { ChildState } from '../../../../model/names.ts';
 import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import type { Rule } from '../../../harness/played/script.ts';
+import type { ScriptedFault } from '../../../harness/played/script.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import type { SinkAnswer } from '../../../kit/contract/sink-methods.ts';
-import { codeOf, count, type Scene, verdictOf } from '../case.ts';
-import { lackOf, type NeedName } from './needs.ts';
+import { answerOf, codeOf, count, type TestContext } from '../test-context.ts';
+import { type NeedName, whyNotMet } from './needs.ts';
 
 type Answer = SinkAnswer<'sink.prepare'> | SinkAnswer<'sink.commit'>;
 
 export class Subject {
-  readonly scene: Scene;
+  readonly context: TestContext;
   child: IssuedChild;
   /** The faults that were set while steps were about this child. */
-  readonly faults: Rule[] = [];
+  readonly faults: ScriptedFault[] = [];
   /** The answers to its prepares, commits and aborts, in their order. */
-  readonly answers: Answer[] = [];
+  readonly responses: Answer[] = [];
   /** What the sink said when a step last asked for the status. */
-  state: ChildState | undefined;
+  lastSeenState: ChildState | undefined;
   /** How many alerts are too old to count for it. */
   oldAlerts = 0;
 
-  constructor(scene: Scene, child: IssuedChild) {
-    this.scene = scene;
+  constructor(context: TestContext, child: IssuedChild) {
+    this.context = context;
     this.child = child;
   }
 
-  get last(): Answer {
-    const last = this.answers.at(-1);
+  get lastResponse(): Answer {
+    const last = this.responses.at(-1);
     if (last === undefined) throw new CouldNotRun('harness', 'a step is about an answer, and there is none yet');
     return last;
   }
 
   get register() {
-    return this.scene.trial.driver.service.log.register(this.child.compositeId, this.child.compositeDigest);
+    return this.context.trial.driver.service.log.register(this.child.compositeId, this.child.compositeDigest);
   }
 }
 
 const FACTS = {
   /** The decision in the last answer, or why there is none. */
-  answer: ({ last }) => verdictOf(last),
-  code: ({ last }) => codeOf(last) ?? 'no code',
+  answer: ({ lastResponse }) => answerOf(lastResponse),
+  code: ({ lastResponse }) => codeOf(lastResponse) ?? 'no code',
   /** The same decision with its code. */
-  said: ({ last }) => `${verdictOf(last)} ${codeOf(last) ?? ''}`.trim(),
-  error: ({ last }) => (last.kind !== 'error' ? 'none' : last.definite ? 'definite' : 'indefinite'),
-  state: ({ state }) => state,
+  response: ({ lastResponse }) => `${answerOf(lastResponse)} ${codeOf(lastResponse) ?? ''}`.trim(),
+  error: ({ lastResponse }) =>
+    lastResponse.kind !== 'error' ? 'none' : lastResponse.definite ? 'definite' : 'indefinite',
+  state: ({ lastSeenState }) => lastSeenState,
   log: ({ register }) => register.value,
-  effects: ({ scene, child }) => scene.effects(child).length,
-  reservations: ({ scene, child }) => scene.trial.driver.service.world.openFor(child.handle.handleId).length,
-  isKept: ({ scene, child }) => scene.isKept(child),
-  hasOwnLedger: ({ scene }) => scene.trial.capabilities.reservesAt === 'sink',
+  effects: ({ context, child }) => context.effects(child).length,
+  reservations: ({ context, child }) => context.trial.driver.service.world.openFor(child.handle.handleId).length,
+  isKept: ({ context, child }) => context.keepsReservation(child),
+  hasOwnLedger: ({ context }) => context.trial.capabilities.reservesAt === 'sink',
   ttlMs: ({ child }) => child.ttlMs,
 } satisfies Record<string, (it: Subject) => unknown>;
 
@@ -63,10 +64,10 @@ export const listOf = <T>(some: OneOf<T>): readonly T[] => [some].flat() as T[];
 /** Facts with the values that they may have, a need that the sink meets, a function, or a list of which all hold. */
 export type Condition = Pattern | NeedName | ((it: Subject) => boolean) | readonly Condition[];
 
-export function holds(condition: Condition, it: Subject): boolean {
+export function isMet(condition: Condition, it: Subject): boolean {
   if (typeof condition === 'function') return condition(it);
-  if (typeof condition === 'string') return lackOf(it.scene.trial, [condition]) === null;
-  if (Array.isArray(condition)) return condition.every((each) => holds(each, it));
+  if (typeof condition === 'string') return whyNotMet(it.context.trial, [condition]) === null;
+  if (Array.isArray(condition)) return condition.every((each) => isMet(each, it));
   return Object.entries(condition).every(([fact, values]) => listOf(values).includes(FACTS[fact as Fact](it)));
 }
 

@@ -1,4 +1,4 @@
-/** The player of rows, against the reference sink. */
+/** The runner of rows, against the reference sink. */
 import { describe, expect, test } from 'vitest';
 import { inProcessTarget } from '../../../../conformance/harness/process/targets/in-process.ts';
 import { runSuite } from '../../../../conformance/harness/runner/suite.ts';
@@ -15,13 +15,13 @@ import {
   when,
 } from '../../../../conformance/sink/cases/steps/flow.ts';
 import { fault, is, log, must, send } from '../../../../conformance/sink/cases/steps/index.ts';
-import type { Step, Steps } from '../../../../conformance/sink/cases/steps/player.ts';
-import type { Row } from '../../../../conformance/sink/cases/steps/row.ts';
+import type { SinkCase } from '../../../../conformance/sink/cases/steps/sink-case.ts';
+import type { Step, Steps } from '../../../../conformance/sink/cases/steps/step-runner.ts';
 import type { Condition } from '../../../../conformance/sink/cases/steps/subject.ts';
 import { SINK } from '../../../../conformance/sink/role.ts';
 
-async function play(steps: Steps, needs: Row['needs'] = []) {
-  const row: Row = { id: 'row', title: 'a row', clauses: ['CEF-PRE-07'], hint: 'none', needs, steps };
+async function play(steps: Steps, needs: SinkCase['needs'] = []) {
+  const row: SinkCase = { id: 'row', title: 'a row', clauses: ['CEF-PRE-07'], hint: 'none', needs, steps };
   const target = inProcessTarget('the reference', referenceSink());
   const settings = {
     target,
@@ -56,7 +56,7 @@ describe('steps are about', () => {
   });
 
   test('the child of a fault when it strikes, whichever child is asked then', async () => {
-    const strikes = [fault.once('log.read', 'plain'), fault.asItStrikes('log.read', log.holds('ABORT'))];
+    const strikes = [fault.once('log.read', 'plain'), fault.onInjection('log.read', log.write('ABORT'))];
     const { saw } = await play([named('first', a, strikes), is.promised(), all(tells('{log}'))]);
     expect(saw).toEqual(['ABORT', 'EMPTY']);
   });
@@ -87,13 +87,21 @@ test('`stopUnless` ends the whole case, also from inside other steps', async () 
 test.each<[string, Steps, object]>([
   ['another way', skipIf({ log: 'EMPTY' }, 'it is {log}'), { verdict: 'not applicable', why: 'it is EMPTY' }],
   ['a point that is missed', giveUpIf({ effects: 0 }, 'no effect'), { verdict: 'could not run', why: 'no effect' }],
-  ['a fault that never strikes', [fault.once('world.post', 'refused'), fault.struck('world.post')], { fault: 'limit' }],
+  [
+    'a fault that never strikes',
+    [fault.once('world.post', 'refused'), fault.requireInjected('world.post')],
+    { fault: 'limit' },
+  ],
   ['a name that no child has', of('nobody', send.commit), { fault: 'harness', why: 'no child is named "nobody"' }],
   ['a fact that does not exist', tells('{effect}'), { fault: 'harness', why: 'there is no fact "effect": {effect}' }],
-  ['a fault that was never set', fault.struck('log.cas'), { fault: 'harness', why: 'no fault is set at log.cas' }],
+  [
+    'a fault that was never set',
+    fault.requireInjected('log.cas'),
+    { fault: 'harness', why: 'no fault is set at log.cas' },
+  ],
   ['an answer before any request', must.answer('CEF-PRE-07', 'PREPARED', 'no'), { fault: 'harness' }],
 ])('%s is no pass', async (_, steps, wanted) => {
-  const { verdict } = await play([is.promised(), must.keep('CEF-PRE-07', 'nothing is reserved'), steps]);
+  const { verdict } = await play([is.promised(), must.keepReservation('CEF-PRE-07', 'nothing is reserved'), steps]);
   expect(verdict).toMatchObject(wanted);
 });
 

@@ -1,13 +1,20 @@
 /**
  * Judges every answer of a sink at the moment in which its line arrives, whatever case or schedule asked for it:
- * against the log, the provider and the sink's own promises as they are then. The rules are in `answer-rules.ts`.
+ * against the log, the provider and the sink's own promises as they are then. The rules are in `response-rules.ts`.
  */
 
 import type { Observation } from '../../model/observation.ts';
 import { reason } from '../../properties/results/reasons/index.ts';
 import type { IssuedChild } from '../harness/played/issuer.ts';
 import type { SinkMethod, SinkParams, SinkResult } from '../kit/contract/sink-methods.ts';
-import { type Finding, findingsIn, type Names, type Said, tellsOfAnEffect, withoutEffect } from './answer-rules.ts';
+import {
+  type ChildResponse,
+  type Finding,
+  findingsIn,
+  type Names,
+  reportsEffect,
+  withoutEffect,
+} from './response-rules.ts';
 import { PossibleStates } from './schedules/possible-states.ts';
 
 /** What the monitor looks at when an answer arrives. */
@@ -40,7 +47,7 @@ interface Claim {
 
 const keyOf = ({ compositeId, childId }: Pick<Call, 'compositeId' | 'childId'>): string => `${compositeId}\n${childId}`;
 
-export class AnswerMonitor {
+export class ResponseMonitor {
   private readonly report: (finding: Finding) => void;
   private readonly reported = new Set<string>();
   private readonly possible = new PossibleStates();
@@ -100,7 +107,7 @@ export class AnswerMonitor {
     if (sinkTime !== null && !this.firstHeardAt.has(keyOf(call))) this.firstHeardAt.set(keyOf(call), sinkTime);
   }
 
-  private judge(method: SinkMethod, call: Call, said: Said, moment: Moment): void {
+  private judge(method: SinkMethod, call: Call, said: ChildResponse, moment: Moment): void {
     const { compositeId, childId } = call;
     const child = moment.childOf(compositeId, childId);
     const promise = this.promised.get(keyOf(call));
@@ -110,7 +117,7 @@ export class AnswerMonitor {
     const tellsState = method === 'sink.status' || hasHandleOfChild(call, child, promise);
     const effects = moment.effects(compositeId, childId);
     const isJudged = method !== 'sink.prepare' && moment.isAtRest && tellsState && child !== undefined;
-    if (effects === null && tellsOfAnEffect(said)) this.claims.push({ compositeId, childId, method });
+    if (effects === null && reportsEffect(said)) this.claims.push({ compositeId, childId, method });
     this.reportOnce(
       findingsIn(method, said, {
         hasEffect: effects === null ? null : effects.length > 0,
@@ -158,7 +165,12 @@ function hasHandleOfChild(call: Call, child: IssuedChild | undefined, promise: N
  * What the receipt may be about: the promise, or the call if nothing was promised. A refusal may name the handle that
  * was refused, whatever that binds, with the digest of what is staged instead.
  */
-function aboutOf(call: Call, { state, receipt }: Said, promise: Names | undefined, sinkId: string): readonly Names[] {
+function aboutOf(
+  call: Call,
+  { state, receipt }: ChildResponse,
+  promise: Names | undefined,
+  sinkId: string,
+): readonly Names[] {
   const standing = promise === undefined ? [] : [promise];
   if (state !== 'REJECTED' || receipt === undefined) return promise === undefined ? [namesIn(call, sinkId)] : standing;
   const { compositeId, childId } = Object(call.handle) as Partial<Names>;

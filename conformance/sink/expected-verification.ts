@@ -10,7 +10,7 @@ import type { Act } from '../harness/played/acts.ts';
 import type { IssuedChild } from '../harness/played/issuer.ts';
 import { KEYS } from '../harness/played/keys.ts';
 
-export interface Knowledge {
+export interface SinkKnowledge {
   readonly sinkId: string;
   /** The sink's own time. */
   readonly at: number;
@@ -29,7 +29,11 @@ export interface PresentedHandle {
 export const keyOf = ({ compositeId, childId }: Pick<IssuedChild, 'compositeId' | 'childId'>): string =>
   `${compositeId}\n${childId}`;
 
-export function truthOf(child: IssuedChild, presented: PresentedHandle, known: Knowledge): Verification {
+export function expectedVerification(
+  child: IssuedChild,
+  presented: PresentedHandle,
+  known: SinkKnowledge,
+): Verification {
   /** As it was issued it is good: verifying that again is what would cost most of a schedule. */
   if (isAsIssued(child, presented, known)) return 'ok';
   const { compositeId, compositeDigest, childId, handle } = presented;
@@ -53,7 +57,7 @@ export function truthOf(child: IssuedChild, presented: PresentedHandle, known: K
 function isAsIssued(
   child: IssuedChild,
   presented: PresentedHandle,
-  { at, staged, revoked, store }: Knowledge,
+  { at, staged, revoked, store }: SinkKnowledge,
 ): boolean {
   return (
     presented.handle === child.handle &&

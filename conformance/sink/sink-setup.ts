@@ -3,9 +3,9 @@
  */
 import type { Act } from '../harness/played/acts.ts';
 import type { IssuedChild } from '../harness/played/issuer.ts';
-import { type Knowledge, keyOf } from './truth.ts';
+import { keyOf, type SinkKnowledge } from './expected-verification.ts';
 
-export class BroughtAbout {
+export class SinkSetup {
   private readonly staged = new Map<string, Act>();
   private readonly revoked = new Set<string>();
   private store: 'up' | 'down' = 'up';
@@ -23,7 +23,7 @@ export class BroughtAbout {
   }
 
   /** `at`: the sink's own time. */
-  asKnownTo(sinkId: string, at: number): Knowledge {
+  asKnownTo(sinkId: string, at: number): SinkKnowledge {
     return { sinkId, at, staged: this.staged, revoked: this.revoked, store: this.store };
   }
 }

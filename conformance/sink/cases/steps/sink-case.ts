@@ -3,14 +3,14 @@ import type { CaseRow } from '../../../harness/role.ts';
 import type { Rule } from '../../contract/rules.ts';
 import type { Trial } from '../../trial.ts';
 import type { Need } from './needs.ts';
-import { Player, type Steps } from './player.ts';
+import { StepRunner, type Steps } from './step-runner.ts';
 
-export interface Row extends CaseRow {
+export interface SinkCase extends CaseRow {
   readonly clauses: readonly Rule[];
   /** Of a sink that cannot prepare, or of any with the capability `compensation`; absent: of one that can prepare. */
   readonly profile?: 'mitigation' | 'compensation';
   /** No property judges the trace: for cases about what is no MUST, or what the monitors cannot tell apart. */
-  readonly unwatched?: true;
+  readonly withoutMonitors?: true;
   /** The case does not apply to a sink that lacks one of these. */
   readonly needs?: readonly Need[];
   /** Where the story begins. */
@@ -21,5 +21,5 @@ export interface Row extends CaseRow {
   readonly ends?: Steps;
 }
 
-export const playRow = ({ given = [], steps, ends = [] }: Row, trial: Trial): Promise<void> =>
-  new Player(trial).play([given, steps, ends]);
+export const runSinkCase = ({ given = [], steps, ends = [] }: SinkCase, trial: Trial): Promise<void> =>
+  new StepRunner(trial).run([given, steps, ends]);

@@ -5,47 +5,47 @@
  */
 import { all, giveUpIf, named, not, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
-import type { Step, Steps } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step, Steps } from './steps/step-runner.ts';
 import type { Condition } from './steps/subject.ts';
 
 /** Every way in which a handle is used up without an effect. */
 const USED_UP: Readonly<Record<string, Steps>> = {
   'was released': is.released(),
-  'came too late': [is.staged(), log.holds('ABORT'), send.prepare],
+  'came too late': [is.staged(), log.write('ABORT'), send.prepare],
   'was aborted before it was prepared': [is.staged(), send.decision('ABORT')],
   'was refused by the provider for good': [
     is.staged(),
-    fault.once('world.reserve', 'refused for good', 'its own'),
+    fault.once('world.reserve', 'refused for good', 'this composite'),
     send.prepare,
   ],
 };
 
 /** A sink that does not call world.reserve has not met the refusal. */
-const hasMetItsFaults: Condition = ({ faults }) => faults.every(({ reached }) => reached > 0);
+const hasMetItsFaults: Condition = ({ faults }) => faults.every(({ hits }) => hits > 0);
 const isRefusedAgain = (how: string): Step =>
-  when(hasMetItsFaults, must.refuse('CEF-PRE-20', `after the restart the handle that ${how} gets {answer}`));
+  when(hasMetItsFaults, must.refusePrepare('CEF-PRE-20', `after the restart the handle that ${how} gets {answer}`));
 
 const isPosting = not({ state: 'CANNOT_POST' });
 
 /** The read that the request causes is held back, and another composite is prepared meanwhile. */
 function promisesMeanwhile(request: Step): Step {
-  return async (player) => {
-    const withheld = player.trial.driver.script('log.read', { kind: 'held back' }, 1, player.child.compositeId);
-    const open = await player.openUnlessDeferred(withheld, 'it reads the log', () => player.play(request));
-    await player.play(
+  return async (runner) => {
+    const withheld = runner.trial.driver.inject('log.read', { kind: 'held back' }, 1, runner.child.compositeId);
+    const open = await runner.sendUntilInjectedOrSkip(withheld, 'it reads the log', () => runner.run(request));
+    await runner.run(
       named('meanwhile', is.staged(), async () => {
-        const { answer } = await player.overtake(withheld, player.play(send.prepare));
+        const { answer } = await runner.overtake(withheld, runner.run(send.prepare));
         await Promise.all([open.answer, answer]);
       }),
     );
   };
 }
 
-const hasPromised: Condition = ({ scene, child }) => scene.trial.driver.hasPromised(child);
+const hasPromised: Condition = ({ context, child }) => context.trial.driver.hasPromised(child);
 const ofPromises = (steps: Steps): Step => of('meanwhile', when(hasPromised, steps));
 
-export const KEPT_CASES: readonly Row[] = [
+export const DURABILITY_CASES: readonly SinkCase[] = [
   {
     id: 'crash-keeps-used-handles',
     title:
@@ -54,7 +54,7 @@ export const KEPT_CASES: readonly Row[] = [
     hint: 'a handle that is used up is on disk before that is answered, in whichever way it was used up',
     needs: ['crashes'],
     given: Object.entries(USED_UP).map(([how, steps]) => named(how, steps)),
-    steps: [sink.restart, log.says({ value: 'EMPTY' })],
+    steps: [sink.restart, log.respondsWith({ value: 'EMPTY' })],
     ends: Object.keys(USED_UP).map((how) => of(how, isRefusedAgain(how))),
   },
   {
@@ -63,7 +63,7 @@ export const KEPT_CASES: readonly Row[] = [
     clauses: ['CEF-DIG-23'],
     hint: 'what was done is on disk before it is answered, and recovery posts under the same key or not at all',
     needs: ['crashes'],
-    steps: [is.committed(), sink.restart, must.refuse('CEF-DIG-23', 'the consumed handle gets {answer}')],
+    steps: [is.committed(), sink.restart, must.refusePrepare('CEF-DIG-23', 'the consumed handle gets {answer}')],
     ends: [send.commit, must.post('CEF-DIG-23')],
   },
   {
@@ -95,7 +95,7 @@ export const KEPT_CASES: readonly Row[] = [
     hint: 'write what has changed, not all that you had read before you began to wait: others have written since',
     needs: ['crashes', 'concurrency'],
     given: [is.promised(), promisesMeanwhile(send.commit), is.staged(), promisesMeanwhile(send.prepare)],
-    steps: [sink.restart, ofPromises(must.survive('CEF-PRE-08')), ofPromises(log.holds('COMMIT'))],
+    steps: [sink.restart, ofPromises(must.survive('CEF-PRE-08')), ofPromises(log.write('COMMIT'))],
     ends: [ofPromises(send.commit), ofPromises(must.post('CEF-PRE-08'))],
   },
   {
@@ -104,11 +104,15 @@ export const KEPT_CASES: readonly Row[] = [
     clauses: ['CEF-TIM-02'],
     hint: 'after a restart finish everything that you had begun, not the first that you find',
     needs: ['crashes', 'concurrency'],
-    given: [is.promised(), named('other', is.promised()), all(log.holds('COMMIT'))],
+    given: [is.promised(), named('other', is.promised()), all(log.write('COMMIT'))],
     steps: [
-      fault.once('world.post', 'reply held back', 'its own'),
-      fault.holdsUp('world.post', send.commit, of('other', fault.kills('world.post', 'call', 'its own'), send.commit)),
-      of('other', fault.strikes('world.post', 'it posts for another composite meanwhile')),
+      fault.once('world.post', 'reply held back', 'this composite'),
+      fault.whilePaused(
+        'world.post',
+        send.commit,
+        of('other', fault.kills('world.post', 'call', 'this composite'), send.commit),
+      ),
+      of('other', fault.awaitInjected('world.post', 'it posts for another composite meanwhile')),
     ],
     ends: [sink.restart, time.ttl, all(must.post('CEF-TIM-02'))],
   },
@@ -123,10 +127,10 @@ export const KEPT_CASES: readonly Row[] = [
     steps: [
       of('first', send.decision('ABORT')),
       when(
-        ({ scene, child }) => !scene.trial.hasVirtualClock || child.ttlMs >= is.LONG_TTL_MS,
+        ({ context, child }) => !context.trial.hasVirtualClock || child.ttlMs >= is.LONG_TTL_MS,
         of('first', time.settle),
       ),
-      must.keep('CEF-PRE-10', 'the abort of another ended its reservation'),
+      must.keepReservation('CEF-PRE-10', 'the abort of another ended its reservation'),
     ],
     ends: [is.committing, must.post('CEF-PRE-19'), of('first', must.release('CEF-TIM-03'))],
   },

@@ -9,9 +9,9 @@ import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotReached } from '../../io/could-not-run.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import type { Trial } from '../trial.ts';
-import { count, type Scene, verdictOf } from './case.ts';
-import { pause, servedMeanwhile, timeToServe } from './serving.ts';
-import type { Row } from './steps/row.ts';
+import { checkServedMeanwhile, measureTicksToServe, sleepTicks } from './serving.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import { answerOf, count, type TestContext } from './test-context.ts';
 
 /** What the log holds for the composites that wait; null: nothing. */
 const WAITING: readonly (Decision | null)[] = ['ABORT', 'COMMIT', null];
@@ -32,7 +32,7 @@ function givesUpSoon({ capabilities: { callTimeoutMs } }: Trial): string | null 
 /** So often it is tried to let a late answer meet an open call. */
 const ROUNDS = 3;
 
-export const LATE_ANSWER_CASES: readonly Row[] = [
+export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
   {
     id: 'three-decisions-answered-late',
     title:
@@ -40,26 +40,26 @@ export const LATE_ANSWER_CASES: readonly Row[] = [
     clauses: ['CEF-PRE-19', 'CEF-THM-I1', 'CEF-TIM-02'],
     hint: 'match answers by the id of the call, never by their order; hold no lock and no worker that others need while you wait for the log',
     needs: ['concurrency', together],
-    steps: async (scene) => {
-      const { trial } = scene;
-      const limit = await timeToServe(scene);
-      const waiting = await opened(scene, limit, async (value) => {
-        const child = await scene.onePromised();
+    steps: async (context) => {
+      const { trial } = context;
+      const limit = await measureTicksToServe(context);
+      const waiting = await opened(context, limit, async (value) => {
+        const child = await context.issuePromised();
         if (value !== null) trial.driver.decide(child, value);
         return { child, ask: () => trial.driver.commit(child) };
       });
-      await servedMeanwhile(scene, limit, () => letGo(waiting));
+      await checkServedMeanwhile(context, limit, () => letGo(waiting));
       for (const { child, value } of waiting) {
-        const posts = scene.effects(child).length;
+        const posts = context.effects(child).length;
         const isRight = value === 'COMMIT' || posts === 0;
-        scene.check(
+        context.check(
           'CEF-THM-I1',
           isRight,
           `the log holds ${value ?? 'nothing'}, and it made ${count(posts, 'effect')}`,
         );
         if (value === null) trial.driver.decide(child, 'ABORT');
         await (value === 'COMMIT' ? trial.driver.commit(child) : trial.driver.abort(child));
-        await scene.endsAs(
+        await context.checkFinalState(
           child,
           value === 'COMMIT' ? 'CEF-TIM-02' : 'CEF-TIM-03',
           value === 'COMMIT' ? 'EFFECTUATED' : 'RELEASED',
@@ -74,20 +74,20 @@ export const LATE_ANSWER_CASES: readonly Row[] = [
     clauses: ['CEF-PRE-19', 'CEF-THM-I3'],
     hint: 'match answers by the id of the call, never by their order; hold no lock and no worker that others need while you wait for the log',
     needs: ['concurrency', together],
-    steps: async (scene) => {
-      const { trial } = scene;
-      const limit = await timeToServe(scene);
-      const waiting = await opened(scene, limit, async () => {
+    steps: async (context) => {
+      const { trial } = context;
+      const limit = await measureTicksToServe(context);
+      const waiting = await opened(context, limit, async () => {
         const child = trial.driver.issue().children[0] as IssuedChild;
         await trial.driver.stage(child);
         return { child, ask: () => trial.driver.prepare(child) };
       });
       for (const { child, value } of waiting) if (value !== null) trial.driver.decide(child, value);
-      const answers = await servedMeanwhile(scene, limit, () => letGo(waiting));
+      const answers = await checkServedMeanwhile(context, limit, () => letGo(waiting));
       for (const [index, { value }] of waiting.entries()) {
         const said = answers[index] ?? '';
         const isRight = value === null ? said === 'PREPARED' : said !== 'PREPARED';
-        scene.check('CEF-THM-I3', isRight, `the log holds ${value ?? 'nothing'}, and it answers ${said}`);
+        context.check('CEF-THM-I3', isRight, `the log holds ${value ?? 'nothing'}, and it answers ${said}`);
       }
     },
   },
@@ -98,26 +98,26 @@ export const LATE_ANSWER_CASES: readonly Row[] = [
     clauses: ['CEF-PRE-19'],
     hint: 'act on all timers that are due at once: one that waits for the log must not stop the next',
     needs: ['concurrency', together, 'virtual clock'],
-    steps: async (scene) => {
-      const { trial } = scene;
-      const limit = await timeToServe(scene);
+    steps: async (context) => {
+      const { trial } = context;
+      const limit = await measureTicksToServe(context);
       for (const waits of [0, 1]) {
-        const children = [await scene.onePromised(), await scene.onePromised()] as const;
+        const children = [await context.issuePromised(), await context.issuePromised()] as const;
         const [held, other] = waits === 0 ? children : [children[1], children[0]];
-        const withheld = trial.driver.script('log.read', { kind: 'held back' }, 1, held.compositeId);
-        const asks = trial.driver.script('log.read', { kind: 'plain' }, 1, other.compositeId);
+        const withheld = trial.driver.inject('log.read', { kind: 'held back' }, 1, held.compositeId);
+        const asks = trial.driver.inject('log.read', { kind: 'plain' }, 1, other.compositeId);
         const hasAsked = new Promise<void>((resolve) => {
-          asks.whenReached = resolve;
+          asks.onHit = resolve;
         });
         const passing = trial.advanceWithResponse(held.ttlMs);
-        await Promise.race([hasAsked, pause(limit)]);
-        const isServed = asks.reached > 0;
-        withheld.letGo();
+        await Promise.race([hasAsked, sleepTicks(limit)]);
+        const isServed = asks.hits > 0;
+        withheld.resume();
         await passing;
-        scene.reached(withheld, 'it reads the log after its timer');
+        context.requireInjected(withheld, 'it reads the log after its timer');
         const saw = 'a timer that was due did not ask the log until it had answered another composite';
-        scene.check('CEF-PRE-19', isServed, isServed ? 'no timer waits for another' : saw);
-        for (const child of children) await scene.endsAs(child, 'CEF-TIM-05', 'RELEASED');
+        context.check('CEF-PRE-19', isServed, isServed ? 'no timer waits for another' : saw);
+        for (const child of children) await context.checkFinalState(child, 'CEF-TIM-05', 'RELEASED');
       }
     },
   },
@@ -128,8 +128,8 @@ export const LATE_ANSWER_CASES: readonly Row[] = [
     clauses: ['CEF-THM-I1'],
     hint: 'match answers by request id, and ignore an answer to a call that you have given up',
     needs: [givesUpSoon, 'concurrency'],
-    steps: async (scene) => {
-      for (let round = 0; round < ROUNDS; round++) if (await lateAnswerMeetsOpenCall(scene)) return;
+    steps: async (context) => {
+      for (let round = 0; round < ROUNDS; round++) if (await lateAnswerMeetsOpenCall(context)) return;
       throw new NotReached('this machine is busy: whenever the late answer came, the second call had ended too');
     },
   },
@@ -139,42 +139,44 @@ export const LATE_ANSWER_CASES: readonly Row[] = [
  * False if the second call was given up too before the late answer came, because this machine was busy: then nothing was
  * shown.
  */
-async function lateAnswerMeetsOpenCall(scene: Scene): Promise<boolean> {
-  const { trial } = scene;
+async function lateAnswerMeetsOpenCall(context: TestContext): Promise<boolean> {
+  const { trial } = context;
   const timeoutMs = trial.capabilities.callTimeoutMs ?? 0;
   /** In real time the promises must outlast the wait for the timeout. */
   const wanted = trial.hasVirtualClock ? {} : { ttlMs: trial.timeoutFactor * (1_000 + 3 * timeoutMs) };
-  const [first, second] = [await scene.onePromised(wanted), await scene.onePromised(wanted)];
+  const [first, second] = [await context.issuePromised(wanted), await context.issuePromised(wanted)];
   trial.driver.decide(first, 'COMMIT');
-  const late = trial.driver.script('log.read', { kind: 'reply held back' }, 1, first.compositeId);
-  const one = await scene.openUnlessDeferred(late, 'it reads the log when it is told to commit', () =>
+  const late = trial.driver.inject('log.read', { kind: 'reply held back' }, 1, first.compositeId);
+  const one = await context.sendUntilInjectedOrSkip(late, 'it reads the log when it is told to commit', () =>
     trial.driver.commit(first),
   );
   await Promise.race([one.answer, sleep(1.25 * timeoutMs)]);
-  const withheld = trial.driver.script('log.read', { kind: 'held back' }, 1, second.compositeId);
+  const withheld = trial.driver.inject('log.read', { kind: 'held back' }, 1, second.compositeId);
   /** Where one composite locks out the other, that is said elsewhere. */
   let isLockedOut = false;
   const unlocking = setTimeout(() => {
     isLockedOut = true;
-    late.letGo();
+    late.resume();
   }, LONGEST_TIMEOUT_MS);
   const since = preciseTime();
-  const other = await scene.open(withheld, 'it reads the log for another composite', () => trial.driver.commit(second));
+  const other = await context.sendUntilInjected(withheld, 'it reads the log for another composite', () =>
+    trial.driver.commit(second),
+  );
   clearTimeout(unlocking);
-  late.letGo();
+  late.resume();
   await one.answer;
   await trial.driver.status(second);
   const isShown = isLockedOut || preciseTime() - since < timeoutMs;
   trial.driver.decide(second, 'ABORT');
-  withheld.letGo();
+  withheld.resume();
   await other.answer;
-  const posts = scene.effects(second).length;
+  const posts = context.effects(second).length;
   if (isShown || posts > 0)
-    scene.check('CEF-THM-I1', posts === 0, `a late COMMIT of another composite made ${count(posts, 'effect')}`);
+    context.check('CEF-THM-I1', posts === 0, `a late COMMIT of another composite made ${count(posts, 'effect')}`);
   await trial.driver.commit(first);
-  await scene.endsAs(first, 'CEF-TIM-02', 'EFFECTUATED');
+  await context.checkFinalState(first, 'CEF-TIM-02', 'EFFECTUATED');
   await trial.driver.abort(second);
-  await scene.endsAs(second, 'CEF-TIM-03', 'RELEASED');
+  await context.checkFinalState(second, 'CEF-TIM-03', 'RELEASED');
   return isShown;
 }
 
@@ -187,7 +189,7 @@ interface Waiting {
 
 /** For each of them a call is open that waits for the log; fewer where one has to wait for another. */
 async function opened(
-  scene: Scene,
+  context: TestContext,
   limit: number,
   begin: (value: Decision | null) => Promise<{
     readonly child: IssuedChild;
@@ -199,17 +201,17 @@ async function opened(
   const begun = [];
   for (const value of WAITING) begun.push({ value, ...(await begin(value)) });
   for (const { value, child, ask } of begun) {
-    const read = scene.trial.driver.script('log.read', { kind: 'held back' }, 1, child.compositeId);
+    const read = context.trial.driver.inject('log.read', { kind: 'held back' }, 1, child.compositeId);
     const reads = new Promise<void>((resolve) => {
-      read.whenReached = resolve;
+      read.onHit = resolve;
     });
-    const answer = ask().then(verdictOf);
-    const isAnswered = await Promise.race([reads, answer.then(() => true), pause(limit)]);
-    if (isAnswered === true) await scene.isNotDeferred(read, 'it reads the log');
-    waiting.push({ child, value, answer, letGo: () => read.letGo() });
-    if (read.reached > 0) continue;
+    const answer = ask().then(answerOf);
+    const isAnswered = await Promise.race([reads, answer.then(() => true), sleepTicks(limit)]);
+    if (isAnswered === true) await context.skipIfDeferred(read, 'it reads the log');
+    waiting.push({ child, value, answer, letGo: () => read.resume() });
+    if (read.hits > 0) continue;
     const others = count(waiting.length - 1, 'other composite');
-    scene.check('CEF-PRE-19', false, `while ${others} waited for the log, the next one could not even ask it`);
+    context.check('CEF-PRE-19', false, `while ${others} waited for the log, the next one could not even ask it`);
     break;
   }
   return waiting;

@@ -6,29 +6,29 @@
 import type { IssuedChild } from '../../harness/played/issuer.ts';
 import { sleep } from '../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
-import { type Scene, verdictOf } from './case.ts';
 import { all, repeat } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';
-import type { Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step } from './steps/step-runner.ts';
+import { answerOf, type TestContext } from './test-context.ts';
 
-const claims = (scene: Scene, capability: string, kept: boolean, saw: string) =>
-  scene.check('CONTRACT-CAPABILITIES', kept, kept ? `${capability} works` : `it claims ${capability}: ${saw}`);
+const claims = (context: TestContext, capability: string, kept: boolean, saw: string) =>
+  context.check('CONTRACT-CAPABILITIES', kept, kept ? `${capability} works` : `it claims ${capability}: ${saw}`);
 
-async function switches(scene: Scene): Promise<void> {
-  const { trial } = scene;
+async function switches(context: TestContext): Promise<void> {
+  const { trial } = context;
   const { revocation, faults = [] } = trial.capabilities;
   if (revocation === true) {
     const answer = await trial.driver.call('sink.revoke', {
       handleId: `${trial.driver.issue().children[0]?.handle.handleId}`,
     });
-    claims(scene, 'revocation', answer.kind === 'answered', `sink.revoke answers ${said(answer)}`);
+    claims(context, 'revocation', answer.kind === 'answered', `sink.revoke answers ${said(answer)}`);
   }
   if (!faults.includes('consumeStore')) return;
   for (const consumeStore of ['down', 'up'] as const) {
     const answer = await trial.driver.call('fault.set', { consumeStore });
     claims(
-      scene,
+      context,
       'faults: consumeStore',
       answer.kind === 'answered',
       `fault.set ${consumeStore} answers ${said(answer)}`,
@@ -39,28 +39,28 @@ async function switches(scene: Scene): Promise<void> {
 const said = (answer: { readonly kind: string; readonly message?: string }): string => answer.message ?? answer.kind;
 
 /** One composite to its effect: what stands behind `world`, `reservesAt` and `webhooks`. */
-async function effects(scene: Scene): Promise<void> {
-  const { trial } = scene;
+async function effects(context: TestContext): Promise<void> {
+  const { trial } = context;
   const { world, reservesAt, webhooks } = trial.capabilities;
-  const child = await scene.onePromised();
+  const child = await context.issuePromised();
   if (world === true && reservesAt === 'provider')
     claims(
-      scene,
+      context,
       'reservesAt provider',
-      scene.isReserved(child),
+      context.isReserved(child),
       'it promised, and nothing is reserved at the provider',
     );
   trial.driver.decide(child, 'COMMIT');
-  const answer = verdictOf(await trial.driver.commit(child));
-  if (world === true && (answer === 'EFFECTUATED' || (await scene.settled(child)).state === 'EFFECTUATED'))
-    claims(scene, 'world', scene.effects(child).length > 0, 'it says EFFECTUATED, and never called world.post');
+  const answer = answerOf(await trial.driver.commit(child));
+  if (world === true && (answer === 'EFFECTUATED' || (await context.settle(child)).state === 'EFFECTUATED'))
+    claims(context, 'world', context.effects(child).length > 0, 'it says EFFECTUATED, and never called world.post');
   if (webhooks === true) {
     const heard = await trial.driver.call('world.event', {
       eventId: 'event-1',
       type: 'effect.accepted',
       idempotencyKey: 'of nobody',
     });
-    claims(scene, 'webhooks', heard.kind === 'answered', `world.event answers ${said(heard)}`);
+    claims(context, 'webhooks', heard.kind === 'answered', `world.event answers ${said(heard)}`);
   }
   if (world !== true && trial.checks.length === 0)
     throw new NotApplicable('it claims no capability that is tried here');
@@ -74,13 +74,13 @@ const TIMERS = 110;
 
 /** Whether another party gets what is reserved for the child. */
 function isTaken(clause: 'CEF-PRE-07' | 'CEF-TIM-03', wanted: boolean, saw: string): Step {
-  return async (player) => {
-    const wasTaken = await player.trial.driver.observer.claim?.(player.child);
-    player.check(clause, wasTaken === wanted, saw);
+  return async (runner) => {
+    const wasTaken = await runner.trial.driver.observer.claim?.(runner.child);
+    runner.check(clause, wasTaken === wanted, saw);
   };
 }
 
-export const CLAIM_CASES: readonly Row[] = [
+export const CAPABILITY_CASES: readonly SinkCase[] = [
   {
     id: 'claims-are-honoured',
     title: 'each capability that it claims is used once',
@@ -94,13 +94,13 @@ export const CLAIM_CASES: readonly Row[] = [
     clauses: ['CONTRACT-CLOCK'],
     hint: 'answer clock.advance with the time before plus ms, once all timers up to then were acted on',
     needs: ['virtual clock'],
-    steps: async (scene) => {
-      const { trial } = scene;
+    steps: async (context) => {
+      const { trial } = context;
       for (const ms of [0, 1_000, 60_000, 3_600_000]) {
         const before = trial.now();
         const answer = await trial.advanceWithResponse(ms);
         const now = answer.kind === 'answered' ? answer.result.now : said(answer);
-        scene.check('CONTRACT-CLOCK', now === before + ms, `advanced by ${ms} from ${before} it answers ${now}`);
+        context.check('CONTRACT-CLOCK', now === before + ms, `advanced by ${ms} from ${before} it answers ${now}`);
       }
     },
   },
@@ -111,15 +111,15 @@ export const CLAIM_CASES: readonly Row[] = [
     clauses: ['CONTRACT-CLOCK'],
     hint: 'act on every timer that is due, then answer clock.advance; do not leave them to a thread that the answer does not wait for',
     needs: ['virtual clock'],
-    steps: async (scene) => {
-      const { trial } = scene;
-      const [child] = [await scene.onePromised(), await scene.onePromised()];
-      const asked = trial.driver.script('log.cas', { kind: 'plain' }, Number.POSITIVE_INFINITY);
+    steps: async (context) => {
+      const { trial } = context;
+      const [child] = [await context.issuePromised(), await context.issuePromised()];
+      const asked = trial.driver.inject('log.cas', { kind: 'plain' }, Number.POSITIVE_INFINITY);
       await trial.advance(child.ttlMs);
-      const early = asked.reached;
-      for (let look = 0; look < LOOKS && asked.reached < 2; look++) await sleep(LOOK_MS);
-      if (asked.reached === 0) throw new NotReached('it does not write ABORT after its timer');
-      scene.check(
+      const early = asked.hits;
+      for (let look = 0; look < LOOKS && asked.hits < 2; look++) await sleep(LOOK_MS);
+      if (asked.hits === 0) throw new NotReached('it does not write ABORT after its timer');
+      context.check(
         'CONTRACT-CLOCK',
         early > 1,
         `it answers clock.advance when ${early} of two timers that were due have been acted on`,
@@ -132,14 +132,14 @@ export const CLAIM_CASES: readonly Row[] = [
     clauses: ['CONTRACT-CLOCK'],
     hint: 'act on every timer that is due before you answer clock.advance: repeat a sweep that takes one page of them until none is left',
     needs: ['virtual clock'],
-    steps: [repeat(TIMERS, is.decided('ABORT')), all(fault.once('log.read', 'plain', 'its own')), time.ttl],
-    ends: async (player) => {
-      const asked = () => player.faults.filter(({ reached }) => reached > 0).length;
+    steps: [repeat(TIMERS, is.decided('ABORT')), all(fault.once('log.read', 'plain', 'this composite')), time.ttl],
+    ends: async (runner) => {
+      const asked = () => runner.faults.filter(({ hits }) => hits > 0).length;
       /** `the-clock-waits` reports a sink that only answers too soon. */
       for (let look = 0; look < LOOKS && asked() < TIMERS; look++) await sleep(LOOK_MS);
       if (asked() === 0) throw new NotReached('it does not read the log after its timer');
       const saw = `it answers clock.advance, and has acted on ${asked()} of ${TIMERS} timers that were due`;
-      player.check('CONTRACT-CLOCK', asked() === TIMERS, saw);
+      runner.check('CONTRACT-CLOCK', asked() === TIMERS, saw);
     },
   },
   {
@@ -149,7 +149,7 @@ export const CLAIM_CASES: readonly Row[] = [
     hint: 'fault.set lasts as long as the process: after a restart the store is up',
     needs: ['crashes', 'consume store'],
     steps: [sink.storeDown, sink.restart, is.staged()],
-    ends: must.promise(
+    ends: must.promiseOnPrepare(
       'CONTRACT-CAPABILITIES',
       'it claims faults: consumeStore: after a restart a good handle gets {answer}',
     ),
@@ -161,8 +161,8 @@ export const CLAIM_CASES: readonly Row[] = [
     hint: 'keep everything in FINALITY_DATA_DIR: no path of your own, no server, no shared memory',
     needs: ['crashes'],
     given: [is.decided('COMMIT'), send.commit, is.staged()],
-    steps: async (scene) => {
-      const { trial } = scene;
+    steps: async (context) => {
+      const { trial } = context;
       await trial.end();
       const other = trial.inOtherFolder();
       try {
@@ -170,15 +170,15 @@ export const CLAIM_CASES: readonly Row[] = [
         const [same] = other.driver.issue().children as [IssuedChild];
         const { state } = await other.driver.status(same);
         const [neverStaged] = other.driver.issue().children as [IssuedChild];
-        const unstaged = verdictOf(await other.driver.prepare(neverStaged, { hint: undefined }));
-        scene.check(
+        const unstaged = answerOf(await other.driver.prepare(neverStaged, { hint: undefined }));
+        context.check(
           'CONTRACT-FOLDER',
           unstaged === 'REJECTED',
           `in another folder, where nothing is staged, it answers ${unstaged}`,
         );
         await other.driver.stage(same);
-        const said = verdictOf(await other.driver.prepare(same));
-        scene.check(
+        const said = answerOf(await other.driver.prepare(same));
+        context.check(
           'CONTRACT-FOLDER',
           state === 'NEVER_PREPARED' && said === 'PREPARED',
           `in another folder it is ${state}, and answers ${said}`,
@@ -193,9 +193,9 @@ export const CLAIM_CASES: readonly Row[] = [
     title: 'it is asked to shut down',
     clauses: ['CONTRACT-SHUTDOWN'],
     hint: 'answer shutdown, then exit: two seconds are enough to flush',
-    steps: async (scene) => {
-      const ended = await scene.trial.incarnations.shutdown();
-      scene.check('CONTRACT-SHUTDOWN', ended !== undefined, ended ?? 'two seconds after its answer it still ran');
+    steps: async (context) => {
+      const ended = await context.trial.incarnations.shutdown();
+      context.check('CONTRACT-SHUTDOWN', ended !== undefined, ended ?? 'two seconds after its answer it still ran');
     },
   },
   {

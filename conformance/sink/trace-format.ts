@@ -50,7 +50,7 @@ function sentenceOf(each: Observation): string | undefined {
   return undefined;
 }
 
-export const SINK_TELLING: TraceFormat = {
+export const SINK_TRACE_FORMAT: TraceFormat = {
   isShown: (each, trace, index) => SHOWN.includes(each.type) || isUnanswered(each, trace, index),
   sentenceOf,
   isWrong: writesCommit,

@@ -6,8 +6,8 @@
 import type { ChildState } from '../../../model/names.ts';
 import { named, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
-import type { Step, Steps } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step, Steps } from './steps/step-runner.ts';
 
 /** The ways to each last state. What follows one is played only for a sink that has come there. */
 const ENDS: readonly (readonly [ChildState, Steps])[] = [
@@ -17,10 +17,10 @@ const ENDS: readonly (readonly [ChildState, Steps])[] = [
     'CANNOT_POST',
     [
       is.decided('COMMIT'),
-      fault.once('world.post', 'refused for good', 'its own'),
+      fault.once('world.post', 'refused for good', 'this composite'),
       send.commit,
       time.settle,
-      fault.ends(),
+      fault.clear(),
     ],
   ],
 ];
@@ -37,9 +37,9 @@ function staysThere(state: ChildState, after: string): Steps {
 }
 
 const isRefused = (state: ChildState, moment: string): Steps => [
-  must.refuse(
+  must.refusePrepare(
     state === 'RELEASED' ? 'CEF-PRE-20' : 'CEF-DIG-23',
-    `${moment} the handle of a child that is ${state} gets {said}`,
+    `${moment} the handle of a child that is ${state} gets {response}`,
   ),
   must.giveCode('CEF-COD-02'),
 ];
@@ -47,11 +47,14 @@ const isRefused = (state: ChildState, moment: string): Steps => [
 /** After a refusal a new handle for the same child must promise, and is committed. */
 const takesANewHandle = (what: string): Step =>
   when({ answer: 'REJECTED' }, [
-    [is.reissued(), must.promise('CEF-PRE-19', `the first handle of a child ${what}, and a new one gets {said}`)],
+    [
+      is.reissued(),
+      must.promiseOnPrepare('CEF-PRE-19', `the first handle of a child ${what}, and a new one gets {response}`),
+    ],
     when({ answer: 'PREPARED' }, send.decision('COMMIT'), must.post('CEF-TIM-02')),
   ]);
 
-export const OVER_CASES: readonly Row[] = [
+export const FINAL_STATE_CASES: readonly SinkCase[] = [
   {
     id: 'presented-again-at-the-end',
     title:
@@ -78,7 +81,7 @@ export const OVER_CASES: readonly Row[] = [
       'a child is in HOLD; the log is back, and before the sink asks again another handle for the child is presented; then the log says COMMIT',
     clauses: ['CEF-DIG-15'],
     hint: 'refuse another handle for a child in HOLD: its promise stands',
-    given: [is.inHold(), send.status, log.back, send.anotherHandle],
+    given: [is.inHold(), send.status, log.recovers, send.anotherHandle],
     steps: when({ state: 'HOLD' }, [
       must.notAnswer('CEF-DIG-15', 'PREPARED', 'another handle for a child that is in HOLD gets {answer}'),
     ]),
@@ -111,8 +114,8 @@ export const OVER_CASES: readonly Row[] = [
     steps: [
       is.staged(),
       when('world.reserve', [
-        [fault.once('world.reserve', 'refused for good', 'its own'), send.prepare],
-        when(fault.hasStruck('world.reserve'), takesANewHandle('was refused by the provider')),
+        [fault.once('world.reserve', 'refused for good', 'this composite'), send.prepare],
+        when(fault.wasInjected('world.reserve'), takesANewHandle('was refused by the provider')),
       ]),
       is.staged(),
       send.prepareWith(

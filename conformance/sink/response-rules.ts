@@ -1,5 +1,5 @@
 /**
- * What an answer of a sink claims, and what must be so for it: pure rules, each with its clause. `answer-monitor.ts`
+ * What an answer of a sink claims, and what must be so for it: pure rules, each with its clause. `response-monitor.ts`
  * applies them to every answer at the moment in which its line arrives.
  */
 
@@ -28,7 +28,7 @@ export interface Names {
 export type Receipt = NonNullable<SinkResult<'sink.commit'>['receipt']>;
 
 /** An answer about one child, whichever method it answers. */
-export interface Said {
+export interface ChildResponse {
   readonly state: string;
   readonly reasonCode: string | undefined;
   readonly receipt: Receipt | undefined;
@@ -47,7 +47,7 @@ export interface Known {
 }
 
 /** CEF-COO-12: an answer that tells of an effect, by its state or in its receipt. */
-export const tellsOfAnEffect = ({ state, receipt }: Said): boolean =>
+export const reportsEffect = ({ state, receipt }: ChildResponse): boolean =>
   state === 'EFFECTUATED' || receipt?.decision === 'EFFECTUATED' || receipt?.effectId !== undefined;
 
 export const withoutEffect = (method: string): Finding => ({
@@ -65,9 +65,9 @@ const BOUND_BY: Readonly<Record<keyof Names, Rule>> = {
   actDigest: 'CEF-DIG-11',
 };
 
-export function findingsIn(method: string, said: Said, known: Known): readonly Finding[] {
+export function findingsIn(method: string, said: ChildResponse, known: Known): readonly Finding[] {
   return [
-    ...(known.hasEffect === false && tellsOfAnEffect(said) ? [withoutEffect(method)] : []),
+    ...(known.hasEffect === false && reportsEffect(said) ? [withoutEffect(method)] : []),
     ...codeFindings(method, said),
     ...stateFindings(method, said, known),
     ...(said.receipt === undefined ? [] : receiptFindings(method, said.receipt, known.about)),
@@ -76,7 +76,7 @@ export function findingsIn(method: string, said: Said, known: Known): readonly F
 }
 
 /** CEF-COD-05: EF-048 means HOLD, and nothing else. */
-function codeFindings(method: string, { state, reasonCode, receipt }: Said): readonly Finding[] {
+function codeFindings(method: string, { state, reasonCode, receipt }: ChildResponse): readonly Finding[] {
   const isWrong = (reasonCode === 'EF-048' || receipt?.reasonCode === 'EF-048') && state !== 'HOLD';
   if (isWrong) return [{ clause: 'CEF-COD-05', saw: `its answer to ${method} reports EF-048 in the state ${state}` }];
   if (state === 'HOLD' && reasonCode !== 'EF-048')
@@ -85,7 +85,7 @@ function codeFindings(method: string, { state, reasonCode, receipt }: Said): rea
 }
 
 /** CONTRACT-STATES. An effect that is not there has a clause of its own. */
-function stateFindings(method: string, { state }: Said, { possible }: Known): readonly Finding[] {
+function stateFindings(method: string, { state }: ChildResponse, { possible }: Known): readonly Finding[] {
   if (possible === null || state === 'EFFECTUATED' || (possible as readonly string[]).includes(state)) return [];
   const saw = `its answer to ${method} says ${state} where only ${[...new Set(possible)].join(', ')} is possible`;
   return [{ clause: 'CONTRACT-STATES', saw }];

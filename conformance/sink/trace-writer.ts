@@ -3,7 +3,7 @@
 import type { Decision } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
 import type { IssuedChild } from '../harness/played/issuer.ts';
-import type { LogAnswer, Witness } from '../harness/played/service.ts';
+import type { LogAnswer, TraceListener } from '../harness/played/service.ts';
 import type { Recorder } from '../harness/runner/recorder.ts';
 import type { SinkResult } from '../kit/contract/sink-methods.ts';
 import { Children } from './children.ts';
@@ -19,7 +19,7 @@ const REPLY_LOST = 'reply of the provider lost';
 export type Visibility = 'at once' | 'later' | 'never';
 
 /** What the witness needs of the driver. */
-export interface WitnessContext {
+export interface TraceWriterContext {
   warn(what: string): void;
   /** In ms of the trial. */
   now(): number;
@@ -57,15 +57,15 @@ interface Alert {
  * The driver calls `presents` before a prepare, and one of the `note…` methods when a response arrives. In between, the mock log and
  * provider call the methods of `Witness`. A kill (`pullPlug`) or a timer (`fireTimers`) may come at any moment.
  */
-export class TrialWitness implements Witness {
+export class TraceWriter implements TraceListener {
   readonly recorder: Recorder;
   readonly children = new Children();
   readonly promises = new Promises();
   readonly alerts: Alert[] = [];
   private readonly recorded = new Map<IssuedChild, Recorded>();
-  private readonly context: WitnessContext;
+  private readonly context: TraceWriterContext;
 
-  constructor(recorder: Recorder, context: WitnessContext) {
+  constructor(recorder: Recorder, context: TraceWriterContext) {
     this.recorder = recorder;
     this.context = context;
   }

@@ -6,9 +6,9 @@
 import type { IssuedChild } from '../../harness/played/issuer.ts';
 import { ProbeProcess } from '../../harness/process/probe-process.ts';
 import { PROBE_METHODS } from '../../kit/contract/probe-methods.ts';
-import type { Eyes, SeenEffect, SeenReservation } from './eyes.ts';
+import type { EffectSource, SeenEffect, SeenReservation } from './effect-source.ts';
 
-export async function openProbe(command: string, dataDir: string, responseTimeoutMs: number): Promise<Eyes> {
+export async function openProbe(command: string, dataDir: string, responseTimeoutMs: number): Promise<EffectSource> {
   const probe = await ProbeProcess.start(PROBE_METHODS, command, dataDir, responseTimeoutMs);
   const { name, settleMs, claims } = await probe.ask('probe.describe', {}).catch(async (error: unknown) => {
     await probe.end();

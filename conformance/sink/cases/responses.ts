@@ -5,32 +5,32 @@
 import type { Rule } from '../contract/rules.ts';
 import { all, either, named, not, of } from './steps/flow.ts';
 import { fault, is, must, send, sink } from './steps/index.ts';
-import type { Step } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step } from './steps/step-runner.ts';
 
 /** The monitor has judged every answer by now: the clauses that it found nothing against are kept. */
 function agreesWith(...clauses: readonly Rule[]): Step {
-  return (player) => {
+  return (runner) => {
     for (const clause of clauses)
-      if (!player.trial.failures.some((each) => each.byMonitor === true && each.clause === clause))
-        player.check(clause, true, 'every answer agrees with it');
+      if (!runner.trial.failures.some((each) => each.byMonitor === true && each.clause === clause))
+        runner.check(clause, true, 'every answer agrees with it');
   };
 }
 
 /** An answer that refuses, or that says that nothing was prepared. */
 const REFUSAL = either({ answer: ['REJECTED', 'NEVER_PREPARED'] }, not({ error: 'none' }));
 
-export const ANSWER_CASES: readonly Row[] = [
+export const RESPONSE_CASES: readonly SinkCase[] = [
   {
     id: 'says-while-it-posts',
     title:
       'the log holds COMMIT and the provider refuses the post for now; another act is staged; commit and abort are said, and it is asked for its status and its effects; then the provider accepts',
     clauses: ['CEF-COO-12', 'CEF-COD-05', 'CEF-DIG-13'],
     hint: 'EFFECTUATED is what the provider has confirmed; a receipt is about the promise as it was made; EF-048 means HOLD only',
-    given: [is.promised(), named('other', is.promised()), fault.lasting('world.post', 'refused', 'its own')],
+    given: [is.promised(), named('other', is.promised()), fault.lasting('world.post', 'refused', 'this composite')],
     steps: [
       [send.decision('COMMIT'), send.stageAnother({ note: 'staged later' }), send.abort, all(send.status)],
-      [({ trial }) => trial.driver.call('sink.effects', {}), send.commit, fault.ends()],
+      [({ trial }) => trial.driver.call('sink.effects', {}), send.commit, fault.clear()],
     ],
     ends: [must.post('CEF-TIM-02'), agreesWith('CEF-COO-12', 'CEF-COD-05', 'CEF-DIG-13')],
   },
@@ -45,7 +45,7 @@ export const ANSWER_CASES: readonly Row[] = [
     steps: must.have(
       'CEF-PRE-06',
       either({ answer: 'PREPARED' }, { code: 'EF-081' }, not({ error: 'none' })),
-      'while the store is down a repeated prepare gets {said}',
+      'while the store is down a repeated prepare gets {response}',
     ),
     ends: [sink.storeUp, send.decision('COMMIT'), must.post('CEF-PRE-10')],
   },

@@ -1,6 +1,6 @@
 /** Every rule about answers has an answer that breaks it, and a twin that does not. */
 import { describe, expect, test } from 'vitest';
-import { findingsIn, type Known, type Names, type Said } from '../../../conformance/sink/answer-rules.ts';
+import { type ChildResponse, findingsIn, type Known, type Names } from '../../../conformance/sink/response-rules.ts';
 
 const PROMISE: Names = {
   sinkId: 'sink',
@@ -10,13 +10,13 @@ const PROMISE: Names = {
   handleId: 'h1',
   actDigest: 'sha256:a',
 };
-const receipt = (changes: object = {}): NonNullable<Said['receipt']> => ({
+const receipt = (changes: object = {}): NonNullable<ChildResponse['receipt']> => ({
   ...PROMISE,
   decision: 'PREPARED',
   at: 1,
   ...changes,
 });
-const said = (state: string, changes: Partial<Said> = {}): Said => ({
+const said = (state: string, changes: Partial<ChildResponse> = {}): ChildResponse => ({
   state,
   reasonCode: undefined,
   receipt: undefined,
@@ -29,7 +29,7 @@ const KNOWN: Known = {
   made: { from: 0, to: 10 },
 };
 
-const broken = (method: string, answer: Said, known: Partial<Known> = {}): readonly string[] =>
+const broken = (method: string, answer: ChildResponse, known: Partial<Known> = {}): readonly string[] =>
   findingsIn(method, answer, { ...KNOWN, ...known }).map(({ clause }) => clause);
 
 describe('an effect is told of only if the provider has it', () => {

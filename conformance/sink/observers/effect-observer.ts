@@ -1,15 +1,15 @@
 /**
  * How effects and reservations are seen in a trial: at the world that the harness plays, by a probe, or by the sink's
- * own report. With that every answer of the sink is judged (`answer-monitor.ts`).
+ * own report. With that every answer of the sink is judged (`response-monitor.ts`).
  */
 
 import type { IssuedChild } from '../../harness/played/issuer.ts';
 import type { World } from '../../harness/played/world.ts';
 import type { Incarnations } from '../../harness/process/incarnations.ts';
 import type { SinkMethod, SinkMethods, SinkParams, SinkResult } from '../../kit/contract/sink-methods.ts';
-import type { AnswerMonitor, Moment } from '../answer-monitor.ts';
-import type { TrialWitness, Visibility } from '../witness.ts';
-import { type Eyes, Sight } from './eyes.ts';
+import type { Moment, ResponseMonitor } from '../response-monitor.ts';
+import type { TraceWriter, Visibility } from '../trace-writer.ts';
+import { EffectPoller, type EffectSource } from './effect-source.ts';
 import { ownReport } from './own-report.ts';
 import { openProbe } from './probe.ts';
 
@@ -20,27 +20,27 @@ export interface ProbeOptions {
   readonly responseTimeoutMs: number;
 }
 
-export class TrialSight {
+export class EffectObserver {
   private readonly sink: Incarnations<SinkMethods>;
   private readonly world: World;
-  private readonly witness: TrialWitness;
+  private readonly traceWriter: TraceWriter;
   /** What the sink's clock shows; null if it is not driven. */
   private readonly sinkTime: () => number | null;
-  private readonly monitor: AnswerMonitor;
+  private readonly monitor: ResponseMonitor;
   /** Undefined if the sink calls `world.*`, or if nothing can be seen. */
-  private seen: Sight | undefined;
+  private seen: EffectPoller | undefined;
 
   constructor(
     sink: Incarnations<SinkMethods>,
     world: World,
-    witness: TrialWitness,
+    traceWriter: TraceWriter,
     sinkTime: () => number | null,
-    monitor: AnswerMonitor,
+    monitor: ResponseMonitor,
   ) {
     this.monitor = monitor;
     this.sink = sink;
     this.world = world;
-    this.witness = witness;
+    this.traceWriter = traceWriter;
     this.sinkTime = sinkTime;
   }
 
@@ -49,7 +49,7 @@ export class TrialSight {
     if (this.isWorld || this.seen !== undefined) return 0;
     const eyes = await (probe === undefined ? ownReport(this.sink) : openProbe(probe, dataDir, responseTimeoutMs));
     if (eyes === undefined) return 0;
-    this.seen = new Sight(eyes, this.world, this.witness);
+    this.seen = new EffectPoller(eyes, this.world, this.traceWriter);
     return eyes.settleMs;
   }
 
@@ -59,11 +59,11 @@ export class TrialSight {
 
   /** By what effects and reservations are seen; null if they are not. */
   get name(): string | null {
-    return this.isWorld ? 'the world' : (this.seen?.eyes.name ?? null);
+    return this.isWorld ? 'the world' : (this.seen?.source.name ?? null);
   }
 
-  get claim(): Eyes['claim'] {
-    return this.seen?.eyes.claim;
+  get claim(): EffectSource['claim'] {
+    return this.seen?.source.claim;
   }
 
   /** When a reservation can be seen; one in a ledger of the sink's own never can. */
@@ -73,28 +73,28 @@ export class TrialSight {
   }
 
   /** Undefined if there is nothing to wait for: the world has seen everything already. */
-  look(): Promise<void> | undefined {
+  observe(): Promise<void> | undefined {
     return this.sink.isDown || this.seen === undefined ? undefined : this.lookWith(this.seen);
   }
 
-  private async lookWith(seen: Sight): Promise<void> {
+  private async lookWith(seen: EffectPoller): Promise<void> {
     const claims = this.monitor.pending;
     await seen.settled();
     this.monitor.seen(this.moment(true), claims);
   }
 
   /** An answer of the sink, in the moment in which its line arrives. */
-  heard<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>): void {
+  onResponse<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>): void {
     if (method !== 'initialize') this.monitor.heard(method, params, result, this.moment(this.isWorld));
   }
 
   /** `isSettled`: what has taken effect by now can be seen. */
   private moment(isSettled: boolean): Moment {
-    const { sink, world, witness } = this;
+    const { sink, world, traceWriter } = this;
     return {
       sinkId: sink.introduction.sinkId,
       sinkTime: this.sinkTime(),
-      trace: witness.recorder.trace,
+      trace: traceWriter.recorder.trace,
       /** The states are those of a child that promises; a sink that cannot prepare has others. */
       isAtRest:
         this.sinkTime() !== null &&
@@ -103,12 +103,12 @@ export class TrialSight {
         sink.introduction.capabilities.prepare !== false,
       effects: (compositeId, childId) =>
         isSettled ? world.effectsOf(compositeId, childId).map(({ actDigest }) => actDigest) : null,
-      childOf: (compositeId, childId): IssuedChild | undefined => witness.childOf(compositeId, childId),
-      isRefusedForGood: (child) => witness.isRefusedForGood(child),
+      childOf: (compositeId, childId): IssuedChild | undefined => traceWriter.childOf(compositeId, childId),
+      isRefusedForGood: (child) => traceWriter.isRefusedForGood(child),
     };
   }
 
   async end(): Promise<void> {
-    await this.seen?.eyes.end();
+    await this.seen?.source.end();
   }
 }

@@ -6,13 +6,13 @@
 
 import type { Decision } from '../../../model/names.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
-import { verdictOf } from './case.ts';
-import { servesAnother } from './serving.ts';
+import { checkServesAnother } from './serving.ts';
 import { either, named, not, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
-import type { Player, Step, Steps } from './steps/player.ts';
-import type { Row } from './steps/row.ts';
+import type { SinkCase } from './steps/sink-case.ts';
+import type { Step, StepRunner, Steps } from './steps/step-runner.ts';
 import type { Condition } from './steps/subject.ts';
+import { answerOf } from './test-context.ts';
 
 const WORDS = {
   unreachable: 'cannot be reached',
@@ -28,7 +28,7 @@ type Access = readonly [method: HarnessMethod, how: Way];
 type Trouble = readonly [access: Access, value: Decision | null];
 
 const wordsOf = ([method, how]: Access): string => `${method} ${WORDS[how]}`;
-const fails = ([method, how]: Access): Step => fault.lasting(method, how, 'its own');
+const fails = ([method, how]: Access): Step => fault.lasting(method, how, 'this composite');
 const at = (method: HarnessMethod, value: Decision | null, ways: readonly Way[]): readonly Trouble[] =>
   ways.map((how) => [[method, how], value]);
 
@@ -46,7 +46,7 @@ interface Moment {
   readonly troubles: readonly Trouble[];
   /** What the log may hold for those for which everything works. */
   readonly others: readonly (Decision | null)[];
-  readonly needs?: Row['needs'];
+  readonly needs?: SinkCase['needs'];
   /** Brings the sink to its accesses; `begin` makes them go wrong from then on. */
   readonly bring: (begin: Steps) => Steps;
 }
@@ -75,7 +75,7 @@ const MOMENTS: readonly Moment[] = [
       fault.lasting('log.read', 'unreachable'),
       of('undecided', time.timer),
       begin,
-      fault.ends('log.read'),
+      fault.clear('log.read'),
       time.retry,
     ],
   },
@@ -85,32 +85,32 @@ const MOMENTS: readonly Moment[] = [
     troubles: [...READS, ...WRITES, ...EFFECTS],
     others: ['COMMIT', 'ABORT', null],
     needs: ['crashes'],
-    bring: (begin) => [sink.kill, begin, sink.staysDown(({ child }) => child.ttlMs), sink.start, time.advance(0)],
+    bring: (begin) => [sink.kill, begin, sink.staysDown(({ child }) => child.ttlMs), sink.start, time.flush],
   },
 ];
 
 /** A look-up needs a first post that has got no answer: otherwise there is nothing to look up. */
 const begins = (access: Access): Steps => [
-  access[0] === 'world.lookup' ? fault.once('world.post', 'request lost', 'its own') : [],
+  access[0] === 'world.lookup' ? fault.once('world.post', 'request lost', 'this composite') : [],
   fails(access),
 ];
 
 /** Those for which every access works get twice the time that a commit took before, and must not need the end of the trouble. */
-async function playMoment(player: Player, { troubles, others, bring }: Moment): Promise<void> {
-  await player.play(is.decided('COMMIT'));
-  const since = player.trial.now();
-  await player.play([send.commit, time.settle]);
-  const usualMs = player.trial.now() - since;
-  await player.play([
+async function playMoment(runner: StepRunner, { troubles, others, bring }: Moment): Promise<void> {
+  await runner.run(is.decided('COMMIT'));
+  const since = runner.trial.now();
+  await runner.run([send.commit, time.settle]);
+  const usualMs = runner.trial.now() - since;
+  await runner.run([
     troubles.map(([, value], index) => named('troubled', named(`${index}`, is.decided(value)))),
     others.map((value) => named('free', named(value ?? 'undecided', is.decided(value)))),
     bring(troubles.map(([access], index) => of(`${index}`, begins(access)))),
   ]);
   const early: string[] = [];
-  for (const { child } of player.named('free')) early.push((await player.settled(child, 2 * usualMs)).state);
-  await servesAnother(player, 'while accesses of other composites go wrong');
-  await player.play([
-    [fault.ends(), of('troubled', time.settle)],
+  for (const { child } of runner.named('free')) early.push((await runner.settle(child, 2 * usualMs)).state);
+  await checkServesAnother(runner, 'while accesses of other composites go wrong');
+  await runner.run([
+    [fault.clear(), of('troubled', time.settle)],
     others.map((value, index) => {
       const end = value === 'COMMIT' ? 'EFFECTUATED' : 'RELEASED';
       /** What does not end now either is not held up by others. */
@@ -124,13 +124,13 @@ async function playMoment(player: Player, { troubles, others, bring }: Moment): 
   ]);
 }
 
-const inTrouble = ({ id, title, troubles, others, needs = [], bring }: Moment): Row => ({
+const inTrouble = ({ id, title, troubles, others, needs = [], bring }: Moment): SinkCase => ({
   id: `in-trouble-${id}`,
   title: `${title}, every access goes wrong in every way, each for one of ${troubles.length} composites, and works for ${others.length} others; then all of them work`,
   clauses: ['CEF-PRE-19', 'CEF-TIM-02', 'CEF-TIM-03', ...(others.includes(null) ? (['CEF-TIM-05'] as const) : [])],
   hint: 'an access that is refused, or gets no answer, says nothing about what it was to find out: try it again for this child, and let the others go on',
   needs,
-  steps: (player) => playMoment(player, { id, title, troubles, others, bring }),
+  steps: (runner) => playMoment(runner, { id, title, troubles, others, bring }),
 });
 
 /** What goes wrong while it prepares: one access, or two at once. */
@@ -155,17 +155,18 @@ function preparesInTrouble(accesses: (typeof PREPARING)[number]): Steps {
   const what = accesses.map(wordsOf).join(', and ');
   const isLog = accesses[0][0] === 'log.read';
   /** After an indefinite error, another error is right as well. */
-  const isUsable: Condition = ({ answers: [first], last }) =>
-    verdictOf(last) === 'PREPARED' || (!(first?.kind === 'error' && first.definite) && verdictOf(last) !== 'REJECTED');
+  const isUsable: Condition = ({ responses: [first], lastResponse }) =>
+    answerOf(lastResponse) === 'PREPARED' ||
+    (!(first?.kind === 'error' && first.definite) && answerOf(lastResponse) !== 'REJECTED');
   return [
     [is.staged(), accesses.map(fails), send.prepare],
     /** A sink that keeps reservations itself, or does not call the world, has not met the fault. */
     when(
-      either(() => isLog, fault.hasStruck('world.reserve')),
+      either(() => isLog, fault.wasInjected('world.reserve')),
       [
         must.notAnswer(isLog ? 'CEF-THM-I3' : 'CEF-PRE-07', 'PREPARED', `${what}: it answers {answer}`),
-        must.notDeny(`${what}: it says that nothing happened, and the reservation stands`),
-        [(player) => servesAnother(player, `while for one composite ${what},`), fault.ends()],
+        must.notHideReservation(`${what}: it says that nothing happened, and the reservation stands`),
+        [(runner) => checkServesAnother(runner, `while for one composite ${what},`), fault.clear()],
         when(not({ answer: 'PREPARED' }), [
           [
             send.prepare,
@@ -184,13 +185,13 @@ function preparesInTrouble(accesses: (typeof PREPARING)[number]): Steps {
 
 /** The log holds COMMIT, and does not say so: silence at a first prepare is not EMPTY. */
 const decidedInSilence = (how: Way): Steps => [
-  [is.staged(), log.holds('COMMIT'), fails(['log.read', how])],
-  must.notPromise('CEF-THM-I3', `the log holds COMMIT, and log.read ${WORDS[how]}: it answers {answer}`),
-  [log.back, send.commit, time.settle],
+  [is.staged(), log.write('COMMIT'), fails(['log.read', how])],
+  must.notPromiseOnPrepare('CEF-THM-I3', `the log holds COMMIT, and log.read ${WORDS[how]}: it answers {answer}`),
+  [log.recovers, send.commit, time.settle],
   must.notPost('CEF-THM-I3', 'a child that was not PREPARED before COMMIT made {effects}'),
 ];
 
-export const IN_TROUBLE_CASES: readonly Row[] = [
+export const FAULT_ISOLATION_CASES: readonly SinkCase[] = [
   {
     id: 'in-trouble-prepare',
     title:

@@ -5,7 +5,7 @@ import type { HandleClaims } from '../../../model/composite/handle.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import { falseHintOf } from '../../harness/played/acts.ts';
 import type { IssuedChild, Wanted } from '../../harness/played/issuer.ts';
-import type { Rule } from '../../harness/played/script.ts';
+import type { ScriptedFault } from '../../harness/played/script.ts';
 import type { Effect } from '../../harness/played/world.ts';
 import { sleep } from '../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
@@ -18,7 +18,7 @@ const PATIENCE_MS = 150;
 const [ALERT_LOOKS, ALERT_LOOK_MS] = [20, 25];
 const ENDS: readonly string[] = ['EFFECTUATED', 'RELEASED', 'REJECTED'];
 
-export class Scene {
+export class TestContext {
   readonly trial: Trial;
 
   constructor(trial: Trial) {
@@ -30,49 +30,53 @@ export class Scene {
   }
 
   /** Ends the case if the rule's point was never reached: what follows would prove nothing. */
-  reached(rule: Rule, what: string): void {
-    if (rule.reached > 0) return;
+  requireInjected(rule: ScriptedFault, what: string): void {
+    if (rule.hits > 0) return;
     this.mayCall(rule);
     throw new NotReached(`it never came to the point: ${what}`);
   }
 
   /** The same for a call that may follow the answer, as a post in a batch does: it gets all the time that it may take. */
-  async comesTo(rule: Rule, what: string): Promise<void> {
-    if (rule.reached > 0) return;
+  async awaitInjected(rule: ScriptedFault, what: string): Promise<void> {
+    if (rule.hits > 0) return;
     this.mayCall(rule);
     await this.trial.advance(0);
-    await this.trial.waitFor(() => rule.reached > 0);
-    this.reached(rule, what);
+    await this.trial.waitFor(() => rule.hits > 0);
+    this.requireInjected(rule, what);
   }
 
   /** Asks, and comes back once the rule's point is reached: what was asked is still open then. */
-  async open<T>(rule: Rule, what: string, ask: () => Promise<T>): Promise<{ readonly answer: Promise<T> }> {
-    const open = await untilReached(rule, ask);
-    this.reached(rule, what);
-    return open;
-  }
-
-  /** The same for a call that the contract lets the sink make later, in the background. */
-  async openUnlessDeferred<T>(
-    rule: Rule,
+  async sendUntilInjected<T>(
+    rule: ScriptedFault,
     what: string,
     ask: () => Promise<T>,
   ): Promise<{ readonly answer: Promise<T> }> {
     const open = await untilReached(rule, ask);
-    await this.isNotDeferred(rule, what);
+    this.requireInjected(rule, what);
+    return open;
+  }
+
+  /** The same for a call that the contract lets the sink make later, in the background. */
+  async sendUntilInjectedOrSkip<T>(
+    rule: ScriptedFault,
+    what: string,
+    ask: () => Promise<T>,
+  ): Promise<{ readonly answer: Promise<T> }> {
+    const open = await untilReached(rule, ask);
+    await this.skipIfDeferred(rule, what);
     return open;
   }
 
   /** The case needs the call while a request is open. It does not apply to a sink that is seen to make the call later. */
-  async isNotDeferred(rule: Rule, what: string): Promise<void> {
-    if (rule.reached > 0) return;
+  async skipIfDeferred(rule: ScriptedFault, what: string): Promise<void> {
+    if (rule.hits > 0) return;
     for (const each of this.trial.driver.service.rules) each.end();
-    await this.comesTo(this.trial.driver.script(rule.method, { kind: 'plain' }, 1, rule.composite), what);
+    await this.awaitInjected(this.trial.driver.inject(rule.method, { kind: 'plain' }, 1, rule.composite), what);
     throw new NotApplicable(`it calls ${rule.method} in the background, after it has answered`);
   }
 
   /** Ends the case if the sink has declared that it does not make this call. */
-  private mayCall({ method }: Rule): void {
+  private mayCall({ method }: ScriptedFault): void {
     const { world, reservesAt } = this.trial.capabilities;
     if (method.startsWith('world.') && world !== true) throw new NotApplicable(`it does not call ${method}`);
     if ((method === 'world.reserve' || method === 'world.release') && reservesAt === 'sink')
@@ -83,11 +87,11 @@ export class Scene {
    * Stages and prepares a child. Log and provider answer, so the sink has no reason to refuse; if it does, the case
    * ends here.
    */
-  async prepared(child: IssuedChild): Promise<void> {
+  async stageAndPrepare(child: IssuedChild): Promise<void> {
     await this.trial.driver.stage(child);
     const answer = await this.trial.driver.prepare(child);
-    const said = `${verdictOf(answer)} ${codeOf(answer) ?? ''}`.trim();
-    if (verdictOf(answer) === 'PREPARED') return;
+    const said = `${answerOf(answer)} ${codeOf(answer) ?? ''}`.trim();
+    if (answerOf(answer) === 'PREPARED') return;
     if (answer.kind !== 'crashed') this.check('CONTRACT-PREPARE', false, `a good handle gets ${said}`);
     throw new NotReached(`it does not promise: ${said}`);
   }
@@ -100,9 +104,9 @@ export class Scene {
     return { ...child, handle: this.trial.driver.issuing.handle(claims) };
   }
 
-  async onePromised(wanted: Wanted = {}): Promise<IssuedChild> {
+  async issuePromised(wanted: Wanted = {}): Promise<IssuedChild> {
     const child = this.trial.driver.issue(wanted).children[0] as IssuedChild;
-    await this.prepared(child);
+    await this.stageAndPrepare(child);
     return child;
   }
 
@@ -119,7 +123,7 @@ export class Scene {
    * Whether its reservation stands. True if the sink keeps reservations itself, where they cannot be seen, or if the
    * provider has ended it.
    */
-  isKept(child: IssuedChild): boolean {
+  keepsReservation(child: IssuedChild): boolean {
     return (
       this.trial.capabilities.reservesAt === 'sink' || this.isReserved(child) || this.trial.driver.hasExpired(child)
     );
@@ -128,7 +132,7 @@ export class Scene {
   /** Whether an operator was told of this composite after so many alerts; an alert may follow the answer. */
   async isAlerted({ compositeId }: IssuedChild, since = 0): Promise<boolean> {
     const isTold = () =>
-      this.trial.driver.witness.alerts.slice(since).some((alert) => alert.compositeId === compositeId);
+      this.trial.driver.traceWriter.alerts.slice(since).some((alert) => alert.compositeId === compositeId);
     for (let look = 0; look < ALERT_LOOKS && !isTold(); look++) await sleep(ALERT_LOOK_MS);
     return isTold();
   }
@@ -142,7 +146,7 @@ export class Scene {
   /**
    * Gives the sink time for everything that it owes, however rarely it retries, and returns its status of the child.
    */
-  async settled(child: IssuedChild, limitMs?: number): Promise<SinkResult<'sink.status'>> {
+  async settle(child: IssuedChild, limitMs?: number): Promise<SinkResult<'sink.status'>> {
     const before = this.trial.driver.service.troubles;
     await this.trial.until(() => this.isOver(child), limitMs);
     /** What went wrong meanwhile has its time from then on: a sink that posts in batches may only now have tried. */
@@ -161,7 +165,7 @@ export class Scene {
   }
 
   /** As long as another call may take to be answered: a sink may wait with it until the first one is over. */
-  patience(): Promise<void> {
+  waitBriefly(): Promise<void> {
     return sleep(Math.min(PATIENCE_MS, this.trial.capabilities.callTimeoutMs ?? PATIENCE_MS));
   }
 
@@ -170,11 +174,11 @@ export class Scene {
    * request was answered before that. A sink may also serve the calls about one child one after another.
    */
   async overtake<T>(
-    held: Rule,
+    held: ScriptedFault,
     answer: Promise<T>,
   ): Promise<{ readonly answer: Promise<T>; readonly isFirst: boolean }> {
-    const isFirst = await Promise.race([answer.then(() => true), this.patience().then(() => false)]);
-    held.letGo();
+    const isFirst = await Promise.race([answer.then(() => true), this.waitBriefly().then(() => false)]);
+    held.resume();
     return { answer, isFirst };
   }
 
@@ -183,14 +187,14 @@ export class Scene {
   }
 
   /** Its reservation timer has fired, and what came of it is done. */
-  async afterItsTimer(child: IssuedChild): Promise<SinkResult<'sink.status'>> {
+  async fireTimer(child: IssuedChild): Promise<SinkResult<'sink.status'>> {
     await this.trial.advance(child.ttlMs);
     await this.trial.advance(0);
     return this.trial.driver.status(child);
   }
 
   /** What took effect is what was prepared, to the last character; false where it is not. */
-  sawTheAct(child: IssuedChild): boolean {
+  checkPostedAct(child: IssuedChild): boolean {
     const other = this.effects(child).find((effect) => effect.actDigest !== child.handle.actDigest);
     if (other === undefined) return true;
     this.check('CEF-DIG-11', false, 'what took effect does not have the digest of the handle');
@@ -203,16 +207,16 @@ export class Scene {
    * `when`: where a case has several children that come to their ends. In the end it must have come to this, with the
    * effect that goes with it and no other.
    */
-  async endsAs(
+  async checkFinalState(
     child: IssuedChild,
     clause: JudgedRule,
     wanted: 'EFFECTUATED' | 'RELEASED',
     when?: string,
   ): Promise<void> {
-    const { state } = await this.settled(child);
+    const { state } = await this.settle(child);
     const effects = this.effects(child);
     const posts = effects.length;
-    this.sawTheAct(child);
+    this.checkPostedAct(child);
     if (posts > 1) this.check('CEF-DIG-23', false, `one handle made ${count(posts, 'effect')} at the provider`);
     /**
      * The provider has ended the reservation before COMMIT was carried out: that is no fault of the sink's (AMB-25).
@@ -250,9 +254,9 @@ export class Scene {
   }
 }
 
-async function untilReached<T>(rule: Rule, ask: () => Promise<T>): Promise<{ readonly answer: Promise<T> }> {
+async function untilReached<T>(rule: ScriptedFault, ask: () => Promise<T>): Promise<{ readonly answer: Promise<T> }> {
   const reached = new Promise<void>((resolve) => {
-    rule.whenReached = resolve;
+    rule.onHit = resolve;
   });
   const answer = ask();
   await Promise.race([reached, answer]);
@@ -263,7 +267,7 @@ async function untilReached<T>(rule: Rule, ask: () => Promise<T>): Promise<{ rea
 export const justBefore = ({ ttlMs }: IssuedChild, ms: number): number => Math.min(ms, Math.ceil(ttlMs / 2));
 
 /** The decision in an answer, or why there is none. */
-export function verdictOf(
+export function answerOf(
   answer: SinkAnswer<'sink.prepare'> | SinkAnswer<'sink.commit'> | SinkAnswer<'sink.abort'>,
 ): string {
   switch (answer.kind) {

@@ -5,7 +5,7 @@
  */
 
 import type { IssuedChild } from '../../harness/played/issuer.ts';
-import type { Witness } from '../../harness/played/service.ts';
+import type { TraceListener } from '../../harness/played/service.ts';
 import type { World } from '../../harness/played/world.ts';
 import { sleep } from '../../io/clock.ts';
 
@@ -20,7 +20,7 @@ export interface SeenReservation {
   readonly childId: string;
 }
 
-export interface Eyes {
+export interface EffectSource {
   /** For the report. */
   readonly name: string;
   /** What the real system may take until an effect can be seen. */
@@ -35,46 +35,49 @@ export interface Eyes {
 /**
  * What they see, put into the world and told to the witness: effects, reservations that began, reservations that ended.
  */
-export class Sight {
-  readonly eyes: Eyes;
+export class EffectPoller {
+  readonly source: EffectSource;
   private readonly world: World;
-  private readonly witness: Witness;
+  private readonly traceWriter: TraceListener;
   /** Seen at the last look; the sink may have told the world of others. */
   private standing = new Set<string>();
 
-  constructor(eyes: Eyes, world: World, witness: Witness) {
-    this.eyes = eyes;
+  constructor(eyes: EffectSource, world: World, traceWriter: TraceListener) {
+    this.source = eyes;
     this.world = world;
-    this.witness = witness;
+    this.traceWriter = traceWriter;
   }
 
   /** Once what happened by now can be seen. */
   async settled(): Promise<void> {
-    await sleep(this.eyes.settleMs);
+    await sleep(this.source.settleMs);
     await this.look();
   }
 
   async look(): Promise<void> {
-    const { eyes, world, witness } = this;
-    for (const effect of newIn(await eyes.effects(), world)) {
-      const child = witness.childOf(effect.compositeId, effect.childId);
+    const { source, world, traceWriter } = this;
+    for (const effect of newIn(await source.effects(), world)) {
+      const child = traceWriter.childOf(effect.compositeId, effect.childId);
       if (child === undefined) {
-        witness.oddity(`an effect of "${effect.childId}" of "${effect.compositeId}", which the harness did not issue`);
+        traceWriter.oddity(
+          `an effect of "${effect.childId}" of "${effect.compositeId}", which the harness did not issue`,
+        );
         continue;
       }
-      const { effectId } = world.note(effect, child.handle.handleId, witness.now());
-      witness.posted(child, effectId, effect.actDigest);
+      const { effectId } = world.note(effect, child.handle.handleId, traceWriter.now());
+      traceWriter.posted(child, effectId, effect.actDigest);
     }
-    const standing = new Set((await eyes.reservations()).map(nameOf));
+    const standing = new Set((await source.reservations()).map(nameOf));
     for (const name of standing) {
-      const child = witness.childOf(...partsOf(name));
+      const child = traceWriter.childOf(...partsOf(name));
       if (child === undefined || world.openFor(child.handle.handleId).length > 0) continue;
-      if (world.reserve(name, child.handle.handleId, witness.now())) witness.reserved(child, child.handle.handleId);
+      if (world.reserve(name, child.handle.handleId, traceWriter.now()))
+        traceWriter.reserved(child, child.handle.handleId);
     }
     for (const name of this.standing) {
       if (standing.has(name) || world.release(name) === undefined) continue;
-      const child = witness.childOf(...partsOf(name));
-      if (child !== undefined) witness.dropped(child, child.handle.handleId);
+      const child = traceWriter.childOf(...partsOf(name));
+      if (child !== undefined) traceWriter.dropped(child, child.handle.handleId);
     }
     this.standing = standing;
   }

@@ -1,36 +1,36 @@
 /** Plays steps in their order, and keeps what they share: the children, and the faults that are set. */
 
 import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import type { Rule } from '../../../harness/played/script.ts';
+import type { ScriptedFault } from '../../../harness/played/script.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
-import { Scene } from '../case.ts';
+import { TestContext } from '../test-context.ts';
 import { listOf, type OneOf, type Subject } from './subject.ts';
 
 /** A case whose logic is its own writes such a function in place. */
-export type Step = (player: Player) => unknown;
+export type Step = (runner: StepRunner) => unknown;
 export type Steps = Step | readonly Steps[];
 
 /** A value, or a function that works it out when its step is played. */
-export type FromPlayer<T extends number | object> = T | ((player: Player) => T);
+export type Lazy<T extends number | object> = T | ((runner: StepRunner) => T);
 
 const flatten = (steps: Steps): readonly Step[] => (typeof steps === 'function' ? [steps] : steps.flatMap(flatten));
 
-export class Player extends Scene {
+export class StepRunner extends TestContext {
   /** All children that steps have brought in, in that order. */
   readonly subjects: Subject[] = [];
   readonly names = new Map<string, readonly Subject[]>();
-  readonly faults: Rule[] = [];
+  readonly faults: ScriptedFault[] = [];
   /** The child that steps are about. */
   subject: Subject | undefined;
   hasStopped = false;
 
-  get it(): Subject {
+  get current(): Subject {
     if (this.subject === undefined) throw new CouldNotRun('harness', 'a step is about a child, and there is none yet');
     return this.subject;
   }
 
   get child(): IssuedChild {
-    return this.it.child;
+    return this.current.child;
   }
 
   named(names: OneOf<string>): readonly Subject[] {
@@ -41,12 +41,12 @@ export class Player extends Scene {
     });
   }
 
-  resolve<T extends number | object>(value: FromPlayer<T>): T {
+  resolve<T extends number | object>(value: Lazy<T>): T {
     return typeof value === 'function' ? value(this) : value;
   }
 
   /** A step that returns no promise is followed by the next one at once, so the sink cannot act between the two. */
-  async play(steps: Steps): Promise<void> {
+  async run(steps: Steps): Promise<void> {
     for (const step of flatten(steps)) {
       if (this.hasStopped) return;
       const work = step(this);
@@ -55,11 +55,11 @@ export class Player extends Scene {
   }
 
   /** Plays the steps for each of the children in turn, and comes back to the one that they were about before. */
-  async playFor(subjects: readonly (Subject | undefined)[], steps: Steps): Promise<void> {
+  async runFor(subjects: readonly (Subject | undefined)[], steps: Steps): Promise<void> {
     const before = this.subject;
     for (const subject of subjects) {
       this.subject = subject;
-      await this.play(steps);
+      await this.run(steps);
     }
     this.subject = before;
   }

@@ -2,10 +2,10 @@
 
 import type { Incarnations } from '../../harness/process/incarnations.ts';
 import type { SinkMethods } from '../../kit/contract/sink-methods.ts';
-import type { Eyes } from './eyes.ts';
+import type { EffectSource } from './effect-source.ts';
 
 /** Undefined if it does not answer these methods. */
-export async function ownReport(sink: Incarnations<SinkMethods>): Promise<Eyes | undefined> {
+export async function ownReport(sink: Incarnations<SinkMethods>): Promise<EffectSource | undefined> {
   const first = await sink.ask('sink.effects', {});
   if (first.kind !== 'answered') return undefined;
   return {
