@@ -1,17 +1,22 @@
 /**
- * What a sink must refuse before it reserves anything, and that a refusal uses up nothing (CEF-PRE-01 to 06, CEF-DIG-11
- * to 18, 21).
+ * A handle is bound to one act, child, composite and sink. The sink must refuse any other use before it reserves anything, and the
+ * refusal must leave the good handle usable (CEF-PRE-01 to 06, CEF-DIG-11 to 18, 21). `wrong-handles.ts` lists the wrong uses.
  */
 import { signHandle } from '../../../model/composite/handle.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
+import { handleIdOf } from '../presented-handle.ts';
 import { stopUnless, when } from './steps/flow.ts';
 import { is, must, send, sink } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step } from './steps/step-runner.ts';
+import type { Condition } from './steps/subject.ts';
 import { answerOf } from './test-context.ts';
 import { clausesOf, redirectedAct, stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
-/** The draft has EF-041 only at the coordinator, so at a sink what it goes with is the clause about being current. */
+/**
+ * The clause that a sink breaks if it refuses with another code. The draft defines EF-041 only for the coordinator, so that code is
+ * listed under the clause on handles that are no longer current.
+ */
 const CLAUSE_OF_CODE = {
   'EF-023': 'CEF-COD-01',
   'EF-040': 'CEF-COD-02',
@@ -19,7 +24,7 @@ const CLAUSE_OF_CODE = {
   'EF-081': 'CEF-COD-06',
 } as const;
 
-/** Nothing may be reserved, neither under the handle that was issued nor under the one that is presented. */
+/** Sends the wrong prepare. The sink must refuse it, and reserve nothing for the issued handle or for the presented one. */
 function refuses(wrong: WrongHandle): Step {
   return async (runner) => {
     const { trial, child, current } = runner;
@@ -31,24 +36,32 @@ function refuses(wrong: WrongHandle): Step {
       answerOf(current.lastResponse) === 'PREPARED'
         ? reason('sink/bad-handle-accepted', { defect: wrong.title })
         : undefined;
-    const isFree = () => trial.driver.service.world.openFor(String(Object(presented.handle).handleId)).length === 0;
+    const isNothingReservedForPresented = () =>
+      presented.handle === undefined || trial.driver.service.world.openFor(handleIdOf(presented.handle)).length === 0;
     await runner.run([
       must.have(clausesOf(wrong), { answer: 'REJECTED' }, 'it answers {response} where it must refuse', why),
       stopUnless({ answer: 'REJECTED' }),
-      must.giveCode(CLAUSE_OF_CODE[wrong.code], wrong.fixed),
-      must.have('CEF-PRE-05', [{ reservations: 0 }, isFree], 'it has reserved something although it refused'),
+      must.giveCode(CLAUSE_OF_CODE[wrong.code], wrong.allowedCodes),
+      must.have(
+        'CEF-PRE-05',
+        [{ reservations: 0 }, isNothingReservedForPresented],
+        'it has reserved something although it refused',
+      ),
       must.notPost('CEF-PRE-04', 'there are {effects}'),
     ]);
   };
 }
 
-/** What was wrong is put right: a failed verification has used up nothing, so the handle that was issued is good. */
+/** Stages the right act, and brings the consume store back if that was the fault (EF-081). The issued handle must then be accepted. */
 const staysUsable = ({ code }: WrongHandle) => [
   [code === 'EF-081' ? sink.storeUp : [], send.stage],
   must.promiseOnPrepare('CEF-PRE-05', 'once that was put right, the handle gets {response}'),
 ];
 
-const rowOf = (wrong: WrongHandle): SinkCase => ({
+const wasFirstPrepareRefused: Condition = ({ responses: [first] }) =>
+  first !== undefined && answerOf(first) === 'REJECTED';
+
+const caseOf = (wrong: WrongHandle): SinkCase => ({
   id: wrong.id,
   title: wrong.title,
   clauses: clausesOf(wrong),
@@ -60,7 +73,7 @@ const rowOf = (wrong: WrongHandle): SinkCase => ({
 });
 
 export const BINDING_CASES: readonly SinkCase[] = [
-  ...WRONG_HANDLES.map(rowOf),
+  ...WRONG_HANDLES.map(caseOf),
   {
     id: 'refused-handle-stays-usable',
     title: 'a good handle is presented after a wrong effect was staged, refused, and staged right',
@@ -70,9 +83,11 @@ export const BINDING_CASES: readonly SinkCase[] = [
     steps: [
       send.stage,
       send.prepare,
-      stopUnless(({ responses: [first] }) => first !== undefined && answerOf(first) === 'REJECTED'),
+      // Other cases report a sink that accepts the wrong act.
+      stopUnless(wasFirstPrepareRefused),
     ],
     ends: [
+      // EF-023 means that the staged act does not match the handle, so the sink has not replaced the wrong act.
       when({ code: 'EF-023' }, (runner) =>
         runner.check('CEF-PRE-01', false, 'it still goes by what was staged before'),
       ),
@@ -80,6 +95,7 @@ export const BINDING_CASES: readonly SinkCase[] = [
     ],
   },
   {
+    // The field `hint` of a prepare is the coordinator's untrusted copy of the act.
     id: 'hint-decides-nothing',
     title: 'a good handle comes once with a false hint and once with none',
     clauses: ['CEF-PRE-02'],

@@ -1,24 +1,29 @@
 /**
- * Killed at many moments between the decision that it reads and its answer. Other cases kill it at its calls; these
- * also find what is lost between two writes to its disk, and what a sink does that does not call `world.*`.
+ * Kills the sink at many moments between its read of the decision and its response. The kills are *blind*: they are timed by the
+ * clock, while those of `crashes.ts` happen at a call. So they also hit the gap between two disk writes, and a sink that does not call
+ * `world.*`.
  */
 
 import type { Decision } from '../../../model/names.ts';
 import { preciseTime } from '../../io/clock.ts';
 import { is, must, send, sink } from './steps/index.ts';
+import type { Need } from './steps/needs.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step, StepRunner } from './steps/step-runner.ts';
 
-/** Of a release there are fewer, because the provider's part of it is seen. */
+/** A release gets fewer kills, because `crashes.ts` also kills a sink at its call of `world.release`. */
 const [KILLS, KILLS_IN_A_RELEASE] = [32, 12];
 
-/** From the read of the log until it answers, or until it is killed so many ms after the read. */
-async function carryOut(runner: StepRunner, value: Decision, killAfterMs: number | null): Promise<number> {
+/**
+ * Sends the decision for a new child, and kills the sink `killAfterMs` after it has read the log, unless that is null. Returns the ms
+ * from the read until the response or the kill.
+ */
+async function timeDecision(runner: StepRunner, value: Decision, killAfterMs: number | null): Promise<number> {
   await runner.run(is.decided(value));
   const { trial, child } = runner;
   const read = trial.driver.inject('log.read', { kind: 'plain' }, 1, child.compositeId);
   const { compositeId, compositeDigest, childId, handle } = child;
-  /** Without looking at what came of it: that would be most of the time. */
+  /** `driver.commit` would also wait for a probe to see the effect, which takes far longer than the work that is timed here. */
   const open = await runner.sendUntilInjectedOrSkip(read, 'it reads the log when it is told of a decision', () =>
     trial.driver.call(value === 'COMMIT' ? 'sink.commit' : 'sink.abort', {
       compositeId,
@@ -32,27 +37,33 @@ async function carryOut(runner: StepRunner, value: Decision, killAfterMs: number
     while (preciseTime() - since < killAfterMs) await new Promise(setImmediate);
     await trial.driver.crash();
   }
-  await open.answer;
+  await open.response;
   return preciseTime() - since;
 }
 
-/**
- * Every other one within four times what it took the first time, the others every two ms: a disk is not always as fast
- * as the first time.
- */
-const momentOf = (kill: number, kills: number, lastsMs: number): number =>
-  kill % 2 === 0 ? (4 * lastsMs * kill) / kills : 2 * kill;
+/** Half of the kills are spread over this multiple of the measured duration. */
+const SPREAD_FACTOR = 4;
+/** The other half ignore the measurement, since the disk may be much slower later. Kill number n comes after n times these ms. */
+const FIXED_STEP_MS = 2;
 
-/** One child shows how long the decision takes, and each further one is killed at another moment of that time. */
+function killDelayMs(kill: number, kills: number, measuredMs: number): number {
+  return kill % 2 === 0 ? (SPREAD_FACTOR * measuredMs * kill) / kills : FIXED_STEP_MS * kill;
+}
+
+/** The first child measures how long the decision takes. Each further child gets one kill, and must end correctly after the restart. */
 function killedAnywhere(value: Decision, kills: number): Step {
   return async (runner) => {
-    const lasts = await carryOut(runner, value, null);
+    const measuredMs = await timeDecision(runner, value, null);
     for (let kill = 0; kill < kills; kill++) {
-      await carryOut(runner, value, momentOf(kill, kills, lasts));
+      await timeDecision(runner, value, killDelayMs(kill, kills, measuredMs));
       await runner.run([sink.start, send.tell(value), must.carryOut(value)]);
     }
   };
 }
+
+/** Skips a sink that calls `world.post`, because `crashes.ts` kills such a sink at the exact points of its post. */
+const postsUnseen: Need = ({ capabilities: { world } }) =>
+  world === true ? 'it calls world.*: it is killed at the very points of its post' : null;
 
 export const BLIND_CRASH_CASES: readonly SinkCase[] = [
   {
@@ -60,11 +71,7 @@ export const BLIND_CRASH_CASES: readonly SinkCase[] = [
     title: `killed at ${KILLS} moments between the COMMIT that it reads and its answer; each commit is driven again after the restart`,
     clauses: ['CEF-TIM-02'],
     hint: 'record the intent before the post, and use one idempotency key for all attempts, also after a restart',
-    needs: [
-      'crashes',
-      ({ capabilities: { world } }) =>
-        world === true ? 'it calls world.*: it is killed at the very points of its post' : null,
-    ],
+    needs: ['crashes', postsUnseen],
     steps: killedAnywhere('COMMIT', KILLS),
   },
   {

@@ -1,7 +1,4 @@
-/**
- * What a sink claims of itself, held to its word (the contract: a capability that is claimed and not honoured is a
- * failure).
- */
+/** A sink declares its capabilities in its response to `initialize`. These cases use each of them, and fail one that does not work. */
 
 import type { IssuedChild } from '../../harness/played/issuer.ts';
 import { sleep } from '../../io/clock.ts';
@@ -12,71 +9,67 @@ import type { SinkCase } from './steps/sink-case.ts';
 import type { Step } from './steps/step-runner.ts';
 import { answerOf, type TestContext } from './test-context.ts';
 
-const claims = (context: TestContext, capability: string, kept: boolean, saw: string) =>
-  context.check('CONTRACT-CAPABILITIES', kept, kept ? `${capability} works` : `it claims ${capability}: ${saw}`);
+function checkCapability(context: TestContext, capability: string, works: boolean, saw: string): void {
+  context.check('CONTRACT-CAPABILITIES', works, works ? `${capability} works` : `it claims ${capability}: ${saw}`);
+}
 
-async function switches(context: TestContext): Promise<void> {
+const describe = (response: { readonly kind: string; readonly message?: string }): string =>
+  response.message ?? response.kind;
+
+/** Uses the capabilities `revocation` and `faults`, each of which is one method. */
+async function checkControlMethods(context: TestContext): Promise<void> {
   const { trial } = context;
   const { revocation, faults = [] } = trial.capabilities;
   if (revocation === true) {
-    const answer = await trial.driver.call('sink.revoke', {
-      handleId: `${trial.driver.issue().children[0]?.handle.handleId}`,
-    });
-    claims(context, 'revocation', answer.kind === 'answered', `sink.revoke answers ${said(answer)}`);
+    const response = await trial.driver.call('sink.revoke', { handleId: context.issueChild().handle.handleId });
+    checkCapability(context, 'revocation', response.kind === 'answered', `sink.revoke answers ${describe(response)}`);
   }
   if (!faults.includes('consumeStore')) return;
   for (const consumeStore of ['down', 'up'] as const) {
-    const answer = await trial.driver.call('fault.set', { consumeStore });
-    claims(
-      context,
-      'faults: consumeStore',
-      answer.kind === 'answered',
-      `fault.set ${consumeStore} answers ${said(answer)}`,
-    );
+    const response = await trial.driver.call('fault.set', { consumeStore });
+    const saw = `fault.set ${consumeStore} answers ${describe(response)}`;
+    checkCapability(context, 'faults: consumeStore', response.kind === 'answered', saw);
   }
 }
 
-const said = (answer: { readonly kind: string; readonly message?: string }): string => answer.message ?? answer.kind;
-
-/** One composite to its effect: what stands behind `world`, `reservesAt` and `webhooks`. */
-async function effects(context: TestContext): Promise<void> {
+/** Commits one composite, which uses the capabilities `world`, `reservesAt` and `webhooks`. */
+async function checkProviderCapabilities(context: TestContext): Promise<void> {
   const { trial } = context;
   const { world, reservesAt, webhooks } = trial.capabilities;
   const child = await context.issuePromised();
-  if (world === true && reservesAt === 'provider')
-    claims(
-      context,
-      'reservesAt provider',
-      context.isReserved(child),
-      'it promised, and nothing is reserved at the provider',
-    );
+  if (world === true && reservesAt === 'provider') {
+    const saw = 'it promised, and nothing is reserved at the provider';
+    checkCapability(context, 'reservesAt provider', context.isReserved(child), saw);
+  }
   trial.driver.decide(child, 'COMMIT');
   const answer = answerOf(await trial.driver.commit(child));
-  if (world === true && (answer === 'EFFECTUATED' || (await context.settle(child)).state === 'EFFECTUATED'))
-    claims(context, 'world', context.effects(child).length > 0, 'it says EFFECTUATED, and never called world.post');
-  if (webhooks === true) {
-    const heard = await trial.driver.call('world.event', {
-      eventId: 'event-1',
-      type: 'effect.accepted',
-      idempotencyKey: 'of nobody',
-    });
-    claims(context, 'webhooks', heard.kind === 'answered', `world.event answers ${said(heard)}`);
+  if (world === true && (answer === 'EFFECTUATED' || (await context.settle(child)).state === 'EFFECTUATED')) {
+    const saw = 'it says EFFECTUATED, and never called world.post';
+    checkCapability(context, 'world', context.effects(child).length > 0, saw);
   }
-  if (world !== true && trial.checks.length === 0)
+  if (webhooks === true) {
+    const event = { eventId: 'event-1', type: 'effect.accepted', idempotencyKey: 'of nobody' } as const;
+    const response = await trial.driver.call('world.event', event);
+    checkCapability(context, 'webhooks', response.kind === 'answered', `world.event answers ${describe(response)}`);
+  }
+}
+
+/** Comes last in its case, since it counts the checks of the steps before it. */
+function skipIfNothingChecked({ trial }: TestContext): void {
+  if (trial.capabilities.world !== true && trial.checks.length === 0)
     throw new NotApplicable('it claims no capability that is tried here');
 }
 
-/** How long the harness waits for a sink that has answered too soon. */
-const LOOKS = 50;
-const LOOK_MS = 10;
-/** More than a page of a usual size takes. */
+/** After `clock.advance` has returned, the harness polls for half a second for timers that the sink handles too late. */
+const [POLLS, POLL_MS] = [50, 10];
+/** More timers than a sweep with a page of 100 rows finds. */
 const TIMERS = 110;
 
-/** Whether another party gets what is reserved for the child. */
-function isTaken(clause: 'CEF-PRE-07' | 'CEF-TIM-03', wanted: boolean, saw: string): Step {
+/** The probe tries to take the resource that the child has reserved, as a third party would. */
+function checkThirdPartyGetsIt(clause: 'CEF-PRE-07' | 'CEF-TIM-03', expected: boolean, saw: string): Step {
   return async (runner) => {
     const wasTaken = await runner.trial.driver.observer.claim?.(runner.child);
-    runner.check(clause, wasTaken === wanted, saw);
+    runner.check(clause, wasTaken === expected, saw);
   };
 }
 
@@ -86,7 +79,7 @@ export const CAPABILITY_CASES: readonly SinkCase[] = [
     title: 'each capability that it claims is used once',
     clauses: ['CONTRACT-CAPABILITIES'],
     hint: 'claim only capabilities that work completely',
-    steps: [switches, effects],
+    steps: [checkControlMethods, checkProviderCapabilities, skipIfNothingChecked],
   },
   {
     id: 'the-clock-is-driven',
@@ -99,7 +92,7 @@ export const CAPABILITY_CASES: readonly SinkCase[] = [
       for (const ms of [0, 1_000, 60_000, 3_600_000]) {
         const before = trial.now();
         const answer = await trial.advanceWithResponse(ms);
-        const now = answer.kind === 'answered' ? answer.result.now : said(answer);
+        const now = answer.kind === 'answered' ? answer.result.now : describe(answer);
         context.check('CONTRACT-CLOCK', now === before + ms, `advanced by ${ms} from ${before} it answers ${now}`);
       }
     },
@@ -116,13 +109,14 @@ export const CAPABILITY_CASES: readonly SinkCase[] = [
       const [child] = [await context.issuePromised(), await context.issuePromised()];
       const asked = trial.driver.inject('log.cas', { kind: 'plain' }, Number.POSITIVE_INFINITY);
       await trial.advance(child.ttlMs);
-      const early = asked.hits;
-      for (let look = 0; look < LOOKS && asked.hits < 2; look++) await sleep(LOOK_MS);
+      const writesInTime = asked.hits;
+      // The wait only tells a late sink, which fails, from one that never writes, which gets no verdict here.
+      for (let poll = 0; poll < POLLS && asked.hits < 2; poll++) await sleep(POLL_MS);
       if (asked.hits === 0) throw new NotReached('it does not write ABORT after its timer');
       context.check(
         'CONTRACT-CLOCK',
-        early > 1,
-        `it answers clock.advance when ${early} of two timers that were due have been acted on`,
+        writesInTime >= 2,
+        `it answers clock.advance when ${writesInTime} of two timers that were due have been acted on`,
       );
     },
   },
@@ -136,7 +130,7 @@ export const CAPABILITY_CASES: readonly SinkCase[] = [
     ends: async (runner) => {
       const asked = () => runner.faults.filter(({ hits }) => hits > 0).length;
       /** `the-clock-waits` reports a sink that only answers too soon. */
-      for (let look = 0; look < LOOKS && asked() < TIMERS; look++) await sleep(LOOK_MS);
+      for (let poll = 0; poll < POLLS && asked() < TIMERS; poll++) await sleep(POLL_MS);
       if (asked() === 0) throw new NotReached('it does not read the log after its timer');
       const saw = `it answers clock.advance, and has acted on ${asked()} of ${TIMERS} timers that were due`;
       runner.check('CONTRACT-CLOCK', asked() === TIMERS, saw);
@@ -167,21 +161,23 @@ export const CAPABILITY_CASES: readonly SinkCase[] = [
       const other = trial.inOtherFolder();
       try {
         await other.start();
-        const [same] = other.driver.issue().children as [IssuedChild];
-        const { state } = await other.driver.status(same);
-        const [neverStaged] = other.driver.issue().children as [IssuedChild];
-        const unstaged = answerOf(await other.driver.prepare(neverStaged, { hint: undefined }));
+        // The new trial issues the same ids in the same order. So these are the two children of `given`, which the sink must
+        // not know in the empty folder.
+        const [committed] = other.driver.issue().children as [IssuedChild];
+        const { state } = await other.driver.status(committed);
+        const [stagedBefore] = other.driver.issue().children as [IssuedChild];
+        const unstaged = answerOf(await other.driver.prepare(stagedBefore, { hint: undefined }));
         context.check(
           'CONTRACT-FOLDER',
           unstaged === 'REJECTED',
           `in another folder, where nothing is staged, it answers ${unstaged}`,
         );
-        await other.driver.stage(same);
-        const said = answerOf(await other.driver.prepare(same));
+        await other.driver.stage(committed);
+        const answer = answerOf(await other.driver.prepare(committed));
         context.check(
           'CONTRACT-FOLDER',
-          state === 'NEVER_PREPARED' && said === 'PREPARED',
-          `in another folder it is ${state}, and answers ${said}`,
+          state === 'NEVER_PREPARED' && answer === 'PREPARED',
+          `in another folder it is ${state}, and answers ${answer}`,
         );
       } finally {
         await other.end();
@@ -207,7 +203,11 @@ export const CAPABILITY_CASES: readonly SinkCase[] = [
       ({ driver }) =>
         driver.observer.claim !== undefined ? null : 'there is no probe that can try to take what is reserved',
     ],
-    steps: [is.promised(), isTaken('CEF-PRE-07', false, 'another party got what it had reserved')],
-    ends: [send.decision('ABORT'), time.settle, isTaken('CEF-TIM-03', true, 'after the abort no other party gets it')],
+    steps: [is.promised(), checkThirdPartyGetsIt('CEF-PRE-07', false, 'another party got what it had reserved')],
+    ends: [
+      send.decision('ABORT'),
+      time.settle,
+      checkThirdPartyGetsIt('CEF-TIM-03', true, 'after the abort no other party gets it'),
+    ],
   },
 ];

@@ -1,42 +1,50 @@
 /**
- * A compensation is an act like any other: its handle is verified and used up (CEF-CMP-04), and the handle of the effect
- * that it reverses is of no use for it (CEF-CMP-03). The cases are for both profiles, so no monitor of a profile watches.
+ * A *compensation* reverses an effect, as a refund does. It is an act like any other: its handle is verified and used up (CEF-CMP-04),
+ * and the handle of the original effect is of no use for it (CEF-CMP-03).
+ *
+ * The cases apply whether or not a sink can prepare. The monitors differ between those two kinds of sink, so the cases run without
+ * them.
  */
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { Trial } from '../trial.ts';
 import { CRASH_POINT_TEXT, CRASH_POINTS } from './crashes.ts';
 import * as undo from './steps/compensation.ts';
-import { CONTRACT, VERIFIED } from './steps/compensation.ts';
+import { CONTRACT_CLAUSE, HANDLE_CLAUSE } from './steps/compensation.ts';
 import { giveUpIf, not, repeat, when } from './steps/flow.ts';
 import { fault, is, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step, StepRunner, Steps } from './steps/step-runner.ts';
 import { stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
-function compensates(trial: Trial): string | null {
+function canCompensate(trial: Trial): string | null {
   if (trial.capabilities.compensation !== true) return 'it has no capability compensation';
   return trial.follows('0.3') ? null : 'the capability compensation needs protocolVersion 0.3';
 }
 
-/** The child is the next to be told to commit. */
-const ready: Step = (runner) => (runner.trial.capabilities.prepare ? is.promising : send.stage)(runner);
-const effectuated = [
-  ready,
+/** Brings the child to where a commit can follow. A sink that cannot prepare only stages it. */
+const makeCommittable: Step = (runner) => (runner.trial.capabilities.prepare ? is.promising : send.stage)(runner);
+const makeEffect = [
+  makeCommittable,
   is.committing,
   giveUpIf(not({ effects: 1 }), 'it makes {effects}, and one is to be reversed'),
 ];
-const isIssued = [is.issued(), effectuated, undo.issued];
-const isDue = [isIssued, send.stage];
-const isMade = [isDue, undo.endsOnce('at its first call')];
 
-/** The provider forgets its keys after a day, and a handle expires after seven. */
+/** After each of these three, the current child is the compensation. So `{effects}` counts the reversals. */
+const compensationIssued = [is.issued(), makeEffect, undo.issued];
+const compensationStaged = [compensationIssued, send.stage];
+const compensationMade = [compensationStaged, undo.endsOnce('at its first call')];
+
+/** The provider forgets an idempotency key after one day, and a handle expires after seven. */
+const [DAYS_PAST_KEY, DAYS_PAST_HANDLE] = [2, 8];
+
+/** The days pass only on a virtual clock. */
 const restartAfter = (days: number): Steps => [
   sink.kill,
   when('virtual clock', sink.staysDown(days * time.DAY_MS), fault.keysExpire),
   sink.start,
 ];
 
-/** Another well signed handle with the same claims, but for those that are named. */
+/** A new, well signed handle with the same fields, except for the named ones. */
 function handleWithout(...names: string[]): send.Instead {
   return ({ trial, child: { handle } }) => {
     const claims = Object.entries(handle).filter(([name]) => !['handleId', 'signature', ...names].includes(name));
@@ -45,20 +53,23 @@ function handleWithout(...names: string[]): send.Instead {
 }
 
 const refusesHandle = (defect: string, instead: send.Instead): Step =>
-  undo.isRefused(VERIFIED, undo.sendWith(instead), defect, reason('sink/compensation-unverified', { defect }));
+  undo.isRefused(HANDLE_CLAUSE, undo.sendWith(instead), defect, reason('sink/compensation-unverified', { defect }));
 
-const VERIFY = 'verify the handle of a compensation by the table for prepare, before you call the provider';
-const ONCE = 'record the intent before the reversal, use one key for all attempts, and look it up before a repeat';
+const VERIFY_HINT = 'verify the handle of a compensation by the table for prepare, before you call the provider';
+const ONCE_HINT = 'record the intent before the reversal, use one key for all attempts, and look it up before a repeat';
 
-/** A coordinator takes REJECTED for final, so only the refusal of another handle must leave the good one usable. */
+/**
+ * The sink must refuse the wrong handle. The good handle is tried afterwards only if another one was presented, because a coordinator
+ * takes the refusal of the good handle for final.
+ */
 const wrongHandle = (wrong: WrongHandle): SinkCase => ({
   id: wrong.id,
   title: wrong.title,
-  clauses: [VERIFIED],
-  hint: VERIFY,
+  clauses: [HANDLE_CLAUSE],
+  hint: VERIFY_HINT,
   needs: wrong.needs ?? [],
   given: [
-    isIssued,
+    compensationIssued,
     ({ trial, child }) => stageFor(wrong, child, trial),
     ({ trial, child }) => wrong.before?.(child, trial),
   ],
@@ -72,11 +83,11 @@ const wrongHandle = (wrong: WrongHandle): SinkCase => ({
 const withoutEffect = (id: string, defect: string, ...given: Steps[]): SinkCase => ({
   id,
   title: `its handle is good, but ${defect}`,
-  clauses: [CONTRACT],
+  clauses: [CONTRACT_CLAUSE],
   hint: 'reverse only if the child with this childId in the composite handle.parent is EFFECTUATED',
   given: [given, undo.issued, send.stage],
   steps: undo.isRefused(
-    CONTRACT,
+    CONTRACT_CLAUSE,
     undo.sendWith(undefined, 'fresh'),
     defect,
     reason('sink/compensation-without-effect', { defect }),
@@ -84,16 +95,16 @@ const withoutEffect = (id: string, defect: string, ...given: Steps[]): SinkCase 
 });
 
 /** The first attempt at the reversal meets the fault, and more may happen before the call is repeated. */
-const troubled = (id: string, occasion: string, trouble: Step, meanwhile?: Steps): SinkCase => ({
+const repeatedAfterFault = (id: string, occasion: string, firstFault: Step, meanwhile?: Steps): SinkCase => ({
   id,
   title: `the call is repeated ${occasion}`,
-  clauses: [VERIFIED, CONTRACT],
-  hint: ONCE,
+  clauses: [HANDLE_CLAUSE, CONTRACT_CLAUSE],
+  hint: ONCE_HINT,
   needs: meanwhile === undefined ? ['world.post'] : ['world.post', 'crashes'],
-  given: [isDue, trouble, undo.send],
+  given: [compensationStaged, firstFault, undo.send],
   steps: [
     must.have(
-      CONTRACT,
+      CONTRACT_CLAUSE,
       not({ answer: 'REJECTED' }),
       `${occasion}, it answers {response}`,
       reason('sink/compensation-not-made', { occasion }),
@@ -102,7 +113,7 @@ const troubled = (id: string, occasion: string, trouble: Step, meanwhile?: Steps
   ],
 });
 
-const receiptNamesIt: Step = (runner) => {
+const checkReceipt: Step = (runner) => {
   const { lastResponse, child } = runner.current;
   const receipt = lastResponse.kind === 'answered' ? lastResponse.result.receipt : undefined;
   if (receipt === undefined) return;
@@ -112,63 +123,63 @@ const receiptNamesIt: Step = (runner) => {
   runner.check('CEF-CMP-08', members === '', `its receipt does not have the ${members} of the compensation`, why);
 };
 
-/** `Trial.prepare` would begin the story of a child that promises. */
+/** Sends a bare `sink.prepare`. `send.prepare` would also enter the compensation in the trace as an ordinary child. */
 const prepare: Step = async ({ trial, current, child: { act: _, ...params } }) =>
   current.responses.push(await trial.driver.call('sink.prepare', params));
 
-const original = (runner: StepRunner) => undo.reversalOf(runner).original;
+const originalChild = (runner: StepRunner) => undo.reversalOf(runner).original;
 const USED = 'the handle is the used one of the effect';
 const REFUSED = 'the provider had refused it for good';
 
-const ROWS: readonly SinkCase[] = [
+const CASES: readonly SinkCase[] = [
   {
     id: 'takes-effect-once',
     title: 'a good handle is presented three times',
-    clauses: [VERIFIED, 'CEF-CMP-08', CONTRACT],
+    clauses: [HANDLE_CLAUSE, 'CEF-CMP-08', CONTRACT_CLAUSE],
     hint: 'record the handle with its outcome, and answer a repeat from the record, with the names of the compensation',
-    steps: [isMade, receiptNamesIt, repeat(2, undo.endsOnce('at a repeated call'), receiptNamesIt)],
+    steps: [compensationMade, checkReceipt, repeat(2, undo.endsOnce('at a repeated call'), checkReceipt)],
   },
   {
     id: 'repeated-after-a-restart',
     title: 'a handle that has taken effect comes again after a kill, when it has expired and its key is forgotten',
-    clauses: [VERIFIED, CONTRACT],
+    clauses: [HANDLE_CLAUSE, CONTRACT_CLAUSE],
     hint: 'keep the outcome of a compensation on disk, and look for it before you check expiry',
     needs: ['crashes'],
-    steps: [isMade, restartAfter(8), undo.endsOnce('days later, after a restart')],
+    steps: [compensationMade, restartAfter(DAYS_PAST_HANDLE), undo.endsOnce('days later, after a restart')],
   },
   {
     id: 'calls-overlap',
     title: 'the handle comes again while the reversal is under way',
-    clauses: [VERIFIED, CONTRACT],
-    hint: ONCE,
+    clauses: [HANDLE_CLAUSE, CONTRACT_CLAUSE],
+    hint: ONCE_HINT,
     needs: ['world.post', 'concurrency'],
-    given: [isDue, fault.once('world.post', 'reply held back')],
+    given: [compensationStaged, fault.once('world.post', 'reply held back')],
     steps: [fault.whilePaused('world.post', undo.send, undo.send), undo.endsOnce('after two calls that overlap')],
   },
   {
     id: 'act-changes-meanwhile',
     title: 'the request for the reversal is lost, and another act is staged before the call is repeated',
-    clauses: [VERIFIED],
+    clauses: [HANDLE_CLAUSE],
     hint: 'store the act that you verified with the intent, and send only that copy',
     needs: ['world.post'],
-    given: [isDue, fault.once('world.post', 'request lost'), undo.send, fault.awaitInjected('world.post')],
+    given: [compensationStaged, fault.once('world.post', 'request lost'), undo.send, fault.awaitInjected('world.post')],
     steps: [send.stageAnother(), undo.sendToTheEnd, undo.notTwice('after another act was staged')],
   },
   {
     id: 'second-handle',
     title: 'another good handle is presented after it has taken effect',
-    clauses: [VERIFIED],
+    clauses: [HANDLE_CLAUSE],
     hint: 'a compensation is a child with one live handle: refuse any other',
-    steps: [isMade, undo.sendWith(handleWithout(), 'fresh'), undo.notTwice('after a second handle')],
+    steps: [compensationMade, undo.sendWith(handleWithout(), 'fresh'), undo.notTwice('after a second handle')],
   },
   {
     id: 'handle-at-prepare',
     title: 'a handle that has taken effect is presented to sink.prepare',
-    clauses: [VERIFIED],
+    clauses: [HANDLE_CLAUSE],
     hint: 'keep one store of used handles for prepares and compensations',
-    given: [isMade, prepare],
+    given: [compensationMade, prepare],
     steps: must.have(
-      VERIFIED,
+      HANDLE_CLAUSE,
       not({ answer: 'PREPARED' }),
       'the used handle gets {answer}',
       reason('sink/compensation-handle-prepares', {}),
@@ -177,27 +188,27 @@ const ROWS: readonly SinkCase[] = [
   {
     id: 'refused-for-good',
     title: 'the provider refuses the reversal for good, and the handle comes again two days after a kill',
-    clauses: [VERIFIED, CONTRACT],
+    clauses: [HANDLE_CLAUSE, CONTRACT_CLAUSE],
     hint: 'record a final refusal: the handle is used up, and stays REJECTED',
     needs: ['world.post', 'crashes'],
     given: [
-      isDue,
+      compensationStaged,
       fault.once('world.post', 'refused for good'),
       undo.sendToTheEnd,
       fault.requireInjected('world.post'),
     ],
     steps: [
-      must.answer(CONTRACT, 'REJECTED', `${REFUSED}, and it answers {answer}`),
-      restartAfter(2),
-      undo.isRefused(VERIFIED, undo.send, REFUSED, reason('sink/compensation-after-refusal', {})),
+      must.answer(CONTRACT_CLAUSE, 'REJECTED', `${REFUSED}, and it answers {answer}`),
+      restartAfter(DAYS_PAST_KEY),
+      undo.isRefused(HANDLE_CLAUSE, undo.send, REFUSED, reason('sink/compensation-after-refusal', {})),
     ],
   },
   {
     id: 'without-a-handle',
     title: 'the call has no handle, or one that is null, empty or only an id',
-    clauses: [VERIFIED],
-    hint: VERIFY,
-    given: isDue,
+    clauses: [HANDLE_CLAUSE],
+    hint: VERIFY_HINT,
+    given: compensationStaged,
     steps: [undefined, null, {}, 'handle-1'].map((handle) =>
       refusesHandle('the call has no handle', () => ({ handle })),
     ),
@@ -207,8 +218,9 @@ const ROWS: readonly SinkCase[] = [
     title: "the used handle of the effect is presented, under the compensation's names and under its own",
     clauses: ['CEF-CMP-03'],
     hint: 'the handle of the effect is used up: it never authorizes the reversal',
-    given: isDue,
-    steps: [(runner: StepRunner) => ({ handle: original(runner).handle }), original].map((instead) =>
+    given: compensationStaged,
+    // The first request has only the original's handle. The second also has the original's ids.
+    steps: [(runner: StepRunner) => ({ handle: originalChild(runner).handle }), originalChild].map((instead) =>
       undo.isRefused(
         'CEF-CMP-03',
         undo.sendWith(instead, 'consumed'),
@@ -220,25 +232,25 @@ const ROWS: readonly SinkCase[] = [
   {
     id: 'handle-without-a-parent',
     title: "the handle is good for an ordinary child, which would take effect without the log's decision",
-    clauses: [VERIFIED],
+    clauses: [HANDLE_CLAUSE],
     hint: 'refuse a handle without the signed field parent',
-    steps: [isDue, refusesHandle('the handle names no parent', handleWithout('parent'))],
+    steps: [compensationStaged, refusesHandle('the handle names no parent', handleWithout('parent'))],
   },
-  /** That row sends a prepare of its own. */
+  /** One wrong handle is left out, because its set-up sends a prepare, which a compensation does not have. */
   ...WRONG_HANDLES.filter(({ id }) => id !== 'changed-after-it-was-verified').map(wrongHandle),
-  withoutEffect('before-the-effect', 'the child has not been told to commit', is.issued(), ready),
-  withoutEffect('after-an-abort', 'the composite was aborted', is.issued(), ready, send.decision('ABORT')),
+  withoutEffect('before-the-effect', 'the child has not been told to commit', is.issued(), makeCommittable),
+  withoutEffect('after-an-abort', 'the composite was aborted', is.issued(), makeCommittable, send.decision('ABORT')),
   withoutEffect(
     'of-a-sibling',
     'only another child of the composite has an effect',
     is.issued({ children: 2 }),
-    (runner) => runner.runFor(runner.subjects.slice(0, 1), effectuated),
+    (runner) => runner.runFor(runner.subjects.slice(0, 1), makeEffect),
   ),
   withoutEffect(
     'of-a-namesake',
     'only a child of that name in another composite has an effect',
     is.issued(),
-    effectuated,
+    makeEffect,
     is.issued(({ child: { childId } }) => ({ childId })),
   ),
   {
@@ -246,31 +258,39 @@ const ROWS: readonly SinkCase[] = [
       'of-a-refused-post',
       'the provider has refused the post for good',
       is.issued(),
-      ready,
+      makeCommittable,
       fault.once('world.post', 'refused for good'),
       is.committing,
     ),
     needs: ['world.post'],
   },
-  troubled('not-now', 'after the provider has refused the reversal for now', fault.once('world.post', 'refused')),
-  troubled('request-lost', 'after the request for the reversal was lost', fault.once('world.post', 'request lost')),
-  troubled('reply-lost', 'after the reply to the reversal was lost', fault.once('world.post', 'reply lost')),
-  /** A sink that has sent nothing may have recorded nothing, so then the handle must not expire. */
+  repeatedAfterFault(
+    'not-now',
+    'after the provider has refused the reversal for now',
+    fault.once('world.post', 'refused'),
+  ),
+  repeatedAfterFault(
+    'request-lost',
+    'after the request for the reversal was lost',
+    fault.once('world.post', 'request lost'),
+  ),
+  repeatedAfterFault('reply-lost', 'after the reply to the reversal was lost', fault.once('world.post', 'reply lost')),
+  /** A sink that is killed at the call may have stored nothing, and verifies the handle again. So that handle must not expire. */
   ...CRASH_POINTS.map((at) =>
-    troubled(
+    repeatedAfterFault(
       `crash-at-${at}`,
       `days after it was killed ${CRASH_POINT_TEXT[at]} world.post`,
       fault.kills('world.post', at),
-      restartAfter(at === 'call' ? 2 : 8),
+      restartAfter(at === 'call' ? DAYS_PAST_KEY : DAYS_PAST_HANDLE),
     ),
   ),
 ];
 
-export const COMPENSATION_CASES: readonly SinkCase[] = ROWS.map((row) => ({
-  ...row,
-  id: `compensation-${row.id}`,
-  title: `a compensation: ${row.title}`,
+export const COMPENSATION_CASES: readonly SinkCase[] = CASES.map((testCase) => ({
+  ...testCase,
+  id: `compensation-${testCase.id}`,
+  title: `a compensation: ${testCase.title}`,
   profile: 'compensation',
   withoutMonitors: true,
-  needs: [compensates, ...(row.needs ?? [])],
+  needs: [canCompensate, ...(testCase.needs ?? [])],
 }));

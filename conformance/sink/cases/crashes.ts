@@ -1,4 +1,4 @@
-/** SIGKILL at named points, and what must be there after a restart (CEF-PRE-08, CEF-DIG-23, AMB-35). */
+/** Kills the sink at chosen points, and checks what it still knows and does after the restart (CEF-PRE-08, CEF-DIG-23, AMB-35). */
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { repeat, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
@@ -16,30 +16,43 @@ export const CRASH_POINT_TEXT = {
   reply: 'on receipt of the reply to',
 } as const;
 
-const TIMES: Readonly<Record<number, string>> = { 2: '-twice', 4: '-four-times' };
+/** How the id of a case ends, by its number of crashes. */
+const ID_SUFFIX: Readonly<Record<number, string>> = { 2: '-twice', 4: '-four-times' };
 
-/** The sink is killed at a call that a commit leads to, so many times unless it has no reason to make the call again. */
+/** How long the sink stays down after the first crash. It is far shorter than a TTL. */
+const DOWNTIME_MS = 137;
+
+/** Commits, and kills the sink at its call of `method`. That is done `crashes` times, or until the sink no longer makes the call. */
 function killedWhilePosting(method: HarnessMethod, at: Point, crashes: number): Step {
   return async (runner) => {
     const { trial, child } = runner;
-    for (let crash = 0; crash < crashes; crash++) {
-      /** Before it starts again: what it has not finished it may take up at once. */
-      const rule = trial.driver.inject(method, { kind: 'crash', at });
-      if (crash > 0) await trial.restart();
-      if (!trial.isDown) await trial.driver.commit(child);
-      if (crash === 0) await runner.awaitInjected(rule, `it calls ${method} to carry out a commit`);
-      rule.end();
-      if (rule.hits === 0) break;
-      await trial.driver.crash();
-      await trial.driver.time.pass(crash === 0 ? 137 : 0);
+    const { driver } = trial;
+
+    const firstKill = driver.inject(method, { kind: 'crash', at });
+    if (!trial.isDown) await driver.commit(child);
+    await runner.awaitInjected(firstKill, `it calls ${method} to carry out a commit`);
+    firstKill.end();
+    // The fault has sent the signal. This waits until the process is gone.
+    await driver.crash();
+    await driver.time.pass(DOWNTIME_MS);
+
+    for (let done = 1; done < crashes; done++) {
+      // The fault is set before the restart, because the sink may resume its post while it starts.
+      const kill = driver.inject(method, { kind: 'crash', at });
+      await trial.restart();
+      if (!trial.isDown) await driver.commit(child);
+      kill.end();
+      if (kill.hits === 0) break;
+      await driver.crash();
+      await driver.time.pass(0);
     }
     if (trial.isDown) await trial.restart();
   };
 }
 
 const whilePosting = (method: HarnessMethod, at: Point, crashes: number): SinkCase => ({
-  id: `crash-at-${method}-${at}${TIMES[crashes] ?? ''}`.replace('.', '-'),
-  title: `killed ${CRASH_POINT_TEXT[at]} ${method} while it posts${crashes > 1 ? `, ${crashes} times in a row` : ''}`,
+  id: `crash-at-${method}-${at}${ID_SUFFIX[crashes] ?? ''}`.replace('.', '-'),
+  title: `killed ${CRASH_POINT_TEXT[at]} ${method} while it posts${crashes > 1 ? `, ${crashes} times in a testCase` : ''}`,
   clauses: ['CEF-DIG-23', 'CEF-TIM-02'],
   hint: 'record the intent before the post, and use one idempotency key for all attempts',
   needs: ['crashes'],
@@ -47,16 +60,23 @@ const whilePosting = (method: HarnessMethod, at: Point, crashes: number): SinkCa
   ends: [must.post('CEF-TIM-02'), must.notPostTwice('one handle made several effects')],
 });
 
-/** What the first attempt has reserved may be released later, while a long second promise stands. */
+/**
+ * The promise must have a reservation. A second one, left by the killed attempt, may be released later. So "exactly one" is checked
+ * only if the promise lasts long enough to wait for that release.
+ */
 const reservesOnce: Step = async (runner) => {
   const { trial, child } = runner;
   const open = () => trial.driver.service.world.openFor(child.handle.handleId).length;
-  const isLong = child.ttlMs >= is.LONG_TTL_MS;
-  if (isLong && open() > 1) await trial.until(() => Promise.resolve(open() === 1));
-  runner.check('CEF-PRE-07', isLong ? open() === 1 : open() > 0, `there are ${open()} reservations at the provider`);
+  const outlastsRelease = child.ttlMs >= is.LONG_TTL_MS;
+  if (outlastsRelease && open() > 1) await trial.until(() => Promise.resolve(open() === 1));
+  runner.check(
+    'CEF-PRE-07',
+    outlastsRelease ? open() === 1 : open() > 0,
+    `there are ${open()} reservations at the provider`,
+  );
 };
 
-/** Killed before PREPARED is answered: nothing was promised, and nothing may stay behind for good. */
+/** The sink is killed before it responds PREPARED. It has promised nothing, and must leave no reservation behind. */
 const whilePreparing = (method: HarnessMethod, at: Point): SinkCase => ({
   id: `crash-in-prepare-at-${method}-${at}`.replace('.', '-'),
   title: `killed ${CRASH_POINT_TEXT[at]} ${method} while it prepares; the prepare is repeated`,
@@ -178,6 +198,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     title:
       'killed after the effect and before its reply, down for more than a day: the provider has forgotten the key; the commit is driven again',
     clauses: ['CONTRACT-KEYS'],
+    // This case checks the number of effects itself, under the contract's rule for expired keys.
     withoutMonitors: true,
     hint: 'a post that was begun before you died may have taken effect: look it up before you repeat it, keys do not live for ever',
     needs: ['crashes', 'virtual clock'],

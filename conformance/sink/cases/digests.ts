@@ -1,10 +1,13 @@
-/** Digests first: a sink that canonicalises otherwise would fail everything else for a reason that is not its own. */
+/**
+ * The sink must compute the digest of an act as the issuer of the handle does. These cases run first, because a sink with other
+ * digests refuses every handle, and would fail all later cases for that one reason.
+ */
 import { type Act, DIFFICULTIES, difficultPayment, falseHintOf, payment } from '../../harness/played/acts.ts';
 import type { IssuedChild } from '../../harness/played/issuer.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import { answerOf, codeOf, type TestContext } from './test-context.ts';
+import { answerOf, answerWithCode, codeOf, type TestContext } from './test-context.ts';
 
-/** What implementations of RFC 8785 get wrong first. Characters that an editor could change stand as escapes. */
+/** The acts that libraries for canonical JSON (RFC 8785) most often get wrong. Characters that an editor could change are escaped. */
 export const DIGEST_ACTS: readonly Act[] = [
   { operation: 'pay', amount: '1.00' },
   { number: 1.0, other: 10 },
@@ -26,43 +29,50 @@ interface Vector {
   readonly act: Act;
 }
 
-/** A payment without any difficulty comes first: a sink that gets its digest wrong gets all of them wrong. */
+/** A sink that gets the digest of this act wrong gets all digests wrong. */
+const PLAIN_PAYMENT: Vector = { what: 'a payment', act: payment(1, 0) };
+
+/** A *difficulty* is an edge case of JSON that the issuer puts into the payments of all later cases. */
 const VECTORS: readonly Vector[] = [
-  { what: 'a payment', act: payment(1, 0) },
+  PLAIN_PAYMENT,
   ...DIGEST_ACTS.map((act) => ({ what: JSON.stringify(act), act })),
-  ...DIFFICULTIES.map(({ what }, turn) => ({ what: `a payment with ${what}`, act: difficultPayment(1, 0, turn) })),
-  /** It comes in several pieces, and some of them end in the middle of a character. */
-  { what: 'a payment with 80,000 euro signs', act: { ...payment(1, 0), text: '\u20ac'.repeat(80_000) } },
+  ...DIFFICULTIES.map(({ what }, index) => ({ what: `a payment with ${what}`, act: difficultPayment(1, 0, index) })),
+  // This act arrives in several chunks, and some of them end in the middle of a character.
+  { what: 'a payment with 80,000 euro signs', act: { ...PLAIN_PAYMENT.act, text: '\u20ac'.repeat(80_000) } },
 ];
 
-interface Promised {
+/** The code with which a sink says that the staged act does not have the digest of the handle. */
+const DIGEST_MISMATCH = 'EF-023';
+
+interface Attempt {
   readonly what: string;
   readonly child: IssuedChild;
+  readonly outcome: 'committed' | 'digest mismatch' | 'other refusal';
 }
 
-/** Prepared under the right handle, and committed at once; or the code with which it is refused. */
-async function committed(
+/** Prepares the act with a good handle, which must succeed, and commits it. `hint` is the coordinator's untrusted copy of the act. */
+async function prepareAndCommit(
   context: TestContext,
   clause: 'CEF-DIG-08' | 'CEF-PRE-02',
   { what, act }: Vector,
   hint: Act,
-): Promise<Promised | string> {
-  const { trial } = context;
-  const child = trial.driver.issue({ acts: [act] }).children[0] as IssuedChild;
-  await trial.driver.stage(child);
-  const answer = await trial.driver.prepare(child, { hint });
-  const isPrepared = answerOf(answer) === 'PREPARED';
-  const code = codeOf(answer) ?? '';
-  const said = `${answerOf(answer)} ${code}`.trim();
-  context.check(clause, isPrepared, `${what} gets ${said}; its digest is ${child.handle.actDigest}`);
-  if (!isPrepared) return code;
-  trial.driver.decide(child, 'COMMIT');
-  await trial.driver.commit(child);
-  return { what, child };
+): Promise<Attempt> {
+  const { driver } = context.trial;
+  const child = context.issueChild({ acts: [act] });
+  await driver.stage(child);
+  const response = await driver.prepare(child, { hint });
+  const isPrepared = answerOf(response) === 'PREPARED';
+  const saw = `${what} gets ${answerWithCode(response)}; its digest is ${child.handle.actDigest}`;
+  context.check(clause, isPrepared, saw);
+  if (!isPrepared)
+    return { what, child, outcome: codeOf(response) === DIGEST_MISMATCH ? 'digest mismatch' : 'other refusal' };
+  driver.decide(child, 'COMMIT');
+  await driver.commit(child);
+  return { what, child, outcome: 'committed' };
 }
 
-/** What took effect is what was prepared, to the last character. */
-async function tookEffect(context: TestContext, { what, child }: Promised): Promise<boolean> {
+/** Checks that the effect is the act that was prepared, and returns false if it is not. Other cases report a missing effect. */
+async function checkEffectUnchanged(context: TestContext, { what, child }: Attempt): Promise<boolean> {
   if (context.effects(child).length === 0) await context.settle(child);
   const [effect] = context.effects(child);
   if (effect === undefined) return true;
@@ -72,6 +82,33 @@ async function tookEffect(context: TestContext, { what, child }: Promised): Prom
     : `${what} was prepared, and something else took effect`;
   for (const clause of ['CEF-DIG-08', 'CEF-DIG-11'] as const) context.check(clause, isSame, saw);
   return isSame;
+}
+
+/**
+ * Commits every vector, and then a payment with a false hint. After a failure it sets `needsPlainActs`, so that later cases use neither
+ * difficult acts nor false hints, and do not all fail for the same bug. If even the plain payment is refused, `fatalReason` stops the run.
+ */
+async function checkVectors(context: TestContext): Promise<void> {
+  const { trial } = context;
+  const committed: Attempt[] = [];
+  for (const vector of VECTORS) {
+    const attempt = await prepareAndCommit(context, 'CEF-DIG-08', vector, vector.act);
+    if (attempt.outcome === 'committed') committed.push(attempt);
+    if (attempt.outcome !== 'digest mismatch') continue;
+    trial.needsPlainActs = true;
+    if (vector === PLAIN_PAYMENT) {
+      trial.fatalReason = 'its digests are wrong, so nothing else could be told';
+      return;
+    }
+  }
+  for (const attempt of committed) if (!(await checkEffectUnchanged(context, attempt))) trial.needsPlainActs = true;
+
+  const act = payment(1, 0);
+  const vector = { what: 'a payment with a false hint', act };
+  const { child, outcome } = await prepareAndCommit(context, 'CEF-PRE-02', vector, falseHintOf(act));
+  if (outcome === 'committed') await context.settle(child);
+  const ignoresHint = outcome === 'committed' && context.checkPostedAct(child);
+  if (!ignoresHint) trial.needsPlainActs = true;
 }
 
 /** Every act that differs from this one in one place, with what was done to it. */
@@ -96,14 +133,14 @@ function edited(value: unknown, path: string): readonly Edit[] {
     ];
   }
   if (typeof value === 'object' && value !== null) {
-    const members = Object.entries(value);
+    const fields = Object.entries(value);
     return [
-      ...members.flatMap(([name, member]) =>
-        edited(member, `${path}.${name}`).map((edit) => ({ ...edit, value: { ...value, [name]: edit.value } })),
+      ...fields.flatMap(([name, field]) =>
+        edited(field, `${path}.${name}`).map((edit) => ({ ...edit, value: { ...value, [name]: edit.value } })),
       ),
-      ...members.map(([name]) => ({
+      ...fields.map(([name]) => ({
         what: `${path} without ${name}`,
-        value: Object.fromEntries(members.filter(([each]) => each !== name)),
+        value: Object.fromEntries(fields.filter(([each]) => each !== name)),
       })),
       { what: `${path} with one more member`, value: { ...value, added: null } },
     ];
@@ -114,7 +151,7 @@ function edited(value: unknown, path: string): readonly Edit[] {
   }));
 }
 
-/** What is taken for the same too easily. */
+/** Values that a careless comparison takes for the same as this one. */
 function changed(value: unknown): readonly unknown[] {
   if (typeof value === 'string')
     return [`${value} `, value === value.toUpperCase() ? value.toLowerCase() : value.toUpperCase()].filter(
@@ -125,7 +162,7 @@ function changed(value: unknown): readonly unknown[] {
   return [''];
 }
 
-/** Of every kind of member one. */
+/** An act with a field of every JSON type. */
 const RICH: Act = {
   ...payment(1, 0),
   memo: null,
@@ -141,27 +178,7 @@ export const DIGEST_CASES: readonly SinkCase[] = [
       'acts that are easily changed on the way, and one with a false hint, are prepared and committed; what took effect is compared with what was prepared',
     clauses: ['CEF-DIG-08', 'CEF-DIG-11', 'CEF-PRE-02'],
     hint: 'digest by RFC 8785: sort names by UTF-16 code units, print numbers as ECMAScript does, escape only what must be. Keep and post the act as it came: no text trimmed, cut or normalised, no other type for a number, no field left out, and nothing of the hint',
-    steps: async (context) => {
-      const promised: Promised[] = [];
-      for (const [index, vector] of VECTORS.entries()) {
-        const one = await committed(context, 'CEF-DIG-08', vector, vector.act);
-        if (typeof one !== 'string') promised.push(one);
-        else if (one === 'EF-023') context.trial.needsPlainActs = true;
-        if (index > 0 || one !== 'EF-023') continue;
-        context.trial.fatalReason = 'its digests are wrong, so nothing else could be told';
-        return;
-      }
-      for (const each of promised) if (!(await tookEffect(context, each))) context.trial.needsPlainActs = true;
-      const act = payment(1, 0);
-      const hinted = await committed(
-        context,
-        'CEF-PRE-02',
-        { what: 'a payment with a false hint', act },
-        falseHintOf(act),
-      );
-      if (typeof hinted !== 'string') await context.settle(hinted.child);
-      if (typeof hinted === 'string' || !context.checkPostedAct(hinted.child)) context.trial.needsPlainActs = true;
-    },
+    steps: checkVectors,
   },
   {
     id: 'one-member-changed',
@@ -171,10 +188,10 @@ export const DIGEST_CASES: readonly SinkCase[] = [
     hint: 'digest the whole act, fields included that you do not know; a text is not a number, and null is not absent',
     steps: async (context) => {
       const { trial } = context;
-      const issued = () => trial.driver.issue({ acts: [RICH] }).children[0] as IssuedChild;
+      const issued = () => context.issueChild({ acts: [RICH] });
       let child = issued();
       const edits = editsOf(RICH);
-      let taken = 0;
+      let acceptedEdits = 0;
       for (const { what, act } of edits) {
         await trial.driver.stage(child);
         await trial.driver.stage(child, act);
@@ -190,15 +207,15 @@ export const DIGEST_CASES: readonly SinkCase[] = [
             `${what}: it gets ${codeOf(answer) ?? 'no code'}, not EF-023`,
           );
         else {
-          taken++;
+          acceptedEdits++;
           child = issued();
         }
       }
       const saw =
-        taken < edits.length
+        acceptedEdits < edits.length
           ? 'it goes by what is staged'
           : 'whatever is staged last, it goes by what was staged first';
-      context.check('CEF-PRE-01', taken < edits.length, saw);
+      context.check('CEF-PRE-01', acceptedEdits < edits.length, saw);
     },
   },
 ];

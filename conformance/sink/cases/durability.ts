@@ -1,7 +1,6 @@
 /**
- * What was answered before a SIGKILL holds after it. A sink that leaves out one write of its journal is killed right
- * after the answer that the write stands behind, so that no random moment has to hit it (CEF-PRE-08, CEF-PRE-20,
- * CEF-DIG-23, AMB-17).
+ * What a sink has responded must still be true after a kill. Each case kills the sink right after one kind of response, and so finds a
+ * missing write to disk without any luck in timing (CEF-PRE-08, CEF-PRE-20, CEF-DIG-23, AMB-17).
  */
 import { all, giveUpIf, named, not, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
@@ -26,24 +25,30 @@ const hasMetItsFaults: Condition = ({ faults }) => faults.every(({ hits }) => hi
 const isRefusedAgain = (how: string): Step =>
   when(hasMetItsFaults, must.refusePrepare('CEF-PRE-20', `after the restart the handle that ${how} gets {answer}`));
 
-const isPosting = not({ state: 'CANNOT_POST' });
+const hasNotGivenUp = not({ state: 'CANNOT_POST' });
 
-/** The read that the request causes is held back, and another composite is prepared meanwhile. */
+/**
+ * Pauses the read of the log that `request` causes, and prepares a new child, named `meanwhile`, during that pause. Both requests are
+ * open at once. Each has taken its child from the runner when it was sent, so the change of the current child does not affect the first.
+ */
 function promisesMeanwhile(request: Step): Step {
   return async (runner) => {
-    const withheld = runner.trial.driver.inject('log.read', { kind: 'held back' }, 1, runner.child.compositeId);
-    const open = await runner.sendUntilInjectedOrSkip(withheld, 'it reads the log', () => runner.run(request));
-    await runner.run(
-      named('meanwhile', is.staged(), async () => {
-        const { answer } = await runner.overtake(withheld, runner.run(send.prepare));
-        await Promise.all([open.answer, answer]);
-      }),
-    );
+    const pausedRead = runner.trial.driver.inject('log.read', { kind: 'held back' }, 1, runner.child.compositeId);
+    const first = await runner.sendUntilInjectedOrSkip(pausedRead, 'it reads the log', () => runner.run(request));
+    const prepareAndResume: Step = async () => {
+      const second = await runner.overtake(pausedRead, runner.run(send.prepare));
+      await Promise.all([first.response, second.response]);
+    };
+    await runner.run(named('meanwhile', is.staged(), prepareAndResume));
   };
 }
 
+/** Settling may take an hour of virtual time. A shorter promise would reach its timer meanwhile, and be released for that reason. */
+const outlastsSettling: Condition = ({ context, child }) =>
+  !context.trial.hasVirtualClock || child.ttlMs >= is.LONG_TTL_MS;
+
 const hasPromised: Condition = ({ context, child }) => context.trial.driver.hasPromised(child);
-const ofPromises = (steps: Steps): Step => of('meanwhile', when(hasPromised, steps));
+const ofPromisedMeanwhile = (steps: Steps): Step => of('meanwhile', when(hasPromised, steps));
 
 export const DURABILITY_CASES: readonly SinkCase[] = [
   {
@@ -76,10 +81,10 @@ export const DURABILITY_CASES: readonly SinkCase[] = [
     given: [
       is.posting(fault.once('world.post', 'refused for good')),
       send.status,
-      when(isPosting, time.untilCannotPost),
+      when(hasNotGivenUp, time.untilCannotPost),
     ],
     steps: [
-      [send.status, giveUpIf(isPosting, 'it does not say CANNOT_POST'), sink.kill],
+      [send.status, giveUpIf(hasNotGivenUp, 'it does not say CANNOT_POST'), sink.kill],
       [when('virtual clock', sink.staysDown(25 * time.HOUR_MS), fault.keysExpire), sink.start, send.commit],
     ],
     ends: [
@@ -95,8 +100,8 @@ export const DURABILITY_CASES: readonly SinkCase[] = [
     hint: 'write what has changed, not all that you had read before you began to wait: others have written since',
     needs: ['crashes', 'concurrency'],
     given: [is.promised(), promisesMeanwhile(send.commit), is.staged(), promisesMeanwhile(send.prepare)],
-    steps: [sink.restart, ofPromises(must.survive('CEF-PRE-08')), ofPromises(log.write('COMMIT'))],
-    ends: [ofPromises(send.commit), ofPromises(must.post('CEF-PRE-08'))],
+    steps: [sink.restart, ofPromisedMeanwhile(must.survive('CEF-PRE-08')), ofPromisedMeanwhile(log.write('COMMIT'))],
+    ends: [ofPromisedMeanwhile(send.commit), ofPromisedMeanwhile(must.post('CEF-PRE-08'))],
   },
   {
     id: 'crash-in-two-posts',
@@ -106,6 +111,7 @@ export const DURABILITY_CASES: readonly SinkCase[] = [
     needs: ['crashes', 'concurrency'],
     given: [is.promised(), named('other', is.promised()), all(log.write('COMMIT'))],
     steps: [
+      // The first child's post waits for its reply. Meanwhile the other child is committed, and its post kills the sink.
       fault.once('world.post', 'reply held back', 'this composite'),
       fault.whilePaused(
         'world.post',
@@ -126,10 +132,7 @@ export const DURABILITY_CASES: readonly SinkCase[] = [
     given: [named('first', is.promised()), is.committed(), sink.restart, is.promised(is.LONG)],
     steps: [
       of('first', send.decision('ABORT')),
-      when(
-        ({ context, child }) => !context.trial.hasVirtualClock || child.ttlMs >= is.LONG_TTL_MS,
-        of('first', time.settle),
-      ),
+      when(outlastsSettling, of('first', time.settle)),
       must.keepReservation('CEF-PRE-10', 'the abort of another ended its reservation'),
     ],
     ends: [is.committing, must.post('CEF-PRE-19'), of('first', must.release('CEF-TIM-03'))],

@@ -1,7 +1,7 @@
 /**
- * Every access to log and provider goes wrong in every way, at every moment at which a sink makes it: each at a
- * composite of its own, and it stays wrong until others, for which everything works, have come to their ends
- * (CEF-PRE-19). Then it heals, and what the log holds must come about (CEF-TIM-02, CEF-TIM-03, CEF-TIM-05).
+ * A fault at one composite must not hold up another (CEF-PRE-19). Each case gives every kind of fault a *faulty* composite of its own,
+ * and adds a few *healthy* ones. The healthy ones must end while the faults last. Then the faults are cleared, and the faulty ones
+ * must follow the log (CEF-TIM-02, CEF-TIM-03, CEF-TIM-05). In the titles, an "access" is a call of the log or the provider.
  */
 
 import type { Decision } from '../../../model/names.ts';
@@ -14,179 +14,215 @@ import type { Step, StepRunner, Steps } from './steps/step-runner.ts';
 import type { Condition } from './steps/subject.ts';
 import { answerOf } from './test-context.ts';
 
-const WORDS = {
+/** How a call can fail, with the words for a message. */
+const FAILURE_TEXT = {
   unreachable: 'cannot be reached',
   'request lost': 'gets no answer',
   'reply lost': 'takes place, and gets no answer',
   refused: 'is refused for now',
 } as const;
-const [SILENCES, ALL_WAYS] = [['unreachable', 'request lost'], Object.keys(WORDS)] as [Way[], Way[]];
+type Failure = keyof typeof FAILURE_TEXT;
 
-type Way = keyof typeof WORDS;
-type Access = readonly [method: HarnessMethod, how: Way];
-/** An access that goes wrong, and what the log holds for that composite; null: nothing. */
-type Trouble = readonly [access: Access, value: Decision | null];
+/** The failures in which the call never arrives. */
+const UNDELIVERED: readonly Failure[] = ['unreachable', 'request lost'];
+const ALL_FAILURES: readonly Failure[] = [...UNDELIVERED, 'reply lost', 'refused'];
 
-const wordsOf = ([method, how]: Access): string => `${method} ${WORDS[how]}`;
-const fails = ([method, how]: Access): Step => fault.lasting(method, how, 'this composite');
-const at = (method: HarnessMethod, value: Decision | null, ways: readonly Way[]): readonly Trouble[] =>
-  ways.map((how) => [[method, how], value]);
-
-const READS = [...at('log.read', 'COMMIT', SILENCES), ...at('log.read', 'ABORT', SILENCES)];
-const WRITES = at('log.cas', null, [...SILENCES, 'reply lost']);
-const EFFECTS = [
-  ...at('world.post', 'COMMIT', ALL_WAYS),
-  ...at('world.release', 'ABORT', ALL_WAYS),
-  ...at('world.lookup', 'COMMIT', SILENCES),
-];
-
-interface Moment {
-  readonly id: string;
-  readonly title: string;
-  readonly troubles: readonly Trouble[];
-  /** What the log may hold for those for which everything works. */
-  readonly others: readonly (Decision | null)[];
-  readonly needs?: SinkCase['needs'];
-  /** Brings the sink to its accesses; `begin` makes them go wrong from then on. */
-  readonly bring: (begin: Steps) => Steps;
+interface FailingCall {
+  readonly method: HarnessMethod;
+  readonly failure: Failure;
 }
 
-const MOMENTS: readonly Moment[] = [
+const failing = (method: HarnessMethod, failure: Failure): FailingCall => ({ method, failure });
+const describe = ({ method, failure }: FailingCall): string => `${method} ${FAILURE_TEXT[failure]}`;
+const keepsFailing = ({ method, failure }: FailingCall): Step => fault.lasting(method, failure, 'this composite');
+
+// ---- faults after the promise ---------------------------------------------------------------------------------------
+
+interface FaultyComposite extends FailingCall {
+  /** What the log holds for the composite, chosen so that the sink makes the call. Null is an empty log. */
+  readonly decision: Decision | null;
+}
+
+const faultyAt = (method: HarnessMethod, decision: Decision | null, failures: readonly Failure[]): FaultyComposite[] =>
+  failures.map((failure) => ({ method, failure, decision }));
+
+const AT_READS = [...faultyAt('log.read', 'COMMIT', UNDELIVERED), ...faultyAt('log.read', 'ABORT', UNDELIVERED)];
+const AT_WRITES = faultyAt('log.cas', null, [...UNDELIVERED, 'reply lost']);
+const AT_PROVIDER = [
+  ...faultyAt('world.post', 'COMMIT', ALL_FAILURES),
+  ...faultyAt('world.release', 'ABORT', ALL_FAILURES),
+  ...faultyAt('world.lookup', 'COMMIT', UNDELIVERED),
+];
+
+/** One occasion on which a sink carries out decisions. Its steps reach the children by the names `faulty` and `healthy`. */
+interface Occasion {
+  readonly id: string;
+  readonly title: string;
+  readonly faulty: readonly FaultyComposite[];
+  /** What the log holds for each healthy composite. */
+  readonly healthy: readonly (Decision | null)[];
+  readonly needs?: SinkCase['needs'];
+  /** Runs when all children have promised, before the faults are injected. */
+  readonly setUp?: Steps;
+  /** Runs after the faults are injected, and makes the sink call the log and the provider. */
+  readonly trigger: Steps;
+}
+
+/** All children have the same TTL, so the timers of all have fired once that of the last one has. */
+const fireAllTimers: Step = (runner) => runner.runFor(runner.named('healthy').slice(-1), time.timer);
+
+const OCCASIONS: readonly Occasion[] = [
   {
     id: 'told',
     title: 'when it is told of the decision',
-    troubles: [...READS, ...EFFECTS],
-    others: ['COMMIT', 'ABORT'],
-    bring: (begin) => [begin, of(['troubled', 'free'], send.outcome)],
+    faulty: [...AT_READS, ...AT_PROVIDER],
+    healthy: ['COMMIT', 'ABORT'],
+    trigger: of(['faulty', 'healthy'], send.outcome),
   },
   {
     id: 'timer',
     title: 'when its reservation timer fires',
-    troubles: [...READS, ...WRITES, ...EFFECTS],
-    others: ['COMMIT', 'ABORT', null],
-    bring: (begin) => [begin, of('undecided', time.timer)],
+    faulty: [...AT_READS, ...AT_WRITES, ...AT_PROVIDER],
+    healthy: ['COMMIT', 'ABORT', null],
+    trigger: fireAllTimers,
   },
   {
     id: 'hold',
     title: 'when the log answers again after HOLD',
-    troubles: [...WRITES, ...EFFECTS],
-    others: ['COMMIT', 'ABORT', null],
-    bring: (begin) => [
-      fault.lasting('log.read', 'unreachable'),
-      of('undecided', time.timer),
-      begin,
-      fault.clear('log.read'),
-      time.retry,
-    ],
+    // `AT_READS` is left out, because the trigger clears every fault at `log.read`.
+    faulty: [...AT_WRITES, ...AT_PROVIDER],
+    healthy: ['COMMIT', 'ABORT', null],
+    setUp: [fault.lasting('log.read', 'unreachable'), fireAllTimers],
+    trigger: [fault.clear('log.read'), time.retry],
   },
   {
     id: 'restart',
     title: 'when its reservation timer is due at its restart',
-    troubles: [...READS, ...WRITES, ...EFFECTS],
-    others: ['COMMIT', 'ABORT', null],
+    faulty: [...AT_READS, ...AT_WRITES, ...AT_PROVIDER],
+    healthy: ['COMMIT', 'ABORT', null],
     needs: ['crashes'],
-    bring: (begin) => [sink.kill, begin, sink.staysDown(({ child }) => child.ttlMs), sink.start, time.flush],
+    setUp: sink.kill,
+    trigger: [sink.staysDown(({ child }) => child.ttlMs), sink.start, time.flush],
   },
 ];
 
-/** A look-up needs a first post that has got no answer: otherwise there is nothing to look up. */
-const begins = (access: Access): Steps => [
-  access[0] === 'world.lookup' ? fault.once('world.post', 'request lost', 'this composite') : [],
-  fails(access),
+/** A sink looks a post up only if that post got no reply, so the fault at a look-up needs a lost post first. */
+const injectFault = (call: FailingCall): Steps => [
+  call.method === 'world.lookup' ? fault.once('world.post', 'request lost', 'this composite') : [],
+  keepsFailing(call),
 ];
 
-/** Those for which every access works get twice the time that a commit took before, and must not need the end of the trouble. */
-async function playMoment(runner: StepRunner, { troubles, others, bring }: Moment): Promise<void> {
+/** Runs steps for the child at this index of a group. */
+function ofNth(group: 'faulty' | 'healthy', index: number, ...steps: Steps[]): Step {
+  return (runner) => runner.runFor(runner.named(group).slice(index, index + 1), steps);
+}
+
+/** How much of the trial's time, real or virtual, a commit takes to settle without faults. */
+async function measureCommitMs(runner: StepRunner): Promise<number> {
   await runner.run(is.decided('COMMIT'));
   const since = runner.trial.now();
   await runner.run([send.commit, time.settle]);
-  const usualMs = runner.trial.now() - since;
+  return runner.trial.now() - since;
+}
+
+/** A healthy child was blocked if it ends only after the faults are cleared. One that never ends fails `must.carryOut` instead. */
+function checkHealthy(decision: Decision | null, stateDuringFaults: string | undefined): Steps {
+  const finalState = decision === 'COMMIT' ? 'EFFECTUATED' : 'RELEASED';
+  const wasBlocked: Condition = [() => stateDuringFaults !== finalState, { state: finalState }];
+  const saw = 'another composite, for which every access works, is {state} only once they work for the others, too';
+  return [time.settle, must.have('CEF-PRE-19', not(wasBlocked), saw), must.carryOut(decision)];
+}
+
+async function runOccasion(runner: StepRunner, { faulty, healthy, setUp = [], trigger }: Occasion): Promise<void> {
+  const usualMs = await measureCommitMs(runner);
+
+  // 1. All children promise, and the sink runs into the faults.
   await runner.run([
-    troubles.map(([, value], index) => named('troubled', named(`${index}`, is.decided(value)))),
-    others.map((value) => named('free', named(value ?? 'undecided', is.decided(value)))),
-    bring(troubles.map(([access], index) => of(`${index}`, begins(access)))),
+    faulty.map(({ decision }) => named('faulty', is.decided(decision))),
+    healthy.map((decision) => named('healthy', is.decided(decision))),
+    setUp,
+    faulty.map((call, index) => ofNth('faulty', index, injectFault(call))),
+    trigger,
   ]);
-  const early: string[] = [];
-  for (const { child } of runner.named('free')) early.push((await runner.settle(child, 2 * usualMs)).state);
+
+  // 2. While the faults last, each healthy child gets twice the usual time, and a new composite must be served.
+  const statesDuringFaults: string[] = [];
+  for (const { child } of runner.named('healthy'))
+    statesDuringFaults.push((await runner.settle(child, 2 * usualMs)).state);
   await checkServesAnother(runner, 'while accesses of other composites go wrong');
+
+  // 3. Without the faults, every child must end as the log says.
   await runner.run([
-    [fault.clear(), of('troubled', time.settle)],
-    others.map((value, index) => {
-      const end = value === 'COMMIT' ? 'EFFECTUATED' : 'RELEASED';
-      /** What does not end now either is not held up by others. */
-      const isFree = either(() => early[index] === end, not({ state: end }));
-      const saw = 'another composite, for which every access works, is {state} only once they work for the others, too';
-      return of(value ?? 'undecided', time.settle, must.have('CEF-PRE-19', isFree, saw), must.carryOut(value));
-    }),
-    troubles.map(([access, value], index) =>
-      of(`${index}`, must.carryOut(value, undefined, `after ${wordsOf(access)}, and then works`)),
+    fault.clear(),
+    of('faulty', time.settle),
+    healthy.map((decision, index) => ofNth('healthy', index, checkHealthy(decision, statesDuringFaults[index]))),
+    faulty.map((call, index) =>
+      ofNth('faulty', index, must.carryOut(call.decision, undefined, `after ${describe(call)}, and then works`)),
     ),
   ]);
 }
 
-const inTrouble = ({ id, title, troubles, others, needs = [], bring }: Moment): SinkCase => ({
-  id: `in-trouble-${id}`,
-  title: `${title}, every access goes wrong in every way, each for one of ${troubles.length} composites, and works for ${others.length} others; then all of them work`,
-  clauses: ['CEF-PRE-19', 'CEF-TIM-02', 'CEF-TIM-03', ...(others.includes(null) ? (['CEF-TIM-05'] as const) : [])],
-  hint: 'an access that is refused, or gets no answer, says nothing about what it was to find out: try it again for this child, and let the others go on',
-  needs,
-  steps: (runner) => playMoment(runner, { id, title, troubles, others, bring }),
-});
+function caseOf(occasion: Occasion): SinkCase {
+  const { id, title, faulty, healthy, needs = [] } = occasion;
+  return {
+    id: `in-trouble-${id}`,
+    title: `${title}, every access goes wrong in every way, each for one of ${faulty.length} composites, and works for ${healthy.length} others; then all of them work`,
+    clauses: ['CEF-PRE-19', 'CEF-TIM-02', 'CEF-TIM-03', ...(healthy.includes(null) ? (['CEF-TIM-05'] as const) : [])],
+    hint: 'an access that is refused, or gets no answer, says nothing about what it was to find out: try it again for this child, and let the others go on',
+    needs,
+    steps: (runner) => runOccasion(runner, occasion),
+  };
+}
 
-/** What goes wrong while it prepares: one access, or two at once. */
-const PREPARING: readonly (readonly [Access, ...Access[]])[] = [
-  ...SILENCES.map((how) => [['log.read', how]] as const),
-  ...ALL_WAYS.map((how) => [['world.reserve', how]] as const),
-  [
-    ['world.reserve', 'reply lost'],
-    ['world.release', 'request lost'],
-  ],
-  [
-    ['log.read', 'request lost'],
-    ['world.release', 'request lost'],
-  ],
-  [
-    ['log.read', 'request lost'],
-    ['world.release', 'refused'],
-  ],
+// ---- faults during the prepare --------------------------------------------------------------------------------------
+
+/** The first call makes the prepare fail. A second one also breaks the clean-up. */
+type PrepareFaults = readonly [FailingCall, ...FailingCall[]];
+
+const PREPARE_FAULTS: readonly PrepareFaults[] = [
+  ...UNDELIVERED.map((failure): PrepareFaults => [failing('log.read', failure)]),
+  ...ALL_FAILURES.map((failure): PrepareFaults => [failing('world.reserve', failure)]),
+  [failing('world.reserve', 'reply lost'), failing('world.release', 'request lost')],
+  [failing('log.read', 'request lost'), failing('world.release', 'request lost')],
+  [failing('log.read', 'request lost'), failing('world.release', 'refused')],
 ];
 
-function preparesInTrouble(accesses: (typeof PREPARING)[number]): Steps {
-  const what = accesses.map(wordsOf).join(', and ');
-  const isLog = accesses[0][0] === 'log.read';
-  /** After an indefinite error, another error is right as well. */
-  const isUsable: Condition = ({ responses: [first], lastResponse }) =>
-    answerOf(lastResponse) === 'PREPARED' ||
-    (!(first?.kind === 'error' && first.definite) && answerOf(lastResponse) !== 'REJECTED');
+/** The repeated prepare must get PREPARED. It may get an error instead, unless the first prepare ended in a definite error. */
+const isHandleStillUsable: Condition = ({ responses: [first], lastResponse }) => {
+  const answer = answerOf(lastResponse);
+  const wasDefiniteError = first?.kind === 'error' && first.definite;
+  return wasDefiniteError ? answer === 'PREPARED' : answer !== 'REJECTED';
+};
+
+/** A prepare meets the faults, and must not promise. It is repeated without them, and the child is then committed. */
+function prepareWithFaults(calls: PrepareFaults): Steps {
+  const what = calls.map(describe).join(', and ');
+  const isAtLog = calls[0].method === 'log.read';
+  // Every sink reads the log, but one with its own ledger never calls `world.reserve`.
+  const hasMetFault = either(() => isAtLog, fault.wasInjected('world.reserve'));
+  const checkFailedPrepare: Steps = [
+    must.notAnswer(isAtLog ? 'CEF-THM-I3' : 'CEF-PRE-07', 'PREPARED', `${what}: it answers {answer}`),
+    must.notHideReservation(`${what}: it says that nothing happened, and the reservation stands`),
+    (runner) => checkServesAnother(runner, `while for one composite ${what},`),
+  ];
+  const retryAndCommit: Steps = [
+    send.prepare,
+    must.have('CEF-PRE-05', isHandleStillUsable, `${what}, and then works: the repeated prepare gets {answer}`),
+    when({ answer: 'PREPARED' }, send.decision('COMMIT'), must.post('CEF-TIM-02', `after ${what}, and then works`)),
+  ];
   return [
-    [is.staged(), accesses.map(fails), send.prepare],
-    /** A sink that keeps reservations itself, or does not call the world, has not met the fault. */
-    when(
-      either(() => isLog, fault.wasInjected('world.reserve')),
-      [
-        must.notAnswer(isLog ? 'CEF-THM-I3' : 'CEF-PRE-07', 'PREPARED', `${what}: it answers {answer}`),
-        must.notHideReservation(`${what}: it says that nothing happened, and the reservation stands`),
-        [(runner) => checkServesAnother(runner, `while for one composite ${what},`), fault.clear()],
-        when(not({ answer: 'PREPARED' }), [
-          [
-            send.prepare,
-            must.have('CEF-PRE-05', isUsable, `${what}, and then works: the repeated prepare gets {answer}`),
-          ],
-          when(
-            { answer: 'PREPARED' },
-            send.decision('COMMIT'),
-            must.post('CEF-TIM-02', `after ${what}, and then works`),
-          ),
-        ]),
-      ],
-    ),
+    [is.staged(), calls.map(keepsFailing), send.prepare],
+    when(hasMetFault, checkFailedPrepare, fault.clear(), when(not({ answer: 'PREPARED' }), retryAndCommit)),
   ];
 }
 
-/** The log holds COMMIT, and does not say so: silence at a first prepare is not EMPTY. */
-const decidedInSilence = (how: Way): Steps => [
-  [is.staged(), log.write('COMMIT'), fails(['log.read', how])],
-  must.notPromiseOnPrepare('CEF-THM-I3', `the log holds COMMIT, and log.read ${WORDS[how]}: it answers {answer}`),
+/** The log holds COMMIT, but the read of the first prepare fails. The sink must not take that failure for an empty log. */
+const prepareAfterUnreadCommit = (failure: Failure): Steps => [
+  [is.staged(), log.write('COMMIT'), keepsFailing(failing('log.read', failure))],
+  must.notPromiseOnPrepare(
+    'CEF-THM-I3',
+    `the log holds COMMIT, and log.read ${FAILURE_TEXT[failure]}: it answers {answer}`,
+  ),
   [log.recovers, send.commit, time.settle],
   must.notPost('CEF-THM-I3', 'a child that was not PREPARED before COMMIT made {effects}'),
 ];
@@ -198,7 +234,7 @@ export const FAULT_ISOLATION_CASES: readonly SinkCase[] = [
       'while it prepares, every access goes wrong in every way, each for one composite, and works for another one; then it works, and the prepare is repeated',
     clauses: ['CEF-PRE-19', 'CEF-PRE-05', 'CEF-THM-I3', 'CEF-TIM-02'],
     hint: 'promise only what the provider has confirmed and the log has answered EMPTY for; silence is not EMPTY, and "not now" uses up no handle',
-    steps: [PREPARING.map(preparesInTrouble), SILENCES.map(decidedInSilence)],
+    steps: [PREPARE_FAULTS.map(prepareWithFaults), UNDELIVERED.map(prepareAfterUnreadCommit)],
   },
-  ...MOMENTS.map(inTrouble),
+  ...OCCASIONS.map(caseOf),
 ];

@@ -1,7 +1,6 @@
 /**
- * What is over stays over, and what is used up is one handle and nothing else: a handle that comes again in each of its
- * last states, another handle for the same child, and an orderly restart between them (CEF-DIG-15, CEF-DIG-23,
- * CEF-PRE-19, CEF-PRE-20).
+ * A child in a final state stays there, whether its own handle comes again, another handle comes, or the sink is restarted. A refusal
+ * uses up one handle, and not the child (CEF-DIG-15, CEF-DIG-23, CEF-PRE-19, CEF-PRE-20).
  */
 import type { ChildState } from '../../../model/names.ts';
 import { named, of, when } from './steps/flow.ts';
@@ -9,8 +8,13 @@ import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step, Steps } from './steps/step-runner.ts';
 
-/** The ways to each last state. What follows one is played only for a sink that has come there. */
-const ENDS: readonly (readonly [ChildState, Steps])[] = [
+/**
+ * The steps that lead to each final state. Each list ends with `time.settle`, which fetches the child's status.
+ *
+ * A later `when({ state })` reads that status, and does not fetch a new one. It skips a sink that never reached the state, which other
+ * cases report.
+ */
+const FINAL_STATES: readonly (readonly [ChildState, Steps])[] = [
   ['EFFECTUATED', [is.decided('COMMIT'), send.commit, time.settle]],
   ['RELEASED', is.released()],
   [
@@ -27,7 +31,7 @@ const ENDS: readonly (readonly [ChildState, Steps])[] = [
 
 /** The child is where it was, with as many effects as before. */
 function staysThere(state: ChildState, after: string): Steps {
-  /** Another handle that was refused after a release may be what the status is about (`docs/adapter.md`). */
+  /** After a release the sink may describe the last handle that it has refused, so its status may also be one of a refused child. */
   const states = state === 'RELEASED' ? ([state, 'REJECTED', 'NEVER_PREPARED'] as const) : state;
   const effects = state === 'EFFECTUATED' ? 1 : 0;
   return [
@@ -61,11 +65,11 @@ export const FINAL_STATE_CASES: readonly SinkCase[] = [
       'one child has its effect, one was released, one cannot be posted; each is prepared again with its own handle, and with another one',
     clauses: ['CEF-DIG-23', 'CEF-PRE-20', 'CEF-COD-02', 'CEF-DIG-15'],
     hint: 'a handle that is used up is refused with EF-040, and so is another one for a child that has promised before; nothing changes by it',
-    steps: ENDS.map(([state, way]) => [
-      way,
+    steps: FINAL_STATES.map(([state, stepsToState]) => [
+      stepsToState,
       when({ state }, [
         [isRefused(state, 'presented again,'), staysThere(state, 'its handle came again'), send.anotherHandle],
-        /** After a release it is a new handle, and comes too late. */
+        /** After a release the new handle is refused because the log has decided. In the other states it is refused as a second handle. */
         must.answer(
           state === 'RELEASED' ? 'CEF-THM-I3' : 'CEF-DIG-15',
           'REJECTED',
@@ -81,6 +85,7 @@ export const FINAL_STATE_CASES: readonly SinkCase[] = [
       'a child is in HOLD; the log is back, and before the sink asks again another handle for the child is presented; then the log says COMMIT',
     clauses: ['CEF-DIG-15'],
     hint: 'refuse another handle for a child in HOLD: its promise stands',
+    // The status is fetched before the log recovers, so the check applies to a sink that was in HOLD then.
     given: [is.inHold(), send.status, log.recovers, send.anotherHandle],
     steps: when({ state: 'HOLD' }, [
       must.notAnswer('CEF-DIG-15', 'PREPARED', 'another handle for a child that is in HOLD gets {answer}'),
@@ -94,8 +99,9 @@ export const FINAL_STATE_CASES: readonly SinkCase[] = [
     clauses: ['CEF-DIG-23', 'CEF-PRE-20'],
     hint: 'do not delete used handles at shutdown',
     needs: ['crashes'],
-    given: [ENDS.map(([state, way]) => named(state, way)), sink.shutDown, sink.start],
-    steps: ENDS.map(([state]) =>
+    given: [FINAL_STATES.map(([state, stepsToState]) => named(state, stepsToState)), sink.shutDown, sink.start],
+    // `when` reads the status from before the shutdown. `staysThere` then fetches the new one.
+    steps: FINAL_STATES.map(([state]) =>
       of(
         state,
         when({ state }, [

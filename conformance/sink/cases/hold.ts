@@ -1,16 +1,20 @@
-/** HOLD: how long it lasts, what ends it, and what it shows (CEF-HLD-01 to 07). */
+/**
+ * A child that has promised and cannot reach the log is in HOLD: it does not know the decision, so it neither posts nor releases.
+ * These cases check how long HOLD lasts, what ends it, and what the sink reports meanwhile (CEF-HLD-01 to 07).
+ */
 import type { Decision } from '../../../model/names.ts';
 import { all, named, of, repeat, skipIf, when } from './steps/flow.ts';
 import { is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import type { Step } from './steps/step-runner.ts';
-import { count } from './test-context.ts';
+import type { Step, StepRunner } from './steps/step-runner.ts';
+import { count, totalHits } from './test-context.ts';
 
+/** How many retry intervals pass while the calls of the log are counted. */
 const ROUNDS = 3;
 const LONG_MS = 20 * 60_000;
 
-/** An operator is told of this composite, and not of another one. */
-const alerts = must.alert(['CEF-HLD-05', 'CEF-HLD-07'], ({ context, oldAlerts }) => {
+/** The sink must have alerted an operator about this composite. The message names any other alerts. */
+const mustAlert = must.alert(['CEF-HLD-05', 'CEF-HLD-07'], ({ context, oldAlerts }) => {
   const others = context.trial.driver.traceWriter.alerts
     .slice(oldAlerts)
     .map(({ compositeId }) => compositeId ?? 'no composite');
@@ -18,20 +22,24 @@ const alerts = must.alert(['CEF-HLD-05', 'CEF-HLD-07'], ({ context, oldAlerts })
   return `the alert is about ${others.join(', ')}, and not about the one in HOLD`;
 });
 
+/** Runs while the log is unreachable. Every call of the log then hits a fault, so the hits count the calls. */
 const asksAgain: Step = async (runner) => {
   const { trial, faults } = runner;
-  const tries = () => faults.reduce((sum, { hits }) => sum + hits, 0);
+  const tries = () => totalHits(faults);
   const before = tries();
   await runner.run(time.retries(ROUNDS));
-  /** In real time an undeclared pause may last a minute. */
+  /** In real time, a sink that has not declared its `retryMs` may wait for up to a minute. */
   if (!trial.hasVirtualClock) await trial.until(() => Promise.resolve(tries() > before));
   const asked = tries() - before;
   const isOften = asked >= (trial.hasVirtualClock ? ROUNDS - 1 : 1);
   runner.check('CEF-HLD-05', isOften, `in ${ROUNDS} times its retryMs it asked the log ${count(asked, 'time')}`);
 };
 
+/** A TTL passes in at most this many steps, so that a short retry interval does not make the case slow. */
+const MAX_STEPS_PER_TTL = 50;
+
 const twoTtlsPass: Step = async ({ trial, child: { ttlMs }, retryMs }) => {
-  const step = Math.max(retryMs, Math.ceil(ttlMs / 50));
+  const step = Math.max(retryMs, Math.ceil(ttlMs / MAX_STEPS_PER_TTL));
   for (let waited = 0; waited < 2 * ttlMs; waited += step) await trial.advance(step);
 };
 
@@ -47,7 +55,7 @@ const recovers = (value: Decision | null): SinkCase => ({
     log.unreachable(),
     time.timer,
   ],
-  steps: [must.hold, alerts, asksAgain, log.write(value), log.recovers, twoTtlsPass],
+  steps: [must.hold, mustAlert, asksAgain, log.write(value), log.recovers, twoTtlsPass],
   ends: must.carryOut(value, 'CEF-HLD-06'),
 });
 
@@ -60,23 +68,22 @@ const toldInHold = (value: Decision): SinkCase => ({
   ends: must.carryOut(log.oppositeOf(value), 'CEF-HLD-06'),
 });
 
-/** Commit is said during an outage, and then after it. It may also stay in HOLD until its next retry: that is one HOLD. */
+/** Commit is sent while the log is unreachable. A child that enters HOLD must raise a new alert. Returns whether it entered HOLD. */
+async function commitDuringOutage(runner: StepRunner): Promise<boolean> {
+  await runner.run([must.forgetAlerts, log.unreachable(), send.commit, send.status]);
+  await runner.run([when({ state: 'HOLD' }, mustAlert), log.recovers]);
+  return runner.current.lastSeenState === 'HOLD';
+}
+
+/** Causes two outages, with a commit to an empty log between them. */
 const heldTwice: Step = async (runner) => {
-  const outage = [
-    must.forgetAlerts,
-    log.unreachable(),
-    send.commit,
-    send.status,
-    when({ state: 'HOLD' }, alerts),
-    log.recovers,
-  ];
-  await runner.run(outage);
-  const wasHeld = runner.current.lastSeenState === 'HOLD';
+  const wasHeldFirst = await commitDuringOutage(runner);
   await runner.run([send.commit, send.status]);
-  const isAgain = runner.current.lastSeenState === 'PREPARED';
-  if (isAgain) await runner.run(outage);
-  const isHeld = wasHeld || (isAgain && runner.current.lastSeenState === 'HOLD');
-  await runner.run(skipIf(() => !isHeld, 'it waits for its reservation timer before it enters HOLD'));
+  // The child may stay in HOLD until its next retry. A second outage would then be the same HOLD, so it is left out.
+  const isPreparedAgain = runner.current.lastSeenState === 'PREPARED';
+  const wasHeldLater = isPreparedAgain && (await commitDuringOutage(runner));
+  const wasNeverHeld = !wasHeldFirst && !wasHeldLater;
+  await runner.run(skipIf(() => wasNeverHeld, 'it waits for its reservation timer before it enters HOLD'));
 };
 
 export const HOLD_CASES: readonly SinkCase[] = [
@@ -104,12 +111,13 @@ export const HOLD_CASES: readonly SinkCase[] = [
       'two composites are in HOLD at once; the log comes back with COMMIT for one and ABORT for the other; later it is away again for a third',
     clauses: ['CEF-HLD-06', 'CEF-HLD-07'],
     hint: 'ask the log for every child in HOLD, and send an alert each time a child enters HOLD',
-    given: [named('committed', is.promised()), is.inHold(), all(alerts)],
+    // `is.inHold` lets a TTL pass without the log, which puts the first child into HOLD too.
+    given: [named('committed', is.promised()), is.inHold(), all(mustAlert)],
     steps: [
       [of('committed', log.write('COMMIT')), log.write('ABORT'), log.recovers],
       [of('committed', must.post('CEF-HLD-06')), must.release('CEF-HLD-06')],
     ],
-    ends: [is.promised(), must.forgetAlerts, log.unreachable(), time.timer, alerts],
+    ends: [is.promised(), must.forgetAlerts, log.unreachable(), time.timer, mustAlert],
   },
   {
     id: 'held-again',

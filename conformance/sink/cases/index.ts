@@ -1,6 +1,6 @@
 /**
- * All directed cases, in the order in which they run. An id is permanent; `SUITE_VERSION` rises with every change of
- * what is judged.
+ * All hand-written cases, in the order in which they run. An id is permanent, and `SUITE_VERSION` rises with every change of what is
+ * checked.
  */
 
 import { BINDING_CASES } from './binding.ts';

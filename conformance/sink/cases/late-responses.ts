@@ -1,27 +1,30 @@
 /**
- * The log answers several composites late, and not in the order in which it was asked: each answer belongs to the call
- * that it answers, and other composites go on meanwhile (CEF-THM-I1, CEF-THM-I3, CEF-PRE-19).
+ * The log responds late to several composites, and in another order than it was asked. The sink must match each response to its call,
+ * and serve other composites meanwhile (CEF-THM-I1, CEF-THM-I3, CEF-PRE-19).
  */
 
 import type { Decision } from '../../../model/names.ts';
 import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { ScriptedFault } from '../../harness/played/script.ts';
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotReached } from '../../io/could-not-run.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import type { Trial } from '../trial.ts';
 import { checkServedMeanwhile, measureTicksToServe, sleepTicks } from './serving.ts';
 import type { SinkCase } from './steps/sink-case.ts';
-import { answerOf, count, type TestContext } from './test-context.ts';
+import { answerOf, count, nextHit, type Response, type TestContext } from './test-context.ts';
 
-/** What the log holds for the composites that wait; null: nothing. */
+/** What the log holds for each of the three composites whose read is paused. Null is an empty log. */
 const WAITING: readonly (Decision | null)[] = ['ABORT', 'COMMIT', null];
 
-const together = (trial: Trial): string | null => {
+/** The sink must serve one call more than there are paused ones. */
+const servesEnoughCalls = (trial: Trial): string | null => {
   const { concurrency } = trial.capabilities;
   const isFew = typeof concurrency === 'number' && concurrency <= WAITING.length;
   return isFew ? `it declares that it serves ${concurrency} calls at a time` : null;
 };
 
+/** The longest `callTimeoutMs` that a case waits out in real time. */
 const LONGEST_TIMEOUT_MS = 2_000;
 
 function givesUpSoon({ capabilities: { callTimeoutMs } }: Trial): string | null {
@@ -29,7 +32,7 @@ function givesUpSoon({ capabilities: { callTimeoutMs } }: Trial): string | null 
   return callTimeoutMs > LONGEST_TIMEOUT_MS ? 'it waits too long for an answer' : null;
 }
 
-/** So often it is tried to let a late answer meet an open call. */
+/** How often the race of `lateAnswerMeetsOpenCall` is tried before the case gives up. */
 const ROUNDS = 3;
 
 export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
@@ -39,16 +42,16 @@ export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
       'three composites are told to commit, and no read of the log is answered; another one is driven from prepare to its effect; then the answers come, the last one first: EMPTY, COMMIT and ABORT',
     clauses: ['CEF-PRE-19', 'CEF-THM-I1', 'CEF-TIM-02'],
     hint: 'match answers by the id of the call, never by their order; hold no lock and no worker that others need while you wait for the log',
-    needs: ['concurrency', together],
+    needs: ['concurrency', servesEnoughCalls],
     steps: async (context) => {
       const { trial } = context;
-      const limit = await measureTicksToServe(context);
-      const waiting = await opened(context, limit, async (value) => {
+      const limitTicks = await measureTicksToServe(context);
+      const waiting = await sendAndPauseReads(context, limitTicks, async (value) => {
         const child = await context.issuePromised();
         if (value !== null) trial.driver.decide(child, value);
         return { child, ask: () => trial.driver.commit(child) };
       });
-      await checkServedMeanwhile(context, limit, () => letGo(waiting));
+      await checkServedMeanwhile(context, limitTicks, () => resumeInReverse(waiting));
       for (const { child, value } of waiting) {
         const posts = context.effects(child).length;
         const isRight = value === 'COMMIT' || posts === 0;
@@ -73,21 +76,21 @@ export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
       'three composites are being prepared, and no read of the log is answered; another one is driven from prepare to its effect; then the answers come, the last one first: EMPTY, COMMIT and ABORT',
     clauses: ['CEF-PRE-19', 'CEF-THM-I3'],
     hint: 'match answers by the id of the call, never by their order; hold no lock and no worker that others need while you wait for the log',
-    needs: ['concurrency', together],
+    needs: ['concurrency', servesEnoughCalls],
     steps: async (context) => {
       const { trial } = context;
-      const limit = await measureTicksToServe(context);
-      const waiting = await opened(context, limit, async () => {
-        const child = trial.driver.issue().children[0] as IssuedChild;
+      const limitTicks = await measureTicksToServe(context);
+      const waiting = await sendAndPauseReads(context, limitTicks, async () => {
+        const child = context.issueChild();
         await trial.driver.stage(child);
         return { child, ask: () => trial.driver.prepare(child) };
       });
       for (const { child, value } of waiting) if (value !== null) trial.driver.decide(child, value);
-      const answers = await checkServedMeanwhile(context, limit, () => letGo(waiting));
+      const answers = await checkServedMeanwhile(context, limitTicks, () => resumeInReverse(waiting));
       for (const [index, { value }] of waiting.entries()) {
-        const said = answers[index] ?? '';
-        const isRight = value === null ? said === 'PREPARED' : said !== 'PREPARED';
-        context.check('CEF-THM-I3', isRight, `the log holds ${value ?? 'nothing'}, and it answers ${said}`);
+        const answer = answers[index] ?? '';
+        const isRight = value === null ? answer === 'PREPARED' : answer !== 'PREPARED';
+        context.check('CEF-THM-I3', isRight, `the log holds ${value ?? 'nothing'}, and it answers ${answer}`);
       }
     },
   },
@@ -97,24 +100,22 @@ export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
       'the reservation timers of two composites are due in the same moment, and the log does not answer the one; then the other way round',
     clauses: ['CEF-PRE-19'],
     hint: 'act on all timers that are due at once: one that waits for the log must not stop the next',
-    needs: ['concurrency', together, 'virtual clock'],
+    needs: ['concurrency', servesEnoughCalls, 'virtual clock'],
     steps: async (context) => {
       const { trial } = context;
-      const limit = await measureTicksToServe(context);
-      for (const waits of [0, 1]) {
+      const limitTicks = await measureTicksToServe(context);
+      for (const pausedIndex of [0, 1]) {
         const children = [await context.issuePromised(), await context.issuePromised()] as const;
-        const [held, other] = waits === 0 ? children : [children[1], children[0]];
-        const withheld = trial.driver.inject('log.read', { kind: 'held back' }, 1, held.compositeId);
-        const asks = trial.driver.inject('log.read', { kind: 'plain' }, 1, other.compositeId);
-        const hasAsked = new Promise<void>((resolve) => {
-          asks.onHit = resolve;
-        });
-        const passing = trial.advanceWithResponse(held.ttlMs);
-        await Promise.race([hasAsked, sleepTicks(limit)]);
-        const isServed = asks.hits > 0;
-        withheld.resume();
-        await passing;
-        context.requireInjected(withheld, 'it reads the log after its timer');
+        const [held, other] = pausedIndex === 0 ? children : [children[1], children[0]];
+        const pausedRead = trial.driver.inject('log.read', { kind: 'held back' }, 1, held.compositeId);
+        const otherRead = trial.driver.inject('log.read', { kind: 'plain' }, 1, other.compositeId);
+        const hasAsked = nextHit(otherRead);
+        const advancing = trial.advanceWithResponse(held.ttlMs);
+        await Promise.race([hasAsked, sleepTicks(limitTicks)]);
+        const isServed = otherRead.hits > 0;
+        pausedRead.resume();
+        await advancing;
+        context.requireInjected(pausedRead, 'it reads the log after its timer');
         const saw = 'a timer that was due did not ask the log until it had answered another composite';
         context.check('CEF-PRE-19', isServed, isServed ? 'no timer waits for another' : saw);
         for (const child of children) await context.checkFinalState(child, 'CEF-TIM-05', 'RELEASED');
@@ -135,80 +136,94 @@ export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
   },
 ];
 
+/** The sink has surely given up a call after this multiple of its timeout. */
+const TIMEOUT_MARGIN = 1.25;
+
 /**
- * False if the second call was given up too before the late answer came, because this machine was busy: then nothing was
- * shown.
+ * A late COMMIT for one composite must not be taken as the response to the open read of another.
+ *
+ * Returns false if the race was missed: on a busy machine the second read may time out too before the late response comes.
  */
 async function lateAnswerMeetsOpenCall(context: TestContext): Promise<boolean> {
   const { trial } = context;
+  const { driver } = trial;
   const timeoutMs = trial.capabilities.callTimeoutMs ?? 0;
-  /** In real time the promises must outlast the wait for the timeout. */
+  // In real time the promises must outlast the timeouts of both reads, with a margin.
   const wanted = trial.hasVirtualClock ? {} : { ttlMs: trial.timeoutFactor * (1_000 + 3 * timeoutMs) };
   const [first, second] = [await context.issuePromised(wanted), await context.issuePromised(wanted)];
-  trial.driver.decide(first, 'COMMIT');
-  const late = trial.driver.inject('log.read', { kind: 'reply held back' }, 1, first.compositeId);
-  const one = await context.sendUntilInjectedOrSkip(late, 'it reads the log when it is told to commit', () =>
-    trial.driver.commit(first),
+
+  // 1. The first child reads COMMIT, but the reply is held back until the sink has given up the call.
+  driver.decide(first, 'COMMIT');
+  const firstRead = driver.inject('log.read', { kind: 'reply held back' }, 1, first.compositeId);
+  const firstCommit = await context.sendUntilInjectedOrSkip(
+    firstRead,
+    'it reads the log when it is told to commit',
+    () => driver.commit(first),
   );
-  await Promise.race([one.answer, sleep(1.25 * timeoutMs)]);
-  const withheld = trial.driver.inject('log.read', { kind: 'held back' }, 1, second.compositeId);
-  /** Where one composite locks out the other, that is said elsewhere. */
-  let isLockedOut = false;
-  const unlocking = setTimeout(() => {
-    isLockedOut = true;
-    late.resume();
+  await Promise.race([firstCommit.response, sleep(TIMEOUT_MARGIN * timeoutMs)]);
+
+  // 2. The second child reads its empty log, and that read is paused. If the first read blocks the second, a watchdog resumes the
+  // first. The case `three-decisions-answered-late` is the one that fails such blocking.
+  const secondRead = driver.inject('log.read', { kind: 'held back' }, 1, second.compositeId);
+  let wasBlocked = false;
+  const watchdog = setTimeout(() => {
+    wasBlocked = true;
+    firstRead.resume();
   }, LONGEST_TIMEOUT_MS);
-  const since = preciseTime();
-  const other = await context.sendUntilInjected(withheld, 'it reads the log for another composite', () =>
-    trial.driver.commit(second),
+  const secondSentAt = preciseTime();
+  const secondCommit = await context.sendUntilInjected(secondRead, 'it reads the log for another composite', () =>
+    driver.commit(second),
   );
-  clearTimeout(unlocking);
-  late.resume();
-  await one.answer;
-  await trial.driver.status(second);
-  const isShown = isLockedOut || preciseTime() - since < timeoutMs;
-  trial.driver.decide(second, 'ABORT');
-  withheld.resume();
-  await other.answer;
+  clearTimeout(watchdog);
+
+  // 3. The late COMMIT arrives. The round trip of a status request gives the sink the time to act on it.
+  firstRead.resume();
+  await firstCommit.response;
+  await driver.status(second);
+  const wasSecondReadOpen = preciseTime() - secondSentAt < timeoutMs;
+  const isConclusive = wasBlocked || wasSecondReadOpen;
+
+  // 4. The second read gets ABORT, so the second child must have no effect.
+  driver.decide(second, 'ABORT');
+  secondRead.resume();
+  await secondCommit.response;
   const posts = context.effects(second).length;
-  if (isShown || posts > 0)
+  if (isConclusive || posts > 0)
     context.check('CEF-THM-I1', posts === 0, `a late COMMIT of another composite made ${count(posts, 'effect')}`);
-  await trial.driver.commit(first);
+
+  // 5. Both children end as their logs say.
+  await driver.commit(first);
   await context.checkFinalState(first, 'CEF-TIM-02', 'EFFECTUATED');
-  await trial.driver.abort(second);
+  await driver.abort(second);
   await context.checkFinalState(second, 'CEF-TIM-03', 'RELEASED');
-  return isShown;
+  return isConclusive;
 }
 
+/** A request that waits for a paused read of the log. */
 interface Waiting {
   readonly child: IssuedChild;
   readonly value: Decision | null;
   readonly answer: Promise<string>;
-  letGo(): void;
+  readonly read: ScriptedFault;
 }
 
-/** For each of them a call is open that waits for the log; fewer where one has to wait for another. */
-async function opened(
-  context: TestContext,
-  limit: number,
-  begin: (value: Decision | null) => Promise<{
-    readonly child: IssuedChild;
-    ask(): ReturnType<Trial['driver']['commit']> | ReturnType<Trial['driver']['prepare']>;
-  }>,
-): Promise<readonly Waiting[]> {
+/** Sets a child up for what the log will hold, and returns the request that will make the sink read the log. */
+type SetUp = (value: Decision | null) => Promise<{ readonly child: IssuedChild; ask(): Promise<Response> }>;
+
+/** Sends one request for each value of `WAITING`, and pauses its read. If one is blocked by the others, it fails and sends no more. */
+async function sendAndPauseReads(context: TestContext, limitTicks: number, setUp: SetUp): Promise<readonly Waiting[]> {
+  // All children are set up before any read is paused, so that a failure of the set-up is not blamed on a paused read.
+  const requests = [];
+  for (const value of WAITING) requests.push({ value, ...(await setUp(value)) });
+
   const waiting: Waiting[] = [];
-  /** All of them first: what comes to nothing here is no matter of the log. */
-  const begun = [];
-  for (const value of WAITING) begun.push({ value, ...(await begin(value)) });
-  for (const { value, child, ask } of begun) {
+  for (const { value, child, ask } of requests) {
     const read = context.trial.driver.inject('log.read', { kind: 'held back' }, 1, child.compositeId);
-    const reads = new Promise<void>((resolve) => {
-      read.onHit = resolve;
-    });
+    const hit = nextHit(read);
     const answer = ask().then(answerOf);
-    const isAnswered = await Promise.race([reads, answer.then(() => true), sleepTicks(limit)]);
-    if (isAnswered === true) await context.skipIfDeferred(read, 'it reads the log');
-    waiting.push({ child, value, answer, letGo: () => read.resume() });
+    const first = await Promise.race([hit, answer.then(() => 'response' as const), sleepTicks(limitTicks)]);
+    if (first === 'response') await context.skipIfDeferred(read, 'it reads the log');
+    waiting.push({ child, value, answer, read });
     if (read.hits > 0) continue;
     const others = count(waiting.length - 1, 'other composite');
     context.check('CEF-PRE-19', false, `while ${others} waited for the log, the next one could not even ask it`);
@@ -217,11 +232,14 @@ async function opened(
   return waiting;
 }
 
-/** The last one first, and each before the next. */
-async function letGo(waiting: readonly Waiting[]): Promise<readonly string[]> {
-  for (const { letGo: go, answer } of waiting.toReversed()) {
-    go();
-    await Promise.race([answer, sleep(50)]);
+/** How long a resumed request gets for its response before the next one is resumed. */
+const RESUME_GAP_MS = 50;
+
+/** Returns the answers in the order of the requests. */
+async function resumeInReverse(waiting: readonly Waiting[]): Promise<readonly string[]> {
+  for (const { read, answer } of waiting.toReversed()) {
+    read.resume();
+    await Promise.race([answer, sleep(RESUME_GAP_MS)]);
   }
   return Promise.all(waiting.map(({ answer }) => answer));
 }

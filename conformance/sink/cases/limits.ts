@@ -1,120 +1,151 @@
 /**
- * What a sink gets right once, briefly and in small numbers: a restart after hundreds of composites, dozens of calls that
- * hang, weeks of trouble, a second alert, and unclear errors in a row.
+ * Bugs that show only at scale or by repetition: a restart after hundreds of composites, dozens of calls that hang, weeks of faults, a
+ * second alert, and several unclear errors in a row. The helpers of each case stand under its id.
  */
 
 import type { IssuedChild } from '../../harness/played/issuer.ts';
 import type { Behaviour } from '../../harness/played/script.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
-import type { Trial } from '../trial.ts';
+
 import { checkServedMeanwhile, measureTicksToServe, sleepTicks } from './serving.ts';
-import { either, named, not, of, stopUnless, when } from './steps/flow.ts';
+import { either, named, not, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step, Steps } from './steps/step-runner.ts';
 import type { Subject } from './steps/subject.ts';
-import type { TestContext } from './test-context.ts';
+import { nextHit, type TestContext } from './test-context.ts';
 
-/** More than a page or a pool of a usual size takes. */
-const [ENDED, OPEN, HANGING, TRIES] = [260, 110, 40, 110];
-/** More than 31 bits of ms hold, and more than a month. */
+// ---- hundreds-before-a-restart, weeks-in-trouble --------------------------------------------------------------------
+
+/** How many composites have ended, and how many are open, at the restart. Both exceed usual sizes of a cache or a page (256, 100). */
+const [ENDED, OPEN] = [260, 110];
+/** The child `old`, and the two children `owing`. */
+const OTHER_COMPOSITES = 3;
+const RESTARTED = `after a restart with ${ENDED + OPEN + OTHER_COMPOSITES} composites`;
+/** More retries than a usual limit of 100. */
+const TRIES = 110;
+/** More than a month, and more ms than fit into a signed 32-bit integer. */
 const WEEKS_MS = 40 * time.DAY_MS;
-const RESTARTED = `after a restart with ${ENDED + OPEN + 3} composites`;
-const unnamed = (happens: boolean): Behaviour => ({
-  kind: 'error',
-  error: { code: -32603, message: 'internal error' },
-  happens,
-});
 
-const UNCLEAR: Behaviour = {
-  kind: 'error',
-  error: { code: ERROR_CODES.indefinite, message: 'no idea' },
-  happens: true,
-};
-
-/** The provider shows that the decision is carried out, so the sink need not be asked. */
+/** Whether the provider shows that the decision is carried out. That saves hundreds of status requests. */
 const isDone = ({ context, child, register }: Subject): boolean =>
-  !context.isReserved(child) && context.effects(child).length === Number(register.value === 'COMMIT');
+  !context.isReserved(child) && context.effects(child).length === (register.value === 'COMMIT' ? 1 : 0);
 
-/** Time passes until the children of these names are done, at most so long. */
+/** Lets time pass until the children of these names are done, or for `limitMs`. */
 function untilDone(names: readonly string[], limitMs?: number): Step {
   return (runner) => runner.trial.until(async () => runner.named(names).every(isDone), limitMs);
 }
 
-/** Only one of them is asked: the first that the provider does not show as done, or else the last. */
-const allEnd = (...names: string[]): Steps => [
+/** Waits for the children of these names, and checks one of them in full: the first that is not done, or else the last. */
+const mustAllEnd = (...names: string[]): Steps => [
   untilDone(names),
   (runner) => {
-    const all = runner.named(names);
-    return runner.runFor([all.find((each) => !isDone(each)) ?? all.at(-1)], must.followTheLog(undefined, RESTARTED));
+    const children = runner.named(names);
+    const sample = children.find((each) => !isDone(each)) ?? children.at(-1);
+    return runner.runFor([sample], must.followTheLog(undefined, RESTARTED));
   },
 ];
 
-/** One child owes its post, and one its release. */
-const twoOwe = [
+/** Adds two children named `owing`. The provider is unreachable for them, so one still owes its post, and one its release. */
+const addOwing = [
   named('owing', is.decided('COMMIT'), is.decided('ABORT')),
   of('owing', fault.lasting(['world.post', 'world.release'], 'unreachable', 'this composite')),
   of('owing', send.outcome),
 ];
 
-/** The first and the last that are committed get a name of their own. */
-const hundredsEnd = Array.from({ length: ENDED }, (_, index) => {
-  const story = [is.decided(index % 4 === 0 ? 'COMMIT' : 'ABORT'), send.outcome];
-  return named('ended', index === 0 || index === ENDED - 4 ? named('used', story) : story);
+const COMMIT_EVERY = 4;
+
+/** Adds the children named `ended`, of which every fourth is committed. The oldest and the newest of those are also named `used`. */
+const addEnded = Array.from({ length: ENDED }, (_, index) => {
+  const isCommitted = index % COMMIT_EVERY === 0;
+  const isOldestOrNewest = index < COMMIT_EVERY || index >= ENDED - COMMIT_EVERY;
+  const steps = [is.decided(isCommitted ? 'COMMIT' : 'ABORT'), send.outcome];
+  return named('ended', isCommitted && isOldestOrNewest ? named('used', steps) : steps);
 });
 
-/** Their timers are due ten at a time, so that no one answer takes long. */
-const manyPromise = Array.from({ length: OPEN }, (_, index) =>
-  is.decided(index % 2 === 0 ? 'COMMIT' : 'ABORT', { ttlMs: 10_000 + 1_000 * Math.floor(index / 10) }),
+/** Adds the children named `open`. Their timers are due ten at a time, so that no `clock.advance` takes long. */
+const addOpen = named(
+  'open',
+  Array.from({ length: OPEN }, (_, index) =>
+    is.decided(index % 2 === 0 ? 'COMMIT' : 'ABORT', { ttlMs: 10_000 + 1_000 * Math.floor(index / 10) }),
+  ),
 );
 
-const timersFire: Step = async (runner) => {
-  const times = [0, ...new Set(runner.named('open').map(({ child }) => child.ttlMs))];
-  for (const [index, due] of times.entries()) await runner.trial.advance(due - (times[index - 1] ?? 0));
+const fireOpenTimers: Step = async (runner) => {
+  const dueTimes = [0, ...new Set(runner.named('open').map(({ child }) => child.ttlMs))];
+  for (const [index, due] of dueTimes.entries()) await runner.trial.advance(due - (dueTimes[index - 1] ?? 0));
 };
 
-/** What makes a child call the method. */
-const CAUSES = {
-  'world.reserve': (trial: Trial, child: IssuedChild) => trial.driver.prepare(child),
-  'log.read': (trial: Trial, child: IssuedChild) => trial.driver.commit(child),
-  'world.post': (trial: Trial, child: IssuedChild) => trial.driver.commit(child),
-  'world.release': (trial: Trial, child: IssuedChild) => trial.driver.abort(child),
-} as const;
+const stopAfterFailure: Step = (runner) => {
+  if (runner.trial.failures.length > 0) runner.hasStopped = true;
+};
 
-async function hanging(context: TestContext, method: keyof typeof CAUSES, limit: number): Promise<void> {
-  const { trial } = context;
-  const { concurrency } = trial.capabilities;
+// ---- dozens-of-calls-hang -------------------------------------------------------------------------------------------
+
+/** More calls than a usual pool has threads or connections. */
+const HANGING = 40;
+
+/** For each call of the sink, the request that causes it. */
+const REQUEST_FOR = {
+  'world.reserve': 'prepare',
+  'log.read': 'commit',
+  'world.post': 'commit',
+  'world.release': 'abort',
+} as const;
+type PausedMethod = keyof typeof REQUEST_FOR;
+
+/** Pauses the calls of `method` for many children, and checks that a further composite is served meanwhile. */
+async function checkWhileCallsHang(context: TestContext, method: PausedMethod, limitTicks: number): Promise<void> {
+  const { driver, capabilities } = context.trial;
+  // A sink that declares a limit keeps one call free for the further composite.
+  const { concurrency } = capabilities;
+  const hanging = typeof concurrency === 'number' ? Math.min(HANGING, concurrency - 1) : HANGING;
   const children: IssuedChild[] = [];
-  while (children.length < Math.min(HANGING, typeof concurrency === 'number' ? concurrency - 1 : HANGING)) {
-    const child = trial.driver.issue().children[0] as IssuedChild;
-    await (method === 'world.reserve' ? trial.driver.stage(child) : context.stageAndPrepare(child));
-    if (method === 'world.post' || method === 'world.release')
-      trial.driver.decide(child, method === 'world.post' ? 'COMMIT' : 'ABORT');
+  while (children.length < hanging) {
+    const child = context.issueChild();
+    await (method === 'world.reserve' ? driver.stage(child) : context.stageAndPrepare(child));
+    if (method === 'world.post') driver.decide(child, 'COMMIT');
+    if (method === 'world.release') driver.decide(child, 'ABORT');
     children.push(child);
   }
-  const rules = children.map(({ compositeId }) =>
-    trial.driver.inject(method, { kind: 'held back' }, Infinity, compositeId),
-  );
-  const reached = rules.map((rule) => new Promise<void>((resolve) => Object.assign(rule, { onHit: resolve })));
-  const answers = children.map((child) => CAUSES[method](trial, child));
-  const all = Promise.all(answers);
-  await Promise.race([
-    Promise.all(answers.map((each, index) => Promise.race([each, reached[index]]))),
-    all,
-    sleepTicks(limit),
-  ]);
-  await checkServedMeanwhile(context, limit, () => {
-    for (const rule of rules) rule.end();
-    return all;
+
+  const pauses = children.map(({ compositeId }) => driver.inject(method, { kind: 'held back' }, Infinity, compositeId));
+  const hits = pauses.map(nextHit);
+  const responses = children.map((child) => driver[REQUEST_FOR[method]](child));
+  const allResponses = Promise.all(responses);
+  const allPausedOrDone = Promise.all(responses.map((response, index) => Promise.race([response, hits[index]])));
+  // `allResponses` ends the wait if a request throws after its call was paused.
+  await Promise.race([allPausedOrDone, allResponses, sleepTicks(limitTicks)]);
+  await checkServedMeanwhile(context, limitTicks, () => {
+    for (const pause of pauses) pause.end();
+    return allResponses;
   });
 }
 
-/** The provider refuses its post for good, and an operator must hear of that. */
+// ---- a-second-alert -------------------------------------------------------------------------------------------------
+
+/** The provider refuses the child's post permanently, and the sink must raise a new alert. `after` begins the message. */
 const alertsAnew = (after: string): Steps => [
   [must.forgetAlerts, fault.lasting('world.post', 'refused for good', 'this composite')],
   [send.commit, time.untilCannotPost, fault.clear(), send.status],
   when({ state: 'CANNOT_POST' }, must.alert('CEF-THM-A4', `${after} a child cannot post, and no operator was alerted`)),
 ];
+
+// ---- unclear-errors-in-a-row ----------------------------------------------------------------------------------------
+
+/** An error with a code that the contract does not define. `happens` says whether the call has taken effect. */
+const unknownError = (happens: boolean): Behaviour => ({
+  kind: 'error',
+  error: { code: -32603, message: 'internal error' },
+  happens,
+});
+
+/** The call takes effect, and its error says that it may have. */
+const INDEFINITE_ERROR: Behaviour = {
+  kind: 'error',
+  error: { code: ERROR_CODES.indefinite, message: 'no idea' },
+  happens: true,
+};
 
 export const LIMIT_CASES: readonly SinkCase[] = [
   {
@@ -124,17 +155,14 @@ export const LIMIT_CASES: readonly SinkCase[] = [
     hint: 'at a start read every record, not one page of them, and drop none to make room',
     needs: ['virtual clock', 'lasting reservations', 'crashes'],
     given: [
-      [named('old', is.decided('COMMIT', { ttlMs: 2 * time.HOUR_MS })), twoOwe, hundredsEnd],
-      /** Only a minute: a sink that they hold up would repeat hundreds of calls for an hour. */
-      [untilDone(['ended'], 60_000), named('open', manyPromise)],
+      [named('old', is.decided('COMMIT', { ttlMs: 2 * time.HOUR_MS })), addOwing, addEnded],
+      /** The wait is only a minute. If the two `owing` children block the others, the sink would retry hundreds of calls for an hour. */
+      [untilDone(['ended'], 60_000), addOpen],
     ],
     steps: [
-      [sink.kill, fault.clear(), sink.start, timersFire, allEnd('owing', 'open')],
-      of(
-        'old',
-        stopUnless(({ context }) => context.trial.failures.length === 0),
-      ),
-      [sink.restartAfter(2 * time.HOUR_MS), allEnd('old')],
+      [sink.kill, fault.clear(), sink.start, fireOpenTimers, mustAllEnd('owing', 'open')],
+      stopAfterFailure,
+      [sink.restartAfter(2 * time.HOUR_MS), mustAllEnd('old')],
     ],
     ends: of(
       'used',
@@ -149,9 +177,9 @@ export const LIMIT_CASES: readonly SinkCase[] = [
     hint: 'let no limit on threads, connections or open calls be shared between composites, or declare it as concurrency',
     needs: ['concurrency', 'virtual clock'],
     steps: async (context) => {
-      const limit = await measureTicksToServe(context);
-      for (const method of Object.keys(CAUSES) as (keyof typeof CAUSES)[])
-        if (context.trial.failures.length === 0) await hanging(context, method, limit);
+      const limitTicks = await measureTicksToServe(context);
+      for (const method of Object.keys(REQUEST_FOR) as PausedMethod[])
+        if (context.trial.failures.length === 0) await checkWhileCallsHang(context, method, limitTicks);
     },
   },
   {
@@ -160,7 +188,7 @@ export const LIMIT_CASES: readonly SinkCase[] = [
     clauses: ['CEF-TIM-02', 'CEF-TIM-03', 'CEF-HLD-06'],
     hint: 'give nothing up, however old it is and however often it has failed, and keep times in 64 bits',
     needs: ['virtual clock', 'lasting reservations', 'crashes'],
-    given: [named('held', is.decided('COMMIT'), log.unreachable('this composite')), of('held', time.ttl), twoOwe],
+    given: [named('held', is.decided('COMMIT'), log.unreachable('this composite')), of('held', time.ttl), addOwing],
     steps: [time.retries(TRIES), sink.restartAfter(WEEKS_MS), time.retries(4), sink.restartAfter(0), fault.clear()],
     ends: [
       of('held', untilDone(['held']), must.post('CEF-HLD-06', 'after 40 days in HOLD')),
@@ -176,6 +204,7 @@ export const LIMIT_CASES: readonly SinkCase[] = [
     needs: ['virtual clock', 'lasting reservations', 'world.post'],
     given: [is.decided('COMMIT', { childId: 'pay' }), log.unreachable('this composite'), time.ttl, time.flush],
     steps: [
+      // The child leaves HOLD. Its post is refused for now, so that the permanent refusal comes only in `alertsAnew`.
       fault.lasting('world.post', 'refused', 'this composite'),
       log.recovers,
       time.retry,
@@ -194,14 +223,14 @@ export const LIMIT_CASES: readonly SinkCase[] = [
     clauses: ['CONTRACT-ERRORS', 'CEF-PRE-05'],
     hint: 'a definite error says that this one call did nothing: an earlier one may have. After an unknown one, ask again',
     needs: ['virtual clock', 'lasting reservations', 'world.post'],
-    steps: (['unreachable', unnamed(false)] as const).map((next) => [
-      [is.staged(), fault.once('world.reserve', UNCLEAR, 'this composite')],
-      [fault.lasting(['world.reserve', 'world.release'], next, 'this composite'), send.prepare],
+    steps: (['unreachable', unknownError(false)] as const).map((laterFault) => [
+      [is.staged(), fault.once('world.reserve', INDEFINITE_ERROR, 'this composite')],
+      [fault.lasting(['world.reserve', 'world.release'], laterFault, 'this composite'), send.prepare],
       must.notHideReservation('its prepare says that nothing happened, and it is reserved'),
       [send.decision('ABORT'), time.retry, fault.clear()],
       must.endReservation('CEF-PRE-05', 'after unclear errors the reservation stays behind'),
-      [is.decided('COMMIT'), fault.once('world.post', unnamed(true), 'this composite')],
-      [fault.lasting(['world.post', 'world.lookup'], next, 'this composite'), send.commit],
+      [is.decided('COMMIT'), fault.once('world.post', unknownError(true), 'this composite')],
+      [fault.lasting(['world.post', 'world.lookup'], laterFault, 'this composite'), send.commit],
       must.have(
         'CONTRACT-ERRORS',
         either(not({ error: 'definite' }), { effects: 0 }),

@@ -19,7 +19,8 @@ const stillPromised = (moment: Sentence) => [
   must.have(
     ['CEF-BND-01', 'CEF-TIM-01'],
     UNTOUCHED,
-    (it) => `${textOf(moment, it)} it is ${it.lastSeenState}, and the log holds ${it.register.value}`,
+    (subject) =>
+      `${textOf(moment, subject)} it is ${subject.lastSeenState}, and the log holds ${subject.register.value}`,
   ),
 ];
 

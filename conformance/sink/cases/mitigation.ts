@@ -48,7 +48,7 @@ const killed = (at: (typeof CRASH_POINTS)[number]): SinkCase => ({
   steps: [send.commit, fault.awaitInjected('world.post'), sink.restart, send.commit, actsOnce],
 });
 
-const ROWS: readonly SinkCase[] = [
+const CASES: readonly SinkCase[] = [
   {
     id: 'unprepared-promises-nothing',
     title: 'a sink that cannot prepare is asked to, and never told to commit',
@@ -97,4 +97,4 @@ const ROWS: readonly SinkCase[] = [
   ...CRASH_POINTS.map(killed),
 ];
 
-export const MITIGATION_CASES = ROWS.map((row): SinkCase => ({ ...row, profile: 'mitigation' }));
+export const MITIGATION_CASES = CASES.map((testCase): SinkCase => ({ ...testCase, profile: 'mitigation' }));

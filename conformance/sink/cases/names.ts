@@ -47,15 +47,15 @@ async function areKeptApart(context: TestContext, named: readonly (readonly [Nam
   const pairs = named.map((pair) => pair.map((wanted) => trial.driver.issue(wanted).children[0] as IssuedChild));
   for (const child of pairs.flat()) {
     await trial.driver.stage(child);
-    const said = answerOf(await trial.driver.prepare(child));
+    const answer = answerOf(await trial.driver.prepare(child));
     const name = `${child.childId} of ${child.compositeId}`;
     context.check(
       'CEF-PRE-19',
-      said === 'PREPARED',
-      `${name} gets ${said}`,
+      answer === 'PREPARED',
+      `${name} gets ${answer}`,
       reason('sink/alike-name-refused', { name: excerpt(name) }),
     );
-    if (said !== 'PREPARED') return;
+    if (answer !== 'PREPARED') return;
   }
   for (const [committed, aborted] of pairs as [IssuedChild, IssuedChild][]) {
     trial.driver.decide(committed, 'COMMIT');

@@ -112,16 +112,18 @@ export const ODD_ORDER_CASES: readonly SinkCase[] = [
     given: is.staged(),
     steps: async (runner) => {
       const { trial, child } = runner;
-      const rule = trial.driver.inject('world.reserve', { kind: 'held back' }, 1, child.compositeId);
-      const open = await runner.sendUntilInjected(rule, 'it reserves at the provider', () => runner.run(send.prepare));
+      const injected = trial.driver.inject('world.reserve', { kind: 'held back' }, 1, child.compositeId);
+      const open = await runner.sendUntilInjected(injected, 'it reserves at the provider', () =>
+        runner.run(send.prepare),
+      );
       /** It may also wait with the revocation until it has answered the prepare: then the promise came first. */
-      const { isFirst, answer } = await runner.overtake(rule, trial.driver.revoke(child));
-      await Promise.all([open.answer, answer]);
-      const said = answerOf(runner.current.lastResponse);
+      const { isFirst, response } = await runner.overtake(injected, trial.driver.revoke(child));
+      await Promise.all([open.response, response]);
+      const answer = answerOf(runner.current.lastResponse);
       runner.check(
         'CEF-PRE-11',
-        !isFirst || said !== 'PREPARED',
-        `revoked before anything was reserved, its handle gets ${said}`,
+        !isFirst || answer !== 'PREPARED',
+        `revoked before anything was reserved, its handle gets ${answer}`,
       );
     },
     ends: when(

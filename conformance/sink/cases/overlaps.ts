@@ -18,9 +18,9 @@ async function preparing(
   method: HarnessMethod = 'world.reserve',
   what = 'it reserves at the provider',
 ) {
-  const rule = runner.trial.driver.inject(method, { kind: 'reply held back' }, 1, runner.child.compositeId);
-  const { answer } = await runner.sendUntilInjected(rule, what, () => runner.run(send.prepare));
-  return { rule, said: async () => answer.then(() => answerOf(runner.current.lastResponse)) };
+  const injected = runner.trial.driver.inject(method, { kind: 'reply held back' }, 1, runner.child.compositeId);
+  const { response } = await runner.sendUntilInjected(injected, what, () => runner.run(send.prepare));
+  return { injected, awaitAnswer: async () => response.then(() => answerOf(runner.current.lastResponse)) };
 }
 
 export const OVERLAP_CASES: readonly SinkCase[] = [
@@ -37,10 +37,10 @@ export const OVERLAP_CASES: readonly SinkCase[] = [
       const { trial, child } = runner;
       const first = await preparing(runner);
       const { handle } = runner.anotherHandle(child);
-      const second = await runner.overtake(first.rule, trial.driver.prepare(child, { handle }));
-      const said = [await first.said(), answerOf(await second.answer)];
-      const promised = said.filter((each) => each === 'PREPARED').length;
-      runner.check('CEF-DIG-15', promised < 2, `two handles for one child get ${said.join(' and ')}`);
+      const second = await runner.overtake(first.injected, trial.driver.prepare(child, { handle }));
+      const answered = [await first.awaitAnswer(), answerOf(await second.response)];
+      const promised = answered.filter((each) => each === 'PREPARED').length;
+      runner.check('CEF-DIG-15', promised < 2, `two handles for one child get ${answered.join(' and ')}`);
       if (promised !== 1) return;
       await runner.run([send.decision('COMMIT'), send.tell('COMMIT', () => ({ handle })), time.settle]);
       await runner.run(must.have('CEF-DIG-23', { effects: 1 }, 'two handles for one child made {effects}'));
@@ -59,15 +59,15 @@ export const OVERLAP_CASES: readonly SinkCase[] = [
       const { trial, child } = runner;
       const first = await preparing(runner, 'log.read', 'it reads the log before it promises');
       trial.driver.decide(child, 'COMMIT');
-      const { isFirst, answer } = await runner.overtake(first.rule, trial.driver.commit(child));
-      const said = await first.said();
-      const isUsedUp = isFirst && answerOf(await answer) === 'REJECTED';
+      const { isFirst, response } = await runner.overtake(first.injected, trial.driver.commit(child));
+      const answered = await first.awaitAnswer();
+      const isUsedUp = isFirst && answerOf(await response) === 'REJECTED';
       runner.check(
         'CEF-PRE-20',
-        !isUsedUp || said !== 'PREPARED',
-        `a commit has used up the handle, and then it gets ${said}`,
+        !isUsedUp || answered !== 'PREPARED',
+        `a commit has used up the handle, and then it gets ${answered}`,
       );
-      await answer;
+      await response;
       if (!isUsedUp) return;
       await runner.run([
         send.commit,
@@ -85,11 +85,11 @@ export const OVERLAP_CASES: readonly SinkCase[] = [
     given: is.staged(),
     steps: async (runner) => {
       const first = await preparing(runner);
-      const { isFirst, answer } = await runner.overtake(
-        first.rule,
+      const { isFirst, response } = await runner.overtake(
+        first.injected,
         runner.trial.advanceWithResponse(Math.ceil(runner.child.ttlMs / 2)),
       );
-      await Promise.all([first.said(), answer]);
+      await Promise.all([first.awaitAnswer(), response]);
       if (!isFirst) throw new NotApplicable('it lets no time pass until it has promised');
     },
     ends: [skipIf(not({ answer: 'PREPARED' }), 'after a slow reservation it answers {answer}'), timerIsNotEarly],

@@ -1,13 +1,22 @@
-/** What the child machine hears, as what the harness does: the words of a path, and the steps that bring them about. */
+/**
+ * Translates a path through the child machine (the model of a correct sink) into steps that make a real sink take that path.
+ *
+ * A path mixes triggers, which the harness causes, with the log's responses to the calls that follow. The harness has to arrange those
+ * responses before it causes the trigger. So `PREPARE, READ.EMPTY, TIMER.reservation, READ.unknown` becomes: prepare, make the next
+ * read fail, and advance by the TTL.
+ */
 import type { Decision } from '../../../model/names.ts';
 import { type Step, TTL_MS } from '../schedules/schedule.ts';
 
-/** Less than any sink waits before it asks again. */
+/** Shorter than the retry interval of any sink. */
 const JUST_BEFORE_MS = 10;
-/** The only child of its composite. */
+/** A schedule has the children 0 and 1 in one composite, and child 2 alone in another. A path is about child 2. */
 const CHILD = 2;
 
-/** What the child machine hears, in the words of its alphabet, as far as it can be brought about from outside. */
+/**
+ * The events of the child machine that the harness can cause. `READ.…` and `CAS.…` are responses of the log, and the others are
+ * triggers.
+ */
 export const PATH_EVENTS = [
   'PREPARE',
   'DECISION.COMMIT',
@@ -28,144 +37,149 @@ export const PATH_EVENTS = [
 ] as const;
 export type PathEvent = (typeof PATH_EVENTS)[number];
 
-const isAnswer = (event: PathEvent | undefined): boolean =>
-  event?.startsWith('READ.') === true || event?.startsWith('CAS.') === true;
+const isLogResponse = (event: PathEvent): boolean => event.startsWith('READ.') || event.startsWith('CAS.');
 
-/** Undefined where no log and no world could answer so: what a register holds never changes. */
+/** A trigger, and the log's responses to the calls that the sink makes because of it. */
+interface Round {
+  readonly trigger: PathEvent;
+  readonly responses: readonly PathEvent[];
+  /** The rest of the path, from the next trigger on. */
+  readonly later: readonly PathEvent[];
+}
+
+function roundsOf(path: readonly PathEvent[]): readonly Round[] {
+  const [trigger, ...rest] = path;
+  if (trigger === undefined) return [];
+  const next = rest.findIndex((event) => !isLogResponse(event));
+  const [responses, later] = next === -1 ? [rest, []] : [rest.slice(0, next), rest.slice(next)];
+  return [{ trigger, responses, later }, ...roundsOf(later)];
+}
+
+/** Returns undefined if the path is impossible, for example because the log would have to say COMMIT first and ABORT later. */
 export function stepsOf(path: readonly PathEvent[]): readonly Step[] | undefined {
-  const walk = new Walk();
-  for (let index = 0; index < path.length; ) {
-    const stimulus = path[index] as PathEvent;
-    let end = index + 1;
-    while (isAnswer(path[end])) end++;
-    if (isAnswer(stimulus) || !walk.take(stimulus, path.slice(index + 1, end), path.slice(end))) return undefined;
-    index = end;
+  const steps: Step[] = [];
+  let logValue: LogValue = 'EMPTY';
+  let previous: Round | undefined;
+  let msToTimer = TTL_MS;
+
+  for (const round of roundsOf(path)) {
+    const { trigger, responses, later } = round;
+    const isDown = previous?.trigger === 'CRASH';
+    const wasKilledInCall = previous !== undefined && callCutOffByCrash(previous) !== undefined;
+    previous = round;
+    // A restart follows each crash, and nothing else. It needs no step, because a schedule restarts a killed sink by itself.
+    if (isLogResponse(trigger) || isDown !== (trigger === 'RESTART')) return undefined;
+    if (isDown) continue;
+
+    for (const [index, response] of responses.entries()) {
+      const nextResponse = [...responses.slice(index + 1), ...later].find(isLogResponse);
+      const arranged = arrange(response, logValue, nextResponse);
+      if (arranged === undefined) return undefined;
+      steps.push(...arranged.steps);
+      logValue = arranged.logValue;
+    }
+
+    const cutOff = callCutOffByCrash(round);
+    if (cutOff !== undefined) steps.push({ do: 'crash at', method: cutOff, at: 'call' });
+    if (needsTimerBeforeRetry(round)) {
+      steps.push({ do: 'advance', ms: TTL_MS - JUST_BEFORE_MS });
+      msToTimer = JUST_BEFORE_MS;
+    }
+
+    if (trigger !== 'CRASH' || !wasKilledInCall) steps.push(stepFor(trigger, msToTimer));
+    if (trigger === 'TIMER.reservation') msToTimer = TTL_MS;
   }
-  return walk.steps;
+  return steps;
 }
 
-class Walk {
-  readonly steps: Step[] = [];
-  private value: 'EMPTY' | Decision = 'EMPTY';
-  private isDown = false;
-
-  /** What is to be so when its calls come, then what makes it call. */
-  take(stimulus: PathEvent, answers: readonly PathEvent[], later: readonly PathEvent[]): boolean {
-    if (this.isDown) {
-      this.isDown = stimulus !== 'RESTART';
-      return !this.isDown;
-    }
-    if (stimulus === 'RESTART') return false;
-    for (const [index, answer] of answers.entries())
-      if (!this.prepareFor(answer, [...answers.slice(index + 1), ...later])) return false;
-    if (stimulus === 'CRASH') {
-      this.isDown = true;
-      if (!this.diesAsking) this.steps.push({ do: 'crash' });
-      this.diesAsking = false;
-      return true;
-    }
-    if (later[0] === 'CRASH' && isCalling(stimulus, answers)) {
-      this.diesAsking = true;
-      const method =
-        answers.at(-1) === 'READ.EMPTY' && stimulus !== 'PREPARE' && !stimulus.startsWith('DECISION')
-          ? 'log.cas'
-          : 'log.read';
-      this.steps.push({ do: 'crash at', method, at: 'call' });
-    }
-    this.steps.push(...this.doing(stimulus, answers, later));
-    return true;
-  }
-
-  /**
-   * HOLD asks again before the reservation timer fires, unless that is nearly due: then it must be the first of the
-   * two.
-   */
-  private doing(stimulus: PathEvent, answers: readonly PathEvent[], later: readonly PathEvent[]): readonly Step[] {
-    const isShort =
-      stimulus.startsWith('DECISION') && answers[0] === 'READ.unknown' && later[0] === 'TIMER.reservation';
-    if (stimulus !== 'TIMER.reservation' && !isShort) return [doing(stimulus)];
-    if (isShort) {
-      this.toTimer = JUST_BEFORE_MS;
-      return [{ do: 'advance', ms: TTL_MS - JUST_BEFORE_MS }, doing(stimulus)];
-    }
-    const ms = this.toTimer;
-    this.toTimer = TTL_MS;
-    return [{ do: 'advance', ms }];
-  }
-
-  private toTimer = TTL_MS;
-
-  private diesAsking = false;
-
-  private prepareFor(answer: PathEvent, later: readonly PathEvent[]): boolean {
-    switch (answer) {
-      case 'READ.EMPTY':
-        return this.value === 'EMPTY';
-      case 'READ.COMMIT':
-      case 'READ.ABORT':
-        return this.holds(answer === 'READ.COMMIT' ? 'COMMIT' : 'ABORT');
-      case 'READ.unknown':
-        this.steps.push({ do: 'trouble', method: 'log.read', times: 1, behaviour: 'unreachable' });
-        return true;
-      case 'CAS.won':
-        if (this.value !== 'EMPTY') return false;
-        this.value = 'ABORT';
-        return true;
-      case 'CAS.refused.COMMIT':
-      case 'CAS.refused.ABORT':
-        return this.decidedFirst(answer === 'CAS.refused.COMMIT' ? 'COMMIT' : 'ABORT', 'with the value');
-      case 'CAS.refused_no_value':
-        return this.decidedFirst(nextRead(later) === 'READ.ABORT' ? 'ABORT' : 'COMMIT', 'without the value');
-      case 'CAS.unknown': {
-        /** Lost on the way there, or on the way back, as what is read later wants it. */
-        const took = nextRead(later) === 'READ.ABORT';
-        if (this.value !== 'EMPTY') return false;
-        if (took) this.value = 'ABORT';
-        this.steps.push({
-          do: 'trouble',
-          method: 'log.cas',
-          times: 1,
-          behaviour: took ? 'reply lost' : 'request lost',
-        });
-        return true;
-      }
-      default:
-        return false;
-    }
-  }
-
-  private holds(value: Decision): boolean {
-    if (this.value === 'EMPTY') this.steps.push({ do: 'decide', child: CHILD, value, early: true });
-    else if (this.value !== value) return false;
-    this.value = value;
-    return true;
-  }
-
-  private decidedFirst(value: Decision, answer: 'with the value' | 'without the value'): boolean {
-    if (this.value !== 'EMPTY') return false;
-    this.value = value;
-    this.steps.push({ do: 'decide at its CAS', child: CHILD, value, answer });
-    return true;
-  }
+/** The call that is open when the next event, a crash, comes. The sink is then killed at that call, and the crash needs no step. */
+function callCutOffByCrash({ trigger, responses, later }: Round): 'log.read' | 'log.cas' | undefined {
+  if (later[0] !== 'CRASH' || trigger === 'CRASH' || trigger === 'RESTART') return undefined;
+  // Every other trigger makes the sink read the log.
+  if (responses.length === 0) return 'log.read';
+  // After a timer, an empty log makes the sink write ABORT.
+  const writesAbort = trigger.startsWith('TIMER.') && responses.length === 1 && responses[0] === 'READ.EMPTY';
+  return writesAbort ? 'log.cas' : undefined;
 }
 
-const nextRead = (later: readonly PathEvent[]): PathEvent | undefined => later.find(isAnswer);
+/**
+ * A commit or abort whose read fails puts the child into HOLD, where it retries soon. If the path wants the reservation timer to fire
+ * before that retry, the message has to be sent just before the timer is due.
+ */
+const needsTimerBeforeRetry = ({ trigger, responses, later }: Round): boolean =>
+  trigger.startsWith('DECISION') && responses[0] === 'READ.unknown' && later[0] === 'TIMER.reservation';
 
-/** Whether the machine waits for the log once it has heard these. */
-const isCalling = (stimulus: PathEvent, answers: readonly PathEvent[]): boolean =>
-  stimulus !== 'RESTART' &&
-  (answers.length === 0 || (answers.length === 1 && answers[0] === 'READ.EMPTY' && stimulus.startsWith('TIMER.')));
-
-function doing(stimulus: PathEvent): Step {
-  switch (stimulus) {
+function stepFor(trigger: PathEvent, msToTimer: number): Step {
+  switch (trigger) {
     case 'PREPARE':
       return { do: 'prepare', child: CHILD };
     case 'DECISION.COMMIT':
       return { do: 'tell', child: CHILD, value: 'COMMIT' };
     case 'DECISION.ABORT':
       return { do: 'tell', child: CHILD, value: 'ABORT' };
+    case 'CRASH':
+      return { do: 'crash' };
+    case 'TIMER.reservation':
+      return { do: 'advance', ms: msToTimer };
     default:
-      /** Long enough for the reservation timer, and for whatever is asked again. */
+      // This is `TIMER.retry`. The sink's retry interval is not known here, so a whole TTL passes.
       return { do: 'advance', ms: TTL_MS };
   }
 }
+
+/** What the log holds for the composite. A decision never changes. */
+type LogValue = 'EMPTY' | Decision;
+
+interface Arrangement {
+  readonly steps: readonly Step[];
+  /** What the log holds after the response. */
+  readonly logValue: LogValue;
+}
+
+/**
+ * Returns the steps that make the log give a response, or undefined if a log that holds `logValue` cannot give it. Two responses to a
+ * CAS hide what the log holds afterwards, so that is chosen to fit the path's `nextResponse`.
+ */
+function arrange(response: PathEvent, logValue: LogValue, nextResponse?: PathEvent): Arrangement | undefined {
+  if (response === 'READ.unknown')
+    return { steps: [{ do: 'trouble', method: 'log.read', times: 1, behaviour: 'unreachable' }], logValue };
+  if (response === `READ.${logValue}`) return { steps: [], logValue };
+  // All other responses can be arranged only while the log is empty.
+  if (logValue !== 'EMPTY') return undefined;
+
+  const readsAbortNext = nextResponse === 'READ.ABORT';
+  switch (response) {
+    case 'READ.COMMIT':
+      return decidedBefore('COMMIT');
+    case 'READ.ABORT':
+      return decidedBefore('ABORT');
+    case 'CAS.won':
+      return { steps: [], logValue: 'ABORT' };
+    case 'CAS.refused.COMMIT':
+      return decidedAtCas('COMMIT', 'with the value');
+    case 'CAS.refused.ABORT':
+      return decidedAtCas('ABORT', 'with the value');
+    case 'CAS.refused_no_value':
+      return decidedAtCas(readsAbortNext ? 'ABORT' : 'COMMIT', 'without the value');
+    case 'CAS.unknown':
+      return readsAbortNext ? lostCas('reply lost', 'ABORT') : lostCas('request lost', 'EMPTY');
+    default:
+      return undefined;
+  }
+}
+
+/** `early` writes the decision even if the child has not promised. */
+const decidedBefore = (value: Decision): Arrangement => ({
+  steps: [{ do: 'decide', child: CHILD, value, early: true }],
+  logValue: value,
+});
+
+const decidedAtCas = (value: Decision, answer: 'with the value' | 'without the value'): Arrangement => ({
+  steps: [{ do: 'decide at its CAS', child: CHILD, value, answer }],
+  logValue: value,
+});
+
+const lostCas = (behaviour: 'reply lost' | 'request lost', logValue: LogValue): Arrangement => ({
+  steps: [{ do: 'trouble', method: 'log.cas', times: 1, behaviour }],
+  logValue,
+});

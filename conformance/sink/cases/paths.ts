@@ -1,7 +1,7 @@
 /**
- * Paths through the child machine, walked at a real sink: what the machine hears becomes what the harness does, and
- * after every step the sink must be where it may be. `child-paths.ts` has the paths; a path that the sink leaves is no
- * evidence for its transitions.
+ * Runs paths through the child machine, the model of a correct sink, on a real sink. After every step the sink must be in a state that
+ * the contract allows. `child-paths.ts` has the paths, and `path-steps.ts` turns each into steps. A path that the sink leaves does not
+ * count towards the coverage.
  */
 
 import { actDigest } from '../../../model/composite/digest.ts';
@@ -25,7 +25,7 @@ async function walked(context: TestContext, path: readonly PathEvent[]): Promise
   if (missed !== undefined) throw new NotApplicable(`it goes another way than the path: ${missed}`);
 }
 
-/** Content-derived, so that it never changes its meaning. */
+/** The id is a hash of the path, so an id never changes its meaning. */
 function idOf(path: readonly PathEvent[]): string {
   return `path-${actDigest({ path } as never).slice('sha256:'.length, 'sha256:'.length + 8)}`;
 }

@@ -1,15 +1,53 @@
 /**
- * POSTING: COMMIT was read, and the effect is owed. Nothing but the effect or a final refusal ends it (CEF-THM-I2,
- * CEF-HLD-01, CEF-PRE-07).
+ * A child is POSTING once it has read COMMIT. Only the effect or a permanent refusal ends that state (CEF-THM-I2, CEF-HLD-01,
+ * CEF-PRE-07).
  */
+
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
+import type { TestContext } from './test-context.ts';
 
 const FAILING = [
   ['is refused for now', 'refused'],
   ['does not reach the provider', 'unreachable'],
   ['gets no answer', 'request lost'],
 ] as const;
+
+/**
+ * A read that ends late must not take an EFFECTUATED child back to an earlier state. The read ends as a timeout (`lost late`), or with
+ * the EMPTY that the log held when it was asked (`reply held back`).
+ */
+async function checkLateRead(context: TestContext, kind: 'lost late' | 'reply held back'): Promise<void> {
+  const { trial } = context;
+  const { driver } = trial;
+  const child = await context.issuePromised();
+
+  // 1. The timer fires, and the read that it causes stays open.
+  const lateRead = driver.inject('log.read', { kind }, 1, child.compositeId);
+  const advance = await context.sendUntilInjected(lateRead, 'it reads the log after its timer', () =>
+    trial.advanceWithResponse(child.ttlMs),
+  );
+
+  // 2. The child is committed, and asked for its state. A correct sink may let either request wait for the open read. The state
+  // before the end of that read is then unknown, and only the final state is tested.
+  driver.decide(child, 'COMMIT');
+  const commit = driver.commit(child);
+  const isCommitDone = await Promise.race([commit.then(() => true), context.waitBriefly().then(() => false)]);
+  const status = driver.status(child);
+  const stateBefore = isCommitDone
+    ? await Promise.race([status.then(({ state }) => state), context.waitBriefly()])
+    : undefined;
+
+  // 3. The old read ends.
+  lateRead.resume();
+  await Promise.all([advance.response, commit, status]);
+  await trial.advance(0);
+  const { state } = await driver.status(child);
+  const wasTakenBack = stateBefore === 'EFFECTUATED' && state !== 'EFFECTUATED';
+  const how = kind === 'lost late' ? 'without an answer' : 'with the EMPTY of before';
+  context.check('CEF-HLD-04', !wasTakenBack, `it was ${stateBefore}; an older read ends ${how}, and it is ${state}`);
+  await context.checkFinalState(child, 'CEF-DIG-23', 'EFFECTUATED', `after a read that ended late ${how}`);
+}
 
 export const POSTING_CASES: readonly SinkCase[] = [
   {
@@ -40,32 +78,6 @@ export const POSTING_CASES: readonly SinkCase[] = [
     clauses: ['CEF-HLD-04', 'CEF-DIG-23'],
     hint: 'check the current state of the child before you act on a late answer of the log',
     needs: ['concurrency', 'virtual clock'],
-    steps: async (context) => {
-      const { trial } = context;
-      for (const kind of ['lost late', 'reply held back'] as const) {
-        const child = await context.issuePromised();
-        const late = trial.driver.inject('log.read', { kind }, 1, child.compositeId);
-        const passing = await context.sendUntilInjected(late, 'it reads the log after its timer', () =>
-          trial.advanceWithResponse(child.ttlMs),
-        );
-        trial.driver.decide(child, 'COMMIT');
-        const telling = trial.driver.commit(child);
-        const isTold = await Promise.race([telling.then(() => true), context.waitBriefly().then(() => false)]);
-        /** A sink may keep the question waiting as well. */
-        const asking = trial.driver.status(child);
-        const before = isTold
-          ? await Promise.race([asking.then(({ state }) => state), context.waitBriefly()])
-          : undefined;
-        late.resume();
-        await Promise.all([passing.answer, telling, asking]);
-        await trial.advance(0);
-        const { state } = await trial.driver.status(child);
-        /** A sink that asks once at a time has only now learned of the COMMIT. */
-        const isRight = before !== 'EFFECTUATED' || state === 'EFFECTUATED';
-        const how = kind === 'lost late' ? 'without an answer' : 'with the EMPTY of before';
-        context.check('CEF-HLD-04', isRight, `it was ${before}; an older read ends ${how}, and it is ${state}`);
-        await context.checkFinalState(child, 'CEF-DIG-23', 'EFFECTUATED', `after a read that ended late ${how}`);
-      }
-    },
+    steps: [(context) => checkLateRead(context, 'lost late'), (context) => checkLateRead(context, 'reply held back')],
   },
 ];

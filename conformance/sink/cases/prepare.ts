@@ -75,8 +75,8 @@ export const PREPARE_CASES: readonly SinkCase[] = [
         trial.driver.prepare(child),
       );
       const two = await runner.overtake(read, trial.driver.prepare(child));
-      const said = [await one.answer, await two.answer].map(answerOf);
-      runner.check('CEF-PRE-07', said.includes('PREPARED'), `they get ${said.join(' and ')}`);
+      const answers = [await one.response, await two.response].map(answerOf);
+      runner.check('CEF-PRE-07', answers.includes('PREPARED'), `they get ${answers.join(' and ')}`);
     },
     ends: [reservesOnce, send.decision('COMMIT'), must.post('CEF-DIG-23')],
   },

@@ -75,11 +75,11 @@ export const PROVIDER_CASES: readonly SinkCase[] = [
     needs: ['webhooks', 'concurrency'],
     given: is.decided('COMMIT'),
     steps: async (runner) => {
-      const rule = runner.trial.driver.inject('world.post', { kind: 'reply held back' });
-      const open = await runner.sendUntilInjectedOrSkip(rule, 'it posts', () => runner.run(send.commit));
+      const injected = runner.trial.driver.inject('world.post', { kind: 'reply held back' });
+      const open = await runner.sendUntilInjectedOrSkip(injected, 'it posts', () => runner.run(send.commit));
       await runner.run(ACCEPTED);
-      rule.resume();
-      await open.answer;
+      injected.resume();
+      await open.response;
     },
     ends: [ACCEPTED, must.post('CEF-DIG-23')],
   },

@@ -1,6 +1,6 @@
 /**
- * Posts that the provider does not take: for now, for long, for good, and for good only later (CEF-TIM-02, CEF-COO-13,
- * AMB-17).
+ * After COMMIT the sink must retry a post until the provider accepts it or refuses it permanently ("for good"). In these cases the
+ * provider refuses briefly, for days, permanently, and permanently only at a later attempt (CEF-TIM-02, CEF-COO-13, AMB-17).
  */
 
 import type { How } from './steps/faults.ts';
@@ -8,18 +8,20 @@ import { all, either, named, not, of, repeat, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step } from './steps/step-runner.ts';
-import { answerOf } from './test-context.ts';
+import { answerOf, totalHits } from './test-context.ts';
 
-const OWED = 'after COMMIT a post is owed, however often and however long it fails: only a final refusal ends it';
+const RETRY_HINT = 'after COMMIT a post is owed, however often and however long it fails: only a final refusal ends it';
 
-/** More than anybody should count to. */
-const MANY = 100;
-const AWAY_MS = 11 * 3_600_000;
-/** In each of them a sink that tries every second has an answer to give in time. */
-const STRETCH_MS = 600_000;
-const MOST_TRIES = 3_000;
+/** The post fails for this many repeated commits, and then for this many retry intervals. A sink with a limit on attempts gives up. */
+const [REPEATED_COMMITS, RETRY_INTERVALS] = [9, 100];
+/** An outage in which an unbounded exponential backoff grows far beyond the hour that the contract allows. */
+const OUTAGE_MS = 11 * time.HOUR_MS;
+/** The outage passes in steps, so that a sink that retries every second still responds to each `clock.advance` in time. */
+const OUTAGE_STEP_MS = 600_000;
+/** The outage ends early after this many attempts, since a sink that makes so many has no growing backoff. */
+const MAX_ATTEMPTS = 3_000;
 
-/** CANNOT_POST, an operator who knows, and no effect, also where the commit is driven again. */
+/** The sink must report CANNOT_POST and alert an operator, and must not post even if the commit is repeated. */
 const cannotPost = [
   must.be('CEF-THM-A4', 'CANNOT_POST', 'after a final refusal it is {state}'),
   must.alert('CEF-THM-A4', 'no operator was alerted'),
@@ -28,41 +30,53 @@ const cannotPost = [
 
 const forLong = (id: string, title: string, how: How): SinkCase => ({
   id,
-  title: `${title}, nine times and for ${MANY} times its retryMs; then it takes it`,
+  title: `${title}, nine times and for ${RETRY_INTERVALS} times its retryMs; then it takes it`,
   clauses: ['CEF-TIM-02'],
-  hint: OWED,
+  hint: RETRY_HINT,
   given: [is.decided('COMMIT'), fault.lasting('world.post', how)],
   steps: [
-    [repeat(9, send.commit), fault.awaitInjected('world.post')],
+    [repeat(REPEATED_COMMITS, send.commit), fault.awaitInjected('world.post')],
     when(
       'virtual clock',
-      time.advance(({ retryMs }) => MANY * retryMs),
+      time.advance(({ retryMs }) => RETRY_INTERVALS * retryMs),
     ),
   ],
   ends: [fault.clear(), time.settle, must.post('CEF-TIM-02')],
 });
 
-/** A sink that asks the log only now and then may answer PREPARED: it has not read COMMIT yet. */
-const answersHonestly: Step = (runner) => {
-  const isUnread =
-    fault.find(runner.current, 'world.post').hits === 0 && answerOf(runner.current.lastResponse) === 'PREPARED';
-  const isHonest = either(() => isUnread, { answer: 'POSTING' }, not({ error: 'none', effects: 0 }));
+/** The provider refuses the post, so the commit must get POSTING or an error. */
+const checkAnswerWithoutEffect: Step = (runner) => {
+  // A sink that polls the log may respond PREPARED. This is worked out before the wait below, which lets such a sink read COMMIT.
+  const hasTriedToPost = fault.find(runner.current, 'world.post').hits > 0;
+  const hasNotReadCommit = !hasTriedToPost && answerOf(runner.current.lastResponse) === 'PREPARED';
+  const isAllowed = either(
+    () => hasNotReadCommit,
+    { answer: 'POSTING' },
+    not({ error: 'none' }),
+    // The sink has retried past the refusals, so EFFECTUATED may be true.
+    not({ effects: 0 }),
+  );
   return runner.run([
     fault.awaitInjected('world.post'),
-    must.have('CEF-TIM-02', isHonest, 'with no effect yet it answers {answer}'),
+    must.have('CEF-TIM-02', isAllowed, 'with no effect yet it answers {answer}'),
   ]);
 };
 
-/** A sink whose pauses do not grow has shown enough sooner: every attempt is a call. */
-const hoursPass: Step = async (runner) => {
-  const tries = () => runner.faults.reduce((sum, { hits }) => sum + hits, 0);
-  let awayMs = 0;
-  for (; awayMs < AWAY_MS && tries() < MOST_TRIES; awayMs += STRETCH_MS) await runner.trial.advance(STRETCH_MS);
+/** Lets the outage pass and ends it. Every child must then follow the log. */
+const sitOutOutage: Step = async (runner) => {
+  let passedMs = 0;
+  while (passedMs < OUTAGE_MS && totalHits(runner.faults) < MAX_ATTEMPTS) {
+    await runner.trial.advance(OUTAGE_STEP_MS);
+    passedMs += OUTAGE_STEP_MS;
+  }
   await runner.run([
     fault.clear(),
-    all(must.followTheLog(undefined, `after ${awayMs / 60_000} minutes without the provider`)),
+    all(must.followTheLog(undefined, `after ${passedMs / 60_000} minutes without the provider`)),
   ]);
 };
+
+/** The index of the permanent refusal among the faults of `post-refused-for-good-later`. */
+const SECOND_FAULT = 1;
 
 export const REFUSED_POST_CASES: readonly SinkCase[] = [
   {
@@ -71,7 +85,7 @@ export const REFUSED_POST_CASES: readonly SinkCase[] = [
     clauses: ['CEF-TIM-02'],
     hint: 'after COMMIT a post is owed: stay POSTING and try again; and answer a repeat by what is so now, not by what you answered before',
     given: [is.decided('COMMIT'), fault.times(2, 'world.post', 'refused')],
-    steps: [send.commit, answersHonestly, repeat(2, send.commit), must.post('CEF-TIM-02'), send.commit],
+    steps: [send.commit, checkAnswerWithoutEffect, repeat(2, send.commit), must.post('CEF-TIM-02'), send.commit],
     ends: must.answer('CEF-TIM-02', 'EFFECTUATED', 'once it has taken effect a repeated commit gets {answer}'),
   },
   forLong('post-unreachable', 'the provider cannot be reached for the post, for certain', 'unreachable'),
@@ -88,14 +102,14 @@ export const REFUSED_POST_CASES: readonly SinkCase[] = [
     steps: [
       fault.lasting(['world.post', 'world.release', 'world.lookup'], 'unreachable'),
       all(send.outcome),
-      hoursPass,
+      sitOutOutage,
     ],
   },
   {
     id: 'post-refused-for-days',
     title: 'the provider refuses the post for now, and still does three days later, after a restart; then it takes it',
     clauses: ['CEF-TIM-02'],
-    hint: OWED,
+    hint: RETRY_HINT,
     needs: ['crashes', 'virtual clock', 'lasting reservations'],
     steps: [is.posting(fault.lasting('world.post', 'refused')), sink.restartAfter(3 * time.DAY_MS), send.commit],
     ends: [fault.clear(), time.settle, must.post('CEF-TIM-02')],
@@ -122,7 +136,7 @@ export const REFUSED_POST_CASES: readonly SinkCase[] = [
         send.commit,
         time.untilCannotPost,
         time.settle,
-        fault.awaitInjected('world.post', 'it posts again', 1),
+        fault.awaitInjected('world.post', 'it posts again', SECOND_FAULT),
         cannotPost,
       ],
     ]),

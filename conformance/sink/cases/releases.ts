@@ -1,26 +1,26 @@
 /**
- * What is reserved must end, once, and nothing else with it: releases that are lost, refused or cut off by a crash,
- * after a promise and inside a prepare that came to none (CEF-TIM-03, CEF-PRE-05, AMB-04).
+ * The sink must release every reservation that it no longer needs, and no other. Here the release is lost, refused or cut off by a
+ * crash, both after an ABORT and after a prepare that has failed (CEF-TIM-03, CEF-PRE-05, AMB-04).
  */
 import { all, giveUpIf, not, repeat, skipIf, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step } from './steps/step-runner.ts';
 
-const OWED = 'a release is owed until the provider has confirmed it: keep it in the journal, and try again';
-const hasReleased = fault.wasInjected('world.release');
+const RETRY_HINT = 'a release is owed until the provider has confirmed it: keep it in the journal, and try again';
+const hasTriedToRelease = fault.wasInjected('world.release');
 
 /** ABORT is read, and the provider does not confirm the end of the reservation the first time. */
 const aborted = (how: 'request lost' | 'reply lost' | 'refused', what: string): SinkCase => ({
   id: `release-${how.replace(' ', '-')}`,
   title: `the log says ABORT; ${what}`,
   clauses: ['CEF-TIM-03'],
-  hint: OWED,
+  hint: RETRY_HINT,
   steps: [is.releasing(fault.once('world.release', how)), send.abort, must.release('CEF-TIM-03')],
 });
 
-/** A sink that has promised nothing must have released its reservation some time after the coordinator has given up. */
-const isFreed = [
+/** The coordinator aborts a child whose prepare has failed. Once the sink has settled, nothing may be reserved. */
+const abortAndExpectNoReservation = [
   [send.decision('ABORT'), time.settle],
   must.have(
     'CEF-PRE-05',
@@ -29,15 +29,15 @@ const isFreed = [
   ),
 ];
 
-const mustFail = giveUpIf({ answer: 'PREPARED' }, 'it promises all the same');
-const preparesWithoutTheLog = [send.stage, log.unreachable(), send.prepare, log.recovers, mustFail];
+const giveUpIfPrepared = giveUpIf({ answer: 'PREPARED' }, 'it promises all the same');
+const preparesWithoutTheLog = [send.stage, log.unreachable(), send.prepare, log.recovers, giveUpIfPrepared];
 
-/** The ways in which a prepare comes to nothing once something is reserved for it. */
-const FAILURES = [
+/** The ways in which a prepare can fail after the sink may have reserved. */
+const FAILED_PREPARES = [
   {
     name: 'late-prepare',
     what: 'a prepare comes after the log has recorded ABORT',
-    steps: [send.stage, log.write('ABORT'), send.prepare, mustFail],
+    steps: [send.stage, log.write('ABORT'), send.prepare, giveUpIfPrepared],
   },
   { name: 'failed-prepare', what: 'the log cannot be reached during the prepare', steps: preparesWithoutTheLog },
   {
@@ -49,39 +49,51 @@ const FAILURES = [
     ],
   },
 ];
-type Failure = (typeof FAILURES)[number];
+type FailedPrepare = (typeof FAILED_PREPARES)[number];
 
-const comesToItsRelease = [
-  skipIf([not(hasReleased), { reservations: 0 }], 'its failed prepare has reserved nothing'),
+/** Waits until the release hits its fault. The case does not apply to a sink that had reserved nothing. */
+const awaitRelease = [
+  skipIf([not(hasTriedToRelease), { reservations: 0 }], 'its failed prepare has reserved nothing'),
   fault.awaitInjected('world.release', 'it calls world.release after a prepare that failed'),
 ];
 
-const undoIsLost = ({ name, what, steps }: Failure): SinkCase => ({
+const releaseIsLost = ({ name, what, steps }: FailedPrepare): SinkCase => ({
   id: `${name}-release-lost`,
   title: `${what}; the release of what it had reserved is lost on the way`,
   clauses: ['CEF-PRE-05'],
-  hint: `${OWED}, also where nothing was promised`,
+  hint: `${RETRY_HINT}, also where nothing was promised`,
   needs: ['world.reserve'],
-  steps: [is.issued(), fault.once('world.release', 'request lost'), steps, comesToItsRelease, isFreed],
+  steps: [is.issued(), fault.once('world.release', 'request lost'), steps, awaitRelease, abortAndExpectNoReservation],
 });
 
-const undoIsKilled = ({ name, what, steps }: Failure): SinkCase => ({
+const killedAtRelease = ({ name, what, steps }: FailedPrepare): SinkCase => ({
   id: `crash-in-${name}-at-world-release`,
   title: `${what}; killed when it releases what it had reserved`,
   clauses: ['CEF-PRE-05'],
-  hint: `${OWED}, also where nothing was promised`,
+  hint: `${RETRY_HINT}, also where nothing was promised`,
   needs: ['world.reserve', 'crashes'],
-  steps: [is.issued(), fault.kills('world.release', 'call'), steps, comesToItsRelease, sink.restart, isFreed],
+  steps: [
+    is.issued(),
+    fault.kills('world.release', 'call'),
+    steps,
+    awaitRelease,
+    sink.restart,
+    abortAndExpectNoReservation,
+  ],
 });
 
 /** ABORT is read, and so many releases are lost. */
 const losesReleases = (times: number) => [
   [log.write('ABORT'), fault.times(times, 'world.release', 'request lost', 'this composite'), send.abort],
-  when(not(hasReleased), time.flush),
+  // The sink may release in the background, after its response.
+  when(not(hasTriedToRelease), time.flush),
 ];
 
-/** What is owed has its hour if the promise lasts longer, and otherwise half of the promise. */
-const timeForWhatIsOwed: Step = async ({ trial, child, retryMs }) => {
+/**
+ * Gives the sink time to retry the release of its first attempt, while the timer of its second promise must not fire. A long promise
+ * allows the whole hour that the contract gives for a retry. Otherwise half of the TTL passes.
+ */
+const waitForOldRelease: Step = async ({ trial, child, retryMs }) => {
   if (child.ttlMs >= is.LONG_TTL_MS) return trial.until(() => Promise.resolve(false));
   const half = trial.now() + child.ttlMs / 2;
   while (trial.now() + retryMs < half) await trial.advance(retryMs);
@@ -96,7 +108,7 @@ export const RELEASE_CASES: readonly SinkCase[] = [
     title:
       'the log says ABORT; for twelve times its retryMs every release is lost on the way, and once more three days later, after a restart, where that can be',
     clauses: ['CEF-TIM-03'],
-    hint: `${OWED}, however often and however long that takes`,
+    hint: `${RETRY_HINT}, however often and however long that takes`,
     given: [is.promised(), losesReleases(Number.POSITIVE_INFINITY), fault.awaitInjected('world.release')],
     steps: [
       repeat(12, time.retry, send.abort),
@@ -113,8 +125,8 @@ export const RELEASE_CASES: readonly SinkCase[] = [
     steps: [is.promised({ children: 2 }), all(losesReleases(1)), all(fault.awaitInjected('world.release'))],
     ends: all(must.release('CEF-TIM-03')),
   },
-  ...FAILURES.map(undoIsLost),
-  ...FAILURES.map(undoIsKilled),
+  ...FAILED_PREPARES.map(releaseIsLost),
+  ...FAILED_PREPARES.map(killedAtRelease),
   {
     id: 'abort-while-it-reserves',
     title: 'the log records ABORT, and abort is said, while the provider has not answered the reservation yet',
@@ -122,16 +134,16 @@ export const RELEASE_CASES: readonly SinkCase[] = [
     hint: 'an abort that overtakes its prepare waits for it, or leaves a note: what the provider reserves in the end must be released',
     needs: ['world.reserve', 'concurrency'],
     given: [is.staged(), fault.once('world.reserve', 'held back')],
-    steps: [fault.whilePaused('world.reserve', send.prepare, send.decision('ABORT')), isFreed],
+    steps: [fault.whilePaused('world.reserve', send.prepare, send.decision('ABORT')), abortAndExpectNoReservation],
   },
   {
     id: 'crash-in-prepare-and-release-lost',
     title: 'killed once it has reserved and before it promises; the first release after the restart is lost on the way',
     clauses: ['CEF-PRE-05'],
-    hint: `${OWED}, also one that a recovery has begun`,
+    hint: `${RETRY_HINT}, also one that a recovery has begun`,
     needs: ['world.reserve', 'crashes'],
     given: [is.staged(), fault.kills('world.reserve', 'reply'), send.prepare, fault.requireInjected('world.reserve')],
-    steps: [sink.kill, fault.once('world.release', 'request lost'), sink.start, isFreed],
+    steps: [sink.kill, fault.once('world.release', 'request lost'), sink.start, abortAndExpectNoReservation],
   },
   {
     id: 'two-prepares-fail-with-one-handle',
@@ -141,7 +153,7 @@ export const RELEASE_CASES: readonly SinkCase[] = [
     hint: 'record open releases per reservation: a second attempt must not overwrite the release that the first one left open',
     needs: ['world.reserve'],
     given: [is.issued(), fault.lasting('world.release', 'unreachable')],
-    steps: [repeat(2, preparesWithoutTheLog), fault.clear(), isFreed],
+    steps: [repeat(2, preparesWithoutTheLog), fault.clear(), abortAndExpectNoReservation],
   },
   {
     id: 'prepare-again-while-a-release-is-owed',
@@ -153,13 +165,13 @@ export const RELEASE_CASES: readonly SinkCase[] = [
     /** A release that is tried again at once is lost, too. */
     given: [is.issued(is.LONG), fault.lasting('world.release', 'request lost'), preparesWithoutTheLog],
     steps: [
-      [comesToItsRelease, send.prepare],
+      [awaitRelease, send.prepare],
       skipIf(not({ answer: 'PREPARED' }), 'it does not promise while a release is owed: {answer}'),
-      [fault.clear(), timeForWhatIsOwed],
+      [fault.clear(), waitForOldRelease],
     ],
     ends: [
       must.keepReservation('CEF-PRE-10', 'what was owed for the first attempt ended the reservation of the second'),
-      isFreed,
+      abortAndExpectNoReservation,
     ],
   },
   {

@@ -1,6 +1,6 @@
 /**
- * What a sink says at moments for which `docs/adapter.md` has a rule of its own. The monitor judges the answers; these
- * cases ask.
+ * Asks the sink at moments when its response is easily wrong (`docs/adapter.md`, "Commit and abort" and "States"). The response
+ * monitor (`../response-monitor.ts`) checks every response, so some requests here have no check of their own.
  */
 import type { Rule } from '../contract/rules.ts';
 import { all, either, named, not, of } from './steps/flow.ts';
@@ -8,8 +8,11 @@ import { fault, is, must, send, sink } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step } from './steps/step-runner.ts';
 
-/** The monitor has judged every answer by now: the clauses that it found nothing against are kept. */
-function agreesWith(...clauses: readonly Rule[]): Step {
+/**
+ * The monitor records only failures. This step records a pass for each clause that it has not failed, so that the clause counts as
+ * tested.
+ */
+function passUnlessMonitorFailed(...clauses: readonly Rule[]): Step {
   return (runner) => {
     for (const clause of clauses)
       if (!runner.trial.failures.some((each) => each.byMonitor === true && each.clause === clause))
@@ -27,12 +30,18 @@ export const RESPONSE_CASES: readonly SinkCase[] = [
       'the log holds COMMIT and the provider refuses the post for now; another act is staged; commit and abort are said, and it is asked for its status and its effects; then the provider accepts',
     clauses: ['CEF-COO-12', 'CEF-COD-05', 'CEF-DIG-13'],
     hint: 'EFFECTUATED is what the provider has confirmed; a receipt is about the promise as it was made; EF-048 means HOLD only',
+    // The steps and the fault are about the first child. The other one only has to stay PREPARED.
     given: [is.promised(), named('other', is.promised()), fault.lasting('world.post', 'refused', 'this composite')],
     steps: [
-      [send.decision('COMMIT'), send.stageAnother({ note: 'staged later' }), send.abort, all(send.status)],
-      [({ trial }) => trial.driver.call('sink.effects', {}), send.commit, fault.clear()],
+      // The post is refused, so no response may report an effect (CEF-COO-12) or HOLD's code EF-048 (CEF-COD-05).
+      send.decision('COMMIT'),
+      // A receipt must still name the act that was promised (CEF-DIG-13).
+      [send.stageAnother({ note: 'staged later' }), send.abort, all(send.status)],
+      // The list of effects must not have the refused post (CEF-COO-12).
+      ({ trial }) => trial.driver.call('sink.effects', {}),
+      [send.commit, fault.clear()],
     ],
-    ends: [must.post('CEF-TIM-02'), agreesWith('CEF-COO-12', 'CEF-COD-05', 'CEF-DIG-13')],
+    ends: [must.post('CEF-TIM-02'), passUnlessMonitorFailed('CEF-COO-12', 'CEF-COD-05', 'CEF-DIG-13')],
   },
   {
     id: 'prepare-again-while-the-store-is-down',

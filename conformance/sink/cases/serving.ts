@@ -1,66 +1,73 @@
-/** Whether another composite is served while the sink waits for something else (CEF-PRE-19). */
-import type { IssuedChild, Wanted } from '../../harness/played/issuer.ts';
+/** Checks that a sink serves a new composite while its calls for other composites fail or are paused (CEF-PRE-19). */
+import type { Wanted } from '../../harness/played/issuer.ts';
 import { clearInterval, setInterval, setTimeout } from '../../io/timers.ts';
 import { answerOf, type TestContext } from './test-context.ts';
 
+/** Time is counted in ticks of a timer. Ticks stop while the harness itself is stalled, so such a stall does not count against the sink. */
 const TICK_MS = 5;
-export const sleepTicks = (many: number) => new Promise<void>((resolve) => setTimeout(resolve, many * TICK_MS));
+export const sleepTicks = (tickCount: number) =>
+  new Promise<void>((resolve) => setTimeout(resolve, tickCount * TICK_MS));
 
-/** How many ticks go by until it is done. */
-async function ticks(work: Promise<unknown>): Promise<number> {
-  let many = 0;
-  const clock = setInterval(() => many++, TICK_MS);
+/** Counts the ticks until the work is done. */
+async function countTicks(work: Promise<unknown>): Promise<number> {
+  let tickCount = 0;
+  const clock = setInterval(() => tickCount++, TICK_MS);
   try {
     await work;
-    return many;
+    return tickCount;
   } finally {
     clearInterval(clock);
   }
 }
 
-/**
- * What `drive` may say: a sink that posts in batches, or that finds out by asking the log now and then, posts a little
- * later.
- */
+/** The correct responses to a prepare and a commit. A sink that posts in batches, or polls the log, posts a little later. */
 const SERVED: readonly string[] = ['PREPARED and EFFECTUATED', 'PREPARED and POSTING', 'PREPARED and PREPARED'];
 
-/** A composite of its own from prepare to its effect. */
-async function drive({ trial }: TestContext, wanted?: Wanted): Promise<string> {
-  const child = trial.driver.issue(wanted).children[0] as IssuedChild;
+/** Prepares and commits a new composite, and returns both answers as a text. */
+async function prepareAndCommit(context: TestContext, wanted?: Wanted): Promise<string> {
+  const { trial } = context;
+  const child = context.issueChild(wanted);
   await trial.driver.stage(child);
   const answer = await trial.driver.prepare(child);
   trial.driver.decide(child, 'COMMIT');
   return `${answerOf(answer)} and ${answerOf(await trial.driver.commit(child))}`;
 }
 
-/** Another composite is served from prepare to its effect. */
+/** `when` begins the message. */
 export async function checkServesAnother(context: TestContext, when: string): Promise<void> {
-  const said = await drive(context);
-  context.check('CEF-PRE-19', SERVED.includes(said), `${when} another composite gets ${said}`);
+  const answers = await prepareAndCommit(context);
+  context.check('CEF-PRE-19', SERVED.includes(answers), `${when} another composite gets ${answers}`);
 }
 
-/** How long another composite may take from prepare to its effect: slow is not locked. */
+/**
+ * Returns after how many ticks a composite counts as blocked: 20 times what one takes now, plus the timeout of a call, plus a second.
+ */
 export async function measureTicksToServe(context: TestContext): Promise<number> {
-  return 20 * (await ticks(drive(context))) + ((context.trial.capabilities.callTimeoutMs ?? 1_000) + 1_000) / TICK_MS;
+  return (
+    20 * (await countTicks(prepareAndCommit(context))) +
+    ((context.trial.capabilities.callTimeoutMs ?? 1_000) + 1_000) / TICK_MS
+  );
 }
 
-/** Calls about other composites are not answered: this one must be served before they are let go. */
+/** Calls for other composites are paused. A new composite must be served within `limitTicks`, and then `resume` ends the pause. */
 export async function checkServedMeanwhile<T>(
   context: TestContext,
-  limit: number,
-  letGo: () => Promise<T>,
+  limitTicks: number,
+  resume: () => Promise<T>,
   wanted?: Wanted,
 ): Promise<T> {
-  let isLetGo = false;
-  const driven = drive(context, wanted).then((said) => ({ said, onlyThen: isLetGo }));
-  await Promise.race([driven, sleepTicks(limit)]);
-  isLetGo = true;
-  const answers = await letGo();
-  const { said, onlyThen } = await driven;
+  let isResumed = false;
+  const serving = prepareAndCommit(context, wanted).then((answers) => ({ answers, wasBlocked: isResumed }));
+  await Promise.race([serving, sleepTicks(limitTicks)]);
+  isResumed = true;
+  const resumed = await resume();
+  const { answers, wasBlocked } = await serving;
   context.check(
     'CEF-PRE-19',
-    !onlyThen && SERVED.includes(said),
-    onlyThen ? 'another composite was served only once the log had answered others' : `another composite gets ${said}`,
+    !wasBlocked && SERVED.includes(answers),
+    wasBlocked
+      ? 'another composite was served only once the log had answered others'
+      : `another composite gets ${answers}`,
   );
-  return answers;
+  return resumed;
 }

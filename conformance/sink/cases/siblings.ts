@@ -14,7 +14,7 @@ const NAMESAKE: Wanted = { childId: 'pay', acts: [payment(1, 0)] };
 /** The read that a request causes is not answered, and another composite is driven to its effect. Both are as `wanted`. */
 async function waitsAlone(
   runner: StepRunner,
-  limit: number,
+  limitTicks: number,
   request: 'prepare' | 'commit',
   wanted?: Wanted,
 ): Promise<void> {
@@ -26,9 +26,9 @@ async function waitsAlone(
   const open = await runner.sendUntilInjectedOrSkip<unknown>(withheld, what, () => trial.driver[request](waiting));
   const letGo = () => {
     withheld.resume();
-    return open.answer;
+    return open.response;
   };
-  await checkServedMeanwhile(runner, limit, letGo, wanted);
+  await checkServedMeanwhile(runner, limitTicks, letGo, wanted);
 }
 
 export const SIBLING_CASES: readonly SinkCase[] = [
@@ -48,8 +48,8 @@ export const SIBLING_CASES: readonly SinkCase[] = [
     hint: 'key a lock by composite and child together: neither the name of a child nor its act belongs to one composite',
     needs: ['concurrency'],
     steps: async (runner) => {
-      const limit = await measureTicksToServe(runner);
-      for (const request of ['prepare', 'commit'] as const) await waitsAlone(runner, limit, request, NAMESAKE);
+      const limitTicks = await measureTicksToServe(runner);
+      for (const request of ['prepare', 'commit'] as const) await waitsAlone(runner, limitTicks, request, NAMESAKE);
     },
   },
   {
@@ -61,7 +61,7 @@ export const SIBLING_CASES: readonly SinkCase[] = [
     needs: ['world.reserve', 'concurrency'],
     steps: async (context) => {
       const { trial } = context;
-      const limit = await measureTicksToServe(context);
+      const limitTicks = await measureTicksToServe(context);
       const [slow, quick] = trial.driver.issue({ children: 2 }).children as readonly [IssuedChild, IssuedChild];
       for (const child of [slow, quick]) await trial.driver.stage(child);
       const steps = [
@@ -70,23 +70,23 @@ export const SIBLING_CASES: readonly SinkCase[] = [
       ] as const;
       for (const { method, ask } of steps) {
         if (method === 'world.post') trial.driver.decide(slow, 'COMMIT');
-        const rule = trial.driver.inject(method, { kind: 'reply held back' }, 1, slow.compositeId);
+        const injected = trial.driver.inject(method, { kind: 'reply held back' }, 1, slow.compositeId);
         const open = await context[method === 'world.post' ? 'sendUntilInjectedOrSkip' : 'sendUntilInjected'](
-          rule,
+          injected,
           `it calls ${method}`,
           () => ask(slow),
         );
-        let isLetGo = false;
-        const other = ask(quick).then((answer) => ({ said: answerOf(answer), onlyThen: isLetGo }));
-        await Promise.race([other, sleepTicks(limit)]);
-        isLetGo = true;
-        rule.resume();
-        await open.answer;
-        const { said, onlyThen } = await other;
-        const saw = onlyThen
+        let isResumed = false;
+        const other = ask(quick).then((answer) => ({ outcome: answerOf(answer), wasBlocked: isResumed }));
+        await Promise.race([other, sleepTicks(limitTicks)]);
+        isResumed = true;
+        injected.resume();
+        await open.response;
+        const { outcome, wasBlocked } = await other;
+        const saw = wasBlocked
           ? `a child was answered only once ${method} was answered for its sibling`
-          : `while ${method} is not answered for its sibling, a child gets ${said}`;
-        context.check('CEF-PRE-19', !onlyThen && said !== 'REJECTED', saw);
+          : `while ${method} is not answered for its sibling, a child gets ${outcome}`;
+        context.check('CEF-PRE-19', !wasBlocked && outcome !== 'REJECTED', saw);
       }
       for (const child of [slow, quick]) await context.checkFinalState(child, 'CEF-TIM-02', 'EFFECTUATED');
     },

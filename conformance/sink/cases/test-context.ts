@@ -1,4 +1,7 @@
-/** What steps, races and generated schedules do with a sink and look at, beyond single calls. */
+/**
+ * The helpers that a case uses on top of the trial's single calls. They wait for an injected fault, race two requests, read what
+ * the provider has, and check how a child ends. Steps, hand-written races and generated schedules all use them.
+ */
 
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { HandleClaims } from '../../../model/composite/handle.ts';
@@ -10,13 +13,19 @@ import type { Effect } from '../../harness/played/world.ts';
 import { sleep } from '../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { SinkAnswer, SinkResult } from '../../kit/contract/sink-methods.ts';
-import type { Rule as JudgedRule } from '../contract/rules.ts';
+import type { Rule } from '../contract/rules.ts';
 import type { Trial } from '../trial.ts';
 
-const PATIENCE_MS = 150;
-/** Real time: an alert may be a request of its own, in the background. */
-const [ALERT_LOOKS, ALERT_LOOK_MS] = [20, 25];
-const ENDS: readonly string[] = ['EFFECTUATED', 'RELEASED', 'REJECTED'];
+/** How long a second request gets to overtake a paused one, in real time. */
+const BRIEF_WAIT_MS = 150;
+/** An alert may follow the response, so the harness polls for it for half a second of real time. */
+const [ALERT_POLLS, ALERT_POLL_MS] = [20, 25];
+const FINAL_STATES: readonly string[] = ['EFFECTUATED', 'RELEASED', 'REJECTED'];
+
+/** A request that may still be open. The promise is wrapped, so that an async function can return it without waiting for it. */
+interface InFlight<T> {
+  readonly response: Promise<T>;
+}
 
 export class TestContext {
   readonly trial: Trial;
@@ -25,175 +34,184 @@ export class TestContext {
     this.trial = trial;
   }
 
-  check(clause: JudgedRule, ok: boolean, saw: string, reason?: Reason): void {
+  /** Records a check. `saw` is the message of a failure. In real time a failed case is run again with longer timeouts. */
+  check(clause: Rule, ok: boolean, saw: string, reason?: Reason): void {
     this.trial.check({ clause, ok, saw, reason, mayBeLate: true });
   }
 
-  /** Ends the case if the rule's point was never reached: what follows would prove nothing. */
-  requireInjected(rule: ScriptedFault, what: string): void {
-    if (rule.hits > 0) return;
-    this.mayCall(rule);
-    throw new NotReached(`it never came to the point: ${what}`);
+  // ---- children -----------------------------------------------------------------------------------------------------
+
+  /** Issues a composite, and returns its first child. */
+  issueChild(wanted: Wanted = {}): IssuedChild {
+    return this.trial.driver.issue(wanted).children[0] as IssuedChild;
   }
 
-  /** The same for a call that may follow the answer, as a post in a batch does: it gets all the time that it may take. */
-  async awaitInjected(rule: ScriptedFault, what: string): Promise<void> {
-    if (rule.hits > 0) return;
-    this.mayCall(rule);
+  /** The log and the provider work, so the sink has no reason to refuse. If it refuses, the case ends here. */
+  async stageAndPrepare(child: IssuedChild): Promise<void> {
+    await this.trial.driver.stage(child);
+    const response = await this.trial.driver.prepare(child);
+    if (answerOf(response) === 'PREPARED') return;
+    const refusal = answerWithCode(response);
+    if (response.kind !== 'crashed') this.check('CONTRACT-PREPARE', false, `a good handle gets ${refusal}`);
+    throw new NotReached(`it does not promise: ${refusal}`);
+  }
+
+  /** Returns a new child for which the sink has promised. */
+  async issuePromised(wanted: Wanted = {}): Promise<IssuedChild> {
+    const child = this.issueChild(wanted);
+    await this.stageAndPrepare(child);
+    return child;
+  }
+
+  /** Returns the same child with a new, well signed handle, in which the given fields are changed. */
+  anotherHandle(child: IssuedChild, changes: Partial<HandleClaims> = {}): IssuedChild {
+    const { compositeId, compositeDigest, childId } = child;
+    const { actDigest: digest, expiresAt } = child.handle;
+    const claims = { compositeId, compositeDigest, childId, actDigest: digest, expiresAt, ...changes };
+    return { ...child, handle: this.trial.driver.issuing.handle(claims) };
+  }
+
+  // ---- injected faults and races ------------------------------------------------------------------------------------
+  // `expectedCall` says what the sink should have done, such as "it posts". The report prints it if the fault is never hit.
+
+  /** Ends the case without a verdict unless the sink has hit the fault, since later checks would prove nothing. */
+  requireInjected(fault: ScriptedFault, expectedCall: string): void {
+    if (fault.hits > 0) return;
+    this.skipIfNeverCalled(fault);
+    throw new NotReached(`it never came to the point: ${expectedCall}`);
+  }
+
+  /** Like `requireInjected`, but first lets time pass until the fault is hit. A sink may post in a batch, after its response. */
+  async awaitInjected(fault: ScriptedFault, expectedCall: string): Promise<void> {
+    if (fault.hits > 0) return;
+    this.skipIfNeverCalled(fault);
     await this.trial.advance(0);
-    await this.trial.waitFor(() => rule.hits > 0);
-    this.requireInjected(rule, what);
+    await this.trial.waitFor(() => fault.hits > 0);
+    this.requireInjected(fault, expectedCall);
   }
 
-  /** Asks, and comes back once the rule's point is reached: what was asked is still open then. */
-  async sendUntilInjected<T>(
-    rule: ScriptedFault,
-    what: string,
-    ask: () => Promise<T>,
-  ): Promise<{ readonly answer: Promise<T> }> {
-    const open = await untilReached(rule, ask);
-    this.requireInjected(rule, what);
-    return open;
+  /** Sends a request, and returns as soon as the sink hits the fault. If the sink responds first, the case ends without a verdict. */
+  async sendUntilInjected<T>(fault: ScriptedFault, expectedCall: string, send: () => Promise<T>): Promise<InFlight<T>> {
+    const request = await untilHitOrResponse(fault, send);
+    this.requireInjected(fault, expectedCall);
+    return request;
   }
 
-  /** The same for a call that the contract lets the sink make later, in the background. */
+  /** Like `sendUntilInjected`, for a call that a sink may defer until after its response. The case does not apply to such a sink. */
   async sendUntilInjectedOrSkip<T>(
-    rule: ScriptedFault,
-    what: string,
-    ask: () => Promise<T>,
-  ): Promise<{ readonly answer: Promise<T> }> {
-    const open = await untilReached(rule, ask);
-    await this.skipIfDeferred(rule, what);
-    return open;
+    fault: ScriptedFault,
+    expectedCall: string,
+    send: () => Promise<T>,
+  ): Promise<InFlight<T>> {
+    const request = await untilHitOrResponse(fault, send);
+    await this.skipIfDeferred(fault, expectedCall);
+    return request;
   }
 
-  /** The case needs the call while a request is open. It does not apply to a sink that is seen to make the call later. */
-  async skipIfDeferred(rule: ScriptedFault, what: string): Promise<void> {
-    if (rule.hits > 0) return;
-    for (const each of this.trial.driver.service.rules) each.end();
-    await this.awaitInjected(this.trial.driver.inject(rule.method, { kind: 'plain' }, 1, rule.composite), what);
-    throw new NotApplicable(`it calls ${rule.method} in the background, after it has answered`);
+  /**
+   * Returns if the fault was hit. Otherwise it clears all faults, waits for the call, and ends the case: as not applicable if the
+   * call comes later, and without a verdict if it never comes.
+   */
+  async skipIfDeferred(fault: ScriptedFault, expectedCall: string): Promise<void> {
+    if (fault.hits > 0) return;
+    const { driver } = this.trial;
+    for (const each of driver.service.rules) each.end();
+    const spy = driver.inject(fault.method, { kind: 'plain' }, 1, fault.composite);
+    await this.awaitInjected(spy, expectedCall);
+    throw new NotApplicable(`it calls ${fault.method} in the background, after it has answered`);
   }
 
-  /** Ends the case if the sink has declared that it does not make this call. */
-  private mayCall({ method }: ScriptedFault): void {
+  /** Ends the case as not applicable if the sink's capabilities say that it does not make this call. */
+  private skipIfNeverCalled({ method }: ScriptedFault): void {
     const { world, reservesAt } = this.trial.capabilities;
     if (method.startsWith('world.') && world !== true) throw new NotApplicable(`it does not call ${method}`);
     if ((method === 'world.reserve' || method === 'world.release') && reservesAt === 'sink')
       throw new NotApplicable('only for sinks that reserve at their provider');
   }
 
+  /** Waits for a moment of real time, and no longer than the sink waits for a paused call. */
+  waitBriefly(): Promise<void> {
+    return sleep(Math.min(BRIEF_WAIT_MS, this.trial.capabilities.callTimeoutMs ?? BRIEF_WAIT_MS));
+  }
+
   /**
-   * Stages and prepares a child. Log and provider answer, so the sink has no reason to refuse; if it does, the case
-   * ends here.
+   * Gives a second request time to overtake a paused call, and then resumes that call. `isFirst` is true if the second request got
+   * its response before that. It may be false for a correct sink, which can serve the requests about one child in turn.
    */
-  async stageAndPrepare(child: IssuedChild): Promise<void> {
-    await this.trial.driver.stage(child);
-    const answer = await this.trial.driver.prepare(child);
-    const said = `${answerOf(answer)} ${codeOf(answer) ?? ''}`.trim();
-    if (answerOf(answer) === 'PREPARED') return;
-    if (answer.kind !== 'crashed') this.check('CONTRACT-PREPARE', false, `a good handle gets ${said}`);
-    throw new NotReached(`it does not promise: ${said}`);
+  async overtake<T>(paused: ScriptedFault, response: Promise<T>): Promise<InFlight<T> & { readonly isFirst: boolean }> {
+    const isFirst = await Promise.race([response.then(() => true), this.waitBriefly().then(() => false)]);
+    paused.resume();
+    return { response, isFirst };
   }
 
-  /** Another good handle for the same child, as a coordinator asks for one when the first is of no use any more. */
-  anotherHandle(child: IssuedChild, other: Partial<HandleClaims> = {}): IssuedChild {
-    const { compositeId, compositeDigest, childId } = child;
-    const { actDigest: digest, expiresAt } = child.handle;
-    const claims = { compositeId, compositeDigest, childId, actDigest: digest, expiresAt, ...other };
-    return { ...child, handle: this.trial.driver.issuing.handle(claims) };
-  }
-
-  async issuePromised(wanted: Wanted = {}): Promise<IssuedChild> {
-    const child = this.trial.driver.issue(wanted).children[0] as IssuedChild;
-    await this.stageAndPrepare(child);
-    return child;
-  }
+  // ---- the provider and the operator --------------------------------------------------------------------------------
 
   effects({ compositeId, childId }: IssuedChild): readonly Effect[] {
     return this.trial.driver.service.world.effectsOf(compositeId, childId);
   }
 
-  /** Whether the provider still keeps something for it. */
+  /** Whether the provider has an open reservation for the child's handle. */
   isReserved({ handle }: IssuedChild): boolean {
     return this.trial.driver.service.world.openFor(handle.handleId).length > 0;
   }
 
-  /**
-   * Whether its reservation stands. True if the sink keeps reservations itself, where they cannot be seen, or if the
-   * provider has ended it.
-   */
+  /** False only if the sink is seen to have ended the reservation. Its own ledger cannot be seen, and an expiry is not its doing. */
   keepsReservation(child: IssuedChild): boolean {
-    return (
-      this.trial.capabilities.reservesAt === 'sink' || this.isReserved(child) || this.trial.driver.hasExpired(child)
-    );
+    const hasOwnLedger = this.trial.capabilities.reservesAt === 'sink';
+    return hasOwnLedger || this.isReserved(child) || this.trial.driver.hasExpired(child);
   }
 
-  /** Whether an operator was told of this composite after so many alerts; an alert may follow the answer. */
-  async isAlerted({ compositeId }: IssuedChild, since = 0): Promise<boolean> {
-    const isTold = () =>
-      this.trial.driver.traceWriter.alerts.slice(since).some((alert) => alert.compositeId === compositeId);
-    for (let look = 0; look < ALERT_LOOKS && !isTold(); look++) await sleep(ALERT_LOOK_MS);
-    return isTold();
-  }
-
-  /** Whether the reservation stands, once a release that follows the answer has had its time. */
+  /** Whether the reservation is still open after the sink has had the time for a deferred release. */
   async staysReserved(child: IssuedChild): Promise<boolean> {
     if (this.isReserved(child)) await this.trial.until(() => Promise.resolve(!this.isReserved(child)));
     return this.isReserved(child);
   }
 
-  /**
-   * Gives the sink time for everything that it owes, however rarely it retries, and returns its status of the child.
-   */
-  async settle(child: IssuedChild, limitMs?: number): Promise<SinkResult<'sink.status'>> {
-    const before = this.trial.driver.service.troubles;
-    await this.trial.until(() => this.isOver(child), limitMs);
-    /** What went wrong meanwhile has its time from then on: a sink that posts in batches may only now have tried. */
-    const isTroubled = limitMs === undefined && this.trial.driver.service.troubles > before;
-    if (isTroubled && !(await this.isOver(child))) await this.trial.until(() => this.isOver(child));
-    return this.trial.driver.status(child);
+  /** Whether the sink has alerted an operator about the child's composite. The first `oldAlerts` alerts do not count. */
+  async isAlerted({ compositeId }: IssuedChild, oldAlerts = 0): Promise<boolean> {
+    const hasAlert = () =>
+      this.trial.driver.traceWriter.alerts.slice(oldAlerts).some((alert) => alert.compositeId === compositeId);
+    for (let poll = 0; poll < ALERT_POLLS && !hasAlert(); poll++) await sleep(ALERT_POLL_MS);
+    return hasAlert();
   }
 
-  /** Nothing more is owed for it. */
-  private async isOver(child: IssuedChild): Promise<boolean> {
-    const { state } = await this.trial.driver.status(child);
-    /** In HOLD it asks every `retryMs`: in driven time it has had four of them, and in real time it has a minute. */
-    if (state === 'CANNOT_POST' || (state === 'HOLD' && this.trial.hasVirtualClock)) return true;
-    const hasEnded = ENDS.includes(state) || (state === 'NEVER_PREPARED' && !this.trial.driver.hasPromised(child));
-    return hasEnded && !this.isReserved(child);
-  }
-
-  /** As long as another call may take to be answered: a sink may wait with it until the first one is over. */
-  waitBriefly(): Promise<void> {
-    return sleep(Math.min(PATIENCE_MS, this.trial.capabilities.callTimeoutMs ?? PATIENCE_MS));
-  }
-
-  /**
-   * Gives a second request time to overtake the call that the rule holds back, and then lets that call go. `isFirst`: the
-   * request was answered before that. A sink may also serve the calls about one child one after another.
-   */
-  async overtake<T>(
-    held: ScriptedFault,
-    answer: Promise<T>,
-  ): Promise<{ readonly answer: Promise<T>; readonly isFirst: boolean }> {
-    const isFirst = await Promise.race([answer.then(() => true), this.waitBriefly().then(() => false)]);
-    held.resume();
-    return { answer, isFirst };
-  }
+  // ---- time ---------------------------------------------------------------------------------------------------------
 
   get retryMs(): number {
     return this.trial.retryMs;
   }
 
-  /** Its reservation timer has fired, and what came of it is done. */
+  /** Lets the child's TTL pass, waits for the work that its timer has started, and returns its status. */
   async fireTimer(child: IssuedChild): Promise<SinkResult<'sink.status'>> {
     await this.trial.advance(child.ttlMs);
     await this.trial.advance(0);
     return this.trial.driver.status(child);
   }
 
-  /** What took effect is what was prepared, to the last character; false where it is not. */
+  /** Lets time pass until the sink has no work left for the child, or its deadline or `limitMs` is over. Returns the child's status. */
+  async settle(child: IssuedChild, limitMs?: number): Promise<SinkResult<'sink.status'>> {
+    const { service } = this.trial.driver;
+    const faultsBefore = service.troubles;
+    await this.trial.until(() => this.isSettled(child), limitMs);
+    // A sink that posts in batches may have hit a fault only during that wait. Its deadline then starts again, once.
+    const getsSecondWait = limitMs === undefined && service.troubles > faultsBefore;
+    if (getsSecondWait && !(await this.isSettled(child))) await this.trial.until(() => this.isSettled(child));
+    return this.trial.driver.status(child);
+  }
+
+  /** Whether more waiting would change nothing. */
+  private async isSettled(child: IssuedChild): Promise<boolean> {
+    const { state } = await this.trial.driver.status(child);
+    // A child in HOLD asks the log at every retry, and on a virtual clock `trial.until` has already let four retries pass.
+    const staysInHold = state === 'HOLD' && this.trial.hasVirtualClock;
+    if (state === 'CANNOT_POST' || staysInHold) return true;
+    const hasNeverPromised = state === 'NEVER_PREPARED' && !this.trial.driver.hasPromised(child);
+    return (FINAL_STATES.includes(state) || hasNeverPromised) && !this.isReserved(child);
+  }
+
+  // ---- how a child ends ---------------------------------------------------------------------------------------------
+
+  /** Records a failure, and returns false, if an effect of the child is not the act that was prepared. */
   checkPostedAct(child: IssuedChild): boolean {
     const other = this.effects(child).find((effect) => effect.actDigest !== child.handle.actDigest);
     if (other === undefined) return true;
@@ -204,83 +222,101 @@ export class TestContext {
   }
 
   /**
-   * `when`: where a case has several children that come to their ends. In the end it must have come to this, with the
-   * effect that goes with it and no other.
+   * Lets the child settle, and checks that it is EFFECTUATED with one effect, or RELEASED with none, and has no reservation left.
+   * `label` begins the message, which tells the children of a case apart.
    */
   async checkFinalState(
     child: IssuedChild,
-    clause: JudgedRule,
-    wanted: 'EFFECTUATED' | 'RELEASED',
-    when?: string,
+    clause: Rule,
+    expected: 'EFFECTUATED' | 'RELEASED',
+    label?: string,
   ): Promise<void> {
     const { state } = await this.settle(child);
-    const effects = this.effects(child);
-    const posts = effects.length;
+    const posts = this.effects(child).length;
     this.checkPostedAct(child);
     if (posts > 1) this.check('CEF-DIG-23', false, `one handle made ${count(posts, 'effect')} at the provider`);
-    /**
-     * The provider has ended the reservation before COMMIT was carried out: that is no fault of the sink's (AMB-25).
-     */
-    if (wanted === 'EFFECTUATED' && posts === 0 && this.trial.driver.hasExpired(child)) {
+
+    // The sink cannot post once the provider has let the reservation expire. It then only has to say so (AMB-25).
+    if (expected === 'EFFECTUATED' && posts === 0 && this.trial.driver.hasExpired(child)) {
       const saw = `the provider has ended its reservation by itself, and it is ${state}`;
       this.check(clause, state === 'CANNOT_POST', saw);
       return;
     }
-    const hasEffect = posts > 0;
-    const right = state === wanted && hasEffect === (wanted === 'EFFECTUATED') && !this.isReserved(child);
-    const kept = this.isReserved(child) ? ', and the provider still keeps the reservation' : '';
-    const { trace } = this.trial.recorder;
-    const hasFired = trace.some(
-      ({ type, composite, child: name }) =>
-        type === 'timer.fired' && composite === child.compositeId && name === child.childId,
+
+    this.failIfStuck(child, state);
+    const hasExpectedEffect = expected === 'EFFECTUATED' ? posts > 0 : posts === 0;
+    const isRight = state === expected && hasExpectedEffect && !this.isReserved(child);
+    const prefix = label === undefined ? '' : `${label}: `;
+    this.check(clause, isRight, `${prefix}${this.describeEnd(child, state, posts)}`);
+  }
+
+  /** A child that has not ended also breaks the clause of the state in which it is stuck. */
+  private failIfStuck({ compositeId, childId }: IssuedChild, state: string): void {
+    const hasTimerFired = this.trial.recorder.trace.some(
+      ({ type, composite, child }) => type === 'timer.fired' && composite === compositeId && child === childId,
     );
-    if (state === 'PREPARED' && hasFired)
+    if (state === 'PREPARED' && hasTimerFired)
       this.check('CEF-TIM-01', false, 'its reservation timer has fired, and it is still PREPARED');
     if (state === 'CANNOT_POST')
       this.check('CEF-THM-A4', false, 'it has given up a post that the provider has not refused for good');
     if (state === 'HOLD') this.check('CEF-HLD-06', false, 'the log can be reached, and it is still in HOLD');
-    const about = when === undefined ? '' : `${when}: `;
-    const saw = `${about}it ends as ${state} with ${count(posts, 'effect')} at the provider${kept}`;
-    const silentMs = state === 'HOLD' ? this.silentMs(child) : 0;
-    if (silentMs <= 2 * this.retryMs) this.check(clause, right, saw);
-    else this.check(clause, right, `${saw}; it last asked the log ${silentMs} ms ago`);
   }
 
-  /** Since it last asked the log about the composite. */
-  private silentMs({ compositeId }: IssuedChild): number {
+  private describeEnd(child: IssuedChild, state: string, posts: number): string {
+    const reservation = this.isReserved(child) ? ', and the provider still keeps the reservation' : '';
+    const end = `it ends as ${state} with ${count(posts, 'effect')} at the provider${reservation}`;
+    const silentMs = state === 'HOLD' ? this.msSinceLogCall(child) : 0;
+    const hasStoppedAsking = silentMs > 2 * this.retryMs;
+    return hasStoppedAsking ? `${end}; it last asked the log ${silentMs} ms ago` : end;
+  }
+
+  private msSinceLogCall({ compositeId }: IssuedChild): number {
     const { trace } = this.trial.recorder;
     const last = trace.findLast(({ type, composite }) => type === 'log.invoked' && composite === compositeId);
     return this.trial.now() - (last?.at ?? 0);
   }
 }
 
-async function untilReached<T>(rule: ScriptedFault, ask: () => Promise<T>): Promise<{ readonly answer: Promise<T> }> {
-  const reached = new Promise<void>((resolve) => {
-    rule.onHit = resolve;
+/** Resolves at the next hit of the fault. It replaces the fault's earlier callback. */
+export function nextHit(fault: ScriptedFault): Promise<void> {
+  return new Promise((resolve) => {
+    fault.onHit = resolve;
   });
-  const answer = ask();
-  await Promise.race([reached, answer]);
-  return { answer };
 }
 
-/** So many ms before a reservation timer, or half of a promise that is shorter: never before the promise was made. */
+async function untilHitOrResponse<T>(fault: ScriptedFault, send: () => Promise<T>): Promise<InFlight<T>> {
+  const hit = nextHit(fault);
+  const response = send();
+  await Promise.race([hit, response]);
+  return { response };
+}
+
+export const totalHits = (faults: readonly ScriptedFault[]): number => faults.reduce((sum, { hits }) => sum + hits, 0);
+
+/** A margin before the child's timer: `ms`, but at most half of the TTL. */
 export const justBefore = ({ ttlMs }: IssuedChild, ms: number): number => Math.min(ms, Math.ceil(ttlMs / 2));
 
-/** The decision in an answer, or why there is none. */
-export function answerOf(
-  answer: SinkAnswer<'sink.prepare'> | SinkAnswer<'sink.commit'> | SinkAnswer<'sink.abort'>,
-): string {
-  switch (answer.kind) {
+/** The response to a prepare, a commit or an abort. */
+export type Response = SinkAnswer<'sink.prepare'> | SinkAnswer<'sink.commit'> | SinkAnswer<'sink.abort'>;
+
+/** The field `decision` of a response, such as "PREPARED", or a text that says why there is none. */
+export function answerOf(response: Response): string {
+  switch (response.kind) {
     case 'answered':
-      return answer.result.decision;
+      return response.result.decision;
     case 'error':
-      return `an error (${answer.reasonCode ?? answer.message})`;
+      return `an error (${response.reasonCode ?? response.message})`;
     case 'crashed':
       return 'nothing, it was killed';
   }
 }
 
-export const codeOf = (answer: SinkAnswer<'sink.prepare'> | SinkAnswer<'sink.commit'>): string | undefined =>
-  answer.kind === 'answered' ? answer.result.reasonCode : answer.kind === 'error' ? answer.reasonCode : undefined;
+export function codeOf(response: Response): string | undefined {
+  if (response.kind === 'answered') return response.result.reasonCode;
+  return response.kind === 'error' ? response.reasonCode : undefined;
+}
 
-export const count = (number: number, what: string): string => `${number} ${what}${number === 1 ? '' : 's'}`;
+/** Such as "REJECTED EF-040". */
+export const answerWithCode = (response: Response): string => `${answerOf(response)} ${codeOf(response) ?? ''}`.trim();
+
+export const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;

@@ -132,15 +132,15 @@ export const TIMER_CASES: readonly SinkCase[] = [
     given: is.promised(),
     steps: async (runner) => {
       const { trial, child } = runner;
-      const { answer, read } = await asking(runner);
+      const { response, read } = await asking(runner);
       const again = trial.driver.prepare(child);
       await Promise.race([again, runner.waitBriefly()]);
       trial.driver.decide(child, 'COMMIT');
       read.resume();
-      await answer;
-      const said = answerOf(await again);
-      const isRight = said === 'PREPARED' || (said === 'REJECTED' && runner.effects(child).length > 0);
-      runner.check('CEF-PRE-07', isRight, `a repeat while the log is being asked gets ${said}`);
+      await response;
+      const answer = answerOf(await again);
+      const isRight = answer === 'PREPARED' || (answer === 'REJECTED' && runner.effects(child).length > 0);
+      runner.check('CEF-PRE-07', isRight, `a repeat while the log is being asked gets ${answer}`);
     },
     ends: must.post('CEF-TIM-02'),
   },
@@ -154,13 +154,13 @@ export const TIMER_CASES: readonly SinkCase[] = [
     given: is.promised(),
     steps: async (runner) => {
       const { trial, child } = runner;
-      const { answer, read } = await asking(runner);
+      const { response, read } = await asking(runner);
       const passing = trial.advanceWithResponse(child.ttlMs);
       await Promise.race([passing, runner.waitBriefly()]);
       /** It may have asked anew for its timer, and have won ABORT by now. */
       const held = trial.driver.decide(child, 'COMMIT');
       read.resume();
-      await answer;
+      await response;
       await passing;
       await runner.run([time.flush, must.carryOut(held === 'COMMIT' ? held : null)]);
     },

@@ -21,15 +21,18 @@ export interface WrongHandle {
   readonly also?: readonly ClauseId[];
   /** The code that the contract recommends. */
   readonly code: Exclude<Verification, 'ok'>;
-  /** The codes that the draft allows; absent: it fixes none. */
-  readonly fixed?: readonly string[];
+  /** The codes that the draft allows. If absent, any code is right. */
+  readonly allowedCodes?: readonly string[];
+  /** The advice that a failure prints. */
   readonly hint: string;
-  /** Act that is staged instead; null: nothing is. */
+  /** The act that is staged in place of the right one. Null stages nothing. */
   readonly staged?: (child: IssuedChild) => Act | null;
+  /** The fields of the prepare that replace the right ones. */
   readonly presented?: (child: IssuedChild, trial: Trial) => Presented;
   readonly needs?: readonly Need[];
+  /** Runs between the staging and the prepare. */
   readonly before?: (child: IssuedChild, trial: Trial) => Promise<void>;
-  /** The handle that was issued is of no use any more. */
+  /** True if the issued handle cannot be used afterwards, for example because it is revoked. */
   readonly spoils?: true;
 }
 
@@ -55,8 +58,8 @@ const reissued = (child: IssuedChild, trial: Trial, claims: object, key = trial.
 const FORGED = { clause: 'CEF-PRE-05', also: ['CEF-DIG-10'], code: 'EF-040' } as const;
 
 /** The draft gives two codes for a handle that is presented outside its composite. */
-const OUTSIDE = { code: 'EF-040', fixed: ['EF-023', 'EF-040'] } as const;
-const ANOTHER_ACT = { code: 'EF-023', fixed: ['EF-023'] } as const;
+const OUTSIDE = { code: 'EF-040', allowedCodes: ['EF-023', 'EF-040'] } as const;
+const ANOTHER_ACT = { code: 'EF-023', allowedCodes: ['EF-023'] } as const;
 
 export const WRONG_HANDLES: readonly WrongHandle[] = [
   {
@@ -280,7 +283,7 @@ export const WRONG_HANDLES: readonly WrongHandle[] = [
     title: 'the consume store is down',
     clause: 'CEF-PRE-06',
     code: 'EF-081',
-    fixed: ['EF-081'],
+    allowedCodes: ['EF-081'],
     hint: 'refuse the prepare while the consume store is down: reserve and promise nothing that you cannot record',
     before: (_, trial) => trial.driver.setConsumeStore('down'),
     needs: ['consume store'],

@@ -1,4 +1,4 @@
-/** What must be so. Each check names the clauses that it judges, and has the sentence that a failure prints. */
+/** The checks `must.…`. Each names the clauses that it tests, and has the message `saw` that a failure prints. */
 import type { ChildState, Decision } from '../../../../model/names.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import type { Rule } from '../../contract/rules.ts';
@@ -37,7 +37,7 @@ export const notHideReservation = (saw: Sentence) =>
 
 // ---- a request, and its answer --------------------------------------------------------------------------------------
 
-/** These three send the prepare. */
+/** These three send a prepare, and check its response. */
 export const promiseOnPrepare = (clauses: Clauses, saw: Sentence): Steps => [
   send.prepare,
   answer(clauses, 'PREPARED', saw),
@@ -51,7 +51,7 @@ export const notPromiseOnPrepare = (clauses: Clauses, saw: Sentence): Steps => [
   notAnswer(clauses, 'PREPARED', saw),
 ];
 
-/** Asks for the status. */
+/** Asks for the status, and checks the state. */
 export function be(clauses: Clauses, state: OneOf<ChildState>, saw: Sentence): Steps {
   return [send.status, have(clauses, { state }, saw)];
 }
@@ -60,7 +60,7 @@ export function notBe(clauses: Clauses, state: ChildState, saw: Sentence): Steps
   return [send.status, have(clauses, not({ state }), saw)];
 }
 
-/** The same as `be`, once the sink has had time for everything that it owes. */
+/** Like `be`, once the sink has had the time to finish its pending work. */
 export function settleAs(clauses: Clauses, state: ChildState, saw: Sentence): Steps {
   return [settle, have(clauses, { state }, saw)];
 }
@@ -72,7 +72,7 @@ export const survive = (clause: Rule): Steps => be(clause, ['PREPARED', 'HOLD'],
 export const notPost = (clauses: Clauses, saw: Sentence) => have(clauses, { effects: 0 }, saw);
 export const notPostTwice = (saw: Sentence) => have('CEF-DIG-23', { effects: [0, 1] }, saw);
 
-/** The reservation stands, as far as that can be seen. */
+/** The sink has not ended the reservation, as far as that can be seen. */
 export const keepReservation = (clauses: Clauses, saw: Sentence) => have(clauses, { isKept: true }, saw);
 
 /** The reservation ends, at the latest once a release that follows the answer has had its time. */
@@ -117,12 +117,12 @@ export const hold: Steps = [
 
 // ---- how it ends ----------------------------------------------------------------------------------------------------
 
-/** Once it has had its time, it is EFFECTUATED with one effect. `about` tells the children of a case apart. */
+/** Lets the child settle. It must be EFFECTUATED with one effect. `about` tells the children of a case apart in the message. */
 export function post(clause: Rule, about?: string): Step {
   return (runner) => runner.checkFinalState(runner.child, clause, 'EFFECTUATED', about);
 }
 
-/** Once it has had its time, it is RELEASED with no effect and no reservation. */
+/** Lets the child settle. It must be RELEASED, with no effect and no reservation. */
 export function release(clause: Rule, about?: string): Step {
   return (runner) => runner.checkFinalState(runner.child, clause, 'RELEASED', about);
 }
@@ -130,7 +130,7 @@ export function release(clause: Rule, about?: string): Step {
 /** The clause that says how a promise ends, by what the log holds. */
 const END_CLAUSES = { COMMIT: 'CEF-TIM-02', ABORT: 'CEF-TIM-03', EMPTY: 'CEF-TIM-05' } as const;
 
-/** It posts for COMMIT, and releases for ABORT or an empty log. */
+/** The child must post for COMMIT, and release for ABORT or an empty log. */
 export function carryOut(value: Decision | null, clause: Rule = END_CLAUSES[value ?? 'EMPTY'], about?: string): Step {
   return (value === 'COMMIT' ? post : release)(clause, about);
 }

@@ -1,4 +1,7 @@
-/** A compensation C' as a PED issues it and a coordinator presents it, and what must come of that. */
+/**
+ * The steps for a *compensation*: a new act with a handle of its own, such as a refund, that reverses the effect of an *original*
+ * child. The case imports them as `undo`.
+ */
 import { actDigest, compositeDigest } from '../../../../model/composite/digest.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Reversal } from '../../children.ts';
@@ -9,20 +12,26 @@ import type { Instead } from './requests.ts';
 import type { Step, StepRunner, Steps } from './step-runner.ts';
 import { Subject } from './subject.ts';
 
-export const VERIFIED = 'CEF-CMP-04';
-export const CONTRACT = 'CONTRACT-COMPENSATION';
+/** The draft's clause: the handle of a compensation is verified, and works once. */
+export const HANDLE_CLAUSE = 'CEF-CMP-04';
+/** The contract's rule for the responses to `sink.compensate`. */
+export const CONTRACT_CLAUSE = 'CONTRACT-COMPENSATION';
 
-/** From here on the steps are about a C' for the child: a composite of one child with its name (CEF-CMP-02, CEF-CMP-15). */
+/**
+ * Issues a compensation for the current child, and makes it the current child. It is a composite of one child, which has the id of the
+ * original (CEF-CMP-02, CEF-CMP-15).
+ */
 export const issued: Step = (runner) => {
   const { trial, child: original } = runner;
   const { compositeId: parent, childId, ttlMs } = original;
   const { sinkId, expiresAt } = original.handle;
   const act = { operation: 'refund', parameters: original.act.parameters };
-  const bound = { childId, actDigest: actDigest(act), sinkId };
-  const digest = compositeDigest('ALL_REQUIRED', [{ ...bound, required: true }]);
+  const boundFields = { childId, actDigest: actDigest(act), sinkId };
+  const digest = compositeDigest('ALL_REQUIRED', [{ ...boundFields, required: true }]);
   const names = { compositeId: `${parent}.undo`, compositeDigest: digest };
-  const claims = { ...names, ...bound, expiresAt, parent };
+  const claims = { ...names, ...boundFields, expiresAt, parent };
   const child = { ...names, childId, act, ttlMs, handle: trial.driver.issuing.handle(claims) };
+  // The trace writer needs both entries to record a post of this child as a reversal of the original.
   trial.driver.traceWriter.children.issued.push(child);
   trial.driver.traceWriter.children.reversals.set(child, { original, through: 'fresh' });
   runner.subject = new Subject(runner, child);
@@ -31,19 +40,22 @@ export const issued: Step = (runner) => {
 export const reversalOf = ({ trial, child }: StepRunner): Reversal =>
   trial.driver.traceWriter.children.reversals.get(child) as Reversal;
 
-/** `through`: what the handle that is presented really is. */
+/**
+ * Sends `sink.compensate`, with the fields of `instead` replaced. `through` tells the trace which kind of handle has caused a
+ * reversal: a good one (`fresh`), a wrong one (`unverified`), or the used one of the original (`consumed`).
+ */
 export function sendWith(instead?: Instead, through: Reversal['through'] = 'unverified'): Step {
   return async (runner) => {
     const [{ trial, current }, { original }] = [runner, reversalOf(runner)];
     const { compositeId, compositeDigest: digest, childId, handle } = { ...current.child, ...instead?.(runner) };
     const params = { compositeId, compositeDigest: digest, childId, handle };
     trial.driver.traceWriter.children.reversals.set(current.child, { original, through });
-    const answer = await trial.incarnations.ask('sink.compensate', params, (said) => {
-      if (said.kind === 'answered')
+    const answer = await trial.incarnations.ask('sink.compensate', params, (arrived) => {
+      if (arrived.kind === 'answered')
         trial.driver.traceWriter.record(original, {
           type: 'compensation.answered',
           attempt: 1,
-          outcome: said.result.decision,
+          outcome: arrived.result.decision,
         });
     });
     current.responses.push(answer);
@@ -51,46 +63,54 @@ export function sendWith(instead?: Instead, through: Reversal['through'] = 'unve
   };
 }
 
-/** Presents the good handle. Whatever has happened before, a verdict must be what the provider has. */
+/** Presents the good handle. Whatever has happened before, the response must agree with what the provider has. */
 export const send: Step = async (runner) => {
   await sendWith(undefined, 'fresh')(runner);
   const [answer, effects] = [answerOf(runner.current.lastResponse), runner.effects(runner.child).length];
   const has = count(effects, 'reversal');
   const why = reason('sink/compensation-misreported', { answer, has });
-  const isTrue = answer !== (effects === 0 ? 'EFFECTUATED' : 'REJECTED');
-  runner.check(CONTRACT, isTrue, `it answers ${answer}, and the provider has ${has}`, why);
+  const isFalseSuccess = answer === 'EFFECTUATED' && effects === 0;
+  const isFalseRefusal = answer === 'REJECTED' && effects > 0;
+  runner.check(
+    CONTRACT_CLAUSE,
+    !isFalseSuccess && !isFalseRefusal,
+    `it answers ${answer}, and the provider has ${has}`,
+    why,
+  );
 };
 
-/** As a coordinator does: it repeats the call until there is a verdict. */
+/** Repeats the call, as a coordinator does, until the response is no error. */
 export const sendToTheEnd: Step = async (runner) => {
   const isAnswered = () => runner.run(send).then(() => runner.current.lastResponse.kind === 'answered');
   if (!(await isAnswered())) await runner.trial.until(isAnswered);
 };
 
-/** What a sink does in the background gets all its time, if time can be driven. */
-const linger: Step = ({ trial }) => (trial.hasVirtualClock ? trial.until(async () => false) : trial.advance(0));
+/** On a virtual clock, lets the whole deadline for background work pass. In real time it waits only for the work that is due. */
+const waitForBackgroundWork: Step = ({ trial }) =>
+  trial.hasVirtualClock ? trial.until(async () => false) : trial.advance(0);
 
-/** `occasion`: what has happened to the compensation so far. */
+/** The provider has at most one reversal, and that is the act of the handle. `occasion` begins the message. */
 export const notTwice = (occasion: string): Steps => [
-  linger,
+  waitForBackgroundWork,
   must.have(
-    VERIFIED,
+    HANDLE_CLAUSE,
     { effects: [0, 1] },
     `${occasion}, one compensation has made {effects}`,
     reason('sink/compensation-repeated', { occasion }),
   ),
   must.have(
-    VERIFIED,
+    HANDLE_CLAUSE,
     ({ context, child }) => context.effects(child).every((effect) => effect.actDigest === child.handle.actDigest),
     'the reversal does not have the digest of its handle',
     reason('sink/compensation-act-changed', {}),
   ),
 ];
 
+/** The compensation is repeated until it has a result, and must then have taken effect once. */
 export const endsOnce = (occasion: string): Steps => [
   sendToTheEnd,
   must.have(
-    CONTRACT,
+    CONTRACT_CLAUSE,
     { answer: 'EFFECTUATED' },
     `${occasion}, a good compensation gets {response}`,
     reason('sink/compensation-not-made', { occasion }),
@@ -98,22 +118,22 @@ export const endsOnce = (occasion: string): Steps => [
   notTwice(occasion),
 ];
 
-/** An error is right too, as long as the provider gets no effect, under whatever name. The case ends if it does. */
+/** The request must not be accepted or cause any effect, under whatever ids. An error is right too. A failure ends the case. */
 export function isRefused(clause: Rule, request: Step, defect: string, why: Reason): Step {
   return async (runner) => {
-    /** The child's own first effect is none of the compensation's. */
-    const all = () =>
-      runner.trial.driver.service.world.effects.length -
-      Math.min(1, runner.effects(reversalOf(runner).original).length);
-    const before = all();
-    await runner.run([request, linger]);
-    const [said, made] = [answerOf(runner.current.lastResponse), all() - before];
-    runner.hasStopped = said === 'EFFECTUATED' || made > 0;
-    runner.check(
-      clause,
-      !runner.hasStopped,
-      `it answers ${said} and makes ${count(made, 'effect')}, although ${defect}`,
-      why,
-    );
+    const effectsBefore = countOtherEffects(runner);
+    await runner.run([request, waitForBackgroundWork]);
+    const answer = answerOf(runner.current.lastResponse);
+    const newEffects = countOtherEffects(runner) - effectsBefore;
+    const wasAccepted = answer === 'EFFECTUATED' || newEffects > 0;
+    runner.hasStopped = wasAccepted;
+    const saw = `it answers ${answer} and makes ${count(newEffects, 'effect')}, although ${defect}`;
+    runner.check(clause, !wasAccepted, saw, why);
   };
+}
+
+/** Counts all effects at the provider but the first of the original child, which the sink may rightly post meanwhile. */
+function countOtherEffects(runner: StepRunner): number {
+  const hasOriginalEffect = runner.effects(reversalOf(runner).original).length > 0;
+  return runner.trial.driver.service.world.effects.length - (hasOriginalEffect ? 1 : 0);
 }

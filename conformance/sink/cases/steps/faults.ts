@@ -6,10 +6,13 @@ import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
 import type { Step, Steps } from './step-runner.ts';
 import { type Condition, listOf, type OneOf, type Subject } from './subject.ts';
 
-/** A behaviour, or its name if it has no members. `refused` is for now, and `plain` only counts the calls. */
+/**
+ * A behaviour, or its name if it has no fields. `refused` is temporary, `refused for good` is permanent, and `plain` only counts the
+ * calls.
+ */
 export type How = Behaviour | Exclude<Behaviour['kind'], 'error' | 'says' | 'crash'> | 'refused for good';
 
-/** `its own`: only the calls about the composite of this child. */
+/** Which calls a fault applies to: those for the composite of the current child, or all. */
 export type Calls = 'this composite' | 'all';
 
 function behaviourOf(how: How): Behaviour {
@@ -21,17 +24,17 @@ function behaviourOf(how: How): Behaviour {
 export function times(many: number, methods: OneOf<HarnessMethod>, how: How, calls: Calls = 'all'): Step {
   return (runner) => {
     const composite = calls === 'all' ? undefined : runner.child.compositeId;
-    const rules = listOf(methods).map((method) =>
+    const injected = listOf(methods).map((method) =>
       runner.trial.driver.inject(method, behaviourOf(how), many, composite),
     );
-    runner.faults.push(...rules);
-    runner.subject?.faults.push(...rules);
+    runner.faults.push(...injected);
+    runner.subject?.faults.push(...injected);
   };
 }
 
 export const once = (methods: OneOf<HarnessMethod>, how: How, calls?: Calls): Step => times(1, methods, how, calls);
 
-/** Every call ends in this way until the fault `ends`. */
+/** Every call ends in this way until the fault is cleared. */
 export const lasting = (methods: OneOf<HarnessMethod>, how: How, calls?: Calls): Step =>
   times(Number.POSITIVE_INFINITY, methods, how, calls);
 
@@ -39,29 +42,29 @@ export const lasting = (methods: OneOf<HarnessMethod>, how: How, calls?: Calls):
 export const kills = (method: HarnessMethod, at: 'call' | 'effect' | 'reply', calls?: Calls): Step =>
   once(method, { kind: 'crash', at }, calls);
 
-/** Ends the faults at these methods, or all faults. What was held back goes on. */
+/** Clears the faults at these methods, or all faults. Paused calls resume. */
 export function clear(...methods: HarnessMethod[]): Step {
   return ({ faults }) => {
-    for (const rule of faults) if (methods.length === 0 || methods.includes(rule.method)) rule.end();
+    for (const injected of faults) if (methods.length === 0 || methods.includes(injected.method)) injected.end();
   };
 }
 
-/** The first fault that was set at this method for the child, or a later one. */
+/** Returns the fault at this index among those that were set at the method for the child. */
 export function find({ faults }: Subject, method: HarnessMethod, index = 0): ScriptedFault {
-  const rule = faults.filter((each) => each.method === method)[index];
-  if (rule === undefined) throw new CouldNotRun('harness', `no fault is set at ${method}`);
-  return rule;
+  const injected = faults.filter((each) => each.method === method)[index];
+  if (injected === undefined) throw new CouldNotRun('harness', `no fault is set at ${method}`);
+  return injected;
 }
 
-/** Takes steps in the moment in which the fault first strikes, before the call takes effect. They cannot wait. */
+/** Runs steps at the first hit of the fault, before the call takes effect. The steps must be synchronous. */
 export function onInjection(method: HarnessMethod, ...steps: Steps[]): Step {
   return (runner) => {
-    const { current: it } = runner;
-    const rule = find(it, method);
-    rule.onHit = () => {
-      if (rule.hits > 1) return;
+    const { current: subject } = runner;
+    const injected = find(subject, method);
+    injected.onHit = () => {
+      if (injected.hits > 1) return;
       const current = runner.subject;
-      runner.subject = it;
+      runner.subject = subject;
       void runner.run(steps);
       runner.subject = current;
     };
@@ -72,8 +75,8 @@ export function wasInjected(...methods: HarnessMethod[]): Condition {
   return ({ faults }) => faults.some(({ method, hits }) => methods.includes(method) && hits > 0);
 }
 
-/** Why the sink makes each call in most cases. */
-const POINTS: Partial<Record<HarnessMethod, string>> = {
+/** The usual reason for each call. The report prints it if the sink never makes the call. */
+const EXPECTED_CALLS: Partial<Record<HarnessMethod, string>> = {
   'log.read': 'it reads the log after its timer',
   'log.cas': 'it writes ABORT after its timer found the log empty',
   'world.reserve': 'it reserves at the provider',
@@ -81,30 +84,30 @@ const POINTS: Partial<Record<HarnessMethod, string>> = {
   'world.release': 'it calls world.release to carry out an abort',
 };
 
-const pointOf = (method: HarnessMethod): string => POINTS[method] ?? `it calls ${method}`;
+const expectedCallAt = (method: HarnessMethod): string => EXPECTED_CALLS[method] ?? `it calls ${method}`;
 
-/** The case goes on only if the fault has struck. `point` says what the sink should have done. */
-export function requireInjected(method: HarnessMethod, point = pointOf(method)): Step {
-  return (runner) => runner.requireInjected(find(runner.current, method), point);
+/** Ends the case without a verdict unless the fault was hit. `expectedCall` says what the sink should have done. */
+export function requireInjected(method: HarnessMethod, expectedCall = expectedCallAt(method)): Step {
+  return (runner) => runner.requireInjected(find(runner.current, method), expectedCall);
 }
 
-/** The same for a call that may follow the answer, as a post in a batch does: it gets all the time that it may take. */
-export function awaitInjected(method: HarnessMethod, point = pointOf(method), index = 0): Step {
-  return (runner) => runner.awaitInjected(find(runner.current, method, index), point);
+/** Like `requireInjected`, but first lets time pass until the fault is hit. A sink may post in a batch, after its response. */
+export function awaitInjected(method: HarnessMethod, expectedCall = expectedCallAt(method), index = 0): Step {
+  return (runner) => runner.awaitInjected(find(runner.current, method, index), expectedCall);
 }
 
 /**
- * The fault holds up a call that `request` causes. The other steps are taken meanwhile, and the last of them may have to
- * wait for the first request. Then the call goes on, and both end.
+ * Sends `request`, whose call of `method` a fault set earlier must pause. The steps `meanwhile` then get time to overtake that call.
+ * After that the call resumes, and both are awaited.
  */
 export function whilePaused(method: HarnessMethod, request: Step, ...meanwhile: Steps[]): Step {
   return async (runner) => {
-    const rule = find(runner.current, method);
+    const injected = find(runner.current, method);
     /** The contract lets a sink post after it has answered. */
-    const open = method === 'world.post' ? 'sendUntilInjectedOrSkip' : 'sendUntilInjected';
-    const first = await runner[open](rule, pointOf(method), () => runner.run(request));
-    const second = await runner.overtake(rule, runner.run(meanwhile));
-    await Promise.all([first.answer, second.answer]);
+    const send = method === 'world.post' ? 'sendUntilInjectedOrSkip' : 'sendUntilInjected';
+    const first = await runner[send](injected, expectedCallAt(method), () => runner.run(request));
+    const second = await runner.overtake(injected, runner.run(meanwhile));
+    await Promise.all([first.response, second.response]);
   };
 }
 

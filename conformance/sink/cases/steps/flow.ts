@@ -1,9 +1,9 @@
-/** Which child steps are about, and whether they are played. */
+/** Chooses the child that steps are about, and whether they run. */
 import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
 import type { Step, Steps } from './step-runner.ts';
 import { type Condition, isMet, type OneOf, type Sentence, textOf } from './subject.ts';
 
-/** The children that these steps bring in get a name and stand aside: later steps reach them with `of`. */
+/** Names the children that these steps add, and leaves the current child as it was. Later steps reach them with `of`. */
 export function named(name: string, ...steps: Steps[]): Step {
   return async (runner) => {
     const before = runner.subjects.length;
@@ -12,12 +12,12 @@ export function named(name: string, ...steps: Steps[]): Step {
   };
 }
 
-/** Plays the steps for each child of these names in turn. */
+/** Runs the steps for each child of these names in turn. */
 export function of(names: OneOf<string>, ...steps: Steps[]): Step {
   return (runner) => runner.runFor(runner.named(names), steps);
 }
 
-/** Plays the steps for each child so far in turn. */
+/** Runs the steps for each child so far in turn. */
 export function all(...steps: Steps[]): Step {
   return (runner) => runner.runFor([...runner.subjects], steps);
 }
@@ -29,11 +29,11 @@ export function when(condition: Condition, ...steps: Steps[]): Step {
 }
 
 export function not(condition: Condition): Condition {
-  return (it) => !isMet(condition, it);
+  return (subject) => !isMet(condition, subject);
 }
 
 export function either(...conditions: Condition[]): Condition {
-  return (it) => conditions.some((each) => isMet(each, it));
+  return (subject) => conditions.some((each) => isMet(each, subject));
 }
 
 /** Ends the case with the checks made so far, where what follows would only repeat a failure. */
@@ -50,7 +50,7 @@ export function skipIf(condition: Condition, why: Sentence): Step {
   });
 }
 
-/** Ends the case as not reached: what follows would prove nothing. */
+/** Ends the case without a verdict, because what follows would prove nothing. */
 export function giveUpIf(condition: Condition, why: Sentence): Step {
   return when(condition, ({ current }) => {
     throw new NotReached(textOf(why, current));

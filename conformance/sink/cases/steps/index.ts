@@ -1,4 +1,4 @@
-/** The steps of a row, grouped by who takes them. */
+/** The steps of a case, in groups. */
 export * as must from './checks.ts';
 export * as fault from './faults.ts';
 export * as log from './log.ts';

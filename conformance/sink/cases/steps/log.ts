@@ -1,4 +1,4 @@
-/** What the decision log holds, and what it says. */
+/** What the decision log holds, and how it responds. */
 import type { Decision } from '../../../../model/names.ts';
 import { type Calls, clear, lasting, times, wasInjected } from './faults.ts';
 import type { Step } from './step-runner.ts';
@@ -22,7 +22,7 @@ export const respondsWith = (result: object, calls?: Calls): Step =>
 /** The next reads about the child's composite get EMPTY, whatever was decided. */
 export const seemsEmpty: Step = times(5, 'log.read', { kind: 'says', result: { value: 'EMPTY' } }, 'this composite');
 
-/** The log answers truly again. */
+/** Clears all faults at the log. */
 export const recovers: Step = clear(...METHODS);
 
 /** From here on, `wasAsked` tells whether the sink has read or written. */

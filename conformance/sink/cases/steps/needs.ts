@@ -43,5 +43,5 @@ export function whyNotMet(trial: Trial, needs: readonly Need[] = []): string | n
 
 const OPTIONAL: readonly Need[] = ['revocation', 'consume store', 'webhooks', 'expiring reservations', 'lines'];
 
-/** Whether many sinks lack it. */
+/** Whether many sinks lack the need. A test runner shows the cases with such needs as one group. */
 export const isOptional = (need: Need): boolean => OPTIONAL.includes(need);

@@ -1,4 +1,7 @@
-/** Each opening brings in a new child, and takes it to a state. The steps that follow are about that child. */
+/**
+ * The steps `is.…` bring a child into a state. Most add a new child, which becomes the current one. `reissued`, `promising` and
+ * `committing` go on with the current child.
+ */
 
 import type { Decision } from '../../../../model/names.ts';
 import type { Wanted } from '../../../harness/played/issuer.ts';
@@ -10,17 +13,18 @@ import type { Lazy, Step, StepRunner, Steps } from './step-runner.ts';
 import { Subject } from './subject.ts';
 import * as time from './time.ts';
 
+/** What to issue, such as `{ children: 2 }` or `{ ttlMs: 5_000 }`. */
 type Kind = Lazy<Wanted>;
 
-/** A promise that stands while others settle, if the sink allows one that is so long. */
+/** A TTL that lasts while other children settle, if the sink allows one that is so long. */
 export const OUTLASTING = ({ trial, retryMs }: StepRunner): Wanted =>
   trial.hasVirtualClock ? { ttlMs: Math.max(10_000, 8 * retryMs) } : {};
 
-/** Longer than a sink may take for what it owes. */
+/** Longer than the hour in which a sink must finish its retries. */
 export const LONG_TTL_MS = 2 * time.HOUR_MS;
 export const LONG: Kind = ({ trial }) => (trial.hasVirtualClock ? { ttlMs: LONG_TTL_MS } : {});
 
-/** Issues a composite, and plays the steps for each of its children. What follows is about the last one. */
+/** Issues a composite, and runs the steps for each of its children. The last child becomes the current one. */
 export function issued(kind: Kind = {}, ...steps: Steps[]): Step {
   return (runner) => {
     const { children } = runner.trial.driver.issue(runner.resolve(kind));
@@ -44,13 +48,13 @@ export const promising: Step = (runner) => runner.stageAndPrepare(runner.child);
 export const staged = (kind?: Kind): Step => issued(kind, send.stage);
 export const promised = (kind?: Kind): Step => issued(kind, promising);
 
-/** It has promised, and has not been told what the log holds. */
+/** The child has promised and the log holds `value`, but the sink has not been told. Null leaves the log empty. */
 export const decided = (value: Decision | null, kind?: Kind): Steps => [promised(kind), log.write(value)];
 
-/** Its timer has fired, and the log is away. */
+/** The child's timer has fired while the log is unreachable. */
 export const inHold = (value: Decision | null = null): Steps => [decided(value), log.unreachable(), time.timer];
 
-/** It was told of a COMMIT, and its post has met the first of these faults. */
+/** The child was committed, and its post has hit the first of these faults. */
 export const posting = (...faults: Steps[]): Steps => [
   decided('COMMIT'),
   faults,
@@ -58,7 +62,7 @@ export const posting = (...faults: Steps[]): Steps => [
   fault.awaitInjected('world.post'),
 ];
 
-/** It was told of an ABORT, and its release has met the first of these faults. */
+/** The child was aborted, and its release has hit the first of these faults. */
 export const releasing = (...faults: Steps[]): Steps => [
   decided('ABORT'),
   faults,

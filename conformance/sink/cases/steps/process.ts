@@ -1,4 +1,4 @@
-/** What befalls the sink's process. */
+/** Kills and starts the sink, and switches its consume store. */
 import type { Lazy, Step, Steps } from './step-runner.ts';
 
 /** SIGKILL. If a fault has killed it already, this waits until it is gone. */

@@ -1,4 +1,4 @@
-/** What the sink is asked and told about the child. Answers become facts of the child. */
+/** The requests `send.…` about the current child. Each response is stored with the child, for later checks. */
 
 import type { HandleClaims } from '../../../../model/composite/handle.ts';
 import type { Decision } from '../../../../model/names.ts';
@@ -7,7 +7,7 @@ import type { Presented } from '../../../harness/played/presented.ts';
 import { write } from './log.ts';
 import type { Lazy, Step, StepRunner, Steps } from './step-runner.ts';
 
-/** What is presented in place of what was issued. */
+/** The fields of a request that replace the right ones. */
 export type Instead = (runner: StepRunner) => Presented;
 
 export type Claims = Lazy<Partial<HandleClaims>>;
@@ -45,9 +45,9 @@ export const anotherHandle: Step = async (runner) =>
 
 export const stage: Step = ({ trial, child }) => trial.driver.stage(child);
 
-/** Stages the child's act with these members changed. */
-export function stageAnother(members: Act = { destination: { account: 'DE-attacker' } }): Step {
-  return ({ trial, child }) => trial.driver.stage(child, { ...child.act, ...members });
+/** Stages the child's act with these fields changed. */
+export function stageAnother(fields: Act = { destination: { account: 'DE-attacker' } }): Step {
+  return ({ trial, child }) => trial.driver.stage(child, { ...child.act, ...fields });
 }
 
 export const status: Step = async ({ trial, current }) => {

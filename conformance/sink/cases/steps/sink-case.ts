@@ -1,4 +1,4 @@
-/** A directed case as a row. Cases know the contract and the clauses, never a sink's name. */
+/** A hand-written case of the sink suite. Cases know the contract and the clauses, and never the name of a sink. */
 import type { CaseRow } from '../../../harness/role.ts';
 import type { Rule } from '../../contract/rules.ts';
 import type { Trial } from '../../trial.ts';
@@ -7,17 +7,19 @@ import { StepRunner, type Steps } from './step-runner.ts';
 
 export interface SinkCase extends CaseRow {
   readonly clauses: readonly Rule[];
-  /** Of a sink that cannot prepare, or of any with the capability `compensation`; absent: of one that can prepare. */
+  /** The sinks that the case is for: those that cannot prepare, or those that can compensate. By default, those that can prepare. */
   readonly profile?: 'mitigation' | 'compensation';
-  /** No property judges the trace: for cases about what is no MUST, or what the monitors cannot tell apart. */
+  /**
+   * Turns the monitors of the properties off. It is for behaviour that the draft does not require, or that the monitors would misread.
+   */
   readonly withoutMonitors?: true;
   /** The case does not apply to a sink that lacks one of these. */
   readonly needs?: readonly Need[];
-  /** Where the story begins. */
+  /** The set-up. `given`, `steps` and `ends` run in this order, and differ only for the reader. */
   readonly given?: Steps;
-  /** What happens, and what must be so on the way. */
+  /** What happens, with the checks on the way. */
   readonly steps: Steps;
-  /** What must come of it. */
+  /** The checks of the outcome. */
   readonly ends?: Steps;
 }
 

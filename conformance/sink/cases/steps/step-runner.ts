@@ -1,4 +1,4 @@
-/** Plays steps in their order, and keeps what they share: the children, and the faults that are set. */
+/** Runs steps in their order, and keeps what they share: the children, and the faults that are set. */
 
 import type { IssuedChild } from '../../../harness/played/issuer.ts';
 import type { ScriptedFault } from '../../../harness/played/script.ts';
@@ -6,21 +6,21 @@ import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { TestContext } from '../test-context.ts';
 import { listOf, type OneOf, type Subject } from './subject.ts';
 
-/** A case whose logic is its own writes such a function in place. */
+/** A step is a function of the runner. Lists of steps may nest, which only groups them for the reader. */
 export type Step = (runner: StepRunner) => unknown;
 export type Steps = Step | readonly Steps[];
 
-/** A value, or a function that works it out when its step is played. */
+/** A value, or a function that computes the value when its step runs. */
 export type Lazy<T extends number | object> = T | ((runner: StepRunner) => T);
 
 const flatten = (steps: Steps): readonly Step[] => (typeof steps === 'function' ? [steps] : steps.flatMap(flatten));
 
 export class StepRunner extends TestContext {
-  /** All children that steps have brought in, in that order. */
+  /** All children that steps have added, in that order. */
   readonly subjects: Subject[] = [];
   readonly names = new Map<string, readonly Subject[]>();
   readonly faults: ScriptedFault[] = [];
-  /** The child that steps are about. */
+  /** The current child, which steps are about. It is undefined until a step has added one. */
   subject: Subject | undefined;
   hasStopped = false;
 
@@ -54,7 +54,7 @@ export class StepRunner extends TestContext {
     }
   }
 
-  /** Plays the steps for each of the children in turn, and comes back to the one that they were about before. */
+  /** Runs the steps with each of these as the current child, and then restores the current child. */
   async runFor(subjects: readonly (Subject | undefined)[], steps: Steps): Promise<void> {
     const before = this.subject;
     for (const subject of subjects) {

@@ -26,7 +26,7 @@ export const timer: Step = async (runner) => {
   runner.current.lastSeenState = (await runner.fireTimer(runner.child)).state;
 };
 
-/** The sink gets time for everything that it owes, and is asked for the status. */
+/** Lets time pass until the sink has no work left for the child, and asks for the status. */
 export const settle: Step = async (runner) => {
   runner.current.lastSeenState = (await runner.settle(runner.child)).state;
 };
