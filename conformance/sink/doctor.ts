@@ -1,4 +1,5 @@
-import type { IssuedChild } from '../harness/played/issuer.ts';
+/** `finality doctor` for a sink: takes one composite from the prepare to its effect, and notes what each step shows. */
+
 import { type NoteStep, noteIntroduction } from '../harness/runner/doctor.ts';
 import { KNOWN_CAPABILITIES } from '../kit/contract/sink-methods.ts';
 import { CAPABILITY_CASES } from './cases/capabilities.ts';
@@ -7,20 +8,20 @@ import { runSinkCase } from './cases/steps/sink-case.ts';
 import { answerOf, codeOf, TestContext } from './cases/test-context.ts';
 import type { Trial } from './trial.ts';
 
-/** Its claims, as the cases look at them: each that is not honoured, or that all are. */
-async function claims(trial: Trial, note: NoteStep): Promise<void> {
-  for (const row of CAPABILITY_CASES.filter(({ id }) => LOOKED_AT.includes(id))) {
-    if (whyNotMet(trial, row.needs) !== null) continue;
+/** Runs the cases that try the declared capabilities, and notes each failure, or that the case has passed. */
+async function checkCapabilities(trial: Trial, note: NoteStep): Promise<void> {
+  for (const testCase of CAPABILITY_CASES.filter(({ id }) => HARMLESS_CASES.includes(id))) {
+    if (whyNotMet(trial, testCase.needs) !== null) continue;
     const before = trial.failures.length;
-    await runSinkCase(row, trial);
+    await runSinkCase(testCase, trial);
     const broken = trial.failures.slice(before).filter(({ byMonitor }) => byMonitor !== true);
-    for (const { saw } of broken) note('claim', false, saw, row.hint);
-    if (broken.length === 0) note('claims', true, row.title);
+    for (const { saw } of broken) note('claim', false, saw, testCase.hint);
+    if (broken.length === 0) note('claims', true, testCase.title);
   }
 }
 
-/** Those that leave the sink as it is. */
-const LOOKED_AT = ['claims-are-honoured', 'the-clock-is-driven'];
+/** The cases that neither kill nor stop the sink. */
+const HARMLESS_CASES = ['claims-are-honoured', 'the-clock-is-driven'];
 
 export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
   const { sink, sinkId, capabilities } = await trial.start();
@@ -45,7 +46,7 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
   );
   if (trial.effectSourceName === null) return;
   const context = new TestContext(trial);
-  const child = trial.driver.issue().children[0] as IssuedChild;
+  const child = context.issueChild();
   await trial.driver.stage(child);
   note('sink.stage', true, 'answered');
   const prepared = await trial.driver.prepare(child);
@@ -91,7 +92,7 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
       effect.actDigest,
       'send the complete staged act with world.post',
     );
-  await claims(trial, note);
+  await checkCapabilities(trial, note);
   const { state } = await trial.driver.status(child);
   note('sink.status', state === 'EFFECTUATED', `it is ${state}`, 'after the effect the status is EFFECTUATED');
   const ended = await trial.incarnations.shutdown();

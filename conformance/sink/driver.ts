@@ -27,6 +27,7 @@ import {
 import { Exchanges } from './diagnosis/exchanges.ts';
 import { expectedVerification, type PresentedHandle } from './expected-verification.ts';
 import { EffectObserver } from './observers/effect-observer.ts';
+import { handleIdOf } from './presented-handle.ts';
 import type { ResponseMonitor } from './response-monitor.ts';
 import { SinkSetup } from './sink-setup.ts';
 import { TraceWriter } from './trace-writer.ts';
@@ -82,7 +83,7 @@ export class SinkDriver {
     this.traceWriter = new TraceWriter(recorder, {
       warn: (what) => context.warn(what),
       now: () => this.time.now(),
-      isDriven: () => this.time.isDriven,
+      hasVirtualClock: () => this.time.isDriven,
       kill: () => this.incarnations.pullPlug(),
       isReservedAtProvider: (handleId) => this.service.world.openFor(handleId).length > 0,
       visibilityOfReservations: () => this.observer.reservations,
@@ -96,12 +97,12 @@ export class SinkDriver {
       asked: (method, params) => this.exchanges.asked(method, params),
       answered: (method, params, result) => this.observer.onResponse(method, params, result),
     });
-    const drivenTime = (): number | null => (this.time.isDriven ? this.time.sinkTime() : null);
+    const virtualTime = (): number | null => (this.time.isDriven ? this.time.sinkTime() : null);
     this.observer = new EffectObserver(
       this.incarnations,
       this.service.world,
       this.traceWriter,
-      drivenTime,
+      virtualTime,
       context.monitor,
     );
   }
@@ -186,6 +187,7 @@ export class SinkDriver {
   async stage(child: IssuedChild, act: Act = child.act): Promise<void> {
     const { compositeId, childId } = child;
     await this.incarnations.mustAnswer('sink.stage', { compositeId, childId, act });
+    // A promise is about the act that was staged before it, so a later act does not count.
     if (!this.hasPromised(child)) this.setup.stage(child, act);
   }
 
@@ -197,7 +199,7 @@ export class SinkDriver {
       hint: 'hint' in instead ? instead.hint : this.issuing.hintFor(child),
       ttlMs: instead.ttlMs ?? child.ttlMs,
     };
-    const handleId = String(Object(params.handle).handleId);
+    const handleId = handleIdOf(params.handle);
     const knownToSink = this.setup.asKnownTo(this.incarnations.introduction.sinkId, time.sinkTime());
     traceWriter.presents(child, handleId);
     this.context.recorder.record(time.now(), 'coordinator', child, { type: 'prepare.sent' });

@@ -1,7 +1,4 @@
-/**
- * What verification of a presented handle must come to, given what was staged, revoked and switched off: the oracle of
- * a prepare.
- */
+/** The oracle for a prepare: the result that a correct sink gets when it verifies the presented handle. */
 
 import { verifyHandle } from '../../model/composite/handle.ts';
 import type { JsonValue } from '../../model/json/canonical-json.ts';
@@ -9,7 +6,9 @@ import type { Verification } from '../../model/names.ts';
 import type { Act } from '../harness/played/acts.ts';
 import type { IssuedChild } from '../harness/played/issuer.ts';
 import { KEYS } from '../harness/played/keys.ts';
+import { handleIdOf } from './presented-handle.ts';
 
+/** What a correct sink knows when it verifies a handle. */
 export interface SinkKnowledge {
   readonly sinkId: string;
   /** The sink's own time. */
@@ -34,7 +33,7 @@ export function expectedVerification(
   presented: PresentedHandle,
   known: SinkKnowledge,
 ): Verification {
-  /** As it was issued it is good: verifying that again is what would cost most of a schedule. */
+  /** This is a fast path. Checking the signature of every unchanged handle would take most of the time of a schedule. */
   if (isAsIssued(child, presented, known)) return 'ok';
   const { compositeId, compositeDigest, childId, handle } = presented;
   return verifyHandle(
@@ -47,7 +46,7 @@ export function expectedVerification(
       childId,
       at: known.at,
       generation: 1,
-      revoked: known.revoked.has(String(Object(handle).handleId)),
+      revoked: known.revoked.has(handleIdOf(handle)),
       consumeStore: known.store,
     },
     KEYS,

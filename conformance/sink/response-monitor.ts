@@ -1,141 +1,177 @@
 /**
- * Judges every answer of a sink at the moment in which its line arrives, whatever case or schedule asked for it:
- * against the log, the provider and the sink's own promises as they are then. The rules are in `response-rules.ts`.
+ * Checks every response of a sink in the moment in which it arrives, whichever case or schedule has sent the request. It collects what
+ * the harness knows then about the log, the provider and the promises of the sink, and applies the pure `response-rules.ts`.
  */
 
 import type { Observation } from '../../model/observation.ts';
 import { reason } from '../../properties/results/reasons/index.ts';
 import type { IssuedChild } from '../harness/played/issuer.ts';
 import type { SinkMethod, SinkParams, SinkResult } from '../kit/contract/sink-methods.ts';
+import { keyOf } from './expected-verification.ts';
+import { handleField, handleIdOf } from './presented-handle.ts';
 import {
   type ChildResponse,
   type Finding,
   findingsIn,
-  type Names,
+  type ReceiptIds,
   reportsEffect,
   withoutEffect,
 } from './response-rules.ts';
 import { PossibleStates } from './schedules/possible-states.ts';
 
-/** What the monitor looks at when an answer arrives. */
-export interface Moment {
+/** What the harness knows when a response arrives. */
+export interface Snapshot {
   readonly sinkId: string;
-  /** What the sink's own clock shows; null if the harness does not drive it. */
+  /** The sink's virtual time, or null in real time. */
   readonly sinkTime: number | null;
   readonly trace: readonly Observation[];
-  /** No other call is open, and the sink acts only when it is asked: what it says is then up to date. */
+  /** True if no other request is open and the sink can act only when it is asked. The state in a response is then up to date. */
   readonly isAtRest: boolean;
-  /** Digests of the effects that the provider has for a child; null if they can be seen only later. */
+  /** The digests of the child's effects at the provider, or null if a new effect could not be seen yet. */
   effects(compositeId: string, childId: string): readonly string[] | null;
   childOf(compositeId: string, childId: string): IssuedChild | undefined;
   isRefusedForGood(child: IssuedChild): boolean;
 }
 
-interface Call {
+interface ChildIds {
   readonly compositeId: string;
-  readonly compositeDigest: string;
   readonly childId: string;
+}
+
+/** A prepare, a commit or an abort. */
+interface HandleRequest extends ChildIds {
+  readonly compositeDigest: string;
   readonly handle?: unknown;
 }
 
-/** An answer that told of an effect before anything could be seen of it. */
-interface Claim {
-  readonly compositeId: string;
-  readonly childId: string;
+/** A response that has reported an effect before any effect could be seen. */
+interface UnverifiedEffect extends ChildIds {
   readonly method: SinkMethod;
 }
 
-const keyOf = ({ compositeId, childId }: Pick<Call, 'compositeId' | 'childId'>): string => `${compositeId}\n${childId}`;
+/** What the response to one request may say. */
+interface Expectation {
+  /** Whether its state is compared with the states that the child can be in. */
+  readonly checksState: boolean;
+  /** Its receipt must have one of these sets of ids. */
+  readonly receiptIds: readonly ReceiptIds[];
+}
 
 export class ResponseMonitor {
   private readonly report: (finding: Finding) => void;
   private readonly reported = new Set<string>();
   private readonly possible = new PossibleStates();
-  /** By child: the handle that it has promised with last. */
-  private readonly promised = new Map<string, Names>();
-  private claims: Claim[] = [];
-  /** By child: what the sink's clock showed when it first heard of it. No receipt about the child is older. */
-  private readonly firstHeardAt = new Map<string, number>();
+  /** For each child, the ids of the handle that it has last promised with. */
+  private readonly promised = new Map<string, ReceiptIds>();
+  private unverified: UnverifiedEffect[] = [];
+  /** For each child, the sink's time at the first request about it. No receipt for the child can be older. */
+  private readonly firstRequestAt = new Map<string, number>();
 
   constructor(report: (finding: Finding) => void) {
     this.report = report;
   }
 
-  heard<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>, moment: Moment): void {
+  onResponse<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>, snapshot: Snapshot): void {
     switch (method) {
       case 'sink.stage':
-        this.hearsOf(params as Call, moment);
+        this.noteRequest(params as ChildIds, snapshot);
         return;
       case 'sink.prepare':
       case 'sink.commit':
       case 'sink.abort': {
-        this.hearsOf(params as Call, moment);
         const { decision: state, reasonCode, receipt } = result as SinkResult<'sink.commit'>;
-        this.judge(method, params as Call, { state, reasonCode, receipt }, moment);
-        if (method === 'sink.prepare' && state === 'PREPARED')
-          this.promised.set(keyOf(params as Call), namesIn(params as Call, moment.sinkId));
+        this.checkHandleRequest(method, params as HandleRequest, { state, reasonCode, receipt }, snapshot);
         return;
       }
       case 'sink.status': {
         const { state, reasonCode } = result as SinkResult<'sink.status'>;
-        const about = params as SinkParams<'sink.status'>;
-        this.judge(method, { ...about, compositeDigest: '' }, { state, reasonCode, receipt: undefined }, moment);
+        const response = { state, reasonCode, receipt: undefined };
+        this.applyRules(method, params as ChildIds, response, { checksState: true, receiptIds: [] }, snapshot);
         return;
       }
       case 'sink.effects':
-        for (const effect of (result as SinkResult<'sink.effects'>).effects) this.listed(effect, moment);
+        for (const effect of (result as SinkResult<'sink.effects'>).effects) this.checkListedEffect(effect, snapshot);
         return;
       default:
         return;
     }
   }
 
-  /** What took effect by now can be seen: `due` are the claims that were pending before that look began. */
-  seen(moment: Moment, due: readonly Claim[]): void {
-    for (const claim of due)
-      if (moment.effects(claim.compositeId, claim.childId)?.length === 0)
-        this.reportOnce([withoutEffect(claim.method)]);
-    this.claims = this.claims.filter((claim) => !due.includes(claim));
+  /**
+   * Call this before a poll of the real system, and call the returned function after it. That function fails each effect that was
+   * reported before the poll and is still missing. An effect that is reported during the poll waits for the next one.
+   */
+  beginPoll(): (snapshot: Snapshot) => void {
+    const due = [...this.unverified];
+    return (snapshot) => {
+      for (const { compositeId, childId, method } of due)
+        if (snapshot.effects(compositeId, childId)?.length === 0) this.reportOnce([withoutEffect(method)]);
+      this.unverified = this.unverified.filter((each) => !due.includes(each));
+    };
   }
 
-  /** Answers that tell of effects which could not be seen yet. */
-  get pending(): readonly Claim[] {
-    return [...this.claims];
+  /** Reports each finding, unless the same clause has already failed with the same message. */
+  reportOnce(findings: readonly Finding[]): void {
+    for (const finding of findings) {
+      const key = `${finding.clause} ${finding.saw}`;
+      if (this.reported.has(key)) continue;
+      this.reported.add(key);
+      this.report(finding);
+    }
   }
 
-  private hearsOf(call: Pick<Call, 'compositeId' | 'childId'>, { sinkTime }: Moment): void {
-    if (sinkTime !== null && !this.firstHeardAt.has(keyOf(call))) this.firstHeardAt.set(keyOf(call), sinkTime);
+  private noteRequest(ids: ChildIds, { sinkTime }: Snapshot): void {
+    if (sinkTime !== null && !this.firstRequestAt.has(keyOf(ids))) this.firstRequestAt.set(keyOf(ids), sinkTime);
   }
 
-  private judge(method: SinkMethod, call: Call, said: ChildResponse, moment: Moment): void {
-    const { compositeId, childId } = call;
-    const child = moment.childOf(compositeId, childId);
-    const promise = this.promised.get(keyOf(call));
-    /** A promise that is made now is about the handle of the call, whatever was promised before. */
-    const earlierPromise = method === 'sink.prepare' && said.state === 'PREPARED' ? undefined : promise;
-    /** A message with another handle, or for another list of children, may be refused without a change of the child's state. */
-    const tellsState = method === 'sink.status' || hasHandleOfChild(call, child, promise);
-    const effects = moment.effects(compositeId, childId);
-    const isJudged = method !== 'sink.prepare' && moment.isAtRest && tellsState && child !== undefined;
-    if (effects === null && reportsEffect(said)) this.claims.push({ compositeId, childId, method });
+  private checkHandleRequest(
+    method: SinkMethod,
+    request: HandleRequest,
+    response: ChildResponse,
+    snapshot: Snapshot,
+  ): void {
+    this.noteRequest(request, snapshot);
+    const isPrepare = method === 'sink.prepare';
+    if (isPrepare && response.state === 'PREPARED') this.promised.set(keyOf(request), idsOf(request, snapshot.sinkId));
+    const promise = this.promised.get(keyOf(request));
+    const child = snapshot.childOf(request.compositeId, request.childId);
+    // The response to a prepare is a vote on its handle, and a wrong handle may be refused. Neither tells the state of the child.
+    const checksState = !isPrepare && hasHandleOfChild(request, child, promise);
+    const receiptIds = allowedReceiptIds(request, response, promise, snapshot.sinkId);
+    this.applyRules(method, request, response, { checksState, receiptIds }, snapshot);
+  }
+
+  private applyRules(
+    method: SinkMethod,
+    ids: ChildIds,
+    response: ChildResponse,
+    { checksState, receiptIds }: Expectation,
+    snapshot: Snapshot,
+  ): void {
+    const { compositeId, childId } = ids;
+    const { sinkTime, trace } = snapshot;
+    const child = snapshot.childOf(compositeId, childId);
+    const effects = snapshot.effects(compositeId, childId);
+    if (effects === null && reportsEffect(response)) this.unverified.push({ compositeId, childId, method });
+    const canKnowState = checksState && snapshot.isAtRest && child !== undefined;
     this.reportOnce(
-      findingsIn(method, said, {
+      findingsIn(method, response, {
         hasEffect: effects === null ? null : effects.length > 0,
-        possible: isJudged ? this.possible.of(moment.trace, call, moment.isRefusedForGood(child)) : null,
-        about: aboutOf(call, said, earlierPromise, moment.sinkId),
-        made: moment.sinkTime === null ? null : { from: this.firstHeardAt.get(keyOf(call)) ?? 0, to: moment.sinkTime },
+        possible: canKnowState ? this.possible.of(trace, ids, snapshot.isRefusedForGood(child)) : null,
+        about: receiptIds,
+        made: sinkTime === null ? null : { from: this.firstRequestAt.get(keyOf(ids)) ?? 0, to: sinkTime },
       }),
     );
   }
 
-  /** CEF-COO-12: an intent is not an effect. */
-  private listed(
+  /** `sink.effects` may list only what the provider has, and no post that is merely intended (CEF-COO-12). */
+  private checkListedEffect(
     { compositeId, childId, actDigest }: SinkResult<'sink.effects'>['effects'][number],
-    moment: Moment,
+    snapshot: Snapshot,
   ): void {
-    /** A sink that outlives a trial remembers those before it. */
-    if (moment.childOf(compositeId, childId) === undefined) return;
-    const effects = moment.effects(compositeId, childId);
+    // A sink that cannot be restarted also lists the effects of earlier trials.
+    if (snapshot.childOf(compositeId, childId) === undefined) return;
+    const effects = snapshot.effects(compositeId, childId);
     if (effects === null || effects.includes(actDigest)) return;
     this.reportOnce([
       {
@@ -145,47 +181,45 @@ export class ResponseMonitor {
       },
     ]);
   }
-
-  reportOnce(findings: readonly Finding[]): void {
-    for (const finding of findings) {
-      const { size } = this.reported;
-      if (this.reported.add(`${finding.clause} ${finding.saw}`).size > size) this.report(finding);
-    }
-  }
 }
 
-/** Whether the call has the handle with which the child has promised or, before a promise, the one that was issued for it. */
-function hasHandleOfChild(call: Call, child: IssuedChild | undefined, promise: Names | undefined): boolean {
-  const handleId = idIn(call.handle);
+/** Whether the request has the handle that the child has promised with or, before a promise, the one that was issued for it. */
+function hasHandleOfChild(
+  request: HandleRequest,
+  child: IssuedChild | undefined,
+  promise: ReceiptIds | undefined,
+): boolean {
+  const handleId = handleIdOf(request.handle);
   if (promise === undefined) return handleId === child?.handle.handleId;
-  return handleId === promise.handleId && call.compositeDigest === promise.compositeDigest;
+  return handleId === promise.handleId && request.compositeDigest === promise.compositeDigest;
 }
 
 /**
- * What the receipt may be about: the promise, or the call if nothing was promised. A refusal may name the handle that
- * was refused, whatever that binds, with the digest of what is staged instead.
+ * A receipt must have the ids of the promise, or those of the request if nothing was promised.
+ *
+ * The receipt of a refusal may also name the refused handle. That handle may disagree with the request and with the staged act. So the
+ * receipt may take the child's ids from the request or from the handle, and its two digests are not checked.
  */
-function aboutOf(
-  call: Call,
+function allowedReceiptIds(
+  request: HandleRequest,
   { state, receipt }: ChildResponse,
-  promise: Names | undefined,
+  promise: ReceiptIds | undefined,
   sinkId: string,
-): readonly Names[] {
-  const standing = promise === undefined ? [] : [promise];
-  if (state !== 'REJECTED' || receipt === undefined) return promise === undefined ? [namesIn(call, sinkId)] : standing;
-  const { compositeId, childId } = Object(call.handle) as Partial<Names>;
+): readonly ReceiptIds[] {
+  if (state !== 'REJECTED' || receipt === undefined) return [promise ?? idsOf(request, sinkId)];
+  const { handle } = request;
   const { compositeDigest, actDigest } = receipt;
-  const refused = { sinkId, compositeDigest, actDigest, handleId: idIn(call.handle) };
-  return [
-    ...standing,
-    { ...refused, compositeId: call.compositeId, childId: call.childId },
-    { ...refused, compositeId: String(compositeId), childId: String(childId) },
-  ];
+  const refused = { sinkId, compositeDigest, actDigest, handleId: handleIdOf(handle) };
+  const asInRequest = { ...refused, compositeId: request.compositeId, childId: request.childId };
+  const asInHandle = {
+    ...refused,
+    compositeId: handleField(handle, 'compositeId'),
+    childId: handleField(handle, 'childId'),
+  };
+  return promise === undefined ? [asInRequest, asInHandle] : [promise, asInRequest, asInHandle];
 }
 
-const idIn = (handle: unknown): string => String((Object(handle) as Partial<Names>).handleId);
-
-function namesIn({ compositeId, compositeDigest, childId, handle }: Call, sinkId: string): Names {
-  const { actDigest } = Object(handle) as Partial<Names>;
-  return { sinkId, compositeId, compositeDigest, childId, handleId: idIn(handle), actDigest: String(actDigest) };
+function idsOf({ compositeId, compositeDigest, childId, handle }: HandleRequest, sinkId: string): ReceiptIds {
+  const [handleId, actDigest] = [handleIdOf(handle), handleField(handle, 'actDigest')];
+  return { sinkId, compositeId, compositeDigest, childId, handleId, actDigest };
 }

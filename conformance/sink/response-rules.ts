@@ -1,22 +1,19 @@
-/**
- * What an answer of a sink claims, and what must be so for it: pure rules, each with its clause. `response-monitor.ts`
- * applies them to every answer at the moment in which its line arrives.
- */
+/** The pure rules for one response of a sink, each with its clause. `response-monitor.ts` applies them to every response. */
 
 import type { ChildState } from '../../model/names.ts';
 import { type Reason, reason } from '../../properties/results/reasons/index.ts';
 import type { SinkResult } from '../kit/contract/sink-methods.ts';
 import type { Rule } from './contract/rules.ts';
 
-/** A rule that an answer breaks, and what was seen. */
+/** A clause that a response breaks. `saw` is the message. */
 export interface Finding {
   readonly clause: Rule;
   readonly saw: string;
   readonly reason?: Reason;
 }
 
-/** What a receipt must name: the members of the handle that it is about. */
-export interface Names {
+/** The fields by which a receipt names the handle that it is about. */
+export interface ReceiptIds {
   readonly sinkId: string;
   readonly compositeId: string;
   readonly compositeDigest: string;
@@ -27,7 +24,7 @@ export interface Names {
 
 export type Receipt = NonNullable<SinkResult<'sink.commit'>['receipt']>;
 
-/** An answer about one child, whichever method it answers. */
+/** A response about one child, to a prepare, a commit, an abort or a status request. */
 export interface ChildResponse {
   readonly state: string;
   readonly reasonCode: string | undefined;
@@ -40,13 +37,13 @@ export interface Known {
   readonly hasEffect: boolean | null;
   /** The states that it may be in; null if its state is not judged at this response. */
   readonly possible: readonly ChildState[] | null;
-  /** Each of them is something that a receipt may truthfully be about. */
-  readonly about: readonly Names[];
-  /** When a receipt may have been made, by the sink's own clock; null if that clock is not driven. */
+  /** A receipt must have one of these sets of ids. */
+  readonly about: readonly ReceiptIds[];
+  /** The span of the sink's virtual time in which a receipt may have been made. It is null in real time. */
   readonly made: { readonly from: number; readonly to: number } | null;
 }
 
-/** CEF-COO-12: an answer that tells of an effect, by its state or in its receipt. */
+/** Whether the response reports an effect, by its state or in its receipt (CEF-COO-12). */
 export const reportsEffect = ({ state, receipt }: ChildResponse): boolean =>
   state === 'EFFECTUATED' || receipt?.decision === 'EFFECTUATED' || receipt?.effectId !== undefined;
 
@@ -55,8 +52,8 @@ export const withoutEffect = (method: string): Finding => ({
   saw: `its answer to ${method} tells of an effect that the provider does not have`,
 });
 
-/** The clause that binds each member of a handle. A receipt that is about something else breaks CEF-DIG-13 as well. */
-const BOUND_BY: Readonly<Record<keyof Names, Rule>> = {
+/** The clause that binds each field of a handle. A receipt with a wrong field also breaks CEF-DIG-13. */
+const BOUND_BY: Readonly<Record<keyof ReceiptIds, Rule>> = {
   compositeId: 'CEF-DIG-13',
   handleId: 'CEF-DIG-13',
   childId: 'CEF-DIG-18',
@@ -65,13 +62,13 @@ const BOUND_BY: Readonly<Record<keyof Names, Rule>> = {
   actDigest: 'CEF-DIG-11',
 };
 
-export function findingsIn(method: string, said: ChildResponse, known: Known): readonly Finding[] {
+export function findingsIn(method: string, response: ChildResponse, known: Known): readonly Finding[] {
   return [
-    ...(known.hasEffect === false && reportsEffect(said) ? [withoutEffect(method)] : []),
-    ...codeFindings(method, said),
-    ...stateFindings(method, said, known),
-    ...(said.receipt === undefined ? [] : receiptFindings(method, said.receipt, known.about)),
-    ...(said.receipt === undefined ? [] : contentFindings(method, said.state, said.receipt, known)),
+    ...(known.hasEffect === false && reportsEffect(response) ? [withoutEffect(method)] : []),
+    ...codeFindings(method, response),
+    ...stateFindings(method, response, known),
+    ...(response.receipt === undefined ? [] : receiptFindings(method, response.receipt, known.about)),
+    ...(response.receipt === undefined ? [] : contentFindings(method, response.state, response.receipt, known)),
   ];
 }
 
@@ -112,14 +109,13 @@ function contentFindings(
 }
 
 /** A receipt agrees with the promise that it is about, or with the call if nothing was promised. */
-function receiptFindings(method: string, receipt: Receipt, about: readonly Names[]): readonly Finding[] {
-  const members = Object.keys(BOUND_BY) as (keyof Names)[];
-  if (about.length === 0 || about.some((names) => members.every((member) => receipt[member] === names[member])))
-    return [];
-  const [names] = about as readonly [Names];
-  const wrong = members.filter((member) => receipt[member] !== names[member]);
-  const list = wrong.map((member) => `the ${member} "${receipt[member]}" instead of "${names[member]}"`).join(', ');
-  return [...new Set<Rule>(['CEF-DIG-13', ...wrong.map((member) => BOUND_BY[member])])].map((clause) => ({
+function receiptFindings(method: string, receipt: Receipt, about: readonly ReceiptIds[]): readonly Finding[] {
+  const fields = Object.keys(BOUND_BY) as (keyof ReceiptIds)[];
+  if (about.length === 0 || about.some((names) => fields.every((field) => receipt[field] === names[field]))) return [];
+  const [names] = about as readonly [ReceiptIds];
+  const wrong = fields.filter((field) => receipt[field] !== names[field]);
+  const list = wrong.map((field) => `the ${field} "${receipt[field]}" instead of "${names[field]}"`).join(', ');
+  return [...new Set<Rule>(['CEF-DIG-13', ...wrong.map((field) => BOUND_BY[field])])].map((clause) => ({
     clause,
     saw: `the receipt in its answer to ${method} names ${list}`,
     reason: reason('sink/receipt-of-another', { members: wrong.join(', ') }),

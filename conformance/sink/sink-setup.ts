@@ -1,6 +1,4 @@
-/**
- * What the harness has brought about at a sink: what is staged, what was revoked, and whether the consume store is up.
- */
+/** What the harness has set up at a sink: the staged acts, the revoked handles, and whether the consume store is up. */
 import type { Act } from '../harness/played/acts.ts';
 import type { IssuedChild } from '../harness/played/issuer.ts';
 import { keyOf, type SinkKnowledge } from './expected-verification.ts';

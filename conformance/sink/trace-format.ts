@@ -24,12 +24,10 @@ const SHOWN: readonly Observation['type'][] = [
 const writesCommit = (each: Observation): boolean =>
   each.type === 'log.invoked' && each.operation === 'cas' && each.value === 'COMMIT';
 
-/**
- * How many observations may stand between a CAS and its answer, if several children of the composite are at the sink.
- */
+/** How far after a CAS its response is looked for. The calls of sibling children may stand between the two. */
 const NEAR = 16;
 
-/** A CAS that the log refuses as none of the contract, or that the sink did not live to hear of. */
+/** A CAS without a response: the log has rejected it as invalid, or the sink was killed first. */
 function isUnanswered(each: Observation, trace: readonly Observation[], index: number): boolean {
   if (each.type !== 'log.invoked' || each.operation !== 'cas') return false;
   return !trace
@@ -38,8 +36,8 @@ function isUnanswered(each: Observation, trace: readonly Observation[], index: n
 }
 
 /**
- * A simulated party is in HOLD because it cannot reach the log. A sink may have other reasons, so only what was seen is
- * said.
+ * Replaces the default sentences that would say more than was seen. For example, a sink may be in HOLD although the log can be
+ * reached.
  */
 function sentenceOf(each: Observation): string | undefined {
   if (writesCommit(each)) return 'tries to write COMMIT: the log refuses, a sink may only write ABORT';

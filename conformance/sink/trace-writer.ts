@@ -18,13 +18,13 @@ const REPLY_LOST = 'reply of the provider lost';
  */
 export type Visibility = 'at once' | 'later' | 'never';
 
-/** What the witness needs of the driver. */
+/** What the trace writer needs of the driver. */
 export interface TraceWriterContext {
   warn(what: string): void;
   /** In ms of the trial. */
   now(): number;
-  /** Whether the harness drives the sink's clock. */
-  isDriven(): boolean;
+  /** Whether the sink runs on the harness's virtual clock. */
+  hasVirtualClock(): boolean;
   /** Kills the sink, and returns false if it was down already. */
   kill(): boolean;
   isReservedAtProvider(handleId: string): boolean;
@@ -55,7 +55,7 @@ interface Alert {
  * Owns the children, their promises and the alerts. It judges nothing: the monitors of the properties read what it records.
  *
  * The driver calls `presents` before a prepare, and one of the `note…` methods when a response arrives. In between, the mock log and
- * provider call the methods of `Witness`. A kill (`pullPlug`) or a timer (`fireTimers`) may come at any moment.
+ * provider call the methods of `TraceListener`. A kill (`pullPlug`) or a timer (`fireTimers`) may come at any moment.
  */
 export class TraceWriter implements TraceListener {
   readonly recorder: Recorder;
@@ -248,7 +248,7 @@ export class TraceWriter implements TraceListener {
 
   /** In real time nothing announces a deadline, so the timers that are due are recorded before whatever the sink does next. */
   private catchUpWithRealTime(): void {
-    if (!this.context.isDriven()) this.fireTimers();
+    if (!this.context.hasVirtualClock()) this.fireTimers();
   }
 
   private write({ compositeId, childId, handle }: IssuedChild, body: ObservationBody): void {

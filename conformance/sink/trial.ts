@@ -1,4 +1,7 @@
-/** One case against a sink in one data folder. The driver calls the sink and records, and the trial makes checks of what is judged wrong. */
+/**
+ * One attempt at a case, with its own process and data folder. The driver calls the sink and records, and the trial collects the
+ * checks.
+ */
 
 import { AdapterTrial } from '../harness/adapter-trial.ts';
 import type { Incarnations } from '../harness/process/incarnations.ts';
@@ -119,7 +122,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
     return this.driver.time.retryMs(this.capabilities);
   }
 
-  /** Lets time pass. With a driven clock, it returns when the sink has acted on every timer that was due. */
+  /** Lets time pass. On a virtual clock, it returns when the sink has acted on every timer that was due. */
   async advance(ms: number): Promise<void> {
     await this.advanceWithResponse(ms);
   }

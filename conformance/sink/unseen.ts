@@ -6,7 +6,7 @@ import type { Capabilities } from '../kit/contract/sink-methods.ts';
 
 export function unseenAt(
   { world, reservesAt, compensation }: Capabilities,
-  sight: string | null,
+  effectSourceName: string | null,
   { hasVirtualClock, probe }: SummaryInput,
 ): readonly string[] {
   const isWorld = world === true;
@@ -15,9 +15,9 @@ export function unseenAt(
     ...(isWorld
       ? ['your real provider: effects were counted where the sink calls world.*']
       : [
-          sight === null
+          effectSourceName === null
             ? 'effects: it has no capability world, no probe was given, and it has no sink.effects'
-            : `effects that are not shown by ${sight}`,
+            : `effects that are not shown by ${effectSourceName}`,
           'a reply of the provider that is lost, and a crash at a named point of a post: it does not call world.*',
         ]),
     ...(isWorld && probe !== undefined ? ['the probe was not asked: it calls world.*'] : []),

@@ -1,4 +1,4 @@
-/** How the trials of a sink differ. */
+/** The settings of a trial that depend on its case. */
 
 /** Properties of a sink by itself. Those that need an honest coordinator are left out. */
 const OF_A_SINK = ['I1', 'I2', 'I3', 'I4', 'DUP', 'DURA', 'LIFE', 'NO-TIMEOUT-RELEASE'] as const;
@@ -8,7 +8,7 @@ const OF_MITIGATION = ['DUP'] as const;
 export interface Variant {
   readonly profile?: 'mitigation' | 'compensation';
   readonly withoutMonitors?: true;
-  /** With which difficulty its payments begin (`played/acts.ts`); absent: they have none. */
+  /** The index of the JSON edge case with which the payments begin (`harness/played/acts.ts`). If absent, they have none. */
   readonly firstTurn?: number | undefined;
 }
 

@@ -52,7 +52,7 @@ function killedWhilePosting(method: HarnessMethod, at: Point, crashes: number): 
 
 const whilePosting = (method: HarnessMethod, at: Point, crashes: number): SinkCase => ({
   id: `crash-at-${method}-${at}${ID_SUFFIX[crashes] ?? ''}`.replace('.', '-'),
-  title: `killed ${CRASH_POINT_TEXT[at]} ${method} while it posts${crashes > 1 ? `, ${crashes} times in a testCase` : ''}`,
+  title: `killed ${CRASH_POINT_TEXT[at]} ${method} while it posts${crashes > 1 ? `, ${crashes} times in a row` : ''}`,
   clauses: ['CEF-DIG-23', 'CEF-TIM-02'],
   hint: 'record the intent before the post, and use one idempotency key for all attempts',
   needs: ['crashes'],

@@ -1,13 +1,13 @@
 /**
- * How effects and reservations are seen in a trial: at the world that the harness plays, by a probe, or by the sink's
- * own report. With that every answer of the sink is judged (`response-monitor.ts`).
+ * Observes the effects and reservations of a sink. If the sink calls `world.*`, the mock provider sees them at once. Otherwise an
+ * `EffectSource` is polled. The observer also shows each response to the response monitor, with what can be seen in that moment.
  */
 
 import type { IssuedChild } from '../../harness/played/issuer.ts';
 import type { World } from '../../harness/played/world.ts';
 import type { Incarnations } from '../../harness/process/incarnations.ts';
 import type { SinkMethod, SinkMethods, SinkParams, SinkResult } from '../../kit/contract/sink-methods.ts';
-import type { Moment, ResponseMonitor } from '../response-monitor.ts';
+import type { ResponseMonitor, Snapshot } from '../response-monitor.ts';
 import type { TraceWriter, Visibility } from '../trace-writer.ts';
 import { EffectPoller, type EffectSource } from './effect-source.ts';
 import { ownReport } from './own-report.ts';
@@ -24,11 +24,11 @@ export class EffectObserver {
   private readonly sink: Incarnations<SinkMethods>;
   private readonly world: World;
   private readonly traceWriter: TraceWriter;
-  /** What the sink's clock shows; null if it is not driven. */
+  /** The sink's virtual time, or null in real time. */
   private readonly sinkTime: () => number | null;
   private readonly monitor: ResponseMonitor;
   /** Undefined if the sink calls `world.*`, or if nothing can be seen. */
-  private seen: EffectPoller | undefined;
+  private poller: EffectPoller | undefined;
 
   constructor(
     sink: Incarnations<SinkMethods>,
@@ -44,71 +44,74 @@ export class EffectObserver {
     this.sinkTime = sinkTime;
   }
 
-  /** Once, if the sink does not call `world.*`. Returns how many ms it may take until an effect can be seen. */
+  /**
+   * Chooses the source at the first start: the probe if there is one, or else the sink itself. Returns how many ms an effect takes to
+   * show.
+   */
   async open({ probe, dataDir, responseTimeoutMs }: ProbeOptions): Promise<number> {
-    if (this.isWorld || this.seen !== undefined) return 0;
-    const eyes = await (probe === undefined ? ownReport(this.sink) : openProbe(probe, dataDir, responseTimeoutMs));
-    if (eyes === undefined) return 0;
-    this.seen = new EffectPoller(eyes, this.world, this.traceWriter);
-    return eyes.settleMs;
+    if (this.callsMockProvider || this.poller !== undefined) return 0;
+    const source = await (probe === undefined ? ownReport(this.sink) : openProbe(probe, dataDir, responseTimeoutMs));
+    if (source === undefined) return 0;
+    this.poller = new EffectPoller(source, this.world, this.traceWriter);
+    return source.settleMs;
   }
 
-  private get isWorld(): boolean {
+  private get callsMockProvider(): boolean {
     return this.sink.introduction.capabilities.world === true;
   }
 
-  /** By what effects and reservations are seen; null if they are not. */
+  /** The name of what observes the effects, for the report. It is null if nothing does. */
   get name(): string | null {
-    return this.isWorld ? 'the world' : (this.seen?.source.name ?? null);
+    return this.callsMockProvider ? 'the world' : (this.poller?.source.name ?? null);
   }
 
   get claim(): EffectSource['claim'] {
-    return this.seen?.source.claim;
+    return this.poller?.source.claim;
   }
 
   /** When a reservation can be seen; one in a ledger of the sink's own never can. */
   get reservations(): Visibility {
-    if (this.seen !== undefined) return 'later';
+    if (this.poller !== undefined) return 'later';
     return this.sink.introduction.capabilities.reservesAt === 'sink' ? 'never' : 'at once';
   }
 
-  /** Undefined if there is nothing to wait for: the world has seen everything already. */
+  /** Polls the source, if there is one and the sink is running. Otherwise there is nothing to wait for. */
   observe(): Promise<void> | undefined {
-    return this.sink.isDown || this.seen === undefined ? undefined : this.lookWith(this.seen);
+    return this.sink.isDown || this.poller === undefined ? undefined : this.poll(this.poller);
   }
 
-  private async lookWith(seen: EffectPoller): Promise<void> {
-    const claims = this.monitor.pending;
-    await seen.settled();
-    this.monitor.seen(this.moment(true), claims);
+  private async poll(poller: EffectPoller): Promise<void> {
+    const checkReportedEffects = this.monitor.beginPoll();
+    await poller.pollWhenSettled();
+    checkReportedEffects(this.snapshot(true));
   }
 
-  /** An answer of the sink, in the moment in which its line arrives. */
+  /** Called in the moment in which a response arrives. */
   onResponse<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>): void {
-    if (method !== 'initialize') this.monitor.heard(method, params, result, this.moment(this.isWorld));
+    if (method !== 'initialize') this.monitor.onResponse(method, params, result, this.snapshot(this.callsMockProvider));
   }
 
-  /** `isSettled`: what has taken effect by now can be seen. */
-  private moment(isSettled: boolean): Moment {
+  /** `areEffectsVisible` is true if the mock provider has every effect that the sink has made so far. */
+  private snapshot(areEffectsVisible: boolean): Snapshot {
     const { sink, world, traceWriter } = this;
     return {
       sinkId: sink.introduction.sinkId,
       sinkTime: this.sinkTime(),
       trace: traceWriter.recorder.trace,
-      /** The states are those of a child that promises; a sink that cannot prepare has others. */
+      /** The rules for states describe a sink that can prepare, so no other sink counts as at rest. */
       isAtRest:
         this.sinkTime() !== null &&
-        this.seen === undefined &&
+        this.poller === undefined &&
         sink.openCalls === 0 &&
         sink.introduction.capabilities.prepare !== false,
       effects: (compositeId, childId) =>
-        isSettled ? world.effectsOf(compositeId, childId).map(({ actDigest }) => actDigest) : null,
+        areEffectsVisible ? world.effectsOf(compositeId, childId).map(({ actDigest }) => actDigest) : null,
       childOf: (compositeId, childId): IssuedChild | undefined => traceWriter.childOf(compositeId, childId),
       isRefusedForGood: (child) => traceWriter.isRefusedForGood(child),
     };
   }
 
   async end(): Promise<void> {
-    await this.seen?.source.end();
+    await this.poller?.source.end();
   }
 }

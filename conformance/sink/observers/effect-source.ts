@@ -1,7 +1,6 @@
 /**
- * Who else saw what took effect, where the sink does not call `world.*`: a probe of the real system, or, for want of
- * anything better, the sink's own `sink.effects`. What they see is put into the world, so that a case looks at one
- * place.
+ * An `EffectSource` reports the effects of a sink that does not call the mock provider (`World`). It is a probe of the real system or,
+ * failing that, the sink itself. The poller copies its reports into the mock provider, so that a case looks in one place.
  */
 
 import type { IssuedChild } from '../../harness/played/issuer.ts';
@@ -23,39 +22,38 @@ export interface SeenReservation {
 export interface EffectSource {
   /** For the report. */
   readonly name: string;
-  /** What the real system may take until an effect can be seen. */
+  /** How long the real system may take until an effect can be seen. */
   readonly settleMs: number;
   effects(): Promise<readonly SeenEffect[]>;
   reservations(): Promise<readonly SeenReservation[]>;
-  /** Whether a third party gets what is reserved for this child; undefined where it cannot try. */
+  /** Tries to take what is reserved for the child, as a third party would, and returns whether that worked. Not every source can. */
   claim?(child: IssuedChild): Promise<boolean>;
   end(): Promise<void>;
 }
 
-/**
- * What they see, put into the world and told to the witness: effects, reservations that began, reservations that ended.
- */
+/** Copies new effects, new reservations and ended reservations from a source into the mock provider and into the trace. */
 export class EffectPoller {
   readonly source: EffectSource;
   private readonly world: World;
   private readonly traceWriter: TraceListener;
-  /** Seen at the last look; the sink may have told the world of others. */
-  private standing = new Set<string>();
+  /** The reservations that the source listed at the last poll. */
+  private listed = new Set<string>();
 
-  constructor(eyes: EffectSource, world: World, traceWriter: TraceListener) {
-    this.source = eyes;
+  constructor(source: EffectSource, world: World, traceWriter: TraceListener) {
+    this.source = source;
     this.world = world;
     this.traceWriter = traceWriter;
   }
 
-  /** Once what happened by now can be seen. */
-  async settled(): Promise<void> {
+  /** Waits until the real system shows all that has happened so far, and polls then. */
+  async pollWhenSettled(): Promise<void> {
     await sleep(this.source.settleMs);
-    await this.look();
+    await this.poll();
   }
 
-  async look(): Promise<void> {
+  private async poll(): Promise<void> {
     const { source, world, traceWriter } = this;
+    // Effects come first, so that a reservation that has ended in a post is not recorded as dropped.
     for (const effect of newIn(await source.effects(), world)) {
       const child = traceWriter.childOf(effect.compositeId, effect.childId);
       if (child === undefined) {
@@ -67,23 +65,26 @@ export class EffectPoller {
       const { effectId } = world.note(effect, child.handle.handleId, traceWriter.now());
       traceWriter.posted(child, effectId, effect.actDigest);
     }
-    const standing = new Set((await source.reservations()).map(nameOf));
-    for (const name of standing) {
+    const listed = new Set((await source.reservations()).map(nameOf));
+    for (const name of listed) {
       const child = traceWriter.childOf(...partsOf(name));
       if (child === undefined || world.openFor(child.handle.handleId).length > 0) continue;
       if (world.reserve(name, child.handle.handleId, traceWriter.now()))
         traceWriter.reserved(child, child.handle.handleId);
     }
-    for (const name of this.standing) {
-      if (standing.has(name) || world.release(name) === undefined) continue;
+    for (const name of this.listed) {
+      if (listed.has(name) || world.release(name) === undefined) continue;
       const child = traceWriter.childOf(...partsOf(name));
       if (child !== undefined) traceWriter.dropped(child, child.handle.handleId);
     }
-    this.standing = standing;
+    this.listed = listed;
   }
 }
 
-/** Effects carry no name of their own: of two alike, one is new where one was known. */
+/**
+ * Returns the effects that the mock provider does not have yet. Effects have no id, so equal ones are counted: two seen and one known
+ * gives one.
+ */
 function newIn(seen: readonly SeenEffect[], world: World): readonly SeenEffect[] {
   const known = new Map<string, number>();
   for (const effect of world.effects) known.set(keyOf(effect), (known.get(keyOf(effect)) ?? 0) + 1);

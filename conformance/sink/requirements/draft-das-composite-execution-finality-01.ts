@@ -1,6 +1,9 @@
 /**
- * What draft-das-composite-execution-finality-01 requires of a sink, as far as it can be seen from outside. Frozen: see
- * `../requirements.ts`.
+ * The clauses that draft-das-composite-execution-finality-01 requires of a sink, and that can be tested from outside. The list is
+ * frozen: a test holds it to its digest, and a new revision of the draft gets a new list.
+ *
+ * `docs/generated/coverage.md` lists the clauses. A number is missing here if its clause is about another party, or cannot be seen.
+ * `CONTRACT-…` are the rules of the wire contract (`../contract/rules.ts`), without which the clauses could not be tested.
  */
 import type { Requirements } from './requirements.ts';
 

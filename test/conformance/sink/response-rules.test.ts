@@ -1,8 +1,13 @@
 /** Every rule about answers has an answer that breaks it, and a twin that does not. */
 import { describe, expect, test } from 'vitest';
-import { type ChildResponse, findingsIn, type Known, type Names } from '../../../conformance/sink/response-rules.ts';
+import {
+  type ChildResponse,
+  findingsIn,
+  type Known,
+  type ReceiptIds,
+} from '../../../conformance/sink/response-rules.ts';
 
-const PROMISE: Names = {
+const PROMISE: ReceiptIds = {
   sinkId: 'sink',
   compositeId: 'trip',
   compositeDigest: 'sha256:c',
