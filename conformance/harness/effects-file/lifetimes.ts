@@ -1,11 +1,14 @@
-/** How long a provider keeps a key, a hold and a payment page, under a clock. In ms. */
-import { HOUR, MINUTE, msOf } from './lengths.ts';
+/**
+ * How long a provider keeps an idempotency key, a hold and a payment page, and how long the harness may therefore delay a program.
+ * Such spans pass only on the virtual clock. The file's `clock`, such as `7d`, says how much time a test may let pass. All are in ms.
+ */
+import { HOUR, MINUTE, msOf, SECOND } from './lengths.ts';
 import type { PresetName } from './schema.ts';
 import type { Service, Spec } from './spec.ts';
 
 type Lifetimes = NonNullable<Service['expires']>;
 
-const USUAL: Readonly<Record<PresetName, Lifetimes>> = {
+const DEFAULT_LIFETIMES: Readonly<Record<PresetName, Lifetimes>> = {
   stripe: { key: '24h', hold: '7d', page: '24h' },
   paypal: { key: '6h', hold: '29d' },
   adyen: { key: '7d', hold: '28d', page: '1h' },
@@ -13,7 +16,7 @@ const USUAL: Readonly<Record<PresetName, Lifetimes>> = {
 };
 
 export function lifetimeOf({ preset, expires }: Service, what: keyof Lifetimes): number {
-  const length = expires?.[what] ?? (preset && USUAL[preset][what]);
+  const length = expires?.[what] ?? (preset && DEFAULT_LIFETIMES[preset][what]);
   return length === undefined ? Infinity : msOf(length);
 }
 
@@ -23,21 +26,32 @@ export const keyLifetimeAt = (service: Service, path: string): number =>
     ? msOf(service.expires?.key ?? '45d')
     : lifetimeOf(service, 'key');
 
-/** For so long a client may repeat a request. The program's own keys are taken to last a day. */
-export const retryWindowOf = ({ services }: Spec): number =>
-  Math.floor((23 / 24) * Math.min(24 * HOUR, ...services.map((service) => lifetimeOf(service, 'key'))));
+/** A retry must arrive well before its key expires. Of a day, this share leaves an hour to spare. */
+const SAFE_SHARE_OF_LIFETIME = 23 / 24;
+/** The file does not say how long the program keeps its own idempotency keys. */
+const ASSUMED_KEY_LIFETIME_MS = 24 * HOUR;
 
-/** A request that is open will be repeated, so keys outlast a wait in it, unless the file asks what happens if they do not. */
-export const longestDowntimeOf = (spec: Spec): number =>
-  Math.min(
-    msOf(spec.clock ?? '1s'),
-    spec.services.some(({ expires }) => expires?.key) ? Infinity : retryWindowOf(spec),
-  );
+/** Returns for how long a client may retry a request: a little less than the shortest lifetime of any key. */
+export function retryWindowOf({ services }: Spec): number {
+  const lifetimes = services.map((service) => lifetimeOf(service, 'key'));
+  return Math.floor(SAFE_SHARE_OF_LIFETIME * Math.min(ASSUMED_KEY_LIFETIME_MS, ...lifetimes));
+}
 
-/** It outlasts a timeout of five minutes. A backoff that has grown for so long still ends within the horizon. */
-const DEFAULT_WAIT_MS = 6 * MINUTE;
+/**
+ * Returns for how long the harness may keep the program down: at most the file's `clock`, or a second without one. An interrupted
+ * request is retried afterwards, so the downtime also stays within the retry window, unless the file tests `expires.key`.
+ */
+export function longestDowntimeOf(spec: Spec): number {
+  const availableMs = spec.clock === undefined ? SECOND : msOf(spec.clock);
+  const testsKeyExpiry = spec.services.some(({ expires }) => expires?.key);
+  return testsKeyExpiry ? availableMs : Math.min(availableMs, retryWindowOf(spec));
+}
 
+/** This delay outlasts a timeout of five minutes. A backoff that has grown for so long still ends within the run's last ten minutes. */
+const DEFAULT_MESSAGE_DELAY_MS = 6 * MINUTE;
+
+/** Returns for how long the harness may delay one message. The file can set that as `limits.holdMs`. */
 export const longestMessageDelayOf = (spec: Spec): number =>
   spec.clock === undefined
-    ? (spec.limits.holdMs ?? DEFAULT_WAIT_MS)
+    ? (spec.limits.holdMs ?? DEFAULT_MESSAGE_DELAY_MS)
     : Math.min(longestDowntimeOf(spec), spec.limits.holdMs ?? Infinity);

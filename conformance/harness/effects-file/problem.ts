@@ -1,2 +1,2 @@
-/** Reports a problem of an effects file at a path, if it `isSo`. */
-export type Problem = (isSo: boolean, path: readonly PropertyKey[], reason: string, remedy: string) => void;
+/** Reports a problem at a path of the effects file if `isWrong` is true, and otherwise does nothing. */
+export type Problem = (isWrong: boolean, path: readonly PropertyKey[], reason: string, remedy: string) => void;

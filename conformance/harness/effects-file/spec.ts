@@ -1,4 +1,8 @@
-/** An effects file with its defaults and presets filled in: what the rest of the role works with. */
+/**
+ * A `Spec` is an effects file with its defaults and presets filled in. All other code works with that. The README has an example file.
+ *
+ * The types here extend the `Written…` types, which are the file as the user writes it. Their schemas describe each inherited field.
+ */
 
 import type { LineOf } from '../../../model/files/document.ts';
 import type { FaultName } from '../../harness/search/faults.ts';
@@ -17,48 +21,59 @@ export const VERBS = [...WRITING_VERBS, 'list', 'read'] as const;
 export type WritingVerb = (typeof WRITING_VERBS)[number];
 export type Verb = (typeof VERBS)[number];
 
+/** Whether the request creates a resource: `do` applies it at once, and `prepare` puts it on hold. */
 export const isCreating = (verb: Verb | null): boolean => verb === 'do' || verb === 'prepare';
+/** `abort` releases a hold, and `undo` reverts what was applied. */
 export const isReverting = (verb: Verb | null): boolean => verb === 'abort' || verb === 'undo';
 export const isRead = (verb: Verb | null): boolean => verb === 'read' || verb === 'list';
 
-/** A sign of `outcome` that was likely meant as an exit code. Three digits are likely an HTTP status that is printed. */
+/** Whether a matcher under `outcome` is a text such as "1", which was likely meant as an exit code. "402" is likely a printed HTTP status. */
 export const isQuotedCode = (sign: string | number): boolean => typeof sign === 'string' && /^\d\d?$/.test(sign);
 
 /** The method of a route that is an MCP tool; its path is the tool's name. */
 export const TOOL = 'tool';
 
-/** A webhook in version 2. In version 1 it is a route like any other, as of an API that keeps a log of events. */
+/** Matches a path such as `/stripe/events`. From version 2 on, such a path is taken for a webhook's. */
 export const EVENTS_PATH = /^[^:]*\bevents?$/i;
 
+/** One request or query, such as `commit: POST /payments/:id/capture`. For a command or SQL, `method` and `path` may be empty. */
 export interface Route extends WrittenRoute, WrittenList, Pick<WrittenStep, 'keep'> {
   readonly verb: Verb;
   readonly method: string;
   readonly path: string;
-  /** The user's own service, or the database, that gets it. By default that is the first one. */
+  /** The user's own service, or the database, that gets the request; by default the first one. (An effect's `at` names a provider.) */
   readonly at?: string | undefined;
 }
 
+/**
+ * A name with its routes. Under `effects`, this is a side effect that the harness counts, such as a payment. Steps, actions, books and
+ * invariants have the same form, so that the same code can send their requests.
+ */
 export interface Effect extends Omit<WrittenEffect, Verb> {
   readonly name: string;
   readonly routes: readonly Route[];
-  /** Where the file has it, if not under `effects`. Such an effect has one route. */
+  /** Only of a step, action, book or invariant: its path in the file, such as `['actions', 'buy']`. Each of those has at most one route. */
   readonly place?: readonly (string | number)[];
 }
 
-/** A request that is named in version 2. The client sends it like the `do` of an effect. */
+/** A request to the program that is tested under faults. Its one route has the verb `do`. */
 export interface Action extends Effect, Pick<WrittenAction, 'atMost' | 'retry' | 'unpaid'> {
-  /** Its `amount`. That of an effect is the name of a field. */
+  /** The money that the action must move. The file calls this `amount`, but the inherited `amount` is the name of a field. */
   readonly sum?: number | undefined;
+  /** The actions that must be done before this one. */
   readonly after: readonly string[];
+  /** The effects that this action must not change. */
   readonly leaves?: readonly string[];
-  /** The state that each effect has once the action is done. */
+  /** The state that each effect has once the action is done. `stands` means applied, and `gone` means reverted. */
   readonly claims: ReadonlyMap<string, 'held' | 'stands' | 'gone'>;
 }
 
+/** A request under `given`, which prepares a test. */
 export type Step = Effect & Pick<WrittenStep, 'once' | 'before'>;
 /** One query of a sum. */
 export type Term = Effect & Pick<WrittenTerm, 'value' | 'once'>;
 
+/** A query under `always`, whose result must show no violation. */
 export interface Invariant extends Effect, Pick<WrittenInvariant, 'unchangedAfter' | 'eventually'> {
   /** Only of a sum, which has no route of its own. */
   readonly terms?: readonly Term[] | undefined;
@@ -70,6 +85,7 @@ export interface Service extends Omit<WrittenService, 'webhook'>, Pick<WrittenMo
   readonly effects: readonly Effect[];
 }
 
+/** The defaults of the file's `limits`. `schema.ts` describes each. */
 export const LIMITS = {
   runMs: 30_000,
   restarts: 3,
@@ -100,13 +116,14 @@ export interface OwnService extends Pick<ServerSpec, 'ready' | 'headers'> {
   readonly cwd?: string | undefined;
   /** Only if the file gives its number. */
   readonly port?: number | undefined;
-  /** Beside `port` and `name`. */
+  /** The other ports on which it listens. */
   readonly ports?: readonly number[];
+  /** The other host names under which it is reached. */
   readonly aliases?: readonly string[];
   readonly replicas: number;
   /** For how long it promises to keep a reservation. */
   readonly expires?: WrittenOwnService['expires'];
-  /** Otherwise it stands for another machine, which no kill or power cut hits. */
+  /** If false, the service represents another party's machine, which no kill or power cut hits. */
   readonly hasFaults: boolean;
   /** The suite for hooks may kill this service, which the hooks call. */
   readonly kills?: true;
@@ -129,8 +146,8 @@ type Completed = 'services' | 'effects' | 'limits' | 'given' | 'actions' | 'book
 
 export interface Spec extends Omit<CoreFile, Completed> {
   /**
-   * The file is of version 3. Each instance then has a host of its own, calls between services pass the harness, and a fault point is
-   * named by its edge. Older files keep the names that their saved failures have.
+   * True for version 3. Each process then has a host of its own, calls between services pass the harness, and a fault's place is
+   * named by the caller and the callee. Older files keep the names that their saved failures have.
    */
   readonly isSystem: boolean;
   /** The first is the one that the client drives, unless a request says otherwise. */
@@ -141,13 +158,15 @@ export interface Spec extends Omit<CoreFile, Completed> {
   readonly run: string | undefined;
   /** `finality learn` is still trying the file out, so a missing effect is likely a wrong guess. */
   readonly isDraft?: true;
-  /** Each fault that is not left out was asked for by its name. */
+  /** True if the user has chosen the faults by name. The command then adds all other faults to `without`. */
   readonly isSelected?: boolean;
-  /** The faults that `--only` leaves out, and the file does not. */
+  /** The faults that are in `without` only because of `--only`, and not because the file lists them. */
   readonly unselected?: readonly string[];
+  /** Whether the program is a script (`run`), an HTTP server (`serve`) or an MCP server (`mcp`). */
   readonly kind: SubjectKind;
-  /** The ports and sockets, and those of the ports that get no faults. */
+  /** The ports and sockets of this machine to which the program may connect. */
   readonly allow?: readonly (number | string)[] | undefined;
+  /** Those of the allowed ports that get no faults. */
   readonly exemptPorts: readonly number[];
   /** The program, if the harness sends it requests. */
   readonly server: ServerSpec | undefined;
@@ -155,15 +174,15 @@ export interface Spec extends Omit<CoreFile, Completed> {
   readonly effects: readonly Effect[];
   readonly given: readonly Step[];
   readonly actions: readonly Action[];
-  /** Each has only a `list`, and so has an invariant. */
+  /** The queries that count an effect in the program's own records. A book's one route has the verb `list`, as an invariant's has. */
   readonly books: readonly Effect[];
   readonly always: readonly Invariant[];
   readonly limits: Readonly<typeof LIMITS & { holdMs?: number }>;
-  /** The line of a member, by its JSON pointer. Absent if the file was not read from text. */
+  /** The line of a field, by its JSON pointer. Absent if the file was not read from text. */
   readonly lineOf?: LineOf | undefined;
-  /** The file as written. Once its client has been watched, it has that one's requests. */
+  /** The file as written. If it names a `client` script, the requests that this script was seen to send are added later. */
   readonly written: EffectsFile | SystemFile;
-  /** What was left out of those requests. */
+  /** Notes on what was left out of the client script's requests. */
   readonly clientNotes?: readonly string[];
 }
 
@@ -177,7 +196,7 @@ export const hasRedis = ({ installed }: Spec): boolean => installed.some(({ kind
 export const hasWorker = ({ ownServices, installed }: Spec): boolean =>
   ownServices.some(({ kind }) => kind === 'worker') || installed.some(isBroker);
 
-/** In version 3, a server that accepts a job owes it also without a separate worker. */
+/** Whether the program may finish a request's work after its response. In version 3 any server may, also without a worker. */
 export const mayHaveJobs = (spec: Spec): boolean => spec.isSystem || hasWorker(spec);
 
 /** The names of a service's instances in a system. */
@@ -198,17 +217,17 @@ export function serverAt(name: string | undefined, spec: Spec): ServerSpec {
 export const isRefusedLater = ({ name }: Effect, { isSystem, actions }: Spec): boolean =>
   isSystem && actions.some((action) => action.name === name && action.atMost === 0);
 
-/** The file names something by which a run could fail. */
+/** Whether the file names something by which a run could fail. */
 export const hasCheck = ({ effects, books, always, actions }: Spec): boolean =>
   effects.length + books.length + always.length > 0 || actions.some(({ atMost }) => atMost !== undefined);
 
 export const hasReplicas = ({ ownServices }: Spec): boolean => ownServices.some(({ replicas }) => replicas > 1);
 
-/** The ports at which the program's connections get faults. */
+/** Returns the ports at which the program's connections get faults. That needs a program that `isContained` in a network of its own. */
 export const faultedPortsOf = ({ allow = [], exemptPorts }: Spec, isContained: boolean): readonly number[] =>
   allow.filter((each) => typeof each === 'number').filter((port) => isContained && !exemptPorts.includes(port));
 
-/** The placeholders that no kept value may replace. */
+/** The placeholders that the harness fills in itself. A route's `keep`, which names values of its response, cannot use these names. */
 export const BUILT_IN = ['order', 'schedule', 'key', 'dir', 'here', 'port'];
 
 /** For `{env.NAME}`: only a variable that the file sets or passes on. */
@@ -217,10 +236,10 @@ export const variableOf = ({ env = {}, passEnv }: Spec, name: string): string | 
 
 export const routeOf = ({ routes }: Effect, verb: Verb): Route | undefined => routes.find((each) => each.verb === verb);
 
-/** A sum has one for each term. */
+/** Returns the queries of an invariant. A sum has one for each term. */
 export const queriesOf = (record: Invariant): readonly Effect[] => record.terms ?? [record];
 
-/** The effects of version 2, which are requests or queries of the harness. */
+/** Returns the steps, actions, books and queries of invariants. */
 export const flowPartsOf = ({ given, actions, books, always }: Spec): readonly Effect[] => [
   ...given,
   ...actions,
@@ -231,12 +250,12 @@ export const flowPartsOf = ({ given, actions, books, always }: Spec): readonly E
 export const keptNamesOf = (spec: Spec): readonly string[] =>
   flowPartsOf(spec).flatMap(({ routes }) => routes.flatMap(({ keep = {} }) => Object.keys(keep)));
 
-/** A list that the harness reads without asking the program. */
+/** Whether the route is a command or SQL, which the harness runs without asking the program. */
 export const isLocal = ({ run, sql }: Route): boolean => (run ?? sql) !== undefined;
 
 export const routeText = ({ method, path }: Pick<Route, 'method' | 'path'>): string => `${method} ${path}`;
 
-/** Those of the faults that neither the file nor the effect leaves out. */
+/** Returns the faults that neither the file nor the effect lists under `without`. */
 export const allowed = <Name extends FaultName>(faults: readonly Name[], spec: Spec, effect?: Effect): Name[] =>
   faults.filter((fault) => spec.without?.includes(fault) !== true && effect?.without?.includes(fault) !== true);
 
@@ -268,6 +287,6 @@ export function formOf({ actions, server }: Spec): Form {
   return server === undefined ? 'script' : 'resource';
 }
 
-/** Whether the request contains the id that the first response has given. In a GraphQL query, `{id}` only selects a field. */
+/** Whether the request contains the id from the response to the creating request. In a GraphQL query, `{id}` only selects a field. */
 export const needsId = (route: Route): boolean =>
   route.graphql === undefined && /\{id\}|:id\b/.test(JSON.stringify(route));

@@ -195,13 +195,13 @@ export function systemSchemaFor(file: unknown): z.ZodType<SystemFile> {
     if (isInstalled(written)) return installedService;
     return isOwn(written) || looksOwn(written) ? ownService : mock;
   };
-  const shape = Object.fromEntries(services.map(([each, written]) => [each, sortOf(Object(written))]));
+  const shape = Object.fromEntries(services.map(([each, written]) => [each, sortOf(isObject(written) ? written : {})]));
   return systemFileSchema.extend({ services: z.strictObject(shape) });
 }
 
-/** It has a field that only the user's own services have, as one has for which `finality learn` knew no command. */
+/** Whether the service has a field that only the user's own services have. `finality learn` may write such a service without `run`. */
 export const looksOwn = (written: object): boolean =>
   ['cwd', 'ports', 'aliases', 'replicas', 'faults', 'ready'].some((field) => field in written) ||
-  isObject(Object(written).env);
+  ('env' in written && isObject(written.env));
 
 export const systemJsonSchema = (): object => z.toJSONSchema(systemFileSchema, { io: 'input' });

@@ -12,7 +12,10 @@ import type { Money } from './money.ts';
 /** A part of a path, or an argument of a command, has no name. */
 export type Field = readonly [name: string, value: string];
 
-/** The parties that every run may have. The others are the services, the database and Redis, by their names. */
+/**
+ * The parties that every run may have. Providers and stores go by their names.
+ * A request of the client or a webhook always goes `to` PROGRAM. With several services, its `receiver` says which one has got it.
+ */
 export const PROGRAM = 'program';
 export const CLIENT = 'client';
 export const CLOCK = 'clock';
@@ -137,15 +140,33 @@ interface Recorded {
 /**
  * A request of the client, a webhook, or a call or statement of the program. It is recorded when the harness lets it through.
  * The fields that are not `readonly` are filled in as it is carried out and gets its response.
+ *
+ * There are five sorts of call. Each has the fields of `CallBase`, and those of its own interface:
+ *
+ * | Sort                                    | Told by              | Its fields                                              |
+ * | --------------------------------------- | -------------------- | ------------------------------------------------------- |
+ * | a request or webhook to the program     | `to === PROGRAM`     | `ProgramRequestFields`                                  |
+ * | a statement to a database or Redis      | `isStatement`        | `StatementFields`; for Redis also some `MessageFields`  |
+ * | a message between the user's services   | `sort`               | `MessageFields`                                         |
+ * | bytes at a port of an unknown protocol  | `exchange`           | `PortFields`                                            |
+ * | a call to a provider                    | none of these        | `ProviderCallFields`                                    |
  */
-export interface CallEvent extends Recorded {
+export interface CallEvent
+  extends CallBase,
+    ProviderCallFields,
+    StatementFields,
+    MessageFields,
+    PortFields,
+    ProgramRequestFields {}
+
+interface CallBase extends Recorded {
   readonly type: 'call';
   /** An instance of one of the user's services, the client, or a provider that sends a webhook. */
   readonly from: string;
   readonly to: string;
   /** Only in a system: the instance that has got it, if it goes to one of the user's services. */
   receiver?: string | undefined;
-  /** Only of the program's own calls: the place of its fault points. */
+  /** Only of the program's own calls: the name that all calls of this kind share, by which a fault is scheduled for one of them. */
   readonly place?: string;
   /** The method and path, or the text of a statement without its values. */
   readonly label: string;
@@ -178,8 +199,9 @@ export interface CallEvent extends Recorded {
   reply: string;
   /** The body of the response. A report shows it only if it is untrue, or was likely not understood. */
   text?: string;
+}
 
-  // Only of calls to a provider:
+interface ProviderCallFields {
   /** The response is the one that was stored under the key. */
   isReplay: boolean;
   failure?: Failure | undefined;
@@ -187,20 +209,23 @@ export interface CallEvent extends Recorded {
   caveat?: 'undecided' | 'stale' | undefined;
   /** It only prepares a page, on which the customer pays after the program's response. */
   readonly isPage?: boolean;
+}
 
-  // Only of statements to the database or to Redis:
+interface StatementFields {
   readonly isStatement?: true;
   readonly access?: Access;
   /** The literals of its SQL that name a state, such as `'paid'`. Its label has `?` in their place. */
   readonly states?: string | undefined;
   /** Set once the server has responded. */
   response?: StatementResponse;
-  /** Its process sends it also while it has no work: to poll, to wait for one, or as a heartbeat. It gets no fault. */
+  /** Its process sends it also while it has no work: to poll, to wait for a job, or as a heartbeat. Such a statement gets no fault. */
   readonly isRoutine?: boolean;
   /** It has found a lock taken. The lock `lasts` if it never expires, and `lapses` if the harness then lets it expire. */
   lock?: 'lasts' | 'lapses';
+}
 
-  // Only between the services of a system. A delivery is `from` its consumer, which has asked for it, `to` the broker:
+/** A broker's delivery is recorded `from` its consumer, which has asked for it, `to` the broker. */
+interface MessageFields {
   readonly sort?: MessageSort;
   /** What it says beyond its label, also of a command to Redis. It may hold secrets, so a report has only `shownValues`. */
   readonly fields?: readonly Field[] | undefined;
@@ -209,12 +234,14 @@ export interface CallEvent extends Recorded {
 
   /** Of an acknowledgement: some queue of its broker has a route for dead letters. */
   readonly hasDeadLetterRoute?: boolean;
+}
 
-  // Only at a port of an unknown protocol:
+interface PortFields {
   /** What the bytes have to do with the order. */
   readonly exchange?: ExchangeKind;
+}
 
-  // Only of requests and webhooks to the program:
+interface ProgramRequestFields {
   /** What differs from the usual request of its order. */
   readonly variation?: 'key' | 'payload' | undefined;
   /** Of a webhook, such as `payment_intent.succeeded`. */
@@ -224,16 +251,16 @@ export interface CallEvent extends Recorded {
   status?: number;
   /** Like `reply`, without an id or a body. */
   briefReply?: string;
-  /** The id that a successful first request has returned. */
+  /** The id that a successful `do` or `prepare` has returned. */
   id?: string | undefined;
   /**
-   * Set if only the status says that the response is a success. It has an entry for each part of the response: the key is a
-   * digest of that part, and the value is a response matcher that fits it.
+   * Set if the effects file has no matcher for this response, so that only its status says that it is a success. A report uses this to
+   * suggest a matcher. It has an entry for each part of the response: the key is a digest of that part, and the value a matcher for it.
    */
   shape?: Readonly<Record<string, object>>;
-  /** The body and the Location of a response that is done or pending. No report has it. */
+  /** What the customer is shown: the body and the Location of a response that is done or pending. Reports never print it. */
   shown?: string;
-  /** What the body of an error mentions. */
+  /** Set if the body of an error mentions an idempotency key or a signature, which the request has likely lacked. */
   demands?: 'key' | 'signature' | undefined;
   /** A report must show this response. */
   readonly isQuoted?: boolean;

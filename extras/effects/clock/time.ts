@@ -7,7 +7,7 @@
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
-import { FEW_STOPS, type Grain, JUMPS, msOf, STOPS } from '../../../conformance/harness/effects-file/lengths.ts';
+import { type Grain, msOf } from '../../../conformance/harness/effects-file/lengths.ts';
 import {
   longestDowntimeOf,
   longestMessageDelayOf,
@@ -22,6 +22,7 @@ import { isProviderWrite, parsePoint, withCompanion } from '../history/points.ts
 import type { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
 import { jobsOf, type ScheduledJob, type Watched, watchJob } from './jobs.ts';
+import { FEW_STOPS, JUMPS, STOPS } from './jump-lengths.ts';
 import type { Scheduled, Scheduler, Waiter } from './scheduler.ts';
 import type { Wait as SchedulerWait, Stretch } from './stretch.ts';
 

@@ -4,9 +4,10 @@
  */
 
 import { DEFAULT_HORIZON_MS } from '../../../conformance/harness/effects-file/horizon.ts';
-import { JUMPS, lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
+import { lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { remark } from '../../../properties/results/remarks/index.ts';
+import { JUMPS } from '../clock/jump-lengths.ts';
 import type { Run } from './run.ts';
 
 type Play = (schedule: FaultSchedule) => Promise<Run | undefined>;

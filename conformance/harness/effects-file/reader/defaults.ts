@@ -1,7 +1,6 @@
 /** Fills in what an effects file leaves to defaults and presets. */
 
 import { PRESETS, presetAt } from '../../mocks/presets/index.ts';
-import { flowsOf } from '../flows.ts';
 import type { EffectsFile, PresetName, WrittenEffect } from '../schema.ts';
 import {
   type CoreFile,
@@ -18,70 +17,88 @@ import {
   VERBS,
 } from '../spec.ts';
 import type { SystemFile } from '../system-schema.ts';
+import { flowsOf } from './flow-defaults.ts';
 import { translated } from './services.ts';
 
-const firstPaths = (routes: readonly Route[]): readonly string[] =>
+const creatingPathsOf = (routes: readonly Route[]): readonly string[] =>
   routes.filter(({ verb }) => isCreating(verb)).map(({ path }) => path);
 
-const impliedBy = (routes: readonly Route[]): PresetName | undefined =>
-  firstPaths(routes)
+/** A file that creates an effect at `/v1/payment_intents` gets the preset for Stripe without naming it. */
+const presetImpliedBy = (routes: readonly Route[]): PresetName | undefined =>
+  creatingPathsOf(routes)
     .map(presetAt)
     .find((name) => name !== undefined);
 
 const WEBHOOK_PATH = /^[^:]*(webhook|\bhooks?\b|\bipn\b|callback)[^:]*$/i;
 
-/** A commit and an abort that are sent to a webhook are events, if a `list` can tell what became of them. */
+/**
+ * Returns the routes that the file writes for an effect. If both the commit and the abort of the program's own effect go to a webhook,
+ * they are by default *events*: their response only acknowledges them. That needs a `list`, which tells what became of them.
+ */
 function routesIn(written: WrittenEffect, version: CoreFile['version']): readonly Route[] {
-  const isHook = (path: string) => WEBHOOK_PATH.test(path) || (version > 1 && EVENTS_PATH.test(path));
+  const isWebhookPath = (path: string) => WEBHOOK_PATH.test(path) || (version > 1 && EVENTS_PATH.test(path));
   const routes = VERBS.flatMap((verb) => (written[verb] === undefined ? [] : [routeFrom(verb, written[verb])]));
-  const atHooks = routes.filter(({ verb, path }) => (verb === 'commit' || verb === 'abort') && isHook(path));
-  const areEvents = written.at === undefined && written.list !== undefined && atHooks.length === 2;
-  return routes.map((route) => (areEvents && atHooks.includes(route) ? { event: true, ...route } : route));
+  const atWebhooks = routes.filter(({ verb, path }) => (verb === 'commit' || verb === 'abort') && isWebhookPath(path));
+  const areEvents = written.at === undefined && written.list !== undefined && atWebhooks.length === 2;
+  return routes.map((route) => (areEvents && atWebhooks.includes(route) ? { event: true, ...route } : route));
 }
 
-/** A route, whatever its parameters are called. */
+/** `GET /charges/:id` and `GET /charges/{charge}?expand=x` have the same shape. */
 const shapeOf = (route: string): string => route.replace(/\?.*/, '').replace(/:\w+|\{\w+\}/g, ':');
 
 /** The shapes of the routes that the file itself gives to a service. */
-function namedAt({ effects, services = {}, version }: CoreFile, service: string): readonly string[] {
+function shapesWrittenAt({ effects, services = {}, version }: CoreFile, service: string): readonly string[] {
   const ofEffects = Object.values(effects).flatMap((each) => (each.at === service ? routesIn(each, version) : []));
   const { routes, replies } = services[service] ?? {};
   return [...ofEffects.map(routeText), ...Object.keys({ ...routes, ...replies })].map(shapeOf);
 }
 
+/**
+ * Completes an effect from its provider's preset. What the file writes always wins. For example, `pay: { at: stripe }` gets all routes
+ * of Stripe's payments, and a file that writes one of those routes itself keeps the preset's values for the fields that it leaves out.
+ */
 function effectFrom(name: string, written: WrittenEffect, file: CoreFile): Effect {
-  const own = routesIn(written, file.version);
-  const preset = written.at === undefined ? undefined : (file.services?.[written.at]?.preset ?? impliedBy(own));
-  const paths = firstPaths(own);
+  const writtenRoutes = routesIn(written, file.version);
+  const { at } = written;
+  const preset = at === undefined ? undefined : (file.services?.[at]?.preset ?? presetImpliedBy(writtenRoutes));
+  const paths = creatingPathsOf(writtenRoutes);
   const kind = preset && PRESETS[preset].kinds.find(({ path }) => paths.length === 0 || paths.includes(path));
-  if (kind === undefined) return { ...written, name, routes: own };
-  const named = namedAt(file, written.at ?? '');
-  /** Refunds that the file counts as an effect of their own are no undo of the payment. */
-  const others = Object.values(file.effects).filter((each) => each !== written && each.at === written.at);
-  const taken = firstPaths(others.flatMap((each) => routesIn(each, file.version)));
-  const offered = [
-    ...kind.routes.filter(({ verb, path }) => verb !== 'undo' || !taken.includes(path)),
-    ...(kind.optionalRoutes ?? []).filter((each) => !named.includes(shapeOf(routeText(each)))),
-  ];
-  const twinOf = (route: Route, among: readonly Route[]) => among.find((each) => routeText(each) === routeText(route));
+  if (kind === undefined) return { ...written, name, routes: writtenRoutes };
+
+  // If the file counts refunds as an effect of their own, the refund route is no undo of the payment.
+  const otherEffects = Object.values(file.effects).filter((each) => each !== written && each.at === at);
+  const pathsOfOthers = creatingPathsOf(otherEffects.flatMap((each) => routesIn(each, file.version)));
+  const mainRoutes = kind.routes.filter(({ verb, path }) => verb !== 'undo' || !pathsOfOthers.includes(path));
+  // An optional route is left out if the file gives a route of that shape any meaning at this provider.
+  const writtenShapes = shapesWrittenAt(file, at ?? '');
+  const optionalRoutes = (kind.optionalRoutes ?? []).filter(
+    (each) => !writtenShapes.includes(shapeOf(routeText(each))),
+  );
+
+  const sameRouteIn = (routes: readonly Route[], route: Route) =>
+    routes.find((each) => routeText(each) === routeText(route));
   const routes = [
-    ...own.map((route) => ({ ...twinOf(route, kind.routes), ...route })),
-    ...offered.filter((route) => twinOf(route, own) === undefined),
+    ...writtenRoutes.map((route) => ({ ...sameRouteIn(kind.routes, route), ...route })),
+    ...[...mainRoutes, ...optionalRoutes].filter((route) => sameRouteIn(writtenRoutes, route) === undefined),
   ];
   return { ...kind.defaults, ...written, name, routes };
 }
 
+/** The sandbox that a service's `run` starts has no address yet. This one only marks it as an upstream: the harness connects to it directly. */
+const UPSTREAM_OF_RUN = 'http://localhost';
+
+/** Later spreads override earlier ones: first come the defaults, then what the file writes, then the completed lists. */
 export function specOf(asWritten: EffectsFile | SystemFile): Spec {
   const { core: file, ...parts } = translated(asWritten);
   const effects = Object.entries(file.effects).map(([name, written]) => effectFrom(name, written, file));
   const services = Object.entries(file.services ?? {}).map(([name, written]): Service => {
     const own = effects.filter(({ at }) => at === name);
     const routes = own.flatMap((effect) => effect.routes);
-    const preset = written.preset ?? impliedBy(routes);
+    const preset = written.preset ?? presetImpliedBy(routes);
     return {
       ...(preset === undefined ? {} : { preset, key: PRESETS[preset].key }),
       mcp: routes.some(({ method }) => method === TOOL),
-      ...(written.run === undefined ? {} : { upstream: 'http://localhost' }),
+      ...(written.run === undefined ? {} : { upstream: UPSTREAM_OF_RUN }),
       ...written,
       ...(written.host === undefined ? {} : { host: written.host.toLowerCase() }),
       name,

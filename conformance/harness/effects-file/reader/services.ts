@@ -1,4 +1,12 @@
-/** Translates the services of a file, whatever its version, into the lists that a `Spec` has. */
+/**
+ * Sorts the services of a file, whatever its version, into the three groups that a `Spec` has. In version 3:
+ *
+ *     shop:   { run: node shop.js, port: env:PORT }    has `run` or `url`: the user's *own* service
+ *     db:     { kind: postgres }                       has `kind`: an *installed* store or broker, which the harness starts
+ *     stripe: { preset: stripe, env: STRIPE_URL }      any other: a provider, which the harness mocks
+ *
+ * The first of `ownServices` is the *front*: the script that the harness runs, or the server to which it sends its requests.
+ */
 
 import { PROGRAM } from '../../events/events.ts';
 import { type EffectsFile, SUBJECT_KINDS } from '../schema.ts';
@@ -17,7 +25,7 @@ export interface Translation extends Pick<Spec, 'ownServices' | 'installed' | 'k
   readonly core: CoreFile;
 }
 
-const USUAL = { kind: 'server', env: {}, replicas: 1, hasFaults: true } as const;
+const OWN_DEFAULTS = { kind: 'server', env: {}, replicas: 1, hasFaults: true } as const;
 
 /** `port: "env:PORT"` is short for a variable with the placeholder. */
 const environmentOf = ({ port, env = {} }: WrittenOwnService): OwnService['env'] =>
@@ -31,20 +39,28 @@ export const translated = (file: EffectsFile | SystemFile): Translation =>
 /** Versions 1 and 2 describe one program, which may have a worker, a database and Redis. */
 function translatedProgram(file: EffectsFile): Translation {
   const kind = SUBJECT_KINDS.find((each) => file[each] !== undefined) ?? (file.actions ? 'serve' : 'run');
-  /** Actions that are commands need no server. */
-  const program = file[kind] ?? (file.actions && {});
-  const server = typeof program === 'object' ? program : undefined;
+  // `run` is a script's command, and `serve` and `mcp` describe a server. A file whose actions are all commands gets an empty server.
+  const commandOrServer = file[kind] ?? (file.actions && {});
+  const server = typeof commandOrServer === 'object' ? commandOrServer : undefined;
   const first: OwnService = {
-    ...USUAL,
+    ...OWN_DEFAULTS,
     name: PROGRAM,
     kind: server ? 'server' : 'script',
     run: server?.run ?? file.run,
     env: environmentOf(server ?? {}),
     port: fixedPortOf(server ?? {}),
   };
-  const further: OwnService[] = [
-    { ...USUAL, name: 'worker', kind: 'worker', run: file.worker, env: server?.env ?? {}, replicas: file.workers ?? 1 },
-    ...Object.entries(file.services ?? {}).map(([name, { run }]) => ({ ...USUAL, name, run, hasFaults: false })),
+  const others: OwnService[] = [
+    {
+      ...OWN_DEFAULTS,
+      name: 'worker',
+      kind: 'worker',
+      run: file.worker,
+      env: server?.env ?? {},
+      replicas: file.workers ?? 1,
+    },
+    // A provider with `run` is a sandbox. The harness starts it like an own service, but injects no faults into it.
+    ...Object.entries(file.services ?? {}).map(([name, { run }]) => ({ ...OWN_DEFAULTS, name, run, hasFaults: false })),
   ];
   const { database, redis } = file;
   /** The setup of the database may need Redis, so that comes first. */
@@ -52,7 +68,7 @@ function translatedProgram(file: EffectsFile): Translation {
     ...(redis === undefined ? [] : [{ ...redis, kind: 'redis', name: 'redis', place: ['redis'] } as const]),
     ...(database === undefined ? [] : [{ ...database, name: 'database', place: ['database'] }]),
   ];
-  const ownServices: Spec['ownServices'] = [first, ...further.filter(({ run }) => run !== undefined)];
+  const ownServices: Spec['ownServices'] = [first, ...others.filter(({ run }) => run !== undefined)];
   return { core: file, ownServices, installed, kind, server, run: file.run };
 }
 
@@ -60,14 +76,17 @@ const takesRequests = (written: WrittenOwnService): boolean => hasPort(written) 
 
 function translatedSystem(file: SystemFile): Translation {
   const entries = Object.entries(file.services);
-  const own = entries.flatMap(([name, each]) => (isOwnOrDrafted(each) ? [{ name, ...each }] : []));
+  const own = entries.flatMap(([name, each]) => (isMeantAsOwn(each) ? [{ name, ...each }] : []));
   const mocks = entries.filter((entry): entry is [string, WrittenMock] => isMock(entry[1]));
+  // A store's `setup` may need the other stores, so those without one start first.
   const installed = entries
     .flatMap(([name, each]) => (isInstalled(each) ? [{ ...each, name, place: ['services', name] }] : []))
     .toSorted((a, b) => Number(a.setup !== undefined) - Number(b.setup !== undefined));
 
-  const hasResource = Object.values(file.effects).some((each) => !each.at && (each.do ?? each.prepare) !== undefined);
-  const isScript = file.actions === undefined && !hasResource && own[0] !== undefined && !takesRequests(own[0]);
+  // The front is the first own service that takes requests. But if the file has no request to send, and the first one takes none, that is a script.
+  const hasOwnEffect = Object.values(file.effects).some((each) => !each.at && (each.do ?? each.prepare) !== undefined);
+  const hasRequestsToSend = file.actions !== undefined || hasOwnEffect;
+  const isScript = !hasRequestsToSend && own[0] !== undefined && !takesRequests(own[0]);
   const front = isScript ? own[0] : own.find(takesRequests);
   const serviceOf = (written: (typeof own)[number]): OwnService => {
     const { name, run, cwd, ready, headers, ports, aliases, replicas = 1, faults = true } = written;
@@ -92,7 +111,7 @@ function translatedSystem(file: SystemFile): Translation {
     };
   };
   /** If all actions are commands, no service needs a port. */
-  const first = front === undefined ? { ...USUAL, name: PROGRAM, run: undefined } : serviceOf(front);
+  const first = front === undefined ? { ...OWN_DEFAULTS, name: PROGRAM, run: undefined } : serviceOf(front);
   const kindOfServer = front?.mcp === true ? 'mcp' : 'serve';
   return {
     core: { ...file, services: Object.fromEntries(mocks) },
@@ -104,7 +123,8 @@ function translatedSystem(file: SystemFile): Translation {
   };
 }
 
-const isOwnOrDrafted = (written: object): written is WrittenOwnService =>
+/** A service that lacks `run` counts too if its other fields are those of an own service. The checks then ask for its command. */
+const isMeantAsOwn = (written: object): written is WrittenOwnService =>
   !isInstalled(written) && (isOwn(written) || looksOwn(written));
 
-const isMock = (written: object): boolean => !isInstalled(written) && !isOwnOrDrafted(written);
+const isMock = (written: object): boolean => !isInstalled(written) && !isMeantAsOwn(written);

@@ -15,6 +15,7 @@ import type { Preset } from './preset.ts';
 const PATH = '/a2a';
 
 function card(_: unknown, { headers: { host = '', 'a2a-version': version } }: RawRequest): object {
+  // A host with a port is the mock's own address. One without is a public name that the harness intercepts with TLS.
   const url = `${host.includes(':') ? 'http' : 'https'}://${host}${PATH}`;
   const about = { name: 'Supplier', description: 'Orders what it is told to' };
   const whole = {
@@ -33,7 +34,7 @@ function card(_: unknown, { headers: { host = '', 'a2a-version': version } }: Ra
   return String(version).startsWith('1') ? whole : cardFor03(whole);
 }
 
-/** Any other message is answered when its task is over. */
+/** Whether the message asks for a response while its task is still at work. Any other gets its response when the task is over. */
 export const returnsAtOnce = ({ fields }: Call): boolean =>
   fieldOf(fields, 'params.configuration.returnImmediately') === true ||
   fieldOf(fields, 'params.configuration.blocking') === false;
@@ -56,26 +57,33 @@ function taskOf(resource: Resource): object {
 
 function response({ fields: { id = null, method } }: Call, body: object): object {
   const whole = { jsonrpc: '2.0', id, ...body };
-  return meantBy03(method) === undefined ? whole : responseIn03(whole);
+  const isOfVersion03 = meantBy03(method) !== undefined;
+  return isOfVersion03 ? responseIn03(whole) : whole;
 }
 
 const object = (call: Call, resource: Resource): object =>
   response(call, { result: call.route.verb === 'do' ? { task: taskOf(resource) } : taskOf(resource) });
 
-/** The first look shows a task at work, and the next its end. */
+/** Starts, cancels or polls the resource's task. Returns whether the request may go on to change the resource itself. */
 function advanceTask(call: Call, resource: Resource, fault?: string): boolean {
   const { verb } = call.route;
-  if (verb === 'do')
-    resource.task = {
-      state: returnsAtOnce(call) ? 'working' : 'completed',
-      looks: 0,
-      isStalled: fault === 'task-stalls',
-    };
+  if (verb === 'do') {
+    const state = returnsAtOnce(call) ? 'working' : 'completed';
+    resource.task = { state, looks: 0, isStalled: fault === 'task-stalls' };
+    return true;
+  }
   const { task } = resource;
-  if (verb === 'do' || task?.state !== 'working') return verb === 'do';
+  if (task?.state !== 'working') return false;
   if (verb === 'undo') task.state = 'canceled';
-  else if (task.looks++ > 0 && !task.isStalled) task.state = 'completed';
+  else poll(task);
+  // Under the faults `task-stalls` and `cancel-leaves`, a cancel gets "canceled", and yet the effect stays.
   return !task.isStalled && fault !== 'cancel-leaves';
+}
+
+/** The first poll shows a task at work, and the next one shows it completed, unless it is stalled. */
+function poll(task: NonNullable<Resource['task']>): void {
+  task.looks += 1;
+  if (task.looks > 1 && !task.isStalled) task.state = 'completed';
 }
 
 const DIALECT: Dialect = {
@@ -92,6 +100,7 @@ const DIALECT: Dialect = {
   list(call, ledger) {
     const context = fieldOf(call.fields, 'params.contextId');
     const resources = ledger.of(call).filter((resource) => !context || contextOf(resource) === context);
+    // A list counts as a poll of each task.
     for (const resource of resources) advanceTask(call, resource);
     const wanted = /^TASK_STATE_(?!UNSPECIFIED).+/.exec(String(fieldOf(call.fields, 'params.status')))?.[0];
     const tasks = resources.filter((resource) => !wanted || stateOf(resource) === wanted).map(taskOf);
@@ -117,6 +126,7 @@ const methods = (verb: Verb, names: readonly string[], by?: string) =>
 
 export const A2A: Preset = {
   dialect: DIALECT,
+  // `falls-silent` drops calls before they reach the mock, so it has no code here.
   quirks: ['task-stalls', 'falls-silent', 'cancel-leaves'],
   kinds: [
     {

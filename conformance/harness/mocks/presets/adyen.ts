@@ -1,5 +1,5 @@
 /**
- * The preset for Adyen's Checkout API. Routes, members, states and the signature are from @adyen/api-library 32.3.0
+ * The preset for Adyen's Checkout API. Routes, fields, states and the signature are from @adyen/api-library 32.3.0
  * and Adyen's OpenAPI files (Checkout v72, Webhooks v1). A capture, cancel or refund is always answered "received", and
  * only a webhook tells how it ended.
  */
@@ -20,6 +20,7 @@ const SESSIONS = '/:version/sessions';
 const MONEY = { amount: 'amount.value', currency: 'amount.currency' };
 
 const isSession = ({ route }: Call): boolean => route.path === SESSIONS;
+/** A reversal cancels a hold or refunds a payment, whichever fits. */
 const isReversal = ({ route }: Call): boolean => route.path.endsWith('/reversals');
 const amountOf = ({ money }: Resource, value = money.amount ?? 0) => ({ currency: money.currency, value });
 
@@ -29,49 +30,42 @@ function methodOf({ fields }: Resource): { readonly type: string; readonly brand
   return type === 'scheme' ? { type, brand: asText(fieldOf(fields, 'paymentMethod.brand')) ?? 'visa' } : { type };
 }
 
-/** The reference of a modification. One that is rejected has changed nothing that could be numbered. */
-const referenceOf = (verb: Verb, resource: Resource, isRejected: boolean): string =>
-  isRejected
-    ? aliasOf(resource, `rejected${verb}`)
-    : verb === 'commit'
-      ? aliasOf(resource, 'capture')
-      : (resource.refunds.at(-1)?.id ?? '');
+/** Returns the `pspReference` of a modification, such as `capture_n_1`. A rejected refund has no id in the ledger, and gets `rejectedundo_n_1`. */
+function referenceOf(verb: Verb, resource: Resource, isRejected: boolean): string {
+  if (isRejected) return aliasOf(resource, `rejected${verb}`);
+  return verb === 'commit' ? aliasOf(resource, 'capture') : (resource.refunds.at(-1)?.id ?? '');
+}
 
-function object(call: Call, resource: Resource, isRejected = false): object {
-  const { verb } = call.route;
-  const { merchantAccount, reference, amount = amountOf(resource), returnUrl } = call.fields;
-  if (isSession(call)) {
-    const expiresAt = isoTime(resource.pageEnd ?? resource.created);
-    const { mode = 'embedded' } = call.fields;
-    const page = mode === 'hosted' && { url: `https://checkout.adyen.test/${resource.id}` };
-    return {
-      id: resource.id,
-      sessionData: 'made-up',
-      mode,
-      ...page,
-      amount,
-      expiresAt,
-      merchantAccount,
-      reference,
-      returnUrl,
-    };
-  }
-  if (!isCreating(verb)) {
-    const pspReference = referenceOf(verb, resource, isRejected);
-    return { pspReference, paymentPspReference: call.id, status: 'received', amount, merchantAccount, reference };
-  }
-  if (resource.substate === 'action')
-    return {
-      resultCode: 'RedirectShopper',
-      action: { type: 'redirect', method: 'GET', url: `https://adyen.test/${resource.id}` },
-    };
-  const resultCode =
-    resource.substate === 'failed' ? 'Refused' : resource.substate === 'pending' ? 'Received' : 'Authorised';
-  const refusal = resource.substate === 'failed' ? { refusalReason: 'Refused', refusalReasonCode: '2' } : {};
+function sessionResponse({ fields }: Call, resource: Resource): object {
+  const { merchantAccount, reference, amount = amountOf(resource), returnUrl, mode = 'embedded' } = fields;
+  const expiresAt = isoTime(resource.pageEnd ?? resource.created);
+  const page = mode === 'hosted' && { url: `https://checkout.adyen.test/${resource.id}` };
+  const { id } = resource;
+  return { id, sessionData: 'made-up', mode, ...page, amount, expiresAt, merchantAccount, reference, returnUrl };
+}
+
+/** A *modification* is Adyen's word for a capture, a cancel or a refund. */
+function modificationResponse(call: Call, resource: Resource, isRejected: boolean): object {
+  const { merchantAccount, reference, amount = amountOf(resource) } = call.fields;
+  const pspReference = referenceOf(call.route.verb, resource, isRejected);
+  return { pspReference, paymentPspReference: call.id, status: 'received', amount, merchantAccount, reference };
+}
+
+function resultCodeOf({ substate }: Resource): string {
+  if (substate === 'action') return 'RedirectShopper';
+  if (substate === 'failed') return 'Refused';
+  return substate === 'pending' ? 'Received' : 'Authorised';
+}
+
+function paymentResponse(call: Call, resource: Resource): object {
+  const resultCode = resultCodeOf(resource);
+  if (resultCode === 'RedirectShopper')
+    return { resultCode, action: { type: 'redirect', method: 'GET', url: `https://adyen.test/${resource.id}` } };
+  const { reference, amount = amountOf(resource) } = call.fields;
   return {
     pspReference: resource.id,
     resultCode,
-    ...refusal,
+    ...(resultCode === 'Refused' && { refusalReason: 'Refused', refusalReasonCode: '2' }),
     ...(resultCode === 'Authorised' && { paymentMethod: methodOf(resource) }),
     amount,
     merchantReference: reference,
@@ -79,19 +73,34 @@ function object(call: Call, resource: Resource, isRejected = false): object {
   };
 }
 
+function object(call: Call, resource: Resource, isRejected = false): object {
+  if (isSession(call)) return sessionResponse(call, resource);
+  if (isCreating(call.route.verb)) return paymentResponse(call, resource);
+  return modificationResponse(call, resource, isRejected);
+}
+
+type AdyenError = readonly [status: number, errorCode: string, message: string];
+
+const ERRORS: Readonly<Partial<Record<Failure, AdyenError>>> = {
+  key_in_use: [409, '704', 'request already processed or in progress'],
+  internal: [500, '903', 'Internal error'],
+};
+/** This is Adyen's error for an unknown payment. The preset also gives it for every failure that it has no other error for. */
+const DEFAULT_ERROR: AdyenError = [422, '167', 'Original pspReference required for this operation'];
+
+/**
+ * A request about a known payment gets a 2xx even if it fails: a declined payment says "Refused", and a modification says "received".
+ * `already_exists` is the exception, because its resource is an earlier payment, whose response would say "Authorised".
+ */
 function failure(kind: Failure, call: Call, resource?: Resource): Reply {
   if (resource !== undefined && kind !== 'already_exists')
     return { status: kind === 'declined' ? 200 : 201, json: object(call, resource, true) };
-  const [status, errorCode, message] =
-    kind === 'key_in_use'
-      ? [409, '704', 'request already processed or in progress']
-      : kind === 'internal'
-        ? [500, '903', 'Internal error']
-        : [422, '167', 'Original pspReference required for this operation'];
+  const [status, errorCode, message] = ERRORS[kind] ?? DEFAULT_ERROR;
   const json = { status, errorCode, message, errorType: status === 500 ? 'internal' : 'validation' };
   return { status, json, headers: status === 409 ? { 'transient-error': 'true' } : {} };
 }
 
+/** A payment waits for its capture if the request says so, or if the account does. A file describes such an account by writing `prepare`. */
 const initialState: Dialect['initialState'] = ({ effect }, fields) =>
   routeOf(effect, 'prepare') !== undefined || asText(fieldOf(fields, 'additionalData.manualCapture')) === 'true'
     ? 'held'
@@ -127,10 +136,22 @@ const CODES = { commit: 'CAPTURE', abort: 'CANCELLATION', undo: 'REFUND' } as co
 function modificationIn({ kind, resource, call }: LedgerEvent): keyof typeof CODES | undefined {
   if (kind === 'rejected') return call?.route.verb as keyof typeof CODES;
   if (kind === 'committed' || (kind === 'failed' && resource.state === 'held')) return 'commit';
-  return kind === 'aborted' ? 'abort' : kind === 'undone' || kind === 'undo-failed' ? 'undo' : undefined;
+  if (kind === 'aborted') return 'abort';
+  return kind === 'undone' || kind === 'undo-failed' ? 'undo' : undefined;
 }
 
-/** By these a handler finds its session or its order, and learns what a reversal has done. */
+function eventCodeOf(event: LedgerEvent): string {
+  const { kind, resource, call } = event;
+  if (kind === 'aborted' && resource.substate === 'expired') return 'EXPIRE';
+  if (call !== undefined && isReversal(call)) return 'CANCEL_OR_REFUND';
+  const verb = modificationIn(event);
+  return verb === undefined ? 'AUTHORISATION' : CODES[verb];
+}
+
+/** The webhook for one of these has the same code as that for a success, with `"success": "false"`. */
+const UNSUCCESSFUL: readonly LedgerEvent['kind'][] = ['failed', 'undo-failed', 'rejected'];
+
+/** By these fields, the program's webhook handler finds its session or its order, and learns what a reversal has done. */
 function additionalDataOf({ resource, call }: LedgerEvent): object {
   return {
     ...Object.fromEntries(leavesOf(resource.fields.metadata, 'metadata')),
@@ -142,14 +163,7 @@ function additionalDataOf({ resource, call }: LedgerEvent): object {
 const events: Preset['webhooks']['events'] = (event) => {
   const { kind, resource, call } = event;
   const [verb, payment] = [modificationIn(event), aliasOf(resource, 'psp')];
-  const type =
-    resource.substate === 'expired' && kind === 'aborted'
-      ? 'EXPIRE'
-      : call && isReversal(call)
-        ? 'CANCEL_OR_REFUND'
-        : verb === undefined
-          ? 'AUTHORISATION'
-          : CODES[verb];
+  const type = eventCodeOf(event);
   const moved = verb === 'commit' ? resource.taken : resource.refunds.at(-1)?.amount;
   const item = {
     additionalData: additionalDataOf(event),
@@ -162,11 +176,12 @@ const events: Preset['webhooks']['events'] = (event) => {
     ...(verb === undefined
       ? { pspReference: payment }
       : { pspReference: referenceOf(verb, resource, kind === 'rejected') || payment, originalReference: payment }),
-    success: String(!['failed', 'undo-failed', 'rejected'].includes(kind)),
+    success: String(!UNSUCCESSFUL.includes(kind)),
   };
   return [{ type, json: { live: 'false', notificationItems: [{ NotificationRequestItem: item }] } }];
 };
 
+/** The fields of an item that its signature covers, in order. */
 const SIGNED = [
   'pspReference',
   'originalReference',
@@ -178,7 +193,7 @@ const SIGNED = [
   'success',
 ];
 
-/** The signature is a member of each item. */
+/** The signature is a field of each item. */
 function withSignatures(json: unknown, secret: string): unknown {
   const items = fieldOf(json, 'notificationItems');
   const signedItems = (Array.isArray(items) ? items : []).map((each: unknown) => {

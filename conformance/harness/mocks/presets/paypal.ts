@@ -1,5 +1,5 @@
 /**
- * The preset for PayPal's orders and payments, both v2. Routes, members and states are from @paypal/paypal-server-sdk
+ * The preset for PayPal's orders and payments, both v2. Routes, fields and states are from @paypal/paypal-server-sdk
  * 2.5.0, and errors and events from PayPal's OpenAPI files (Orders 2.13, Payments 2.5, Webhooks 1.11). One payment of
  * the ledger is an order that its buyer has approved, with its authorization, capture and refunds. A partial capture that is
  * not final leaves the rest of the authorization, which a further capture can take, or a void release.
@@ -26,20 +26,31 @@ const isAt = ({ route }: Call, path: string): boolean => route.path.startsWith(p
 const unitOf = (value: unknown): unknown => fieldOf(value, 'purchase_units.0');
 const moneyOf = (value: unknown): Money => moneyIn(unitOf(value) ?? value, MONEY);
 
-/** The ids of one payment differ in one word. */
+/** PayPal's ids are upper case: the ledger's `order_n_1` becomes `NORDER1`, and its second refund `re_NORDER1_2` becomes `NBACK1N2`. */
+const formatId = (id: string): string =>
+  id
+    .replace(/^order_(.*)_/, '$1order')
+    .replace(/^re_(.*)ORDER(\d+)_/, '$1back$2n')
+    .toUpperCase();
+
+/** The order `NORDER1` has the authorization `NAUTH1` and the capture `NCAPT1`. */
 const aliasOf = ({ id }: Resource, kind: 'auth' | 'capture'): string =>
   id.replace('ORDER', kind === 'auth' ? 'AUTH' : 'CAPT');
 
+/** For the rest that a partial capture has left on hold, returns the original payment. */
 const wholeOf = (resource: Resource): Resource => resource.restOf?.whole ?? resource;
 /** A payment, and what each of its partial captures has left. */
 const partsOf = (resource: Resource): readonly Resource[] =>
   resource.rest === undefined ? [resource] : [resource, ...partsOf(resource.rest)];
 
-/** What the objects under an order have in common. An amount has as many decimals as the order's. */
-function part(resource: Resource, id: string, status: string, amount = resource.money.amount ?? 0): object {
-  const member = (name: string) => asText(fieldOf(unitOf(resource.fields), name));
-  const value = amount.toFixed(member(MONEY.amount)?.split('.')[1]?.slice(0, 8).length ?? 0);
-  const own = { custom_id: member('custom_id'), invoice_id: member('invoice_id') };
+const MAX_DECIMALS = 8;
+
+/** Returns the fields that an authorization, a capture and a refund have in common. An amount has as many decimals as the order's. */
+function commonFields(resource: Resource, id: string, status: string, amount = resource.money.amount ?? 0): object {
+  const field = (name: string) => asText(fieldOf(unitOf(resource.fields), name));
+  const decimalsOfOrder = field(MONEY.amount)?.split('.')[1] ?? '';
+  const value = amount.toFixed(Math.min(decimalsOfOrder.length, MAX_DECIMALS));
+  const own = { custom_id: field('custom_id'), invoice_id: field('invoice_id') };
   const time = isoTime(resource.created);
   const related = {
     create_time: time,
@@ -49,40 +60,44 @@ function part(resource: Resource, id: string, status: string, amount = resource.
   return { id, status, amount: { currency_code: resource.money.currency, value }, ...own, ...related };
 }
 
-const isAuthorized = ({ fields }: Resource): boolean => fields.intent === 'AUTHORIZE';
-/** Its buyer did not approve it in time. */
-const hasLapsed = (resource: Resource): boolean => resource.substate === 'expired' && !isAuthorized(resource);
-const isTried = (resource: Resource): boolean =>
+const hasAuthorizeIntent = ({ fields }: Resource): boolean => fields.intent === 'AUTHORIZE';
+/** Whether the order has expired before its buyer approved it. */
+const hasLapsed = (resource: Resource): boolean => resource.substate === 'expired' && !hasAuthorizeIntent(resource);
+/** Whether the program has tried to authorize or capture the order. Only then does the order list any `payments`. */
+const hasPaymentAttempt = (resource: Resource): boolean =>
   (resource.state !== 'created' && !hasLapsed(resource)) ||
   resource.substate === 'pending' ||
   resource.substate === 'failed';
 
-function authorization(resource: Resource): object {
-  const whole = wholeOf(resource);
-  const { state, substate, wasApplied, restOf } = partsOf(whole).at(-1) ?? whole;
-  const held = restOf === undefined ? 'CREATED' : 'PARTIALLY_CAPTURED';
-  const open = state === 'held' ? held : state === 'reverted' ? 'VOIDED' : substate === 'failed' ? 'DENIED' : 'PENDING';
-  return part(whole, aliasOf(whole, 'auth'), wasApplied ? 'CAPTURED' : open);
+function authorizationStatusOf({ state, substate, wasApplied, restOf }: Resource): string {
+  if (wasApplied) return 'CAPTURED';
+  if (state === 'held') return restOf === undefined ? 'CREATED' : 'PARTIALLY_CAPTURED';
+  if (state === 'reverted') return 'VOIDED';
+  return substate === 'failed' ? 'DENIED' : 'PENDING';
 }
 
-function capture(resource: Resource): object {
-  const { state, substate, wasApplied, taken } = resource;
-  const paid = state === 'reverted' ? 'REFUNDED' : refundedOf(resource) > 0 ? 'PARTIALLY_REFUNDED' : 'COMPLETED';
-  return part(
-    resource,
-    aliasOf(resource, 'capture'),
-    wasApplied ? paid : substate === 'failed' ? 'DECLINED' : 'PENDING',
-    taken,
-  );
+/** After partial captures, the status of an authorization is that of its last rest. */
+function authorization(resource: Resource): object {
+  const whole = wholeOf(resource);
+  return commonFields(whole, aliasOf(whole, 'auth'), authorizationStatusOf(partsOf(whole).at(-1) ?? whole));
 }
+
+function captureStatusOf(resource: Resource): string {
+  if (!resource.wasApplied) return resource.substate === 'failed' ? 'DECLINED' : 'PENDING';
+  if (resource.state === 'reverted') return 'REFUNDED';
+  return refundedOf(resource) > 0 ? 'PARTIALLY_REFUNDED' : 'COMPLETED';
+}
+
+const capture = (resource: Resource): object =>
+  commonFields(resource, aliasOf(resource, 'capture'), captureStatusOf(resource), resource.taken);
 
 const REFUND_STATES = { pending: 'PENDING', succeeded: 'COMPLETED', failed: 'FAILED' } as const;
 
 /** A refund does not name its order. Only a link leads to its capture. */
-function refund(resource: Resource, made = resource.refunds.at(-1) as Refund): object {
-  const own = Object.entries(made.call.fields).filter(([name]) => name === 'custom_id' || name === 'invoice_id');
+function refund(resource: Resource, accepted = resource.refunds.at(-1) as Refund): object {
+  const own = Object.entries(accepted.call.fields).filter(([name]) => name === 'custom_id' || name === 'invoice_id');
   return {
-    ...part(resource, made.id, REFUND_STATES[made.state], made.amount),
+    ...commonFields(resource, accepted.id, REFUND_STATES[accepted.state], accepted.amount),
     ...Object.fromEntries(own),
     supplementary_data: undefined,
     links: [{ rel: 'up', method: 'GET', href: `https://api.paypal.test${CAPTURES}/${aliasOf(resource, 'capture')}` }],
@@ -96,39 +111,39 @@ const BUYER = {
 };
 const BUYER_ID = 'MADEUPBUYER23';
 
+const hasWallet = ({ fields }: Resource): boolean => fieldOf(fields, 'payment_source.paypal') !== undefined;
+
+function orderStatusOf(resource: Resource, isApproved: boolean): string {
+  if (hasPaymentAttempt(resource)) return 'COMPLETED';
+  if (hasLapsed(resource)) return 'VOIDED';
+  if (resource.substate === 'action') return 'PAYER_ACTION_REQUIRED';
+  if (isApproved) return 'APPROVED';
+  return hasWallet(resource) ? 'PAYER_ACTION_REQUIRED' : 'CREATED';
+}
+
+/** The simulated buyer approves at once. So only the response that creates an order shows it unapproved, and any request by its id does not. */
 function order(call: Call, resource: Resource, isApproved = call.id !== undefined): object {
-  const hasWallet = fieldOf(resource.fields, 'payment_source.paypal') !== undefined;
-  const open =
-    resource.substate === 'action' || (hasWallet && !isApproved)
-      ? 'PAYER_ACTION_REQUIRED'
-      : isApproved
-        ? 'APPROVED'
-        : 'CREATED';
   const buyer = {
     payer: { ...BUYER, payer_id: BUYER_ID },
-    ...((hasWallet || resource.fields.payment_source === undefined) && {
+    ...((hasWallet(resource) || resource.fields.payment_source === undefined) && {
       payment_source: { paypal: { ...BUYER, account_id: BUYER_ID } },
     }),
   };
-  const status = isTried(resource) ? 'COMPLETED' : hasLapsed(resource) ? 'VOIDED' : open;
+  const status = orderStatusOf(resource, isApproved);
+  const hasCaptures = resource.wasApplied || !hasAuthorizeIntent(resource);
+  const captured = partsOf(resource).filter((each) => each === resource || each.wasApplied);
   const payments = {
-    ...(isAuthorized(resource) ? { authorizations: [authorization(resource)] } : {}),
-    ...(resource.wasApplied || !isAuthorized(resource)
-      ? {
-          captures: partsOf(resource)
-            .filter((each) => each === resource || each.wasApplied)
-            .map(capture),
-        }
-      : {}),
+    ...(hasAuthorizeIntent(resource) && { authorizations: [authorization(resource)] }),
+    ...(hasCaptures && { captures: captured.map(capture) }),
   };
   const unit = {
     reference_id: 'default',
     ...(unitOf(resource.fields) as object),
-    ...(isTried(resource) ? { payments } : {}),
+    ...(hasPaymentAttempt(resource) ? { payments } : {}),
   };
   const links = [
     {
-      rel: hasWallet ? 'payer-action' : 'approve',
+      rel: hasWallet(resource) ? 'payer-action' : 'approve',
       method: 'GET',
       href: `https://www.paypal.test/checkoutnow?token=${resource.id}`,
     },
@@ -151,17 +166,21 @@ function object(call: Call, resource: Resource): object {
   if (verb === 'undo' || isAt(call, REFUNDS))
     return refund(
       resource,
-      resource.refunds.find((made) => made.id === call.id || made.call === call),
+      resource.refunds.find((accepted) => accepted.id === call.id || accepted.call === call),
     );
   return verb === 'commit' || isAt(call, CAPTURES) ? capture(resource) : authorization(resource);
 }
 
+/** Returns the ids by which a request at this path can name the payment. */
 function idsAt(call: Call, resource: Resource): readonly string[] {
   if (isAt(call, ORDERS)) return [resource.id];
   if (isAt(call, REFUNDS)) return resource.refunds.map(({ id }) => id);
-  return isTried(resource) ? [aliasOf(resource, isAt(call, CAPTURES) ? 'capture' : 'auth'), ...resource.aliases] : [];
+  return hasPaymentAttempt(resource)
+    ? [aliasOf(resource, isAt(call, CAPTURES) ? 'capture' : 'auth'), ...resource.aliases]
+    : [];
 }
 
+/** A request about an authorization is about what is still on hold: the last rest. */
 function target(call: Call, ledger: Ledger): Resource | undefined {
   const isNamed = (resource: Resource) => idsAt(call, resource).includes(call.id ?? '');
   const payments = ledger.of(call);
@@ -180,15 +199,16 @@ function initialState(call: Call, fields: Resource['fields']): Resource['state']
 }
 
 const isAgainstIntent = ({ route }: Call, resource: Resource): boolean =>
-  route.path === `${ORDERS}/:id/${isAuthorized(resource) ? 'capture' : 'authorize'}`;
+  route.path === `${ORDERS}/:id/${hasAuthorizeIntent(resource) ? 'capture' : 'authorize'}`;
 
+/** Returns PayPal's name (`issue`) for a request that the payment's state does not allow. */
 function stateIssue(call: Call, resource: Resource | undefined): string {
   const { verb } = call.route;
   if (resource !== undefined && isAgainstIntent(call, resource)) return 'ACTION_DOES_NOT_MATCH_INTENT';
   if (verb === 'undo') return resource?.wasApplied === true ? 'CAPTURE_FULLY_REFUNDED' : 'PENDING_CAPTURE';
   if (verb === 'abort') return resource?.wasApplied === true ? 'PREVIOUSLY_CAPTURED' : 'PREVIOUSLY_VOIDED';
   if (verb !== 'commit')
-    return resource && isAuthorized(resource) ? 'ORDER_ALREADY_AUTHORIZED' : 'ORDER_ALREADY_CAPTURED';
+    return resource && hasAuthorizeIntent(resource) ? 'ORDER_ALREADY_AUTHORIZED' : 'ORDER_ALREADY_CAPTURED';
   if (resource?.substate === 'expired') return 'AUTHORIZATION_EXPIRED';
   if (resource?.state === 'created' && resource.substate === 'failed') return 'AUTHORIZATION_DENIED';
   return resource?.state === 'reverted' && !resource.wasApplied
@@ -224,10 +244,13 @@ function readResponse(call: Call, { json }: Reply): Observed {
   const payments = ['captures', 'authorizations'].map((name) => fieldOf(unitOf(json), `payments.${name}.0`));
   const paid = isAt(call, ORDERS) ? (payments[0] ?? payments[1]) : json;
   const status = asText(fieldOf(paid, 'status')) ?? '';
-  const told = { ...moneyOf(paid), aliases: [...payments, paid].flatMap((each) => asText(fieldOf(each, 'id')) ?? []) };
+  const observed = {
+    ...moneyOf(paid),
+    aliases: [...payments, paid].flatMap((each) => asText(fieldOf(each, 'id')) ?? []),
+  };
   if (isReverting(call.route.verb) || isAt(call, REFUNDS))
-    return { ...told, aliases: [], state: /^(FAILED|CANCELLED)$/.test(status) ? 'created' : undefined };
-  return { ...told, state: status === 'COMPLETED' ? 'applied' : status === 'CREATED' ? 'held' : 'created' };
+    return { ...observed, aliases: [], state: /^(FAILED|CANCELLED)$/.test(status) ? 'created' : undefined };
+  return { ...observed, state: status === 'COMPLETED' ? 'applied' : status === 'CREATED' ? 'held' : 'created' };
 }
 
 function successStatus(call: Call, isReplay: boolean): number | undefined {
@@ -241,11 +264,7 @@ const DIALECT: Dialect = {
   acceptsRepeats: false,
   replaysLatest: true,
   idPrefix: () => 'order',
-  formatId: (id) =>
-    id
-      .replace(/^order_(.*)_/, '$1order')
-      .replace(/^re_(.*)ORDER(\d+)_/, '$1back$2n')
-      .toUpperCase(),
+  formatId,
   unsupportedFeature: ({ fields }) =>
     fieldOf(fields, 'purchase_units.1') === undefined ? undefined : 'several purchase units',
   target,

@@ -10,15 +10,15 @@ export interface Preset {
   /** Where its requests have their idempotency key. */
   readonly key?: string;
   readonly dialect: Dialect;
-  /** The faults that it has whatever the file says. */
+  /** The faults of `../quirks.ts` that this provider has by default. */
   readonly quirks: readonly Quirk[];
   /**
-   * The routes of each kind of effect. An effect that begins at the `path` of one gets its routes, and one that names no
-   * first request is of the first kind. `learn` gives an effect the `name` of the first kind.
+   * The routes of each kind of effect. An effect whose creating request goes to the `path` of a kind gets its routes, and one
+   * that names no such request is of the first kind. The command `finality learn` gives an effect the `name` of the first kind.
    */
   readonly kinds: readonly [Kind, ...Kind[]];
   readonly webhooks: Webhooks;
-  /** The words of its 2xx answers that tell of no success, by their JSON pointer. */
+  /** The status values in its 2xx responses that mean no success, by their JSON pointer. */
   readonly words: Readonly<Record<'failed' | 'pending', Readonly<Record<string, string[]>>>>;
   /** A request that has such a key moves real money, and is never forwarded. */
   readonly liveKey?: RegExp;
@@ -26,7 +26,7 @@ export interface Preset {
   readonly liveHost?: RegExp;
   /** Routes without an effect, and the JSON for a request's fields. */
   readonly replies?: Readonly<Record<string, (fields: Readonly<Record<string, unknown>>, raw: RawRequest) => unknown>>;
-  /** The requests that make it the hooks of a sink. Its `list` may lag, so a known id is looked up by `read`. */
+  /** The requests by which the harness can test the provider itself as a sink. Their `list` may lag, so a known id is looked up by `read`. */
   readonly hooks?: { readonly routes: readonly Route[] };
 }
 
@@ -49,7 +49,7 @@ export interface Kind {
   readonly name: string;
   readonly path: string;
   readonly routes: readonly Route[];
-  /** Routes that it gets only if the file gives them no other meaning. */
+  /** Routes that the effect gets only if the file gives them no other meaning. */
   readonly optionalRoutes?: readonly Route[];
   /** Defaults for its effect. */
   readonly defaults?: Pick<Effect, 'amount' | 'currency'>;

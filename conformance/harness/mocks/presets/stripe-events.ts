@@ -7,11 +7,11 @@ import {
   hasIntent,
   INTENTS,
   intent,
-  isMadeAt,
   refund,
   SESSIONS,
   type StripeObject,
   session,
+  wasCreatedAt,
 } from './stripe-objects.ts';
 
 type Row = readonly [kind: LedgerEvent['kind'], type: string];
@@ -41,7 +41,7 @@ function objectOf(type: string, { resource }: LedgerEvent): StripeObject | undef
   if (type.startsWith('charge.')) return charge(resource);
   if (type.startsWith('refund.')) return last && refund(resource, last);
   if (type.startsWith('payment_intent.')) return hasIntent(resource) ? intent(resource) : undefined;
-  return isMadeAt(resource, SESSIONS) && type.endsWith('.completed') === hasIntent(resource)
+  return wasCreatedAt(resource, SESSIONS) && type.endsWith('.completed') === hasIntent(resource)
     ? session(resource)
     : undefined;
 }

@@ -16,7 +16,7 @@ export type StripeObject = Readonly<Record<string, unknown>>;
 
 export const isTrue = (value: unknown): boolean => asText(value)?.toLowerCase() === 'true';
 export const itemsOf = (value: unknown): readonly unknown[] => (isObject(value) ? Object.values(value) : []);
-export const isMadeAt = ({ call }: Resource, path: string): boolean => call.route.path === path;
+export const wasCreatedAt = ({ call }: Resource, path: string): boolean => call.route.path === path;
 
 const hasTried = (resource: Resource): boolean =>
   resource.wasApplied ||
@@ -27,7 +27,7 @@ const hasTried = (resource: Resource): boolean =>
 
 /** A session has an intent only once the customer has tried to pay, and a bare charge has none. */
 export const hasIntent = (resource: Resource): boolean =>
-  isMadeAt(resource, SESSIONS) ? hasTried(resource) : !isMadeAt(resource, CHARGES);
+  wasCreatedAt(resource, SESSIONS) ? hasTried(resource) : !wasCreatedAt(resource, CHARGES);
 export const hasCharge = hasTried;
 
 const DECLINE = {
@@ -56,7 +56,7 @@ function typed(value: unknown, name = ''): unknown {
 
 /** What every object repeats of the requests. A session passes on only its `payment_intent_data`. */
 function common(resource: Resource, isSession = false): StripeObject {
-  const own = isMadeAt(resource, SESSIONS) && !isSession ? resource.fields.payment_intent_data : resource.fields;
+  const own = wasCreatedAt(resource, SESSIONS) && !isSession ? resource.fields.payment_intent_data : resource.fields;
   const { confirm: _, expand: __, payment_intent_data: ___, ...fields } = isObject(own) ? own : {};
   const { customer = null } = resource.fields;
   const currency = resource.money.currency?.toLowerCase();
@@ -95,7 +95,7 @@ export function intent(resource: Resource): StripeObject {
 
 /** A hold that is canceled or has expired is not refunded. */
 export function charge(resource: Resource): StripeObject {
-  const isRefundable = resource.wasApplied || (isMadeAt(resource, CHARGES) && resource.substate !== 'expired');
+  const isRefundable = resource.wasApplied || (wasCreatedAt(resource, CHARGES) && resource.substate !== 'expired');
   const status = resource.state !== 'created' ? 'succeeded' : resource.substate === 'failed' ? 'failed' : 'pending';
   return {
     ...common(resource),
@@ -160,7 +160,7 @@ export function session(resource: Resource): StripeObject {
 }
 
 /** What the file makes an effect of its own, such as a refund or a transfer. */
-export function other({ effect }: Call, resource: Resource): StripeObject {
+export function otherObject({ effect }: Call, resource: Resource): StripeObject {
   const { state, substate, fields } = resource;
   const open = substate === 'action' ? 'requires_action' : substate;
   const status = state === 'reverted' ? 'canceled' : (open ?? 'succeeded');

@@ -22,17 +22,17 @@ import {
   hasIntent,
   INTENTS,
   intent,
-  isMadeAt,
   isTrue,
   itemsOf,
   lineItems,
-  other,
+  otherObject,
   REFUNDS,
   refund,
   refundsOf,
   SESSIONS,
   type StripeObject,
   session,
+  wasCreatedAt,
 } from './stripe-objects.ts';
 
 const search = (path: string): Route => routeFrom('list', { call: `GET ${path}/search`, lags: true });
@@ -48,7 +48,8 @@ const INTENT_ROUTES: readonly Route[] = [
   routeFrom('list', `GET ${REFUNDS}`),
   routeFrom('read', `GET ${INTENTS}/:id`),
 ];
-const FURTHER_ROUTES: readonly Route[] = [
+const OPTIONAL_ROUTES: readonly Route[] = [
+  // An update changes fields and never the state, so its verb is `read`.
   routeFrom('read', { call: `POST ${INTENTS}/:id`, updates: true }),
   routeFrom('read', `GET ${REFUNDS}/:id`),
   routeFrom('prepare', `POST ${CHARGES}`),
@@ -64,34 +65,41 @@ const FURTHER_ROUTES: readonly Route[] = [
 ];
 const REFUND_ROUTES: readonly Route[] = [routeFrom('list', `GET ${REFUNDS}`), routeFrom('read', `GET ${REFUNDS}/:id`)];
 
-const isAbout = ({ effect }: Call, path: string): boolean => effect.routes.some((route) => route.path === path);
+const effectHasRoute = ({ effect }: Call, path: string): boolean => effect.routes.some((route) => route.path === path);
+
+/**
+ * Whether the call's effect is a payment. One resource of the ledger then stands for an intent with its charge, session and refunds.
+ * A file may also count other objects, such as refunds or transfers, as effects of their own. `otherObject` renders those.
+ */
+const isPayment = (call: Call): boolean => effectHasRoute(call, INTENTS);
+
+/** Whether this request goes to the path or below it. */
 const isAt = ({ route }: Call, path: string): boolean => route.path.startsWith(path);
 
-/** What a payment is at one of the API's paths: no object, one, or several refunds. */
+/** Returns the objects that represent a payment at one of the API's paths: none, one, or several refunds. */
 function objectsAt(path: string, resource: Resource): readonly StripeObject[] {
   if (path.startsWith(REFUNDS)) return refundsOf(resource);
   if (path.startsWith(CHARGES)) return hasCharge(resource) ? [charge(resource)] : [];
-  if (path.startsWith(SESSIONS)) return isMadeAt(resource, SESSIONS) ? [session(resource)] : [];
+  if (path.startsWith(SESSIONS)) return wasCreatedAt(resource, SESSIONS) ? [session(resource)] : [];
   return hasIntent(resource) ? [intent(resource)] : [];
 }
 
-/** An id of one kind is not found among the objects of another. */
 function target(call: Call, ledger: Ledger): Resource | undefined {
   const { id, route, fields } = call;
-  const isRefund = route.verb === 'undo' && route.path === REFUNDS;
-  if (!isAbout(call, INTENTS) || (id === undefined && !isRefund)) return ledger.target(call);
-  const [path, named] = !isRefund
-    ? [route.path, id]
-    : fields.charge === undefined
-      ? [INTENTS, fields.payment_intent]
-      : [CHARGES, fields.charge];
-  return ledger
-    .of(call)
-    .find(
-      (resource) =>
-        (resource.id === named && path.startsWith(resource.call.route.path)) ||
-        objectsAt(path, resource).some((object) => object.id === named),
-    );
+  if (!isPayment(call)) return ledger.target(call);
+  const payments = ledger.of(call);
+  if (route.verb === 'undo' && route.path === REFUNDS)
+    return fields.charge === undefined
+      ? paymentWith(fields.payment_intent, INTENTS, payments)
+      : paymentWith(fields.charge, CHARGES, payments);
+  return id === undefined ? ledger.target(call) : paymentWith(id, route.path, payments);
+}
+
+/** Finds the payment that has an object with this id at this path. The id of a charge is not found among the intents. */
+function paymentWith(id: unknown, path: string, payments: readonly Resource[]): Resource | undefined {
+  // At the path where it was created, a payment is found by its own id, even if it has no object to show there yet.
+  const isOwnId = (payment: Resource) => payment.id === id && path.startsWith(payment.call.route.path);
+  return payments.find((payment) => isOwnId(payment) || objectsAt(path, payment).some((object) => object.id === id));
 }
 
 /** The amount of a session is known only if each of its items states its price. */
@@ -107,7 +115,7 @@ function money(call: Call): Money {
 }
 
 function initialState(call: Call, fields: Resource['fields']): Resource['state'] {
-  if (!isAbout(call, INTENTS)) return call.route.verb === 'prepare' ? 'held' : 'applied';
+  if (!isPayment(call)) return call.route.verb === 'prepare' ? 'held' : 'applied';
   if (isAt(call, CHARGES)) return isTrue(fields.capture ?? true) ? 'applied' : 'held';
   const isConfirmed =
     call.id !== undefined || isTrue(fields.confirm) || isAt(call, SESSIONS) || call.effect.customer === true;
@@ -118,12 +126,12 @@ function initialState(call: Call, fields: Resource['fields']): Resource['state']
 }
 
 function object(call: Call, resource: Resource): StripeObject {
-  if (!isAbout(call, INTENTS)) return other(call, resource);
+  if (!isPayment(call)) return otherObject(call, resource);
   if (call.route.path.endsWith('/line_items')) return lineItems(resource);
-  const made = resource.refunds.find(({ id }) => id === call.id) ?? resource.refunds.at(-1);
+  const accepted = resource.refunds.find(({ id }) => id === call.id) ?? resource.refunds.at(-1);
   const whole =
-    isAt(call, REFUNDS) && made !== undefined
-      ? refund(resource, made)
+    isAt(call, REFUNDS) && accepted !== undefined
+      ? refund(resource, accepted)
       : (objectsAt(call.route.path, resource)[0] ?? charge(resource));
   return expanded(whole, resource, itemsOf(call.fields.expand).map(String));
 }
@@ -143,7 +151,7 @@ function list(call: Call, ledger: Ledger): Reply {
   const all = ledger
     .listable(call)
     .flatMap((resource) =>
-      (isAbout(call, INTENTS) ? objectsAt(route.path, resource) : [other(call, resource)]).map((each) => ({
+      (isPayment(call) ? objectsAt(route.path, resource) : [otherObject(call, resource)]).map((each) => ({
         object: each,
         resource,
       })),
@@ -151,7 +159,7 @@ function list(call: Call, ledger: Ledger): Reply {
     .filter((item) => test(item.object));
   const [page, hasMore] = pageOf(all.toReversed(), call);
   const paths = itemsOf(fields.expand).map((path) => String(path).replace(/^data\./, ''));
-  const data = page.map((item) => (isAbout(call, INTENTS) ? expanded(item.object, item.resource, paths) : item.object));
+  const data = page.map((item) => (isPayment(call) ? expanded(item.object, item.resource, paths) : item.object));
   const kind = isSearch ? { object: 'search_result', next_page: hasMore ? data.at(-1)?.id : null } : { object: 'list' };
   return { status: 200, json: { ...kind, url: route.path, has_more: hasMore, data } };
 }
@@ -168,6 +176,7 @@ const ERRORS: Readonly<Record<Failure, readonly [status: number, type: string, c
   internal: [500, 'api_error', 'internal_error'],
 };
 
+/** Returns the error code for `wrong_state` at a refund or a charge. For undefined, that of an intent is used. */
 function stateCode(call: Call, { state, wasApplied, substate }: Resource): string | undefined {
   if (call.route.verb === 'undo') return wasApplied && state === 'reverted' ? 'charge_already_refunded' : undefined;
   if (!isAt(call, CHARGES)) return undefined;
@@ -179,41 +188,49 @@ function stateCode(call: Call, { state, wasApplied, substate }: Resource): strin
 }
 
 function failure(kind: Failure, call: Call, resource?: Resource): Reply {
-  const [status, type, usual] = ERRORS[kind];
-  if (kind === 'internal') return { ...errorOf(status, type, usual), headers: { 'stripe-should-retry': 'false' } };
+  const [status, type, defaultCode] = ERRORS[kind];
+  if (kind === 'internal')
+    return { ...errorOf(status, type, defaultCode), headers: { 'stripe-should-retry': 'false' } };
   const decline = kind === 'declined' ? { decline_code: 'generic_decline' } : {};
-  if (resource === undefined || !isAbout(call, INTENTS)) return errorOf(status, type, usual, decline);
-  return errorOf(status, type, (kind === 'wrong_state' ? stateCode(call, resource) : undefined) ?? usual, {
+  if (resource === undefined || !isPayment(call)) return errorOf(status, type, defaultCode, decline);
+  return errorOf(status, type, (kind === 'wrong_state' ? stateCode(call, resource) : undefined) ?? defaultCode, {
     ...decline,
     ...(kind === 'declined' ? { charge: aliasOf(resource, 'ch') } : {}),
     ...(hasIntent(resource) ? { payment_intent: intent(resource) } : {}),
   });
 }
 
-const SHOWN = new Map<unknown, Resource['state']>([
+const STATE_OF_STATUS = new Map<unknown, Resource['state']>([
   ['succeeded', 'applied'],
   ['requires_capture', 'held'],
   ['canceled', 'reverted'],
   ['expired', 'reverted'],
 ]);
 
-/** A refund that is pending counts as made, since the sandbox does not tell the harness of its end. */
+/** A pending refund is not among these. It counts as made, since the sandbox does not tell the harness of its end. */
+const REFUND_NOT_MADE = ['failed', 'canceled', 'requires_action'];
+
+/** Reads a sandbox's response. `created` means that the request has had no effect, and undefined that it has done what it asks for. */
+function stateInResponse(call: Call, json: unknown): Observed['state'] {
+  const status = fieldOf(json, 'status');
+  const isRefund = fieldOf(json, 'object') === 'refund' || isAt(call, REFUNDS);
+  if (isRefund) return REFUND_NOT_MADE.includes(String(status)) ? 'created' : undefined;
+  if (status === undefined || isReverting(call.route.verb) || !isPayment(call)) return undefined;
+  const isPaidSession = fieldOf(json, 'payment_status') === 'paid';
+  if (isPaidSession) return 'applied';
+  const isUncapturedCharge = status === 'succeeded' && fieldOf(json, 'captured') === false;
+  return isUncapturedCharge ? 'held' : (STATE_OF_STATUS.get(status) ?? 'created');
+}
+
 function readResponse(call: Call, { json }: Reply): Observed {
-  const member = (name: string) => fieldOf(json, name);
-  const amount =
-    Number(member('amount_received') || member('amount_captured') || member('amount') || member('amount_total')) ||
-    undefined;
-  const ids = ['latest_charge', 'payment_intent'].flatMap((name) => asText(member(`${name}.id`) ?? member(name)) ?? []);
-  const [told, status] = [{ amount, currency: asText(member('currency')), aliases: ids }, member('status')];
-  if (member('object') === 'refund' || isAt(call, REFUNDS))
-    return {
-      ...told,
-      state: ['failed', 'canceled', 'requires_action'].includes(String(status)) ? 'created' : undefined,
-    };
-  if (status === undefined || isReverting(call.route.verb) || !isAbout(call, INTENTS)) return told;
-  if (member('payment_status') === 'paid') return { ...told, state: 'applied' };
-  const state = SHOWN.get(status) ?? 'created';
-  return { ...told, state: state === 'applied' && member('captured') === false ? 'held' : state };
+  const field = (name: string) => fieldOf(json, name);
+  const amount = field('amount_received') || field('amount_captured') || field('amount') || field('amount_total');
+  // A related object is given by its id, or as a whole if the request has expanded it.
+  const aliases = ['latest_charge', 'payment_intent'].flatMap(
+    (name) => asText(field(`${name}.id`) ?? field(name)) ?? [],
+  );
+  const state = stateInResponse(call, json);
+  return { amount: Number(amount) || undefined, currency: asText(field('currency')), aliases, state };
 }
 
 function unsupportedFeature({ route, fields }: Call): string | undefined {
@@ -227,7 +244,7 @@ const DIALECT: Dialect = {
   keepsDeclined: true,
   storesErrors: true,
   idPrefix(call) {
-    if (!isAbout(call, INTENTS)) return isAbout(call, REFUNDS) ? 're' : call.effect.name;
+    if (!isPayment(call)) return effectHasRoute(call, REFUNDS) ? 're' : call.effect.name;
     return isAt(call, CHARGES) ? 'ch' : isAt(call, SESSIONS) ? 'cs' : 'pi';
   },
   target,
@@ -235,10 +252,11 @@ const DIALECT: Dialect = {
   money,
   initialState,
   awaitsCustomer: (call) =>
-    isAbout(call, INTENTS) &&
+    isPayment(call) &&
     (isAt(call, SESSIONS) ||
       (call.effect.customer === true && call.route.path === INTENTS && !isTrue(call.fields.confirm))),
-  isReleasedByUndo: (_, resource) => isMadeAt(resource, CHARGES),
+  isReleasedByUndo: (_, resource) => wasCreatedAt(resource, CHARGES),
+  // A session that the customer has tried to pay has an intent, and can no longer be expired.
   forbids: (call, resource) => isAt(call, SESSIONS) && hasIntent(resource),
   object,
   list,
@@ -254,11 +272,12 @@ export const STRIPE: Preset = {
   webhooks: STRIPE_WEBHOOKS,
   quirks: ['error-stored', 'key-busy'],
   kinds: [
-    { name: 'pay', path: INTENTS, routes: INTENT_ROUTES, optionalRoutes: FURTHER_ROUTES, defaults: MONEY },
+    { name: 'pay', path: INTENTS, routes: INTENT_ROUTES, optionalRoutes: OPTIONAL_ROUTES, defaults: MONEY },
     { name: 'refund', path: REFUNDS, routes: REFUND_ROUTES, defaults: MONEY },
   ],
   words: { failed: {}, pending: { '/status': ['pending', 'processing', 'requires_action'] } },
   liveKey: /\b[sr]k_(org_)?live_/,
+  // For `hooks:stripe`: how the harness itself reserves (a manual capture of 9 euros), finds, posts and releases a payment.
   hooks: {
     routes: [
       routeFrom('prepare', {
@@ -271,6 +290,7 @@ export const STRIPE: Preset = {
           confirm: true,
           metadata: { order: '{order}' },
         },
+        // These two fields keep their values in every test, because they are what makes the payment a hold.
         bind: { '/form/capture_method': 'constant', '/form/confirm': 'constant' },
       }),
       routeFrom('list', {

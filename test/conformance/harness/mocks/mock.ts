@@ -6,7 +6,7 @@ import { Ledger } from '../../../../conformance/harness/mocks/ledger.ts';
 import { sameOf } from '../../../../conformance/harness/mocks/matching.ts';
 import type { MockFault } from '../../../../conformance/harness/mocks/mock.ts';
 import { callOf, httpReply, httpRequest } from '../../../../conformance/harness/mocks/request.ts';
-import { jsonIn } from '../../../../conformance/io/values.ts';
+import { asText, jsonIn } from '../../../../conformance/io/values.ts';
 import type { EffectsFile } from '../../../../runs/roles.ts';
 
 /** The status, the new states, and the JSON of the answer or else its type and text. */
@@ -22,7 +22,7 @@ export function mock(
   const file = { services: { it: service }, effects: { pay: { ...effect, at: 'it' } } };
   const [spec] = specOf({ format: 'composite-finality/effects', version: 1, ...file }).services;
   if (spec === undefined) throw new Error('no service');
-  const ledger = new Ledger('n', (call) => sameOf(call) ?? Object(call.fields).buyer, tell);
+  const ledger = new Ledger('n', (call) => sameOf(call) ?? asText(call.fields.buyer), tell);
   const backend = new Backend(spec, ledger, new AbortController().signal);
   const ask = async (route: string, sent: string | object = '', key?: string, twist?: MockFault): Promise<Told> => {
     const [method = '', url = ''] = route.split(' ');

@@ -1,10 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { DAY, JUMPS, lengthText, msOf } from '../../../../conformance/harness/effects-file/lengths.ts';
+import { DAY, lengthText, msOf } from '../../../../conformance/harness/effects-file/lengths.ts';
 import { keyLifetimeAt } from '../../../../conformance/harness/effects-file/lifetimes.ts';
 import { specOf } from '../../../../conformance/harness/effects-file/reader/defaults.ts';
 import { readSpec } from '../../../../conformance/harness/effects-file/reader/read.ts';
 import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
+import { JUMPS } from '../../../../extras/effects/clock/jump-lengths.ts';
 import { effortOf } from '../../../../extras/effects/search/effort.ts';
 import { confirmShortestJump, searchJumps } from '../../../../extras/effects/search/jumps.ts';
 import type { Run } from '../../../../extras/effects/search/run.ts';

@@ -1,0 +1,278 @@
+/** Finds the mistakes that a schema cannot: parts of an effects file that do not fit together. `problem` reports if its condition is true. */
+import { nearestName } from '../../../../model/nearest-name.ts';
+import { pointedAt } from '../../../io/values.ts';
+import { horizonOf } from '../horizon.ts';
+import type { Problem } from '../problem.ts';
+import { SUBJECT_KINDS, type SubjectKind } from '../schema.ts';
+import {
+  type Effect,
+  flowPartsOf,
+  hasCheck,
+  isCreating,
+  isLocal,
+  providersOf,
+  type Route,
+  routeOf,
+  routeText,
+  type Service,
+  type Spec,
+  TOOL,
+  type Verb,
+} from '../spec.ts';
+import { checkFlows } from './flow-checks.ts';
+import { PROGRAM_KINDS } from './program-kinds.ts';
+import { checkProvider } from './provider-checks.ts';
+import { checkSystem } from './system-checks.ts';
+
+export function checkSpec(spec: Spec, problem: Problem, isOfHooks: boolean): void {
+  if (spec.written.version === 3) checkSystem(spec, spec.written, problem, isOfHooks);
+  problem(
+    spec.ledger !== undefined && !isOfHooks,
+    ['ledger'],
+    'Only hooks have a "ledger".',
+    'Run `finality test sink hooks:FILE`, or write a "sum" under "always".',
+  );
+  for (const [index, { name, kills }] of spec.ownServices.entries())
+    problem(
+      kills === true && (!isOfHooks || index === 0),
+      ['services', name, 'kills'],
+      'Only the service that hooks call has "kills".',
+      'Remove it: this service is killed without that field.',
+    );
+  checkOneProgram(spec, problem);
+  checkSomethingIsTested(spec, problem, isOfHooks);
+  checkClock(spec, problem);
+  checkFieldsOfProgram(spec, problem, isOfHooks);
+  checkFlows(spec, problem, isOfHooks);
+  checkPayloads(spec, problem);
+  for (const service of spec.services) checkService(service, spec, problem);
+  for (const effect of spec.effects) checkEffect(effect, spec, problem);
+  const counted = [...spec.effects, ...spec.books];
+  for (const [index, name] of (spec.allOrNone ?? []).entries())
+    problem(!hasName(counted, name), ['allOrNone', index], `There is no effect "${name}".`, oneOf(counted, name));
+}
+
+const hasName = (all: readonly { readonly name: string }[], wanted: string): boolean =>
+  all.some(({ name }) => name === wanted);
+
+function oneOf(all: readonly { readonly name: string }[], written: string): string {
+  const names = all.map(({ name }) => name);
+  return names.length === 0
+    ? 'Add it to the file.'
+    : `${nearestNameHint(written, names)}Write one of: ${names.join(', ')}.`;
+}
+
+export const nearestNameHint = (written: string, known: readonly string[]): string =>
+  known.length < 2 ? '' : `The nearest known name is "${nearestName(written, known)}". `;
+
+/** Returns the kinds of program that the file names. Versions 1 and 2 have a field for each kind. Version 3 has that of its first service. */
+function programKindsIn({ written, ownServices, server, kind }: Spec): readonly SubjectKind[] {
+  if (written.version !== 3) return SUBJECT_KINDS.filter((each) => written[each] !== undefined);
+  const hasProgram = (ownServices[0].run ?? server?.url) !== undefined;
+  return hasProgram ? [kind] : [];
+}
+
+const lacksProgram = (spec: Spec): boolean => programKindsIn(spec).length === 0 && !hasOnlyCommands(spec);
+
+function checkOneProgram(spec: Spec, problem: Problem): void {
+  const known = SUBJECT_KINDS.map((kind) => `"${kind}" (${PROGRAM_KINDS[kind].description})`);
+  const remedy = spec.isSystem
+    ? 'Give one service "run", and the "port" at which it takes the requests.'
+    : `Keep one of ${known.slice(0, -1).join(', ')} and ${known.at(-1)}.`;
+  problem(lacksProgram(spec), [], 'The file names no program.', remedy);
+  const [, secondKind] = programKindsIn(spec);
+  problem(secondKind !== undefined, [secondKind ?? ''], 'The file names two programs.', remedy);
+}
+
+function checkSomethingIsTested(spec: Spec, problem: Problem, isOfHooks: boolean): void {
+  // In version 3 an action is enough. With nothing to check, it is run once, to show which service calls which.
+  const lacksAction = spec.isSystem && !isOfHooks && !hasCheck(spec) && spec.actions.length === 0;
+  const example = 'Add the request that begins a transaction, as in: actions: { buy: { call: "POST /orders" } }';
+  problem(lacksAction, ['actions'], 'The file has no action.', example);
+  const lacksEffect = !spec.isSystem && !hasCheck(spec);
+  problem(
+    lacksEffect,
+    ['effects'],
+    'There is no effect to count.',
+    'Name one; see docs/extras/effects/applications.md.',
+  );
+}
+
+function checkClock(spec: Spec, problem: Problem): void {
+  problem(
+    spec.clock !== undefined && spec.version === 1,
+    ['clock'],
+    'Version 1 has no "clock".',
+    'Write "version": 2.',
+  );
+  // `holdMs` is the longest delay of a message. Without a `clock`, time passes only in version 3, and only up to the horizon.
+  const availableMs = spec.isSystem ? horizonOf(spec) : 0;
+  const isDelayTooLong = spec.clock === undefined && (spec.limits.holdMs ?? 0) > availableMs;
+  const reason = spec.isSystem ? 'It is longer than the horizon.' : 'No time passes.';
+  problem(isDelayTooLong, ['limits', 'holdMs'], reason, 'Add "clock", or remove it.');
+}
+
+/** Reports the fields that would do nothing for this kind of program, and runs the checks of that kind. */
+function checkFieldsOfProgram(spec: Spec, problem: Problem, isOfHooks: boolean): void {
+  if (lacksProgram(spec)) return;
+  const [writtenKind] = programKindsIn(spec);
+  const { idle: ignoredFields, check, description } = PROGRAM_KINDS[spec.kind];
+  const program = spec.isSystem ? description : `"${writtenKind ?? 'actions'}"`;
+  for (const [field, remedy] of Object.entries(ignoredFields)) {
+    const isUsedByActions = field === 'allOrNone' && spec.actions.length > 0;
+    const isIgnored = spec[field as keyof Spec] !== undefined && !isUsedByActions;
+    problem(isIgnored, [field], `"${field}" would do nothing beside ${program}.`, remedy);
+  }
+  if (writtenKind !== undefined) check(spec, problem, isOfHooks);
+}
+
+/** If every action and query is a command or SQL, and no webhook must be delivered, the file needs no server. */
+const hasOnlyCommands = (spec: Spec): boolean =>
+  spec.actions.length > 0 &&
+  spec.services.every(({ webhook }) => webhook === undefined) &&
+  flowPartsOf(spec).every(({ at, routes }) => at !== undefined || routes.every(isLocal));
+
+function checkPayloads(spec: Spec, problem: Problem): void {
+  for (const { name, place, routes } of [...spec.effects, ...flowPartsOf(spec)])
+    for (const { verb, tool, form, graphql, body } of routes) {
+      const here = place ?? ['effects', name, verb];
+      problem(form !== undefined && (body ?? graphql) !== undefined, here, 'It has two bodies.', 'Keep one.');
+      problem(tool !== undefined && (form ?? graphql) !== undefined, here, 'A tool has arguments.', 'Write "with".');
+    }
+}
+
+function checkService(service: Service, spec: Spec, problem: Problem): void {
+  const { name, env, host, port, command, upstream } = service;
+  const at = ['services', name];
+  const isMentioned = JSON.stringify([
+    spec.server,
+    // Before version 3, a service without faults is a provider's sandbox. Its command does not configure the program.
+    spec.ownServices.filter(({ hasFaults }) => hasFaults || spec.isSystem),
+    spec.setup,
+    spec.env,
+    spec.actions,
+  ]).includes(`{${name}.url}`);
+  // Of two services that clash, only the one whose name sorts last reports it.
+  const earlierServices = spec.services.filter((other) => other.name < name);
+  const ifOwn = spec.isSystem ? ' If it is your own service, add "run".' : '';
+  problem(
+    env === undefined && host === undefined && command === undefined && port === undefined && !isMentioned,
+    at,
+    'Nothing leads the program to this service.',
+    `Add "env" (a variable for its base URL) or "host", or write {${name}.url} in the command.${ifOwn}`,
+  );
+  problem(
+    host !== undefined && earlierServices.some((other) => other.host === host),
+    [...at, 'host'],
+    'Two services have this host.',
+    'Make them one service with several effects.',
+  );
+  problem(
+    host !== undefined && /^(localhost|[\d.]+)$/.test(host),
+    [...at, 'host'],
+    'Only a name can be led to the harness.',
+    'For localhost write "port": 3000 in place of "host"; for another address use "env".',
+  );
+  const taken = [...(spec.allow ?? []), spec.server?.port, ...earlierServices.map((other) => other.port)];
+  problem(
+    port !== undefined && taken.includes(port),
+    [...at, 'port'],
+    'This port has another use in the file.',
+    'Give each port one use.',
+  );
+  problem(upstream !== undefined && !URL.canParse(upstream), [...at, 'upstream'], 'This is no URL.', 'Correct it.');
+  const { run, expires } = service;
+  // The defaults give a service with `run` an upstream, so only the written file shows whether it has both.
+  const named = pointedAt(spec.written, `/services/${name}/upstream`);
+  problem(run !== undefined && named !== undefined, at, 'It has "run" and "upstream".', 'Keep one of them.');
+  problem(run?.includes('{port}') === false, [...at, 'run'], 'Nothing says where it listens.', 'Write {port} in it.');
+  problem(expires !== undefined && spec.clock === undefined, [...at, 'expires'], 'No time passes.', 'Add "clock".');
+  checkProvider(service, spec, problem);
+}
+
+/** Whether an earlier route of the provider has the same method and path, and neither has a `when`. A GET changes nothing, so effects may share one. */
+function isAmbiguous(route: Route, { effects }: Service): boolean {
+  if (route.when !== undefined || route.method === 'GET') return false;
+  const routes = effects.flatMap((effect) => effect.routes);
+  const first = routes.find((other) => routeText(other) === routeText(route) && other.when === undefined);
+  return first !== undefined && first !== route;
+}
+
+function checkEffect(effect: Effect, spec: Spec, problem: Problem): void {
+  const { name, at, routes, through = [] } = effect;
+  const here = ['effects', name];
+  const isThere = (verb: Verb) => routeOf(effect, verb) !== undefined;
+  const service = spec.services.find((each) => each.name === at);
+  problem(
+    at !== undefined && !service,
+    [...here, 'at'],
+    `There is no service "${at}".`,
+    oneOf(spec.services, at ?? ''),
+  );
+  const providers = spec.effects.filter((each) => each.at !== undefined);
+  for (const [index, other] of through.entries())
+    problem(
+      !hasName(providers, other),
+      [...here, 'through', index],
+      `No service has "${other}".`,
+      oneOf(providers, other),
+    );
+  for (const route of routes) {
+    const place = [...here, route.verb];
+    const ways = [route.call, route.tool, route.run, route.sql].filter((way) => way !== undefined);
+    problem(ways.length !== 1, place, 'It needs exactly one of "call" and "tool".', 'Keep one; a list may have "run".');
+    problem(isLocal(route) && at !== undefined, place, 'The harness counts this effect.', 'Remove "run" or "sql".');
+    const isMcp = at === undefined ? spec.kind === 'mcp' && route.at === undefined : service?.mcp === true;
+    problem(
+      ways.length === 1 && !isLocal(route) && isMcp !== (route.method === TOOL),
+      place,
+      isMcp ? 'An MCP server has tools, not routes.' : 'Only an MCP server has tools.',
+      isMcp ? 'Write { "tool": "NAME" }.' : 'Write a route, such as "POST /seats".',
+    );
+    problem(
+      route.state !== undefined && route.stands === undefined,
+      place,
+      'Nothing says in which state an item stands.',
+      'Add "stands": ["captured"], with the words of your service.',
+    );
+    problem(
+      service !== undefined && isAmbiguous(route, service),
+      place,
+      `${routeText(route)} has two meanings.`,
+      'Tell them apart by a field: { "call": "…", "when": { "type": "refund" } }.',
+    );
+  }
+  if (at === undefined && spec.server === undefined) {
+    const isCountedByQuery = routes.length === 1 && routes.every(isLocal);
+    problem(
+      !isCountedByQuery,
+      here,
+      'Nothing says where this effect happens.',
+      'Add "at", or give only "list": { "run": … }.',
+    );
+    return;
+  }
+  problem(
+    !routes.some(({ verb }) => isCreating(verb)),
+    here,
+    'No request begins this effect.',
+    'Add "do" or "prepare".',
+  );
+  if (service?.preset === undefined) {
+    problem(isThere('do') && isThere('prepare'), here, 'It has both "do" and "prepare".', 'Make them two effects.');
+    problem(isThere('prepare') && !isThere('commit'), here, 'A hold needs a "commit".', 'Add it, or write "do".');
+    for (const verb of ['commit', 'abort'] as const)
+      problem(
+        isThere(verb) && !isThere('prepare'),
+        [...here, verb],
+        'There is no "prepare".',
+        'Add it, or use "undo".',
+      );
+  }
+  problem(
+    at === undefined && !isThere('list') && providersOf(effect, spec).length === 0,
+    here,
+    'Nothing lets the harness count this effect.',
+    'Add "list", or name its provider under "services" and the effects there under "through".',
+  );
+}
