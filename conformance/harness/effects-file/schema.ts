@@ -1,4 +1,4 @@
-/** The effects file as it is written. docs/reference/effects-file.md explains it; `spec.ts` checks what a schema cannot. */
+/** The effects file as it is written. docs/reference/effects-file.md explains it; `reader/` checks what a schema cannot. */
 import * as z from 'zod';
 import { allow } from './allow-schema.ts';
 import { KEY_FORMS, MEANINGS } from './answer-schema.ts';

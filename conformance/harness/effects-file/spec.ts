@@ -27,9 +27,6 @@ export const isCreating = (verb: Verb | null): boolean => verb === 'do' || verb 
 export const isReverting = (verb: Verb | null): boolean => verb === 'abort' || verb === 'undo';
 export const isRead = (verb: Verb | null): boolean => verb === 'read' || verb === 'list';
 
-/** Whether a matcher under `outcome` is a text such as "1", which was likely meant as an exit code. "402" is likely a printed HTTP status. */
-export const isQuotedCode = (sign: string | number): boolean => typeof sign === 'string' && /^\d\d?$/.test(sign);
-
 /** The method of a route that is an MCP tool; its path is the tool's name. */
 export const TOOL = 'tool';
 
@@ -190,7 +187,6 @@ export const isDatabase = (service: InstalledService): service is InstalledServi
   service.kind === 'postgres' || service.kind === 'mysql';
 export const isBroker = ({ kind }: InstalledService): boolean => kind === 'rabbitmq' || kind === 'nats';
 export const databasesOf = ({ installed }: Pick<Spec, 'installed'>) => installed.filter(isDatabase);
-export const hasRedis = ({ installed }: Spec): boolean => installed.some(({ kind }) => kind === 'redis');
 
 /** Some part of the program takes jobs from a queue: a service without a port, or a consumer of a broker. */
 export const hasWorker = ({ ownServices, installed }: Spec): boolean =>
@@ -213,19 +209,9 @@ export function serverAt(name: string | undefined, spec: Spec): ServerSpec {
   return service === spec.ownServices[0] ? (spec.server ?? {}) : { headers: service.headers };
 }
 
-/** A saga may accept a request that it must refuse, and compensate later. Its `pending` response then promises that nothing will stay. */
-export const isRefusedLater = ({ name }: Effect, { isSystem, actions }: Spec): boolean =>
-  isSystem && actions.some((action) => action.name === name && action.atMost === 0);
-
 /** Whether the file names something by which a run could fail. */
 export const hasCheck = ({ effects, books, always, actions }: Spec): boolean =>
   effects.length + books.length + always.length > 0 || actions.some(({ atMost }) => atMost !== undefined);
-
-export const hasReplicas = ({ ownServices }: Spec): boolean => ownServices.some(({ replicas }) => replicas > 1);
-
-/** Returns the ports at which the program's connections get faults. That needs a program that `isContained` in a network of its own. */
-export const faultedPortsOf = ({ allow = [], exemptPorts }: Spec, isContained: boolean): readonly number[] =>
-  allow.filter((each) => typeof each === 'number').filter((port) => isContained && !exemptPorts.includes(port));
 
 /** The placeholders that the harness fills in itself. A route's `keep`, which names values of its response, cannot use these names. */
 export const BUILT_IN = ['order', 'schedule', 'key', 'dir', 'here', 'port'];

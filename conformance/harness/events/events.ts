@@ -9,7 +9,7 @@ import type { FaultName } from '../../harness/search/faults.ts';
 import type { Verb } from '../effects-file/spec.ts';
 import type { Money } from './money.ts';
 
-/** A part of a path, or an argument of a command, has no name. */
+/** One value in a message. The name is empty for a part of a path, or an argument of a command. */
 export type Field = readonly [name: string, value: string];
 
 /**
@@ -119,6 +119,14 @@ export interface StatementResponse {
   /** The response that was lost was an error. */
   readonly wasError?: boolean;
 }
+
+/** Whether the database says that the statement has inserted, updated or deleted rows. */
+export const reportsChangedRows = ({ kind, rowCount = 0 }: StatementResponse): boolean =>
+  kind !== 'value' && rowCount > 0;
+
+/** Whether the statement has given rows back. The database does not say what a write with such a response has changed, as with `RETURNING`. */
+export const hasReturnedRows = ({ kind, rowCount, isBlank }: StatementResponse): boolean =>
+  kind === 'value' && rowCount !== 0 && isBlank !== true;
 
 /** Whether a call of the program could have got a fault. */
 export interface Exposure {
@@ -322,22 +330,7 @@ export const BLANK_CALL = {
   reply: '',
 } as const;
 
-/** The user's code has made it, and not the client or a provider. */
-export const isOwnCall = ({ to }: CallEvent): boolean => to !== PROGRAM;
-export const isWebhook = ({ from, to }: CallEvent): boolean => to === PROGRAM && from !== CLIENT;
-
-/** It is an exchange at a port under `allow`. */
-export const isPortCall = ({ exchange }: CallEvent): boolean => exchange !== undefined;
-
-/** It goes to a store, a broker or another service of the program's own, and not to a provider. */
-export const isInternal = (call: CallEvent): boolean =>
-  call.isStatement === true || isPortCall(call) || call.sort !== undefined;
-
-export const isToRedis = ({ access }: CallEvent): boolean => access?.isRedis === true;
-
 export const isCrash = (event: Event): boolean => event.type === 'note' && event.kind === 'crash';
-
-export const isRestart = (event: Event): boolean => event.type === 'note' && event.kind === 'restart';
 
 export const isFault = (event: Event): boolean => (event.type === 'call' ? event.fault !== null : isCrash(event));
 
@@ -348,33 +341,14 @@ export const isUnclear = ({ outcome }: CallEvent): boolean => outcome === 'unkno
 export const requestsFor = (order: string | null, events: readonly Event[]): readonly CallEvent[] =>
   callsIn(events).filter(({ from, subject }) => from === CLIENT && subject === order);
 
-/** For how many orders the client has sent requests. */
-export const orderCountIn = (events: readonly Event[]): number =>
-  new Set(
-    callsIn(events)
-      .filter(({ from }) => from === CLIENT)
-      .map(({ subject }) => subject),
-  ).size;
-
-/** A provider has stored a 500 under an idempotency key. Every retry gets that error again, so no program can learn the outcome. */
-export const hasStoredError = (events: readonly Event[]): boolean =>
-  callsIn(events).some(({ failure }) => failure === 'internal');
-
-/** The last call that the program made for a request, if that call found a lock taken which never expires. */
-export function lockedOutAt(events: readonly Event[]): CallEvent | undefined {
-  const last = callsIn(events).findLast((call) => isOwnCall(call) && call.phase === undefined);
-  return last?.lock === 'lasts' ? last : undefined;
-}
-
-const TRY_AGAIN = [408, 409, 423, 425, 429];
-
-export function outcomeOfStatus(status: number): Outcome {
-  if (status >= 200 && status < 300) return 'ok';
-  if (TRY_AGAIN.includes(status)) return 'busy';
-  return status >= 400 && status < 500 ? 'refused' : 'unknown';
-}
-
-/** `extras/effects/drivers/port-messages.ts` explains them. */
+/**
+ * The harness cannot parse an unknown protocol, so it sorts the messages at such a port by their bytes:
+ * - `order`: the program sends the id of an order.
+ * - `shared`: the program sends another id of this run.
+ * - `push`: the server sends the id of an order unasked.
+ * - `sequel`: the program sends its next message after one with the order's id.
+ * - `size`: any other message, which is known only by its size.
+ */
 export type ExchangeKind = 'order' | 'shared' | 'push' | 'sequel' | 'size';
 
 export interface Span {

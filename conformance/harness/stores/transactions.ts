@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import type { StatementResponse } from '../events/events.ts';
-import { hasReturnedRows, reportsChangedRows } from '../events/statements.ts';
+import { hasReturnedRows, reportsChangedRows } from '../events/events.ts';
 import type { Statement } from './engine.ts';
 import { kindOf, type Routines } from './statements.ts';
 

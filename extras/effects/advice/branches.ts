@@ -1,9 +1,9 @@
 /** Explains a violation by the branches of a distributed transaction, which must all commit or all roll back. */
 
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import { decidesBranch, firstErrorsIn } from '../../../conformance/harness/events/statements.ts';
 import { differingPairsIn, type Fate, fatesIn, type Split, splitOfXaIn } from '../history/branches.ts';
 import type { History } from '../history/history.ts';
+import { decidesBranch, firstErrorsIn } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 import type { FailureContext } from './failure-context.ts';
 import type { Explanation } from './finding.ts';

@@ -10,12 +10,11 @@ import {
   callsIn,
   type Event,
   isFault,
-  isOwnCall,
-  isRestart,
   NO_REPLY,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
+import { isOwnCall, isRestart } from '../history/calls.ts';
 import { type Advice, advise } from './reasons.ts';
 
 export interface Context {

@@ -1,20 +1,14 @@
 /** Explains the violations of one run: gives each a cause and a fix, and makes the rows of the trace. It cannot change the verdict. */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import {
-  type CallEvent,
-  CLIENT,
-  callsIn,
-  type Event,
-  isOwnCall,
-  PROGRAM,
-} from '../../../conformance/harness/events/events.ts';
-import { firstErrorsIn, hasChangedRows } from '../../../conformance/harness/events/statements.ts';
+import { type CallEvent, CLIENT, callsIn, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import type { Violation } from '../check/check.ts';
+import { isOwnCall } from '../history/calls.ts';
 import { hasSeveralServices, type LastingWrite, lanesByInstance } from '../history/edges.ts';
 import type { History } from '../history/history.ts';
 import { deliveriesIn } from '../history/jobs.ts';
 import { lanesOf } from '../history/lanes.ts';
+import { firstErrorsIn, hasChangedRows } from '../history/statements.ts';
 import { isDuringDelay } from '../history/time.ts';
 import { whyBranchesDiffer } from './branches.ts';
 import { ACCEPTED_IN_VAIN, diagnose } from './diagnosis.ts';

@@ -12,11 +12,12 @@ import {
   type Change,
   callsIn,
   type Event,
-  isOwnCall,
-  isWebhook,
   NO_REPLY,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
+import { faultNamed } from '../../../conformance/harness/search/faults.ts';
+import { isOwnCall, isWebhook } from '../history/calls.ts';
+import { BACKGROUND, GIVEN, isOutsideRequests, type Lane, RECOVER } from '../history/lanes.ts';
 import {
   hasFailed,
   hasLookalike,
@@ -26,9 +27,7 @@ import {
   isWrite,
   quotedWithStates,
   responseText,
-} from '../../../conformance/harness/events/statements.ts';
-import { faultNamed } from '../../../conformance/harness/search/faults.ts';
-import { BACKGROUND, GIVEN, isOutsideRequests, type Lane, RECOVER } from '../history/lanes.ts';
+} from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 import { touchesOneOf, wordsOfQuery } from '../history/writers.ts';
 import type { Finding } from './finding.ts';

@@ -1,6 +1,7 @@
 /** Explains a missing effect by a write or a message that never arrived, and that the program has not sent again. */
-import { type CallEvent, isInternal, isPortCall } from '../../../conformance/harness/events/events.ts';
-import { hasFailed } from '../../../conformance/harness/events/statements.ts';
+import type { CallEvent } from '../../../conformance/harness/events/events.ts';
+import { isInternal, isPortCall } from '../history/calls.ts';
+import { hasFailed } from '../history/statements.ts';
 import type { FailureContext } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
 import { advise } from './reasons.ts';

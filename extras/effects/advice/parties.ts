@@ -1,7 +1,7 @@
 /** The cause that `diagnosis.ts` gives speaks only of calls. These functions add which part of the program (which lane) made them. */
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import { shareTable } from '../../../conformance/harness/events/statements.ts';
 import { isOutsideRequests, type Lane, openRequests } from '../history/lanes.ts';
+import { shareTable } from '../history/statements.ts';
 import { sentAt, timeOf } from '../history/time.ts';
 import { type FailureContext, isAttributed, isReading, isTroubled } from './failure-context.ts';
 

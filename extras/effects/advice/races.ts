@@ -6,8 +6,8 @@
  */
 import { lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import { shareTable } from '../../../conformance/harness/events/statements.ts';
 import type { Lane } from '../history/lanes.ts';
+import { shareTable } from '../history/statements.ts';
 import { doneAt, endOf, isDelay, passedIn, sentAt, timeOf } from '../history/time.ts';
 import { type FailureContext, isAttributed, isReading } from './failure-context.ts';
 import type { Explanation } from './finding.ts';

@@ -3,15 +3,9 @@
  * one pattern, and returns undefined unless the run shows it. The last, `inSequence`, always applies, and just retells the run.
  * A *lane* is one part of the program, such as the handler of one request.
  */
-import {
-  type CallEvent,
-  callsIn,
-  isCrash,
-  isUnclear,
-  isWebhook,
-  PROGRAM,
-} from '../../../conformance/harness/events/events.ts';
-import { hasFoundNothing, shareTable } from '../../../conformance/harness/events/statements.ts';
+import { type CallEvent, callsIn, isCrash, isUnclear, PROGRAM } from '../../../conformance/harness/events/events.ts';
+import { isWebhook } from '../history/calls.ts';
+import { hasFoundNothing, shareTable } from '../history/statements.ts';
 import { endOf, isDelay, sentAt, timeOf } from '../history/time.ts';
 import { undoes } from './evidence.ts';
 import { type FailureContext, isAttributed, isReading, isTroubled, WEIGHT } from './failure-context.ts';

@@ -10,14 +10,14 @@ import {
   CLIENT,
   callsIn,
   type Event,
-  isOwnCall,
   type NoteEvent,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
-import { firstErrorsIn } from '../../../conformance/harness/events/statements.ts';
 import { mayResolveLater, type Violation } from '../check/check.ts';
+import { isOwnCall } from '../history/calls.ts';
 import { type History, hasFaultIn, type Snapshot, snapshotAt } from '../history/history.ts';
 import { isDuring } from '../history/lanes.ts';
+import { firstErrorsIn } from '../history/statements.ts';
 import { clockStep, endOf, isClockStep, passedIn } from '../history/time.ts';
 
 /** A flow that has a violation but got no fault is shown only while fewer events than this have been chosen. */

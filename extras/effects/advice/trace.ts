@@ -14,18 +14,17 @@ import {
   callsIn,
   type Event,
   HUNG_UP,
-  isPortCall,
-  isWebhook,
   type LateEvent,
   NO_REPLY,
   type NoteEvent,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import { moneyText } from '../../../conformance/harness/events/money.ts';
-import { hasLookalike, isBookkeeping, responseText } from '../../../conformance/harness/events/statements.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
+import { isPortCall, isWebhook } from '../history/calls.ts';
 import { shownValues } from '../history/content.ts';
 import type { Lane } from '../history/lanes.ts';
+import { hasLookalike, isBookkeeping, responseText } from '../history/statements.ts';
 import { clockStep, doneAt, endOf, isClockStep, passedIn, passingText, timeOf } from '../history/time.ts';
 import { faultText } from './failure-context.ts';
 import { markOf, type Row } from './rows.ts';

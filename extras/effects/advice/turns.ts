@@ -6,12 +6,11 @@ import {
   type CallEvent,
   type Event,
   isCrash,
-  isOwnCall,
-  isRestart,
   NO_REPLY,
   type NoteEvent,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
+import { isOwnCall, isRestart } from '../history/calls.ts';
 import type { Lane } from '../history/lanes.ts';
 import { endOf, isClockStep, sentAt, timeOf } from '../history/time.ts';
 import { changeText, type FailureContext, WEIGHT } from './failure-context.ts';

@@ -10,10 +10,9 @@ import {
   type Event,
   isCrash,
   isUnclear,
-  orderCountIn,
 } from '../../../conformance/harness/events/events.ts';
-import { shareTable } from '../../../conformance/harness/events/statements.ts';
 import type { Violation } from '../check/check.ts';
+import { orderCountIn } from '../history/calls.ts';
 import {
   isLastingWrite,
   type LastingWrite,
@@ -24,6 +23,7 @@ import {
   writesShownAt,
 } from '../history/edges.ts';
 import type { History } from '../history/history.ts';
+import { shareTable } from '../history/statements.ts';
 import { endOf, isDelay, isDuringDelay, passingText, sentAt, timeOf } from '../history/time.ts';
 import type { EDGES } from './edge-causes.ts';
 import { type FailureContext, faultText } from './failure-context.ts';

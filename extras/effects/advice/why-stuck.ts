@@ -1,15 +1,7 @@
 /** Why a program came to no outcome (EFFECT-ENDS): it hung, made calls without end, or reported no outcome in any restart. */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import {
-  type CallEvent,
-  CLIENT,
-  callsIn,
-  type Event,
-  isOwnCall,
-  isRestart,
-  isUnclear,
-  lockedOutAt,
-} from '../../../conformance/harness/events/events.ts';
+import { type CallEvent, CLIENT, callsIn, type Event, isUnclear } from '../../../conformance/harness/events/events.ts';
+import { isOwnCall, isRestart, lockedOutAt } from '../history/calls.ts';
 import type { Limit } from '../history/history.ts';
 import { keyClashIn, replyOf, requestText } from './evidence.ts';
 import { faultText } from './failure-context.ts';

@@ -9,10 +9,9 @@ import {
   callsIn,
   changesIn,
   type Event,
-  hasStoredError,
-  isOwnCall,
   requestsFor,
 } from '../../../conformance/harness/events/events.ts';
+import { hasStoredError, isOwnCall } from '../history/calls.ts';
 import { countsOf, stateOf, withoutAllowedCopies } from '../history/counts.ts';
 import {
   type History,

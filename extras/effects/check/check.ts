@@ -4,8 +4,8 @@
  */
 
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { hasStoredError } from '../../../conformance/harness/events/events.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
+import { hasStoredError } from '../history/calls.ts';
 import { type History, type Order, operationsFor } from '../history/history.ts';
 import { type Account, accountsOf } from './accounts.ts';
 import { doubtByOtherCustomer } from './other-customer.ts';

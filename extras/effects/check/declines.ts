@@ -1,8 +1,9 @@
 /** When someone other than the program has decided an order. The program then cannot keep what it has promised. */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { type CallEvent, callsIn, isInternal } from '../../../conformance/harness/events/events.ts';
+import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
 import { QUIRKS } from '../../../conformance/harness/search/faults.ts';
+import { isInternal } from '../history/calls.ts';
 import type { History } from '../history/history.ts';
 
 /** `QUIRKS` are the faults that only some providers have. They count as the provider's decision too. */

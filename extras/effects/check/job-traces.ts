@@ -2,9 +2,9 @@
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
-import { hasWritten } from '../../../conformance/harness/events/statements.ts';
 import { stateOf } from '../history/counts.ts';
 import { type History, type Operation, type RecordReading, snapshotAt } from '../history/history.ts';
+import { hasWritten } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 import { touchesOneOf, wordsOfQuery } from '../history/writers.ts';
 import { hasVanished } from './vanished-jobs.ts';

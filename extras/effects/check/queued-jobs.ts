@@ -8,15 +8,9 @@
 
 import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';
 import { hasWorker, isRead, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import {
-  type CallEvent,
-  callsIn,
-  isFault,
-  isInternal,
-  isOwnCall,
-  isUnclear,
-} from '../../../conformance/harness/events/events.ts';
+import { type CallEvent, callsIn, isFault, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
+import { isInternal, isOwnCall } from '../history/calls.ts';
 import { type History, inOrderOfBeginning, type Operation, requestsOf, wasRefused } from '../history/history.ts';
 import { endOf, isDelay, timeOf } from '../history/time.ts';
 import { hasProviderDeclined, isDeclined, isLeftToCustomer } from './declines.ts';

@@ -10,12 +10,12 @@ import {
   type CallEvent,
   CLIENT,
   callsIn,
-  isOwnCall,
   isUnclear,
   type PlainWrite,
 } from '../../../conformance/harness/events/events.ts';
-import { hasFoundNothing, hasWritten } from '../../../conformance/harness/events/statements.ts';
+import { isOwnCall } from '../history/calls.ts';
 import { type History, type Operation, requestsOf } from '../history/history.ts';
+import { hasFoundNothing, hasWritten } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 
 /** What one kind of store shows of the job. */

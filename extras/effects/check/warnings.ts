@@ -1,8 +1,9 @@
 /** What a user should know about a run that breaks no rule. */
 
 import { formOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { hasStoredError, requestsFor } from '../../../conformance/harness/events/events.ts';
+import { requestsFor } from '../../../conformance/harness/events/events.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
+import { hasStoredError } from '../history/calls.ts';
 import { stateOf } from '../history/counts.ts';
 import { type History, isOpen, type Operation, type Order, operationsFor, wasRefused } from '../history/history.ts';
 import type { Account } from './accounts.ts';

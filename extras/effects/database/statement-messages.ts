@@ -1,14 +1,15 @@
 /** Makes a message of a statement: says whether it is a fault point, which faults it can get, and how they look on its wire. */
 import type { Socket } from 'node:net';
 import { type InstalledService, routeOf } from '../../../conformance/harness/effects-file/spec.ts';
-import { type CallEvent, isToRedis, type StatementResponse } from '../../../conformance/harness/events/events.ts';
-import { hasChangedRows } from '../../../conformance/harness/events/statements.ts';
+import type { CallEvent, StatementResponse } from '../../../conformance/harness/events/events.ts';
 import type { Statement } from '../../../conformance/harness/stores/engine.ts';
 import { faultsAt, isDurable, type StatementFault } from '../../../conformance/harness/stores/statements.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { WAITS } from '../clock/time.ts';
+import { isToRedis } from '../history/calls.ts';
 import { removesItem } from '../history/jobs.ts';
 import { onEdge, parsePoint } from '../history/points.ts';
+import { hasChangedRows } from '../history/statements.ts';
 import { unseen } from '../history/unseen.ts';
 import { countedEffectsOf, wordsOfQuery } from '../history/writers.ts';
 import type { Arrival, Message, Transport } from '../messages/message.ts';

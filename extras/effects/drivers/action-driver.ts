@@ -12,7 +12,6 @@ import type { Action, Effect } from '../../../conformance/harness/effects-file/s
 import { hasWorker, mayHaveJobs } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
 import type { Sighting } from '../../../conformance/harness/events/records.ts';
-import { decidesBranch } from '../../../conformance/harness/events/statements.ts';
 import type { Call } from '../../../conformance/harness/mocks/request.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -23,6 +22,7 @@ import { stateOf } from '../history/counts.ts';
 import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
 import type { Snapshot } from '../history/history.ts';
 import { isAtTransaction } from '../history/points.ts';
+import { decidesBranch } from '../history/statements.ts';
 import { timeOf } from '../history/time.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import type { Arrival } from '../messages/message.ts';

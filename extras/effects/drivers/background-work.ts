@@ -6,7 +6,7 @@
  * - for the horizon, at the end (`passHorizon`).
  */
 
-import { horizonOf, nearHorizonOf, repairTimeOf } from '../../../conformance/harness/effects-file/horizon.ts';
+import { horizonOf, nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { type Grain, lengthText } from '../../../conformance/harness/effects-file/lengths.ts';
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT, callsIn, changesIn, isFault, PROGRAM } from '../../../conformance/harness/events/events.ts';
@@ -16,6 +16,7 @@ import { isQueued } from '../check/queued-jobs.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import type { Stretch, Wait } from '../clock/stretch.ts';
 import { Turns } from '../clock/turns.ts';
+import { repairTimeOf } from '../file/queries.ts';
 import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
 import { firstJobCallIn, hasFaultAtWorker } from '../history/jobs.ts';
 import { EarlyLoss } from './early-loss.ts';

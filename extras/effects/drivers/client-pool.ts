@@ -7,11 +7,12 @@
  */
 
 import { actionsBefore, isReturnPage, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
-import { type Action, allowed, isCreating, isRefusedLater } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Action, allowed, isCreating } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT, changesIn, type State } from '../../../conformance/harness/events/events.ts';
 import type { Call, Request } from '../../../conformance/harness/mocks/request.ts';
 import { type Resource, wordOf } from '../../../conformance/harness/mocks/resource.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
+import { isRefusedLater } from '../file/queries.ts';
 import { gapBefore } from '../history/gaps.ts';
 import type { Operation, Order } from '../history/history.ts';
 import { type ClientOrder, orderOf } from './client-order.ts';

@@ -5,8 +5,8 @@
  */
 
 import { callsIn, type Event } from '../../../conformance/harness/events/events.ts';
-import { hasFoundNothing } from '../../../conformance/harness/events/statements.ts';
 import { fileStampsIn } from '../clock/turns.ts';
+import { hasFoundNothing } from '../history/statements.ts';
 import type { RunParts } from './run-parts.ts';
 
 function mayChangeRecords(event: Event): boolean {

@@ -9,13 +9,7 @@
 
 import { DAY } from '../../../conformance/harness/effects-file/lengths.ts';
 import { allowed, type Service } from '../../../conformance/harness/effects-file/spec.ts';
-import {
-  BLANK_CALL,
-  type CallEvent,
-  NO_REPLY,
-  outcomeOfStatus,
-  PROGRAM,
-} from '../../../conformance/harness/events/events.ts';
+import { BLANK_CALL, type CallEvent, NO_REPLY, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import type { LedgerEvent } from '../../../conformance/harness/mocks/ledger.ts';
 import type { WebhookEvent } from '../../../conformance/harness/mocks/presets/preset.ts';
 import { eventsOf, signed, signingOf } from '../../../conformance/harness/mocks/webhooks.ts';
@@ -24,6 +18,7 @@ import { preciseTime } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import type { Wait } from '../clock/time.ts';
+import { outcomeOfStatus } from '../history/calls.ts';
 import type { Outbox } from '../provider/provider.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import { HttpPort } from './client.ts';

@@ -3,8 +3,9 @@
  * ran a step, a query or `recover`. They tell a report that a call during such a span may not belong to any request.
  */
 
-import { CLIENT, type Event, isInternal, type Phase, PROGRAM } from '../../../conformance/harness/events/events.ts';
+import { CLIENT, type Event, type Phase, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
+import { isInternal } from '../history/calls.ts';
 import type { Aside } from '../history/history.ts';
 import type { Instance } from '../sandbox/instance.ts';
 

@@ -14,11 +14,11 @@ import {
   routeText,
   type Step,
 } from '../../../conformance/harness/effects-file/spec.ts';
-import { outcomeOfStatus } from '../../../conformance/harness/events/events.ts';
 import type { SightedValue, Sighting } from '../../../conformance/harness/events/records.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { filledText, jsonIn, placeholdersIn, pointedAt, type Values } from '../../../conformance/io/values.ts';
 import { excerpt } from '../../../model/excerpt.ts';
+import { outcomeOfStatus } from '../history/calls.ts';
 import type { RecordReading } from '../history/history.ts';
 import { type Answer, httpClient, type Receiver } from './client.ts';
 import type { ClientOrder } from './client-order.ts';

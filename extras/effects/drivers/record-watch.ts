@@ -4,7 +4,6 @@
  * counts once it has been false for the repair time, and all else only at the end.
  */
 
-import { repairTimeOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT } from '../../../conformance/harness/events/events.ts';
@@ -12,6 +11,7 @@ import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Violation } from '../check/check.ts';
 import type { Stretch } from '../clock/stretch.ts';
 import { Turns } from '../clock/turns.ts';
+import { repairTimeOf } from '../file/queries.ts';
 import type { Snapshot } from '../history/history.ts';
 import { hasPolledInVain } from '../history/jobs.ts';
 import { stopFollowingIfLost } from './early-loss.ts';

@@ -9,9 +9,10 @@ import {
   type Meanings,
   type Sign,
 } from '../../../conformance/harness/effects-file/answer-schema.ts';
-import { type CallEvent, outcomeOfStatus } from '../../../conformance/harness/events/events.ts';
+import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import { filled, filledText, isObject, pointedAt, type Values } from '../../../conformance/io/values.ts';
 import { excerpt } from '../../../model/excerpt.ts';
+import { outcomeOfStatus } from '../history/calls.ts';
 
 export interface Reply {
   readonly status: number;

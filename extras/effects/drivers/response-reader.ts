@@ -14,11 +14,12 @@ import {
   routeOf,
   type WritingVerb,
 } from '../../../conformance/harness/effects-file/spec.ts';
-import { type CallEvent, type Outcome, outcomeOfStatus } from '../../../conformance/harness/events/events.ts';
+import type { CallEvent, Outcome } from '../../../conformance/harness/events/events.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { stateIn } from '../../../conformance/io/listing.ts';
 import { asText, leavesOf, pointedAt } from '../../../conformance/io/values.ts';
 import { excerpt } from '../../../model/excerpt.ts';
+import { outcomeOfStatus } from '../history/calls.ts';
 import type { Answer } from './client.ts';
 import type { ClientOrder } from './client-order.ts';
 import type { RequestBuilder } from './request-builder.ts';

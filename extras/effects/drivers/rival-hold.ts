@@ -1,7 +1,8 @@
 /** Holds a call of the program while a rival's request runs, and tells whether the two have really met. */
 
-import { CLIENT, callsIn, isOwnCall } from '../../../conformance/harness/events/events.ts';
+import { CLIENT, callsIn } from '../../../conformance/harness/events/events.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
+import { isOwnCall } from '../history/calls.ts';
 import type { RunContext } from './run-context.ts';
 import { holdForRival } from './short-waits.ts';
 

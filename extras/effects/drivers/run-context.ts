@@ -10,7 +10,7 @@ import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts'
 import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts';
 import { Lookups, nearestOf } from '../../../conformance/harness/effects-file/lookups.ts';
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { type Event, isFault, orderCountIn, type Phase } from '../../../conformance/harness/events/events.ts';
+import { type Event, isFault, type Phase } from '../../../conformance/harness/events/events.ts';
 import { queryFor } from '../../../conformance/harness/events/records.ts';
 import type { Call } from '../../../conformance/harness/mocks/request.ts';
 import { refuseDaemonOfSetup } from '../../../conformance/harness/power/run.ts';
@@ -22,6 +22,7 @@ import { realPace, virtualPace } from '../clock/pace.ts';
 import { Scheduler } from '../clock/scheduler.ts';
 import { Time } from '../clock/time.ts';
 import { longOutageOf, type OutageLimits, usualOutageOf } from '../file/outages.ts';
+import { orderCountIn } from '../history/calls.ts';
 import type { Gaps } from '../history/gaps.ts';
 import type { History } from '../history/history.ts';
 import type { Unseen } from '../history/unseen.ts';

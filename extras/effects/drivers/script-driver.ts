@@ -4,21 +4,16 @@
  * and `recover` get their time, and the lists of its own stores are read.
  */
 
-import { nearHorizonOf, retryDelaysOf } from '../../../conformance/harness/effects-file/horizon.ts';
+import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { listed } from '../../../conformance/harness/effects-file/items.ts';
 import { allowed, hasWorker, isLocal, routeOf } from '../../../conformance/harness/effects-file/spec.ts';
-import {
-  callsIn,
-  changesIn,
-  type Event,
-  hasStoredError,
-  isPortCall,
-  PROGRAM,
-} from '../../../conformance/harness/events/events.ts';
+import { callsIn, changesIn, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
 import { sameOf } from '../../../conformance/harness/mocks/matching.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { accountsOf } from '../check/accounts.ts';
+import { retryDelaysOf } from '../file/queries.ts';
+import { hasStoredError, isPortCall } from '../history/calls.ts';
 import { countsOf } from '../history/counts.ts';
 import type { Operation, OperationOutcome, RecordReading, Snapshot } from '../history/history.ts';
 import { memoryHint, type Program } from '../sandbox/program.ts';

@@ -1,8 +1,9 @@
 /** What a script claims when it exits, by the `outcome` of its file. */
 
 import type { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
-import { isQuotedCode, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
+import { isQuotedCode } from '../file/queries.ts';
 import type { Program } from '../sandbox/program.ts';
 
 /** If two of them match, the first counts. */

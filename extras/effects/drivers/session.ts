@@ -4,13 +4,11 @@
  * `pending` response it waits for the work behind it. Each try becomes an event of the history.
  */
 
-import { retryDelaysOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import {
   allowed,
   hasWorker,
   isAskedFor,
   isCreating,
-  isRefusedLater,
   type Route,
   routeText,
   type ServerSpec,
@@ -22,14 +20,14 @@ import {
   CLIENT,
   callsIn,
   type Event,
-  hasStoredError,
   isFault,
-  isInternal,
   NO_REPLY,
   type Outcome,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
+import { isRefusedLater, retryDelaysOf } from '../file/queries.ts';
+import { hasStoredError, isInternal } from '../history/calls.ts';
 import { hasFaultAtWorker } from '../history/jobs.ts';
 import { hasWorkAfterFault } from '../history/news.ts';
 import { unseen } from '../history/unseen.ts';

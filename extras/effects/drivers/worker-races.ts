@@ -10,9 +10,10 @@
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
-import { allowed, formOf, hasReplicas, hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
+import { allowed, formOf, hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, CLIENT, callsIn } from '../../../conformance/harness/events/events.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
+import { hasReplicas } from '../file/queries.ts';
 import { firstJobCallIn, isJobCall } from '../history/jobs.ts';
 import { withCompanion } from '../history/points.ts';
 import type { Arrival } from '../messages/message.ts';

@@ -8,7 +8,6 @@ import {
   flowPartsOf,
   isCreating,
   isDatabase,
-  isQuotedCode,
   keptNamesOf,
   providersOf,
   type Route,
@@ -16,6 +15,7 @@ import {
 } from '../../../conformance/harness/effects-file/spec.ts';
 import { isObject, memberAt, placeholdersIn } from '../../../conformance/io/values.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
+import { isQuotedCode } from './queries.ts';
 
 const ADDRESS_PARTS = ['url', 'host', 'port'];
 const DATABASE_PARTS = [...ADDRESS_PARTS, 'name', 'user', 'password'];

@@ -1,6 +1,6 @@
 /** What became of the branches of distributed transactions: those of XA, and PostgreSQL's prepared transactions. */
 import { type CallEvent, callsIn, type Event, isCrash } from '../../../conformance/harness/events/events.ts';
-import { decidesBranch, hasFailed, mayHaveWritten } from '../../../conformance/harness/events/statements.ts';
+import { decidesBranch, hasFailed, mayHaveWritten } from './statements.ts';
 
 /** One try at a branch, and what followed. */
 export interface Fate {

@@ -1,16 +1,12 @@
 /** What a history shows of the edges of a system: which service made a call, and what it did while it handled a message. */
 import * as z from 'zod';
 import { isBroker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { type CallEvent, callsIn, type Event, isOwnCall, PROGRAM } from '../../../conformance/harness/events/events.ts';
-import {
-  hasFoundNothing,
-  hasWritten,
-  quotedWithStates,
-  shareTable,
-} from '../../../conformance/harness/events/statements.ts';
+import { type CallEvent, callsIn, type Event, PROGRAM } from '../../../conformance/harness/events/events.ts';
+import { isOwnCall } from './calls.ts';
 import { meaningOf } from './content.ts';
 import type { Lane } from './lanes.ts';
 import { edgeAt } from './points.ts';
+import { hasFoundNothing, hasWritten, quotedWithStates, shareTable } from './statements.ts';
 import { sentAt, timeOf } from './time.ts';
 
 /** Its work passes from one instance to another. A trace then has a lane for each instance, and not for each request. */

@@ -1,19 +1,7 @@
 /** What a history shows of the worker's jobs: where each was taken and acknowledged. It knows no queue library, only statements. */
-import {
-  type CallEvent,
-  callsIn,
-  type Event,
-  isCrash,
-  isOwnCall,
-  isRestart,
-  isToRedis,
-} from '../../../conformance/harness/events/events.ts';
-import {
-  hasFoundNothing,
-  hasWritten,
-  isBookkeeping,
-  shareTable,
-} from '../../../conformance/harness/events/statements.ts';
+import { type CallEvent, callsIn, type Event, isCrash } from '../../../conformance/harness/events/events.ts';
+import { isOwnCall, isRestart, isToRedis } from './calls.ts';
+import { hasFoundNothing, hasWritten, isBookkeeping, shareTable } from './statements.ts';
 import { sentAt, timeOf } from './time.ts';
 
 /** The commands of Redis that take an item out of a list, a sorted set or a stream, and put it nowhere else. */

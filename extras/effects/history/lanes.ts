@@ -12,12 +12,11 @@ import {
   type Event,
   HUNG_UP,
   isCrash,
-  isOwnCall,
   isUnclear,
-  isWebhook,
   NO_REPLY,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
+import { isOwnCall, isWebhook } from './calls.ts';
 import type { Aside } from './history.ts';
 import { endOf, isClockStep, jobIn, sentAt, timeOf } from './time.ts';
 

@@ -5,10 +5,11 @@ import {
   changesIn,
   type Event,
   isFault,
-  isOwnCall,
+  reportsChangedRows,
 } from '../../../conformance/harness/events/events.ts';
-import { hasChangedRows, hasFoundNothing, reportsChangedRows } from '../../../conformance/harness/events/statements.ts';
+import { isOwnCall } from './calls.ts';
 import { isJobCall } from './jobs.ts';
+import { hasChangedRows, hasFoundNothing } from './statements.ts';
 
 /** Whether a provider, a database or Redis has changed something, or another service or a broker may have. */
 export function isChange(event: Event): boolean {

@@ -4,12 +4,7 @@
  */
 import { type Effect, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, type Event } from '../../../conformance/harness/events/events.ts';
-import {
-  decidesBranch,
-  endOfTransaction,
-  hasFailed,
-  hasWritten,
-} from '../../../conformance/harness/events/statements.ts';
+import { decidesBranch, endOfTransaction, hasFailed, hasWritten } from './statements.ts';
 
 /** The words of a query, in lower case. The query is not parsed, but its tables and columns are among these words. */
 export const wordsOfQuery = (query: string): ReadonlySet<string> => new Set(query.toLowerCase().match(/\w+/g));

@@ -10,7 +10,6 @@ import {
   CLIENT,
   callsIn,
   changesIn,
-  outcomeOfStatus,
   PROGRAM,
 } from '../../../conformance/harness/events/events.ts';
 import { bodyOf } from '../../../conformance/harness/mocks/body.ts';
@@ -25,6 +24,7 @@ import type { RunContext } from '../drivers/run-context.ts';
 import { Session, type SessionObserver } from '../drivers/session.ts';
 import { deliverLateCalls } from '../drivers/settling.ts';
 import { settle } from '../drivers/short-waits.ts';
+import { outcomeOfStatus } from '../history/calls.ts';
 import { MAX_HEADER_BYTES } from '../sandbox/site.ts';
 import type { Sample } from './books.ts';
 import type { Exchange } from './exchange.ts';

@@ -1,10 +1,11 @@
 /** A call over HTTP, as the path of faults needs it. It completes the call's event with what the caller gets. */
 import type { ServerResponse } from 'node:http';
-import { type CallEvent, HUNG_UP, outcomeOfStatus } from '../../../conformance/harness/events/events.ts';
+import { type CallEvent, HUNG_UP } from '../../../conformance/harness/events/events.ts';
 import type { Backend } from '../../../conformance/harness/mocks/backend.ts';
 import { cut, type RawRequest, type Reply, send } from '../../../conformance/harness/mocks/request.ts';
 import type { CallFault } from '../../../conformance/harness/search/faults.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
+import { outcomeOfStatus } from '../history/calls.ts';
 import type { Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 

@@ -5,9 +5,10 @@
  */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { type CallEvent, isInternal } from '../../../conformance/harness/events/events.ts';
+import type { CallEvent } from '../../../conformance/harness/events/events.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { parseCaseId, RULE } from '../check/rules/index.ts';
+import { isInternal } from '../history/calls.ts';
 import type { History } from '../history/history.ts';
 import { parsePoint } from '../history/points.ts';
 import { timeOf } from '../history/time.ts';

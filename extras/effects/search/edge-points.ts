@@ -12,13 +12,13 @@
 
 import { isRead } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
-import { isBookkeeping } from '../../../conformance/harness/events/statements.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { isDurable } from '../../../conformance/harness/stores/statements.ts';
 import { isDefaultWait } from '../clock/time.ts';
 import type { RunContext } from '../drivers/run-context.ts';
 import { BEFORE_COMMIT, isAtStore, parsePoint } from '../history/points.ts';
+import { isBookkeeping } from '../history/statements.ts';
 import { endOf, sentAt, timeOf } from '../history/time.ts';
 
 /** A run with no more statements than this gets a wait with a rival at each of them. */

@@ -6,8 +6,9 @@
 import { msOf } from '../../../conformance/harness/effects-file/lengths.ts';
 import { longestMessageDelayOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { databasesOf, hasRedis, hasReplicas } from '../../../conformance/harness/effects-file/spec.ts';
+import { databasesOf } from '../../../conformance/harness/effects-file/spec.ts';
 import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
+import { hasRedis, hasReplicas } from '../file/queries.ts';
 
 export const effortOf = (spec: Spec): Effort => ({
   ...boundsOf(spec),

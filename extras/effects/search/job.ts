@@ -5,7 +5,6 @@
  */
 
 import type { Followers } from '../../../conformance/harness/clock/followers.ts';
-import { faultedPortsOf } from '../../../conformance/harness/effects-file/spec.ts';
 import type { Control, Cut } from '../../../conformance/harness/power/supply.ts';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
@@ -20,6 +19,7 @@ import { SqlitePoints } from '../drivers/sqlite-points.ts';
 import { hasSqliteDatabase, SqliteWatch } from '../drivers/sqlite-watch.ts';
 import type { Watchdog } from '../drivers/watchdog.ts';
 import { reportIdleNames } from '../file/idle-names.ts';
+import { faultedPortsOf } from '../file/queries.ts';
 import { type Unseen, unseen } from '../history/unseen.ts';
 import { reportBatches } from '../provider/batches.ts';
 import { listeningPortsOf } from '../sandbox/callers.ts';

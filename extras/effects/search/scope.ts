@@ -5,11 +5,8 @@ import { longestMessageDelayOf, retryWindowOf } from '../../../conformance/harne
 import { PROGRAM_KINDS } from '../../../conformance/harness/effects-file/reader/program-kinds.ts';
 import {
   databasesOf,
-  faultedPortsOf,
   formOf,
   hasCheck,
-  hasRedis,
-  hasReplicas,
   hasWorker,
   isBroker,
   routeOf,
@@ -21,6 +18,7 @@ import { caseId, RULE, RULES } from '../check/rules/index.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { MEETINGS } from '../drivers/concurrent-requests.ts';
 import { MAX_EXCHANGES } from '../drivers/port-messages.ts';
+import { faultedPortsOf, hasRedis, hasReplicas } from '../file/queries.ts';
 import { inOrderOfReport, type Unseen, unseen, unseenText } from '../history/unseen.ts';
 import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { effortOf } from './effort.ts';

@@ -8,12 +8,6 @@ import { createHash } from 'node:crypto';
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, changesIn } from '../../../conformance/harness/events/events.ts';
-import {
-  endOfTransaction,
-  hasChangedRows,
-  hasWritten,
-  quotedWithStates,
-} from '../../../conformance/harness/events/statements.ts';
 import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { distinctRemarks, type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -32,6 +26,7 @@ import { jobTimesIn } from '../history/job-times.ts';
 import { deliveriesIn } from '../history/jobs.ts';
 import { BACKGROUND, kindOfCall, lanesOf } from '../history/lanes.ts';
 import { edgeAt, exchangeAt, parsePoint, statementAt } from '../history/points.ts';
+import { endOfTransaction, hasChangedRows, hasWritten, quotedWithStates } from '../history/statements.ts';
 import { isClockStep } from '../history/time.ts';
 import { inOrderOfReport, type Unseen, unseen } from '../history/unseen.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';

@@ -277,7 +277,7 @@ export const STRIPE: Preset = {
   ],
   words: { failed: {}, pending: { '/status': ['pending', 'processing', 'requires_action'] } },
   liveKey: /\b[sr]k_(org_)?live_/,
-  // For `hooks:stripe`: how the harness itself reserves (a manual capture of 9 euros), finds, posts and releases a payment.
+  // For an effects file without a program: how the suite for hooks reserves (a manual capture of 9 euros), finds, posts and releases a payment.
   hooks: {
     routes: [
       routeFrom('prepare', {

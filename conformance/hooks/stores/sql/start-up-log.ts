@@ -8,7 +8,7 @@
  *     starting   DELETE FROM holds WHERE state = ?           a change by the start-up routine
  */
 import type { StatementResponse } from '../../../harness/events/events.ts';
-import { hasReturnedRows, reportsChangedRows } from '../../../harness/events/statements.ts';
+import { hasReturnedRows, reportsChangedRows } from '../../../harness/events/events.ts';
 import { kindOf, nameOf, tablesOf } from '../../../harness/stores/statements.ts';
 
 /** The statements that may change rows. A locking read, the call of a function and a migration are none of them. */

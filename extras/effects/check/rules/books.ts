@@ -1,7 +1,8 @@
 /** EFFECT-BOOKS: the program's own book of an effect and the provider of that effect disagree, in their count or in the amount. */
 
-import { type Change, hasStoredError } from '../../../../conformance/harness/events/events.ts';
+import type { Change } from '../../../../conformance/harness/events/events.ts';
 import { sumOf } from '../../../../conformance/harness/events/money.ts';
+import { hasStoredError } from '../../history/calls.ts';
 import { countsOf } from '../../history/counts.ts';
 import { type History, isOpen, type Order, operationsFor } from '../../history/history.ts';
 import { type Account, restsOf } from '../accounts.ts';

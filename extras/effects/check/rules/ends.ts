@@ -1,6 +1,7 @@
 /** EFFECT-ENDS: the faults are over, and the program hangs, calls without end, or never reports an outcome. */
 import { formOf, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
-import { lockedOutAt, requestsFor } from '../../../../conformance/harness/events/events.ts';
+import { requestsFor } from '../../../../conformance/harness/events/events.ts';
+import { lockedOutAt } from '../../history/calls.ts';
 import { type History, isOpen } from '../../history/history.ts';
 import type { Rule, RuleViolation } from '../rule.ts';
 

@@ -4,9 +4,10 @@
  */
 
 import type { Action, Spec } from '../../../../conformance/harness/effects-file/spec.ts';
-import { type Change, callsIn, isInternal, isUnclear } from '../../../../conformance/harness/events/events.ts';
+import { type Change, callsIn, isUnclear } from '../../../../conformance/harness/events/events.ts';
 import { moneyText } from '../../../../conformance/harness/events/money.ts';
 import { property } from '../../../../properties/registry.ts';
+import { isInternal } from '../../history/calls.ts';
 import { type History, hasSucceeded, type Operation, operationsFor, wasRefused } from '../../history/history.ts';
 import { type Account, restsOf } from '../accounts.ts';
 import { leftText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';

@@ -1,8 +1,8 @@
 /** What the statements of a history say: where a job was taken and acknowledged, and whether a statement has written. */
 import { expect, test } from 'vitest';
 import { type CallEvent, type Event, PROGRAM } from '../../../../conformance/harness/events/events.ts';
-import { hasWritten, shareTable } from '../../../../conformance/harness/events/statements.ts';
 import { deliveriesIn } from '../../../../extras/effects/history/jobs.ts';
+import { hasWritten, shareTable } from '../../../../extras/effects/history/statements.ts';
 
 const call = (label: string, more: Partial<CallEvent> = {}): CallEvent => ({
   type: 'call',

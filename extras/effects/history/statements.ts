@@ -2,7 +2,15 @@
  * What a statement to a database or to Redis has done: whether it found a row, failed, or was rolled back. The `label` of a call is
  * the text of the statement, and its `response` is what the proxy has read from the server.
  */
-import { type Access, type CallEvent, callsIn, type Event, isCrash, type StatementResponse } from './events.ts';
+import {
+  type Access,
+  type CallEvent,
+  callsIn,
+  type Event,
+  hasReturnedRows,
+  isCrash,
+  reportsChangedRows,
+} from '../../../conformance/harness/events/events.ts';
 
 /** Many programs send this at every start, so it does not count as a write. */
 const CREATE_IF_MISSING = /^create [a-z ]+ if not exists [^;]*$/i;
@@ -32,14 +40,6 @@ const hasNoRows = ({ response }: CallEvent): boolean => response?.rowCount === 0
 
 /** It has found or changed no row, or no key. */
 export const hasFoundNothing = (call: CallEvent): boolean => hasNoRows(call) || call.response?.kind === 'nothing';
-
-/** The database says that it has inserted, updated or deleted rows. */
-export const reportsChangedRows = ({ kind, rowCount = 0 }: StatementResponse): boolean =>
-  kind !== 'value' && rowCount > 0;
-
-/** It has given rows back. The database does not say what a write with such a response has changed, as with `RETURNING`. */
-export const hasReturnedRows = ({ kind, rowCount, isBlank }: StatementResponse): boolean =>
-  kind === 'value' && rowCount !== 0 && isBlank !== true;
 
 /** This tells a write of SQL that has done work from the same one as a poll. One without a table may only have taken a lock. */
 export function hasChangedRows({ access, response }: CallEvent): boolean {
