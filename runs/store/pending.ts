@@ -42,6 +42,7 @@ function put(folder: string, mode: number, name: string, entry: Entry): boolean 
   return true;
 }
 
+/** The folder is open to all users, since the gate may run as another user than the test, and removes the entry. */
 const putIntoWorkspace = (name: string, entry: Entry): boolean =>
   [PENDING, PENDING_OF_THIS_USER].some((folder) =>
     attempt(() => put(join(workspace() ?? '', folder), 0o777, name, entry)),

@@ -31,7 +31,7 @@ export function saveTraces(traces: readonly FoundTrace[]): void {
   for (const { id, lines } of traces) written(tracePath(id), `${lines.join('\n')}\n`);
 }
 
-/** A generated schedule that an implementation failed in, as `finality test --schedule` plays it. */
+/** A generated schedule that a target failed in, as `finality test --schedule` runs it. */
 export function saveSchedule(id: string, schedule: object): void {
   written(failurePath(id), `${JSON.stringify(schedule, null, 1)}\n`);
 }

@@ -1,12 +1,12 @@
 /**
  * An act as a sink sends it: whatever has a digest. Half a character has none, and is refused like any other wrong
- * member.
+ * field.
  */
 import * as z from 'zod';
 import { canonicalJson, NotIJson } from '../../../model/json/canonical-json.ts';
 
 /**
- * No `z.record`: it leaves out a member called `__proto__`, and the act would have another digest than the one that was
+ * No `z.record`: it leaves out a field called `__proto__`, and the act would have another digest than the one that was
  * sent.
  */
 export const actSchema = z

@@ -17,14 +17,14 @@ const published = (methods: Published): object =>
   );
 
 /**
- * `roles`: by name, what an implementation in that role is asked. `probe`: what a probe of the real system is asked.
+ * `roles`: by name, what a target in that role is asked. `probe`: what a probe of the real system is asked.
  */
 export function adapterSchemas(roles: Readonly<Record<string, Published>>, probe: Published): object {
   return {
     protocolVersion: PROTOCOL_VERSION,
     description:
       'The tables of states and codes are in docs/adapter.md and docs/extras/sagas/orchestrator-contract.md.',
-    /** On the wire the implementation checks the handle, so the schemas of the calls accept anything. */
+    /** On the wire the target checks the handle, so the schemas of the calls accept anything. */
     handle: schemaOf(executionHandleSchema),
     ...Object.fromEntries(Object.entries(roles).map(([role, methods]) => [role, published(methods)])),
     harness: published(HARNESS_METHODS),

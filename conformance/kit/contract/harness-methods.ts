@@ -1,5 +1,5 @@
 /**
- * What an implementation may call, whatever its role: the decision log and the provider, both played by the harness,
+ * What a target may call, whatever its role: the decision log and the provider, both simulated by the harness,
  * and `alert`.
  */
 import * as z from 'zod';
@@ -39,7 +39,7 @@ export const HARNESS_METHODS = {
     }),
   },
   /**
-   * Give `compositeId` and `childId` too. You get `accepted`. If it is false, `final: true` means for good, and
+   * Give `compositeId` and `childId` too. You get `accepted`. If it is false, `final: true` means permanently, and
    * otherwise it is for now.
    */
   'world.reserve': {

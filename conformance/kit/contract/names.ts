@@ -2,5 +2,5 @@
 import * as z from 'zod';
 
 export const code = z.string().min(1).max(128);
-/** What an implementation calls a reservation, an effect or a payment. */
+/** What a target calls a reservation, an effect or a payment. */
 export const ownName = z.string().min(1).max(512);

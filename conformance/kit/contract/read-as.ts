@@ -1,21 +1,21 @@
 /**
- * Messages read by the schemas of the contract. Nearly all are right, so a test comes first, without the copy and the
- * lists that zod makes: built once, from the schema's own definition. What the test does not know for certain, zod is
- * asked.
+ * Validates messages against the schemas of the contract. Nearly all messages are valid, so a fast check comes first: a
+ * predicate that is built once from the schema's definition, and makes none of zod's copies and lists. If it cannot say
+ * yes for certain, zod decides.
  */
 import type * as z from 'zod';
 import { isObjectPrototype } from '../../../model/json/plain-object.ts';
 
-type Test = (value: unknown) => boolean;
+type FastCheck = (value: unknown) => boolean;
 
-const tests = new WeakMap<z.core.$ZodType, Test>();
+const fastChecks = new WeakMap<z.core.$ZodType, FastCheck>();
 
 /** A valid message is returned as it is and not copied, so its sender must not change it any more. */
 export function readAs<T>(schema: z.ZodType<T>, value: unknown): z.ZodSafeParseResult<T> {
-  return testOf(schema)(value) ? { success: true, data: value as T } : schema.safeParse(value);
+  return fastCheckOf(schema)(value) ? { success: true, data: value as T } : schema.safeParse(value);
 }
 
-/** The same for a message, where `null` means that the member is missing; in an act it is a value like any other. */
+/** Like `readAs`, but a field that is `null` may count as missing. Inside an act, `null` is a value like any other. */
 export function readMessage<T>(schema: z.ZodType<T>, value: unknown): z.ZodSafeParseResult<T> {
   const read = readAs(schema, value);
   if (read.success) return read;
@@ -28,23 +28,23 @@ function withoutNulls(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
     Object.entries(value)
-      .filter(([, member]) => member !== null)
-      .map(([name, member]) => [name, name === 'act' ? member : withoutNulls(member)]),
+      .filter(([, field]) => field !== null)
+      .map(([name, field]) => [name, name === 'act' ? field : withoutNulls(field)]),
   );
 }
 
 /** Whether a value is certainly what the schema wants, and would come out of it as it went in. */
-function testOf(schema: z.core.$ZodType): Test {
-  const known = tests.get(schema);
+function fastCheckOf(schema: z.core.$ZodType): FastCheck {
+  const known = fastChecks.get(schema);
   if (known !== undefined) return known;
-  const made = testFor(schema as z.core.$ZodTypes);
-  tests.set(schema, made);
+  const made = buildFastCheck(schema as z.core.$ZodTypes);
+  fastChecks.set(schema, made);
   return made;
 }
 
-const isUncertain: Test = () => false;
+const isUncertain: FastCheck = () => false;
 
-function testFor({ _zod: { def } }: z.core.$ZodTypes): Test {
+function buildFastCheck({ _zod: { def } }: z.core.$ZodTypes): FastCheck {
   switch (def.type) {
     case 'unknown':
       return checked(() => true, def.checks);
@@ -59,15 +59,15 @@ function testFor({ _zod: { def } }: z.core.$ZodTypes): Test {
       return (value) => values.has(value);
     }
     case 'optional': {
-      const inner = testOf(def.innerType);
+      const inner = fastCheckOf(def.innerType);
       return (value) => value === undefined || inner(value);
     }
     case 'union': {
-      const options = def.options.map(testOf);
+      const options = def.options.map(fastCheckOf);
       return (value) => options.some((isRight) => isRight(value));
     }
     case 'array': {
-      const element = testOf(def.element);
+      const element = fastCheckOf(def.element);
       return checked((value) => Array.isArray(value) && value.every(element), def.checks);
     }
     case 'record':
@@ -83,24 +83,24 @@ function testFor({ _zod: { def } }: z.core.$ZodTypes): Test {
 
 const isText = ({ _zod: { def } }: z.core.$ZodType): boolean => def.type === 'string' && def.checks === undefined;
 
-/** A member `__proto__` is one that zod leaves out. */
-const isPlain: Test = (value) =>
+/** A field `__proto__` is one that zod leaves out. */
+const isPlain: FastCheck = (value) =>
   typeof value === 'object' &&
   value !== null &&
   isObjectPrototype(Object.getPrototypeOf(value)) &&
   !Object.hasOwn(value, '__proto__');
 
-function hasMembers(shape: Readonly<Record<string, z.core.$ZodType>>): Test {
-  const members = Object.entries(shape).map(([name, schema]) => ({
+function hasMembers(shape: Readonly<Record<string, z.core.$ZodType>>): FastCheck {
+  const fields = Object.entries(shape).map(([name, schema]) => ({
     name,
-    isRight: testOf(schema),
+    isRight: fastCheckOf(schema),
     mayBeAbsent: schema._zod.def.type === 'optional',
   }));
   return (value) => {
     if (!isPlain(value)) return false;
-    for (const { name, isRight, mayBeAbsent } of members) {
-      const member = (value as Readonly<Record<string, unknown>>)[name];
-      if (member === undefined ? !mayBeAbsent : !isRight(member)) return false;
+    for (const { name, isRight, mayBeAbsent } of fields) {
+      const field = (value as Readonly<Record<string, unknown>>)[name];
+      if (field === undefined ? !mayBeAbsent : !isRight(field)) return false;
     }
     return true;
   };
@@ -114,7 +114,7 @@ type Check =
   | z.core.$ZodCheckLessThanDef
   | z.core.$ZodCustomDef<never>;
 
-function checked(isRight: Test, checks: readonly z.core.$ZodCheck<never>[] = []): Test {
+function checked(isRight: FastCheck, checks: readonly z.core.$ZodCheck<never>[] = []): FastCheck {
   const all = checks.map(({ _zod: { def } }) => checkFor(def as Check));
   return all.length === 0 ? isRight : (value) => isRight(value) && all.every((check) => check(value as never));
 }

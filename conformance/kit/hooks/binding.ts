@@ -133,10 +133,10 @@ function mergeIntoAct(term: Term, sources: Sources, path: Path): unknown {
 /** `{ metadata: { order } }` is the field `metadata[order]`. A value that is null or empty has no field. */
 function fieldsOf(value: unknown, name: string): readonly string[] {
   if (!isObject(value)) return value === null ? [] : [[name, String(value)].map(encodeURIComponent).join('=')];
-  return Object.entries(value).flatMap(([member, inner]) => {
-    const field = name === '' ? member : `${name}[${member}]`;
+  return Object.entries(value).flatMap(([key, inner]) => {
+    const field = name === '' ? key : `${name}[${key}]`;
     const fields = fieldsOf(inner, field);
-    const isMisread = Array.isArray(value) ? fields.length === 0 : /^$|[[\]]/.test(member);
+    const isMisread = Array.isArray(value) ? fields.length === 0 : /^$|[[\]]/.test(key);
     if (isMisread)
       throw new Unfit(`a form cannot carry "${field}": a name is empty or has brackets, or an item is empty`);
     return fields;

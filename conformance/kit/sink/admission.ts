@@ -1,6 +1,7 @@
 /**
- * Keeps an outage from multiplying reservations. A coordinator repeats its prepare every second, and each one that fails
- * after `reserve` has put a hold on a customer's money. On a virtual clock, which may stand still, it never applies.
+ * Admission control: keeps an outage from multiplying reservations. A coordinator retries its prepare every second, and
+ * each one that fails after `reserve` has put a hold on a customer's money. On a virtual clock, which may stand still,
+ * the control is off.
  */
 import { notNow } from './answers.ts';
 import { handleIdOf, type Presented } from './handles.ts';
@@ -8,7 +9,7 @@ import { type Child, childKey } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 
-/** After so many reservations in vain, a child waits before the next one, and twice as long each time. */
+/** After so many undone reservations, a child pauses before the next one, and twice as long each time. */
 const FREE_TRIES = 3;
 const FIRST_PAUSE_IN_RETRIES = 8;
 /** Releases that may be owed before nothing more is reserved. */
@@ -36,16 +37,16 @@ export class Admission extends Part<Ports> {
     return !journal.consumed.has(handleIdOf(request)) && handles.verify(request) === 'ok';
   }
 
-  /** Throws the answer if nothing may be reserved now. */
+  /** Throws the response if nothing may be reserved now. Call it only if `applies` is true. */
   async check(request: Presented): Promise<void> {
     const { journal, log } = this.sink;
-    const owed = journal.owedBy(request).length;
+    /** An owed release may leave something reserved for this child. */
+    const isDefinite = journal.owedBy(request).length === 0;
     if (this.owesTooMuch(request))
-      throw notNow('NOT_NOW', 'the provider has not confirmed earlier releases', { isDefinite: owed === 0 });
-    if (this.isPausing(request))
-      throw notNow('NOT_NOW', 'its last reservations were in vain', { isDefinite: owed === 0 });
+      throw notNow('NOT_NOW', 'the provider has not confirmed earlier releases', { isDefinite });
+    if (this.isPausing(request)) throw notNow('NOT_NOW', 'its last reservations were in vain', { isDefinite });
     if (log.hasFailed && (await log.read(request)) === 'unreachable')
-      throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: owed === 0 });
+      throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite });
   }
 
   private owesTooMuch(child: Child): boolean {

@@ -32,14 +32,14 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
 
   async read(register: Register): Promise<LogValue> {
     const { compositeId, compositeDigest } = register;
-    return this.noted(this.valueIn(register, await this.ask('log.read', { compositeId, compositeDigest })));
+    return this.noteFailure(this.valueIn(register, await this.ask('log.read', { compositeId, compositeDigest })));
   }
 
   /** Returns the decision that stands afterwards: COMMIT if the coordinator was first (CEF-TIM-06). */
   async writeAbort(register: Register): Promise<LogValue> {
     const { compositeId, compositeDigest } = register;
     const params = { compositeId, compositeDigest, value: 'ABORT', writer: this.sink.outside.sinkId };
-    return this.noted(this.valueAfterCas(register, await this.ask('log.cas', params)));
+    return this.noteFailure(this.valueAfterCas(register, await this.ask('log.cas', params)));
   }
 
   /** Reads a register of no composite, whose log need not stay the same. Undefined if no answer can be used. */
@@ -62,7 +62,7 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
     return (await this.readAnyRegister(register))?.value === 'ABORT' ? 'refused' : undefined;
   }
 
-  private noted(logValue: LogValue): LogValue {
+  private noteFailure(logValue: LogValue): LogValue {
     this.hasFailed = logValue === 'unreachable';
     return logValue;
   }

@@ -2,7 +2,7 @@
  * A sink that cannot reserve (CEF-PRE-12, CEF-PRE-14). It is told to commit as the last child, verifies the handle
  * then, and posts like any other.
  */
-import { type Answer, notNow, rejected } from './answers.ts';
+import { type Answer, INVALID_HANDLE, notNow, rejected } from './answers.ts';
 import type { Effects } from './effects.ts';
 import { handleIdOf, type Presented } from './handles.ts';
 import { isPosting } from './journal.ts';
@@ -21,10 +21,11 @@ export class Mitigation extends Part<Ports & { readonly effects: Effects; readon
     const entry = journal.get(message);
     if (entry === undefined) {
       const code = handles.verify(message);
-      if (code === 'ok') return journal.claim(handleIdOf(message), message) ? this.send(message) : rejected('EF-040');
+      if (code === 'ok')
+        return journal.claim(handleIdOf(message), message) ? this.send(message) : rejected(INVALID_HANDLE);
       return losses.areSuspected && handles.isGenuine(message) ? losses.throwInDoubt(message) : rejected(code);
     }
-    if (entry.handleId !== handleIdOf(message)) return rejected('EF-040');
+    if (entry.handleId !== handleIdOf(message)) return rejected(INVALID_HANDLE);
     if (isPosting(entry)) await effects.post(entry);
     return messages.answer(message);
   }

@@ -1,7 +1,7 @@
 /**
- * Bounds the retried calls of hooks, however many children an outage has left open. Each needs one of a few slots, and
- * one that fails keeps its slot for a while. The number of slots grows by one at a success,
- * and halves at a timeout (AIMD). First attempts never wait, so a healthy child is held up by no other.
+ * Bounds the retries of hooks, however many children an outage has left open. Each retry needs one of a few slots, and
+ * one that fails keeps its slot for a cool-down. The number of slots grows by one at a success, and halves at a
+ * timeout. First attempts never wait, so a healthy child is held up by no other.
  */
 import { Slots } from '../slots.ts';
 import type { Clock } from './clock.ts';
