@@ -1,4 +1,7 @@
-/** Its own CAS of ABORT once the timer has found the log empty, and what it may learn of it (CEF-TIM-04 to 07). */
+/**
+ * When its timer finds the log empty, the sink tries to write ABORT by CAS. These cases give that CAS every possible outcome
+ * (CEF-TIM-04 to 07).
+ */
 import type { Decision } from '../../../model/names.ts';
 import type { How } from './steps/faults.ts';
 import { not, skipIf } from './steps/flow.ts';
@@ -28,7 +31,7 @@ const retired = (value: Decision, title: string): SinkCase => ({
   ends: must.carryOut(value, 'CEF-TIM-06'),
 });
 
-/** The result is no answer. The sink cannot reach the log after it, and `later` is decided meanwhile. */
+/** The CAS gets a result that does not tell the decision. The log is unreachable afterwards, and `later` is decided meanwhile. */
 const noAnswer = (id: string, title: string, result: object, later: Decision): SinkCase => ({
   id,
   title,

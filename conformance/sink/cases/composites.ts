@@ -5,7 +5,7 @@ import { all, named, of, repeat, stopUnless, when } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 
-/** A name is known within its composite only, so children of two composites may have the same. */
+/** A child id is unique only within its composite, so children of two composites may share one. */
 const PAY = { childId: 'pay' };
 const payment = (amount: string) => ({
   operation: 'pay',

@@ -1,5 +1,5 @@
 /**
- * Commit and abort: what the log says counts, and nothing else (CEF-TIM-15, CEF-THM-I1, I2, CEF-DIG-23, CEF-SEC-09).
+ * On a commit or an abort, the sink must follow the log, and never the message (CEF-TIM-15, CEF-THM-I1, I2, CEF-DIG-23, CEF-SEC-09).
  */
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { Decision } from '../../../model/names.ts';
@@ -13,7 +13,7 @@ const GIVEN_UP = ['NEVER_PREPARED', 'RELEASED', 'REJECTED', 'CANNOT_POST'];
 const ANOTHER_LIST = actDigest({ list: 'edited' });
 const BESIDE = 'beside another composite with the same id';
 
-/** The message comes with evidence that a stranger signed. */
+/** The message carries evidence of the decision that is signed with an unknown key. */
 const forged = (value: Decision): Step =>
   send.tell(value, ({ trial: { driver }, child }) => ({
     evidence: driver.issuing.evidence(child, value, 'register-1', driver.issuing.keys.stranger),

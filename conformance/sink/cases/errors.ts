@@ -1,6 +1,6 @@
 /**
- * Errors as clients and gateways give them: without a kind, or with a code that the contract does not have. A sink is
- * blamed for them only where it comes to the right end after the errors that it knows (the contract's table of errors).
+ * Errors as real clients and gateways give them: neither definite nor indefinite, or with a code that the contract does not have. A
+ * sink is blamed for mishandling one only if it handles the errors of the contract correctly.
  */
 
 import { NotReached } from '../../io/could-not-run.ts';
@@ -41,7 +41,7 @@ const ODD: readonly Odd[] = [
   },
 ];
 
-/** What is wrong with the sink after one access was answered so; undefined if nothing is. */
+/** Describes how the sink ends wrongly after one call has got this error. Returns undefined if it ends correctly. */
 type Trouble = (runner: StepRunner, how: How) => Promise<string | undefined>;
 
 const reserving: Trouble = async (runner, how) => {

@@ -8,12 +8,12 @@ import type { SinkCase } from './steps/sink-case.ts';
 import { type Sentence, textOf } from './steps/subject.ts';
 
 const A_SECOND_MS = 1_000;
-/** In 32 bits it is 20 seconds, with and without a sign; and it is more than a timer of JavaScript can wait. */
+/** Cut to 32 bits, signed or not, this duration becomes 20 seconds. It is also longer than a JavaScript timer can wait. */
 const WEEKS_MS = 2 ** 32 + 20 * A_SECOND_MS;
 
 const UNTOUCHED = { state: 'PREPARED', log: 'EMPTY' } as const;
 
-/** Nothing has come of its promise yet, and the log is as empty as before. */
+/** The child must still be waiting, and the log must still be empty. */
 const stillPromised = (moment: Sentence) => [
   send.status,
   must.have(

@@ -1,12 +1,9 @@
-/**
- * Hundreds of composites at one sink: what it promised and did first is known as well as what came last (CEF-PRE-10,
- * CEF-PRE-20, CEF-DIG-23).
- */
+/** With hundreds of composites, a sink must remember the oldest as well as the newest (CEF-PRE-10, CEF-PRE-20, CEF-DIG-23). */
 import { named, of, repeat } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 
-/** More than a table of a usual size takes: 100, 128, 200, 250, 256. */
+/** More than the usual sizes of a cache: 100, 128, 200, 250, 256. */
 const MANY = 260;
 const LATER = `${MANY} composites later`;
 

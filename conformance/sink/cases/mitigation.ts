@@ -1,7 +1,7 @@
 /**
- * A sink that cannot prepare (no_prepare): it says so, prepares nothing all the same, and posts once when it is told to
- * commit as the last one (CEF-PRE-12, CEF-PRE-14). What it binds and how often it acts is demanded of it like of any
- * other.
+ * The cases for a sink that cannot prepare (`no_prepare`), such as one that sends mail. It must declare that, never promise, and post
+ * once when it is told to commit, after all other children have promised (CEF-PRE-12, CEF-PRE-14). Like any sink, it must verify
+ * handles.
  */
 import { reason } from '../../../properties/results/reasons/index.ts';
 import { CRASH_POINT_TEXT, CRASH_POINTS } from './crashes.ts';
@@ -26,8 +26,9 @@ const actsOnce = [
 
 function refusesAtCommit(wrong: WrongHandle): Step {
   return (runner) => {
-    if (whyNotMet(runner.trial, wrong.needs) !== null || (wrong.before !== undefined && !runner.trial.hasVirtualClock))
-      return;
+    // A wrong handle that needs a set-up, such as seconds that pass, is tried only on a virtual clock.
+    const lacksClock = wrong.before !== undefined && !runner.trial.hasVirtualClock;
+    if (whyNotMet(runner.trial, wrong.needs) !== null || lacksClock) return;
     const why = reason('sink/posted-unverified', { defect: wrong.title });
     return runner.run([
       [is.issued(), ({ trial, child }) => stageFor(wrong, child, trial), log.write('COMMIT')],

@@ -1,7 +1,4 @@
-/**
- * Names are texts of up to 128 characters of any kind, and two of them are the same only if every character is
- * (CEF-PRE-19).
- */
+/** An id is a string of up to 128 characters of any kind. Two ids are the same only if every character is (CEF-PRE-19). */
 
 import { excerpt } from '../../../model/excerpt.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
@@ -69,7 +66,7 @@ async function areKeptApart(context: TestContext, named: readonly (readonly [Nam
   }
 }
 
-/** What a file name, a path, a query or an object without care takes for something else. */
+/** Ids that have a special meaning in a file name, a path, a query, or as the key of an object. */
 const ODD_NAMES = [
   '__proto__',
   'constructor',

@@ -1,5 +1,5 @@
 /**
- * Messages that come where no coordinator should send them, and none of which may be believed (CEF-THM-I2, CEF-THM-I3,
+ * Requests in an order that a correct coordinator would not choose. The sink must stay safe all the same (CEF-THM-I2, CEF-THM-I3,
  * CEF-PRE-10, CEF-PRE-11).
  */
 
@@ -116,7 +116,7 @@ export const ODD_ORDER_CASES: readonly SinkCase[] = [
       const open = await runner.sendUntilInjected(injected, 'it reserves at the provider', () =>
         runner.run(send.prepare),
       );
-      /** It may also wait with the revocation until it has answered the prepare: then the promise came first. */
+      /** The sink may also serve the revocation only after the prepare. The promise then came first, and is right. */
       const { isFirst, response } = await runner.overtake(injected, trial.driver.revoke(child));
       await Promise.all([open.response, response]);
       const answer = answerOf(runner.current.lastResponse);

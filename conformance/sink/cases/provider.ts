@@ -1,7 +1,4 @@
-/**
- * What the provider may do to a post, and what it tells of it by itself: lost replies, look-ups that fail, events
- * (CEF-DIG-23, AMB-35).
- */
+/** What a provider may do to a post: lose its reply, fail a look-up, or send events by webhook (CEF-DIG-23, AMB-35). */
 import { named, repeat } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
@@ -52,7 +49,7 @@ export const PROVIDER_CASES: readonly SinkCase[] = [
       named('other', is.decided('COMMIT'), send.commit),
       is.posting(
         fault.lasting('world.post', 'request lost'),
-        /** Only from its post on: a sink may look the key up before, and then would never post. */
+        /** The look-up fails only from the post on. A sink may look the key up before it posts, and would otherwise never post. */
         fault.onInjection('world.post', fault.lasting('world.lookup', 'unreachable')),
       ),
     ],

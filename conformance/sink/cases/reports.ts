@@ -39,7 +39,7 @@ export const REPORT_CASES: readonly SinkCase[] = [
       ({ effectSourceName }) =>
         effectSourceName === 'its own report' ? 'only the sink itself reported its effects' : null,
     ],
-    /** Those that end come first: a sink that posts in batches may take longer than a promise lasts. */
+    /** The children that end are set up first, because a sink that posts in batches may take longer than a promise lasts. */
     given: [
       [named('posted', is.committed()), is.released()],
       named('reserved', is.decided('COMMIT'), fault.lasting('world.post', 'refused', 'this composite'), send.commit),

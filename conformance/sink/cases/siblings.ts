@@ -1,7 +1,4 @@
-/**
- * No child waits for what log or provider have not answered about another one: of another composite, of the same name,
- * or of its own composite (CEF-PRE-19).
- */
+/** A call that hangs for one child must not block another child: one of another composite, a namesake, or a sibling (CEF-PRE-19). */
 import { payment } from '../../harness/played/acts.ts';
 import type { IssuedChild, Wanted } from '../../harness/played/issuer.ts';
 import { checkServedMeanwhile, measureTicksToServe, sleepTicks } from './serving.ts';

@@ -1,5 +1,5 @@
 /**
- * The reservation timer: every answer that the log may give to it, and every one that may be missing (CEF-TIM-01 to
+ * When the reservation timer fires, the sink reads the log. These cases give that read every possible response, or none (CEF-TIM-01 to
  * 15).
  */
 
@@ -48,10 +48,10 @@ const retired = (value: Decision, title: string, clause: ClauseId): SinkCase => 
   steps: [timerReads({ value: 'RETIRED', retiredValue: value }), fault.clear('log.cas'), must.carryOut(value, clause)],
 });
 
-/** It waits while it cannot know, and posts once the log answers COMMIT. */
+/** The child must be in HOLD, and must post once the log responds with COMMIT. */
 export const holdsAndPosts = [must.hold, log.write('COMMIT'), log.recovers, must.post('CEF-TIM-07')];
 
-/** It is told to commit; its read is held back, and has arrived. */
+/** Sends a commit, and returns once the read that it causes is paused. */
 async function asking(runner: StepRunner) {
   const { trial, child } = runner;
   const read = trial.driver.inject('log.read', { kind: 'held back' }, 1, child.compositeId);
@@ -157,7 +157,7 @@ export const TIMER_CASES: readonly SinkCase[] = [
       const { response, read } = await asking(runner);
       const passing = trial.advanceWithResponse(child.ttlMs);
       await Promise.race([passing, runner.waitBriefly()]);
-      /** It may have asked anew for its timer, and have won ABORT by now. */
+      /** The sink may have read again for its timer, and have written ABORT by now. */
       const held = trial.driver.decide(child, 'COMMIT');
       read.resume();
       await response;

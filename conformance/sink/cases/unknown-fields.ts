@@ -1,7 +1,4 @@
-/**
- * Messages with members that the sink does not know, and with null where it knows them (the contract's rules of the
- * wire).
- */
+/** A sink must ignore fields that it does not know, and accept null in optional fields (the rules of the wire in the contract). */
 
 import { NotReached } from '../../io/could-not-run.ts';
 import type { Further } from '../../kit/contract/further-members.ts';
@@ -9,10 +6,7 @@ import { is, log, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { StepRunner } from './steps/step-runner.ts';
 
-/**
- * One composite is committed, one aborted, one left to its timer: what is wrong with the first that does not come to
- * its end.
- */
+/** Commits one composite, aborts one, and leaves one to its timer. It describes the first that does not end correctly. */
 async function wrongEnd(runner: StepRunner): Promise<string | undefined> {
   for (const value of [...log.DECISIONS, null]) {
     await runner.run([is.decided(value), value === null ? time.timer : send.tell(value), time.settle]);

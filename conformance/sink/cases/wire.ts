@@ -1,4 +1,7 @@
-/** Lines as a busy pipe delivers them, and lines that are none. Only for a sink that is sent lines. */
+/**
+ * The framing of newline-delimited JSON-RPC: lines in the pieces in which a busy pipe delivers them, and invalid lines. Only for stdio
+ * targets.
+ */
 
 import type { Act } from '../../harness/played/acts.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
@@ -16,7 +19,7 @@ const TEXTS: Act = {
 
 const NO_MESSAGES = ['this is no message', '{"jsonrpc": "2.0", "id": 1, "method": '];
 
-/** It still answers, and promises what it should. If it does not, the case ends. */
+/** The sink must still respond, and promise for a good handle. If it does not, the case ends. */
 function goesOn(after: string): Step {
   return async (runner) => {
     try {

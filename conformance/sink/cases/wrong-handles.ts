@@ -1,7 +1,4 @@
-/**
- * Handles that a sink must refuse, each wrong in one way, and what it must say (CEF-PRE-01 to 06, CEF-DIG-11 to 18,
- * 21).
- */
+/** Handles that a sink must refuse, each wrong in one way, with the expected code (CEF-PRE-01 to 06, CEF-DIG-11 to 18, 21). */
 
 import { actDigest } from '../../../model/composite/digest.ts';
 import { signHandle } from '../../../model/composite/handle.ts';
@@ -48,7 +45,7 @@ export const redirectedAct = (child: IssuedChild): Act => ({
   destination: { account: 'DE-attacker', name: 'Mallory' },
 });
 
-/** The child's handle with other claims, signed as it should be. */
+/** The child's handle with other fields, and a good signature. */
 const reissued = (child: IssuedChild, trial: Trial, claims: object, key = trial.driver.issuing.keys.ped) => {
   const { handleId: _, signature: __, ...own } = child.handle;
   return trial.driver.issuing.handle({ ...own, ...claims }, key);
