@@ -3,7 +3,7 @@ import { lifetimeOf } from '../effects-file/lifetimes.ts';
 import type { Service } from '../effects-file/spec.ts';
 import type { Resource } from './resource.ts';
 
-/** In ms since 1970. Of Stripe's pages only a Checkout session ends, and a PaymentIntent can be paid for ever. */
+/** Returns when the hold or the page expires, in ms since 1970. Of Stripe's pages only a Checkout session ends, and a PaymentIntent can be paid for ever. */
 export function endOf(service: Service, { state, substate, created, call, pageEnd = Infinity }: Resource): number {
   if (service.upstream !== undefined) return Infinity;
   if (state === 'held' && substate === undefined) return 1000 * created + lifetimeOf(service, 'hold');
@@ -12,7 +12,7 @@ export function endOf(service: Service, { state, substate, created, call, pageEn
   return 1000 * pageEnd;
 }
 
-/** In seconds since 1970. */
+/** Returns when the payment page closes, in seconds since 1970. With a preset, the request may ask for that time. */
 export function pageEndOf(service: Service, { created, fields }: Resource): number {
   const asked = service.preset && (Number(fields.expires_at) || Date.parse(String(fields.expiresAt)) / 1000);
   return asked || created + lifetimeOf(service, 'page') / 1000;

@@ -1,12 +1,12 @@
 /**
  * Decides whether the state of the ledger lets a write proceed. Nothing here changes the ledger; `mock.ts` acts on the result.
  *
- * | State of the resource | commit        | abort                                      | undo                                 |
- * | --------------------- | ------------- | ------------------------------------------ | ------------------------------------ |
- * | created               | `wrong_state` | proceeds                                   | `wrong_state`                        |
- * | held                  | proceeds      | proceeds                                   | proceeds, if undo also releases holds |
- * | applied               | repeat        | `wrong_state`                              | proceeds                             |
- * | reverted              | `wrong_state` | repeat, or `wrong_state` after a refund    | repeat                               |
+ * | State of the resource | commit        | abort                                   | undo                                  |
+ * | --------------------- | ------------- | --------------------------------------- | ------------------------------------- |
+ * | created               | `wrong_state` | proceeds                                | `wrong_state`                         |
+ * | held                  | proceeds      | proceeds                                | proceeds, if undo also releases holds |
+ * | applied               | repeat        | `wrong_state`                           | proceeds                              |
+ * | reverted              | `wrong_state` | repeat, or `wrong_state` after a refund | repeat                                |
  */
 import { fieldOf } from '../../io/values.ts';
 import type { WrittenReply } from '../effects-file/provider-schema.ts';

@@ -8,12 +8,12 @@
  *
  * An *action* is a request of the client that is tested under faults. A *step* (`given` in the effects file) only prepares the test.
  *
- * | The customer pays in | which is called                                 | on a page                                         |
- * | -------------------- | ----------------------------------------------- | ------------------------------------------------- |
- * | `letCustomersPay`    | whenever the run moves on                       | that a response has led to, and that is not put off |
- * | `payLate`            | when a test ends the delay that it has asked for | that was put off by `putOff` or `isSlow`          |
- * | `payOnRead`          | before the program reads a resource             | that a step has made                              |
- * | `payWithoutClient`   | after a script has read a resource              | of that effect                                    |
+ * | The customer pays in | which is called                                  | on a page                                           |
+ * | -------------------- | ------------------------------------------------ | --------------------------------------------------- |
+ * | `letCustomersPay`    | whenever the run moves on                        | that a response has led to, and that is not put off |
+ * | `payLate`            | when a test ends the delay that it has asked for | that was put off by `putOff` or `isSlow`            |
+ * | `payOnRead`          | before the program reads a resource              | that a step has made                                |
+ * | `payWithoutClient`   | after a script has read a resource               | of that effect                                      |
  */
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { Spec } from '../effects-file/spec.ts';

@@ -35,7 +35,7 @@ export interface Reply {
   /** In place of the JSON. */
   readonly text?: string | undefined;
   readonly headers?: IncomingHttpHeaders;
-  /** What it says, for a report, if its status does not tell. */
+  /** What the response means, for a report, if its status does not tell: for example, the error of JSON-RPC in a 200. */
   readonly gist?: string;
   /** What an upstream sent: it is passed on as it is. */
   readonly raw?: RawReply;
@@ -119,7 +119,7 @@ export function callOf({ effects }: Service, request: Request): Call | undefined
   return fitting.sort((a, b) => a.rank - b.rank)[0]?.call;
 }
 
-/** `place`: `header:NAME`, `body:FIELD` or `argument:NAME`. A header may be a quoted string, as the IETF draft has it. */
+/** `place`: `header:NAME`, `body:FIELD` or `argument:NAME`. A header may be a quoted string, as in the IETF's draft for `Idempotency-Key`. */
 export function keyOf(place: string | undefined, { raw, fields }: Request): string | null {
   if (place === undefined) return null;
   const name = place.slice(place.indexOf(':') + 1);
@@ -133,6 +133,7 @@ export function send(response: ServerResponse, { status, headers, body }: RawRep
   response.writeHead(status, hasBody ? { ...headers, 'content-length': body.length } : headers).end(body);
 }
 
+/** Sends the head and half of the body, and then closes the connection. */
 export function cut(response: ServerResponse, { status, headers, body }: RawReply): void {
   if (body.length === 0) return void response.destroy();
   response.writeHead(status, { ...headers, 'content-length': body.length });

@@ -21,7 +21,7 @@ function plainEvents({ webhook }: Service, { resource, kind }: LedgerEvent, id: 
   return [{ type, json: json ?? { id, type, data: PLAIN.object(resource.call, resource) } }];
 }
 
-/** Those that the program has subscribed to. Each shows the resource as it is now, however late it arrives. */
+/** Returns the webhooks that the program has subscribed to. Each shows the resource as it is at this call, however late it is delivered. */
 export function eventsOf(service: Service, event: LedgerEvent, newId: () => string): readonly WebhookEvent[] {
   const { preset, webhook } = service;
   if (webhook === undefined) return [];
