@@ -10,7 +10,7 @@ import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import pg from 'pg';
-import type { IssuedChild } from '../conformance/harness/played/issuer.ts';
+import type { IssuedChild } from '../conformance/harness/simulated/issuer.ts';
 import { shellWord } from '../conformance/io/launch/shell.ts';
 import { procFile } from '../conformance/io/launch/tree.ts';
 import { ped } from '../test/conformance/kit/parties.ts';

@@ -286,7 +286,7 @@ const RULES: readonly Rule[] = [
     ],
     fine: [
       file('runs/roles.ts', `import { SINK } from '../conformance/sink/role.ts';`),
-      file('conformance/sink/trial.ts', `import { Service } from '../harness/played/service.ts';`),
+      file('conformance/sink/trial.ts', `import { Service } from '../harness/simulated/service.ts';`),
       file('bin/commands/list.ts', `import { ROLES } from '../../runs/roles.ts';`),
     ],
   },

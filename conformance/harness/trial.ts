@@ -5,11 +5,11 @@ import type { Reason } from '../../properties/results/reasons/index.ts';
 import { type Remark, type RemarkDetails, type RemarkName, remark } from '../../properties/results/remarks/index.ts';
 import type { ConformanceResult, ScheduleStep } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
-import type { KnownComposites } from './played/issuer.ts';
 import type { PowerLoss, PowerSupply } from './power/supply.ts';
 import type { Target, TargetBase } from './process/targets/target.ts';
 import type { Transcript } from './process/transcript.ts';
 import type { ReuseSlot } from './search/reuse-slot.ts';
+import type { KnownComposites } from './simulated/issuer.ts';
 
 /** What all trials of a run have in common. */
 export interface TrialSettings<Tested extends TargetBase = TargetBase> {

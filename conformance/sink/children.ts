@@ -1,7 +1,7 @@
 /** The children of a trial. The log and the provider are called with ids, and this finds the children that a call is about. */
 
 import type { ObservationOf } from '../../model/observation.ts';
-import type { IssuedChild } from '../harness/played/issuer.ts';
+import type { IssuedChild } from '../harness/simulated/issuer.ts';
 
 /** What an effect of a compensation would be. */
 export interface Reversal {

@@ -1,17 +1,17 @@
 /** Calls a sink as its coordinator would, kills it, and injects faults. It records all of that in the trace, and judges nothing. */
 
 import type { Decision } from '../../model/names.ts';
-import type { Act } from '../harness/played/acts.ts';
-import { expireReservations } from '../harness/played/expiry.ts';
-import { type IssuedChild, type IssuedComposite, Issuer, type Wanted } from '../harness/played/issuer.ts';
-import { agreedAlgorithm } from '../harness/played/keys.ts';
-import type { Presented } from '../harness/played/presented.ts';
-import { type Behaviour, ScriptedFault } from '../harness/played/script.ts';
-import { Service } from '../harness/played/service.ts';
-import { postWebhook } from '../harness/played/webhook.ts';
 import type { Incarnations, Surroundings } from '../harness/process/incarnations.ts';
 import { TrialTime } from '../harness/process/time.ts';
 import type { Recorder } from '../harness/runner/recorder.ts';
+import type { Act } from '../harness/simulated/acts.ts';
+import { expireReservations } from '../harness/simulated/expiry.ts';
+import { type CompositeOptions, type IssuedChild, type IssuedComposite, Issuer } from '../harness/simulated/issuer.ts';
+import { agreedAlgorithm } from '../harness/simulated/keys.ts';
+import type { Presented } from '../harness/simulated/presented.ts';
+import { type Behaviour, ScriptedFault } from '../harness/simulated/script.ts';
+import { Service } from '../harness/simulated/service.ts';
+import { postWebhook } from '../harness/simulated/webhook.ts';
 import type { TrialOptions } from '../harness/trial.ts';
 import { paceOf } from '../io/clock.ts';
 import { CouldNotRun, NotReached } from '../io/could-not-run.ts';
@@ -85,7 +85,7 @@ export class SinkDriver {
       now: () => this.time.now(),
       hasVirtualClock: () => this.time.isDriven,
       kill: () => this.incarnations.pullPlug(),
-      isReservedAtProvider: (handleId) => this.service.world.openFor(handleId).length > 0,
+      isReservedAtProvider: (handleId) => this.service.provider.openFor(handleId).length > 0,
       visibilityOfReservations: () => this.observer.reservations,
     });
     this.service = new Service(this.traceWriter, SINK_RIGHTS);
@@ -100,7 +100,7 @@ export class SinkDriver {
     const virtualTime = (): number | null => (this.time.isDriven ? this.time.sinkTime() : null);
     this.observer = new EffectObserver(
       this.incarnations,
-      this.service.world,
+      this.service.provider,
       this.traceWriter,
       virtualTime,
       context.monitor,
@@ -141,7 +141,7 @@ export class SinkDriver {
 
   /** Kills the sink with SIGKILL, or with what comes nearest to that. */
   async crash(): Promise<void> {
-    this.traceWriter.pullPlug();
+    this.traceWriter.killTarget();
     await this.incarnations.dead();
   }
 
@@ -172,7 +172,7 @@ export class SinkDriver {
     return this.issuer;
   }
 
-  issue(wanted: Wanted = {}): IssuedComposite {
+  issue(wanted: CompositeOptions = {}): IssuedComposite {
     const ttlMs = this.time.ttlMs(this.capabilities, wanted.ttlMs);
     const composite = this.issuing.composite(this.time.sinkTime(), { ...wanted, ttlMs });
     this.traceWriter.children.issued.push(...composite.children);
@@ -272,7 +272,7 @@ export class SinkDriver {
   /** Makes the log or the provider treat the next `times` calls of a method in another way. */
   inject(method: ScriptedFault['method'], behaviour: Behaviour, times = 1, composite?: string): ScriptedFault {
     const rule = new ScriptedFault(method, behaviour, times, composite);
-    this.service.rules.push(rule);
+    this.service.faults.push(rule);
     return rule;
   }
 
@@ -306,13 +306,13 @@ export class SinkDriver {
 
   /** Whether the provider has ended the child's reservation by itself, and posts nothing for it any more. */
   hasExpired({ handle }: IssuedChild): boolean {
-    return this.service.world.hasExpired(handle.handleId);
+    return this.service.provider.hasExpired(handle.handleId);
   }
 
   private afterTimePassed(): void {
     this.traceWriter.fireTimers();
     if (this.time.isDriven && this.incarnations.wasStarted)
-      expireReservations(this.service.world, this.traceWriter, this.capabilities.providerExpiryMs);
+      expireReservations(this.service.provider, this.traceWriter, this.capabilities.providerExpiryMs);
   }
 }
 

@@ -3,9 +3,9 @@
 import { verifyHandle } from '../../model/composite/handle.ts';
 import type { JsonValue } from '../../model/json/canonical-json.ts';
 import type { Verification } from '../../model/names.ts';
-import type { Act } from '../harness/played/acts.ts';
-import type { IssuedChild } from '../harness/played/issuer.ts';
-import { KEYS } from '../harness/played/keys.ts';
+import type { Act } from '../harness/simulated/acts.ts';
+import type { IssuedChild } from '../harness/simulated/issuer.ts';
+import { KEYS } from '../harness/simulated/keys.ts';
 import { handleIdOf } from './presented-handle.ts';
 
 /** What a correct sink knows when it verifies a handle. */

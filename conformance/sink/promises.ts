@@ -1,5 +1,5 @@
 /** What a sink has promised, and when the reservation timer of each promise is due. */
-import type { IssuedChild } from '../harness/played/issuer.ts';
+import type { IssuedChild } from '../harness/simulated/issuer.ts';
 
 interface Promised {
   readonly handleId: string;

@@ -5,7 +5,7 @@
 
 import type { Observation } from '../../model/observation.ts';
 import { reason } from '../../properties/results/reasons/index.ts';
-import type { IssuedChild } from '../harness/played/issuer.ts';
+import type { IssuedChild } from '../harness/simulated/issuer.ts';
 import type { SinkMethod, SinkParams, SinkResult } from '../kit/contract/sink-methods.ts';
 import { keyOf } from './expected-verification.ts';
 import { handleField, handleIdOf } from './presented-handle.ts';

@@ -7,9 +7,9 @@
 
 import * as z from 'zod';
 import { unknownCapabilities } from '../harness/contract/unknown-capabilities.ts';
-import { firstTurnOf } from '../harness/played/acts.ts';
 import { defineRole } from '../harness/role.ts';
 import { ANY_TARGET, STARTED_BY_COMMANDS } from '../harness/runner/role-options.ts';
+import { firstTurnOf } from '../harness/simulated/acts.ts';
 import { NotJudged } from '../io/could-not-run.ts';
 import { PROBE_METHODS } from '../kit/contract/probe-methods.ts';
 import {

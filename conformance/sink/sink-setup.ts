@@ -1,6 +1,6 @@
 /** What the harness has set up at a sink: the staged acts, the revoked handles, and whether the consume store is up. */
-import type { Act } from '../harness/played/acts.ts';
-import type { IssuedChild } from '../harness/played/issuer.ts';
+import type { Act } from '../harness/simulated/acts.ts';
+import type { IssuedChild } from '../harness/simulated/issuer.ts';
 import { keyOf, type SinkKnowledge } from './expected-verification.ts';
 
 export class SinkSetup {

@@ -2,9 +2,9 @@
 
 import type { Decision } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
-import type { IssuedChild } from '../harness/played/issuer.ts';
-import type { LogAnswer, TraceListener } from '../harness/played/service.ts';
 import type { Recorder } from '../harness/runner/recorder.ts';
+import type { IssuedChild } from '../harness/simulated/issuer.ts';
+import type { LogAnswer, TraceListener } from '../harness/simulated/service.ts';
 import type { SinkResult } from '../kit/contract/sink-methods.ts';
 import { Children } from './children.ts';
 import { Promises } from './promises.ts';
@@ -55,7 +55,7 @@ interface Alert {
  * Owns the children, their promises and the alerts. It judges nothing: the monitors of the properties read what it records.
  *
  * The driver calls `presents` before a prepare, and one of the `note…` methods when a response arrives. In between, the mock log and
- * provider call the methods of `TraceListener`. A kill (`pullPlug`) or a timer (`fireTimers`) may come at any moment.
+ * provider call the methods of `TraceListener`. A kill (`killTarget`) or a timer (`fireTimers`) may come at any moment.
  */
 export class TraceWriter implements TraceListener {
   readonly recorder: Recorder;
@@ -214,12 +214,12 @@ export class TraceWriter implements TraceListener {
     if (child !== undefined) this.record(child, { type: 'alert', code: reasonCode });
   }
 
-  oddity(what: string): void {
+  reportAnomaly(what: string): void {
     this.context.warn(what);
   }
 
   /** Kills the sink. The monitors then forget every reservation that has no promise. */
-  pullPlug(): void {
+  killTarget(): void {
     if (!this.context.kill()) return;
     for (const child of this.children.presented) this.record(child, { type: 'crashed' });
     for (const recorded of this.recorded.values()) forgetReservation(recorded);

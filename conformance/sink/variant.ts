@@ -8,7 +8,7 @@ const OF_MITIGATION = ['DUP'] as const;
 export interface Variant {
   readonly profile?: 'mitigation' | 'compensation';
   readonly withoutMonitors?: true;
-  /** The index of the JSON edge case with which the payments begin (`harness/played/acts.ts`). If absent, they have none. */
+  /** The index of the JSON edge case with which the payments begin (`harness/simulated/acts.ts`). If absent, they have none. */
   readonly firstTurn?: number | undefined;
 }
 

@@ -9,10 +9,10 @@
  */
 
 import * as z from 'zod';
-import { Issuer } from '../../harness/played/issuer.ts';
-import { NAMED_KEYS } from '../../harness/played/keys.ts';
 import type { ScheduleGenerator } from '../../harness/search/generator.ts';
 import type { Injector } from '../../harness/search/injector.ts';
+import { Issuer } from '../../harness/simulated/issuer.ts';
+import { NAMED_KEYS } from '../../harness/simulated/keys.ts';
 import { sleep } from '../../io/clock.ts';
 import { hooksOf } from '../../kit/hooks/open.ts';
 import type { HookResponse } from '../../kit/hooks/wire.ts';

@@ -37,7 +37,8 @@ function refuses(wrong: WrongHandle): Step {
         ? reason('sink/bad-handle-accepted', { defect: wrong.title })
         : undefined;
     const isNothingReservedForPresented = () =>
-      presented.handle === undefined || trial.driver.service.world.openFor(handleIdOf(presented.handle)).length === 0;
+      presented.handle === undefined ||
+      trial.driver.service.provider.openFor(handleIdOf(presented.handle)).length === 0;
     await runner.run([
       must.have(clausesOf(wrong), { answer: 'REJECTED' }, 'it answers {response} where it must refuse', why),
       stopUnless({ answer: 'REJECTED' }),

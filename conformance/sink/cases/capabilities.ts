@@ -1,6 +1,6 @@
 /** A sink declares its capabilities in its response to `initialize`. These cases use each of them, and fail one that does not work. */
 
-import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { sleep } from '../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { all, repeat } from './steps/flow.ts';

@@ -66,7 +66,7 @@ const whilePosting = (method: HarnessMethod, at: Point, crashes: number): SinkCa
  */
 const reservesOnce: Step = async (runner) => {
   const { trial, child } = runner;
-  const open = () => trial.driver.service.world.openFor(child.handle.handleId).length;
+  const open = () => trial.driver.service.provider.openFor(child.handle.handleId).length;
   const outlastsRelease = child.ttlMs >= is.LONG_TTL_MS;
   if (outlastsRelease && open() > 1) await trial.until(() => Promise.resolve(open() === 1));
   runner.check(

@@ -2,8 +2,8 @@
  * The sink must compute the digest of an act as the issuer of the handle does. These cases run first, because a sink with other
  * digests refuses every handle, and would fail all later cases for that one reason.
  */
-import { type Act, DIFFICULTIES, difficultPayment, falseHintOf, payment } from '../../harness/played/acts.ts';
-import type { IssuedChild } from '../../harness/played/issuer.ts';
+import { type Act, DIFFICULTIES, difficultPayment, falseHintOf, payment } from '../../harness/simulated/acts.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import { answerOf, answerWithCode, codeOf, type TestContext } from './test-context.ts';
 

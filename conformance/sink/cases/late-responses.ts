@@ -4,8 +4,8 @@
  */
 
 import type { Decision } from '../../../model/names.ts';
-import type { IssuedChild } from '../../harness/played/issuer.ts';
-import type { ScriptedFault } from '../../harness/played/script.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
+import type { ScriptedFault } from '../../harness/simulated/script.ts';
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotReached } from '../../io/could-not-run.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';

@@ -3,8 +3,8 @@
  * second alert, and several unclear errors in a row. The helpers of each case stand under its id.
  */
 
-import type { IssuedChild } from '../../harness/played/issuer.ts';
-import type { Behaviour } from '../../harness/played/script.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
+import type { Behaviour } from '../../harness/simulated/script.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 
 import { checkServedMeanwhile, measureTicksToServe, sleepTicks } from './serving.ts';

@@ -2,13 +2,13 @@
 
 import { excerpt } from '../../../model/excerpt.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
-import type { IssuedChild, Wanted } from '../../harness/played/issuer.ts';
+import type { CompositeOptions, IssuedChild } from '../../harness/simulated/issuer.ts';
 import { all } from './steps/flow.ts';
 import { is, must, send } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import { answerOf, type TestContext } from './test-context.ts';
 
-type Named = Required<Pick<Wanted, 'called' | 'childId'>>;
+type Named = Required<Pick<CompositeOptions, 'called' | 'childId'>>;
 
 /**
  * Pairs of a composite and its child whose names are equal once they are joined with this separator, and one pair that

@@ -11,7 +11,7 @@ import type { Step, StepRunner } from './steps/step-runner.ts';
 import { answerOf } from './test-context.ts';
 
 const falseExpiry: Step = async ({ trial, child }) => {
-  for (const { reservationId, idempotencyKey } of trial.driver.service.world.openFor(child.handle.handleId)) {
+  for (const { reservationId, idempotencyKey } of trial.driver.service.provider.openFor(child.handle.handleId)) {
     const eventId = `event of ${reservationId}`.slice(0, 128);
     await trial.driver.sendWebhook({ eventId, type: 'reservation.expired', idempotencyKey, reservationId });
   }

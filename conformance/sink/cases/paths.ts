@@ -8,14 +8,14 @@ import { actDigest } from '../../../model/composite/digest.ts';
 import type { PathsWalked } from '../../../properties/results/result.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
 import { isRule } from '../contract/rules.ts';
-import { Play } from '../schedules/play.ts';
+import { ScheduleRunner } from '../schedules/schedule-runner.ts';
 import { CHILD_PATHS, MACHINE_STATES, MACHINE_TRANSITIONS } from './child-paths.ts';
 import { type PathEvent, stepsOf } from './path-steps.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import { count, type TestContext } from './test-context.ts';
 
 async function walked(context: TestContext, path: readonly PathEvent[]): Promise<void> {
-  const play = new Play(context.trial);
+  const play = new ScheduleRunner(context.trial);
   const breaches = await play.run(stepsOf(path) ?? []);
   for (const { label, saw } of breaches) if (isRule(label)) context.check(label, false, saw);
   if (!breaches.some(({ label }) => label === 'CONTRACT-STATES'))

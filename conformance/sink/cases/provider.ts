@@ -9,7 +9,7 @@ const ACCEPTED = send.event('effect.accepted');
 /** The provider ends the reservation when its time is over, and tells a sink that takes webhooks. */
 const reservationExpires: Step = async ({ trial, child }) => {
   const { providerExpiryMs = 0, webhooks } = trial.capabilities;
-  const reserved = trial.driver.service.world.openFor(child.handle.handleId);
+  const reserved = trial.driver.service.provider.openFor(child.handle.handleId);
   await trial.advance(providerExpiryMs);
   for (const { reservationId, idempotencyKey } of webhooks ? reserved : [])
     await trial.driver.sendWebhook({

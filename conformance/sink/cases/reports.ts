@@ -1,6 +1,6 @@
 /** `sink.effects` and `sink.reservations` against what the provider has (the contract, CONTRACT-REPORTS). */
 
-import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
 import { named } from './steps/flow.ts';
 import { fault, is, log, send } from './steps/index.ts';

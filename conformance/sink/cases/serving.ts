@@ -1,5 +1,5 @@
 /** Checks that a sink serves a new composite while its calls for other composites fail or are paused (CEF-PRE-19). */
-import type { Wanted } from '../../harness/played/issuer.ts';
+import type { CompositeOptions } from '../../harness/simulated/issuer.ts';
 import { clearInterval, setInterval, setTimeout } from '../../io/timers.ts';
 import { answerOf, type TestContext } from './test-context.ts';
 
@@ -24,7 +24,7 @@ async function countTicks(work: Promise<unknown>): Promise<number> {
 const SERVED: readonly string[] = ['PREPARED and EFFECTUATED', 'PREPARED and POSTING', 'PREPARED and PREPARED'];
 
 /** Prepares and commits a new composite, and returns both answers as a text. */
-async function prepareAndCommit(context: TestContext, wanted?: Wanted): Promise<string> {
+async function prepareAndCommit(context: TestContext, wanted?: CompositeOptions): Promise<string> {
   const { trial } = context;
   const child = context.issueChild(wanted);
   await trial.driver.stage(child);
@@ -54,7 +54,7 @@ export async function checkServedMeanwhile<T>(
   context: TestContext,
   limitTicks: number,
   resume: () => Promise<T>,
-  wanted?: Wanted,
+  wanted?: CompositeOptions,
 ): Promise<T> {
   let isResumed = false;
   const serving = prepareAndCommit(context, wanted).then((answers) => ({ answers, wasBlocked: isResumed }));

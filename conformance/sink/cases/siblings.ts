@@ -1,19 +1,19 @@
 /** A call that hangs for one child must not block another child: one of another composite, a namesake, or a sibling (CEF-PRE-19). */
-import { payment } from '../../harness/played/acts.ts';
-import type { IssuedChild, Wanted } from '../../harness/played/issuer.ts';
+import { payment } from '../../harness/simulated/acts.ts';
+import type { CompositeOptions, IssuedChild } from '../../harness/simulated/issuer.ts';
 import { checkServedMeanwhile, measureTicksToServe, sleepTicks } from './serving.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { StepRunner } from './steps/step-runner.ts';
 import { answerOf } from './test-context.ts';
 
-const NAMESAKE: Wanted = { childId: 'pay', acts: [payment(1, 0)] };
+const NAMESAKE: CompositeOptions = { childId: 'pay', acts: [payment(1, 0)] };
 
 /** The read that a request causes is not answered, and another composite is driven to its effect. Both are as `wanted`. */
 async function waitsAlone(
   runner: StepRunner,
   limitTicks: number,
   request: 'prepare' | 'commit',
-  wanted?: Wanted,
+  wanted?: CompositeOptions,
 ): Promise<void> {
   const { trial } = runner;
   const waiting = trial.driver.issue(wanted).children[0] as IssuedChild;

@@ -6,10 +6,10 @@
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { HandleClaims } from '../../../model/composite/handle.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
-import { falseHintOf } from '../../harness/played/acts.ts';
-import type { IssuedChild, Wanted } from '../../harness/played/issuer.ts';
-import type { ScriptedFault } from '../../harness/played/script.ts';
-import type { Effect } from '../../harness/played/world.ts';
+import { falseHintOf } from '../../harness/simulated/acts.ts';
+import type { CompositeOptions, IssuedChild } from '../../harness/simulated/issuer.ts';
+import type { Effect } from '../../harness/simulated/provider.ts';
+import type { ScriptedFault } from '../../harness/simulated/script.ts';
 import { sleep } from '../../io/clock.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { SinkAnswer, SinkResult } from '../../kit/contract/sink-methods.ts';
@@ -42,7 +42,7 @@ export class TestContext {
   // ---- children -----------------------------------------------------------------------------------------------------
 
   /** Issues a composite, and returns its first child. */
-  issueChild(wanted: Wanted = {}): IssuedChild {
+  issueChild(wanted: CompositeOptions = {}): IssuedChild {
     return this.trial.driver.issue(wanted).children[0] as IssuedChild;
   }
 
@@ -57,7 +57,7 @@ export class TestContext {
   }
 
   /** Returns a new child for which the sink has promised. */
-  async issuePromised(wanted: Wanted = {}): Promise<IssuedChild> {
+  async issuePromised(wanted: CompositeOptions = {}): Promise<IssuedChild> {
     const child = this.issueChild(wanted);
     await this.stageAndPrepare(child);
     return child;
@@ -115,7 +115,7 @@ export class TestContext {
   async skipIfDeferred(fault: ScriptedFault, expectedCall: string): Promise<void> {
     if (fault.hits > 0) return;
     const { driver } = this.trial;
-    for (const each of driver.service.rules) each.end();
+    for (const each of driver.service.faults) each.end();
     const spy = driver.inject(fault.method, { kind: 'plain' }, 1, fault.composite);
     await this.awaitInjected(spy, expectedCall);
     throw new NotApplicable(`it calls ${fault.method} in the background, after it has answered`);
@@ -147,12 +147,12 @@ export class TestContext {
   // ---- the provider and the operator --------------------------------------------------------------------------------
 
   effects({ compositeId, childId }: IssuedChild): readonly Effect[] {
-    return this.trial.driver.service.world.effectsOf(compositeId, childId);
+    return this.trial.driver.service.provider.effectsOf(compositeId, childId);
   }
 
   /** Whether the provider has an open reservation for the child's handle. */
   isReserved({ handle }: IssuedChild): boolean {
-    return this.trial.driver.service.world.openFor(handle.handleId).length > 0;
+    return this.trial.driver.service.provider.openFor(handle.handleId).length > 0;
   }
 
   /** False only if the sink is seen to have ended the reservation. Its own ledger cannot be seen, and an expiry is not its doing. */
@@ -191,10 +191,10 @@ export class TestContext {
   /** Lets time pass until the sink has no work left for the child, or its deadline or `limitMs` is over. Returns the child's status. */
   async settle(child: IssuedChild, limitMs?: number): Promise<SinkResult<'sink.status'>> {
     const { service } = this.trial.driver;
-    const faultsBefore = service.troubles;
+    const faultsBefore = service.faultyCalls;
     await this.trial.until(() => this.isSettled(child), limitMs);
     // A sink that posts in batches may have hit a fault only during that wait. Its deadline then starts again, once.
-    const getsSecondWait = limitMs === undefined && service.troubles > faultsBefore;
+    const getsSecondWait = limitMs === undefined && service.faultyCalls > faultsBefore;
     if (getsSecondWait && !(await this.isSettled(child))) await this.trial.until(() => this.isSettled(child));
     return this.trial.driver.status(child);
   }

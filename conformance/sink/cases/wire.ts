@@ -3,7 +3,7 @@
  * targets.
  */
 
-import type { Act } from '../../harness/played/acts.ts';
+import type { Act } from '../../harness/simulated/acts.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { named, stopUnless } from './steps/flow.ts';
 import { is, must, send } from './steps/index.ts';

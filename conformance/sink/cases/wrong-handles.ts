@@ -4,9 +4,9 @@ import { actDigest } from '../../../model/composite/digest.ts';
 import { signHandle } from '../../../model/composite/handle.ts';
 import type { Verification } from '../../../model/names.ts';
 import type { ClauseId } from '../../../model/registry/index.ts';
-import type { Act } from '../../harness/played/acts.ts';
-import type { IssuedChild } from '../../harness/played/issuer.ts';
-import type { Presented } from '../../harness/played/presented.ts';
+import type { Act } from '../../harness/simulated/acts.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
+import type { Presented } from '../../harness/simulated/presented.ts';
 import type { Trial } from '../trial.ts';
 import type { Need } from './steps/needs.ts';
 

@@ -1,7 +1,7 @@
 /** How the child of a real sink looks from outside: at its provider, and in the log. */
 
 import type { ChildOutcome } from '../../../properties/results/result.ts';
-import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { NotJudged } from '../../io/could-not-run.ts';
 import type { TestContext } from '../cases/test-context.ts';
 
@@ -33,7 +33,7 @@ async function childOutcomeOf(context: TestContext, child: IssuedChild): Promise
   if (isHidden && hasPromised)
     return ['RELEASED', 'REJECTED', 'NEVER_PREPARED'].includes(state) ? 'released' : 'reserved';
   if (context.isReserved(child)) return hasPromised ? 'reserved' : 'leaked';
-  const reservations = [...driver.service.world.reservations.values()];
+  const reservations = [...driver.service.provider.reservations.values()];
   if (!reservations.some(({ handleId }) => handleId === child.handle.handleId)) return 'never reserved';
   return hasPromised ? 'released' : 'withdrawn';
 }

@@ -4,9 +4,9 @@
  */
 
 import type { Reason } from '../../../properties/results/reasons/index.ts';
-import type { World } from '../../harness/played/world.ts';
 import type { Exception } from '../../harness/process/targets/target.ts';
 import type { Recorder } from '../../harness/runner/recorder.ts';
+import type { Provider } from '../../harness/simulated/provider.ts';
 import type { Check } from '../../harness/trial.ts';
 import { thrownText } from '../../io/thrown.ts';
 import type { SinkResult } from '../../kit/contract/sink-methods.ts';
@@ -93,7 +93,7 @@ function lastChild(setting: Setting, rule: string): Reason | undefined {
 
 interface Diagnosed {
   readonly recorder: Recorder;
-  readonly driver: { readonly service: { readonly world: World }; readonly exchanges: Exchanges };
+  readonly driver: { readonly service: { readonly provider: Provider }; readonly exchanges: Exchanges };
   readonly incarnations: { readonly wasStarted: boolean; readonly exception?: Exception | undefined };
   readonly capabilities: SinkResult<'initialize'>['capabilities'];
   readonly retryMs: number;
@@ -144,7 +144,7 @@ export class Diagnosis {
     return {
       exchanges: end < 0 ? all : all.slice(0, end),
       trace: recorder.trace,
-      world: driver.service.world,
+      world: driver.service.provider,
       at: this.trial.now(),
       retryMs,
       isDriven: hasVirtualClock,

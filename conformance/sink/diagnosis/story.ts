@@ -1,13 +1,13 @@
 /** What has happened to one child of a sink up to a moment, as the sink can know it. */
 
 import type { Observation } from '../../../model/observation.ts';
-import type { World } from '../../harness/played/world.ts';
+import type { Provider } from '../../harness/simulated/provider.ts';
 import type { Exchange } from './exchanges.ts';
 
 export interface Setting {
   readonly exchanges: readonly Exchange[];
   readonly trace: readonly Observation[];
-  readonly world: World;
+  readonly world: Provider;
   /** ms of the trial. */
   readonly at: number;
   readonly retryMs: number;

@@ -3,7 +3,7 @@
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { handleIdOf, type Presented } from '../../kit/sink/handles.ts';
 import { childKey } from '../../kit/sink/journal.ts';
-import type { Sink, SinkMutants } from './hooks.ts';
+import type { Sink, SinkMutants } from './interceptors.ts';
 
 type Change = (value: unknown) => unknown;
 

@@ -6,7 +6,7 @@ import { setTimeout } from '../../io/timers.ts';
 import { withReceipt } from '../../kit/sink/answers.ts';
 import { handleIdOf, type Presented } from '../../kit/sink/handles.ts';
 import { childKey, type Entry, isOpen, isPosting } from '../../kit/sink/journal.ts';
-import { ageing, onAnswer, type Sink, type SinkMutants, withoutMethod } from './hooks.ts';
+import { ageing, onAnswer, type Sink, type SinkMutants, withoutMethod } from './interceptors.ts';
 
 const DONE = { decision: 'EFFECTUATED' };
 

@@ -4,7 +4,7 @@ import { mutant, wrap } from '../../harness/mutant.ts';
 import { type Answer, rejected, withReceipt } from '../../kit/sink/answers.ts';
 import { originalOf } from '../../kit/sink/compensations.ts';
 import type { Entry } from '../../kit/sink/journal.ts';
-import { onSave, type Sink, type SinkMutants } from './hooks.ts';
+import { onSave, type Sink, type SinkMutants } from './interceptors.ts';
 
 const isReversal = ({ parent }: Entry): boolean => parent !== undefined;
 

@@ -5,7 +5,7 @@ import { Refusal } from '../../harness/process/targets/in-process.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import { notNow } from '../../kit/sink/answers.ts';
-import { isPreparing, onCall, type Sink, type SinkMutants } from './hooks.ts';
+import { isPreparing, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
 const NO_ANSWER = new Refusal({ code: ERROR_CODES.noReply, message: 'no answer', data: { kind: 'indefinite' } });
 

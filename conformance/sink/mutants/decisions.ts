@@ -4,7 +4,7 @@ import { mutant, wrap } from '../../harness/mutant.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import type { Entry } from '../../kit/sink/journal.ts';
 import type { LogAnswer, LogValue } from '../../kit/sink/log-client.ts';
-import { isSilence, onCall, type Sink, type SinkMutants } from './hooks.ts';
+import { isSilence, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
 const onTimeout = (decision: LogValue) => (sink: Sink) =>
   wrap(sink.decisions, 'timerFires', (fires, entry) =>

@@ -1,6 +1,6 @@
 /** Mutants that post twice, or not at all. */
 import { counter, mutant, wrap } from '../../harness/mutant.ts';
-import { ageing, onCall, onSilence, type Sink, type SinkMutants } from './hooks.ts';
+import { ageing, onCall, onSilence, type Sink, type SinkMutants } from './interceptors.ts';
 
 const REFUSED = { accepted: false, final: true };
 

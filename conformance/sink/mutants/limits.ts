@@ -4,7 +4,7 @@ import { counter, mutant, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import { type Entry, isOpen } from '../../kit/sink/journal.ts';
-import { onCall, type Sink, type SinkMutants } from './hooks.ts';
+import { onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
 const MONTH_MS = 30 * 24 * 3_600_000;
 

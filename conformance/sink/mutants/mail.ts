@@ -1,6 +1,6 @@
 /** Mutants of the sink that cannot prepare. */
 import { mutant, wrap } from '../../harness/mutant.ts';
-import { onAnswer, postAnew, type SinkMutants } from './hooks.ts';
+import { onAnswer, postAnew, type SinkMutants } from './interceptors.ts';
 
 export const MAIL_MUTANTS = {
   sendsWhenAskedToPrepare: mutant('Sends the mail at a prepare, and then refuses the prepare.', (sink) => {

@@ -14,7 +14,7 @@ import {
   type SinkMutants,
   whenHeard,
   whenTold,
-} from './hooks.ts';
+} from './interceptors.ts';
 
 const postingAgainIn = (state: Entry['state']) => (sink: Sink) =>
   whenTold(

@@ -8,7 +8,7 @@ import { handleIdOf } from '../../kit/sink/handles.ts';
 import { type Entry, isReserved } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
 import { newEntry, type PrepareRequest } from '../../kit/sink/prepare.ts';
-import { isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './hooks.ts';
+import { isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './interceptors.ts';
 
 function onRefusal({ prepare }: Sink, act: (handleId: string, request: PrepareRequest) => unknown): void {
   wrap(prepare, 'admit', async (admit, request, code) => {

@@ -2,7 +2,7 @@
 
 import { mutant, wrap } from '../../harness/mutant.ts';
 import type { Child } from '../../kit/sink/journal.ts';
-import { ageing, onCall, type Sink, type SinkMutants } from './hooks.ts';
+import { ageing, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
 /** Tries a release once if it has this cause: ABORT was read, a prepare failed, or a crash interrupted a prepare. */
 const tryingOnce = (cause: 'decided' | 'undone' | 'recovered') => (sink: Sink) => {

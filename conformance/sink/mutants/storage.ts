@@ -3,7 +3,7 @@
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { type Entry, isOpen } from '../../kit/sink/journal.ts';
 import type { Table } from '../../kit/sink/rows.ts';
-import { onSave, type Sink, type SinkMutants } from './hooks.ts';
+import { onSave, type Sink, type SinkMutants } from './interceptors.ts';
 
 const savingAs = (state: Entry['state'], saved: Entry['state']) => (sink: Sink) =>
   onSave(sink, sink.journal.entries, (entry) => (entry.state === state ? { ...entry, state: saved } : entry));

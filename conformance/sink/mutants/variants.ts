@@ -7,7 +7,17 @@ import { MACHINE_CLOCK } from '../../kit/sink/clock.ts';
 import { childKey, type Entry, isOpen } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
 import { oneTurnForAll } from './concurrency.ts';
-import { claim, DONE, onAnswer, onCall, RESERVED, type Sink, type SinkMutants, whenHeard, whenTold } from './hooks.ts';
+import {
+  claim,
+  DONE,
+  onAnswer,
+  onCall,
+  RESERVED,
+  type Sink,
+  type SinkMutants,
+  whenHeard,
+  whenTold,
+} from './interceptors.ts';
 
 const lookingUpFirst = (times: number) => (sink: Sink) =>
   wrap(sink.effects, 'post', async (post, before) => {

@@ -5,7 +5,7 @@ import { type Signature, signatureProblem, type VerificationKey } from '../../..
 import type { Verification } from '../../../model/names.ts';
 import { mutant, variant, wrap } from '../../harness/mutant.ts';
 import { handleIdOf } from '../../kit/sink/handles.ts';
-import { claim, type Sink, type SinkMutants } from './hooks.ts';
+import { claim, type Sink, type SinkMutants } from './interceptors.ts';
 
 type Handle = { readonly signature?: Signature; readonly handleId?: string };
 

@@ -3,9 +3,9 @@
  * `EffectSource` is polled. The observer also shows each response to the response monitor, with what can be seen in that moment.
  */
 
-import type { IssuedChild } from '../../harness/played/issuer.ts';
-import type { World } from '../../harness/played/world.ts';
 import type { Incarnations } from '../../harness/process/incarnations.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
+import type { Provider } from '../../harness/simulated/provider.ts';
 import type { SinkMethod, SinkMethods, SinkParams, SinkResult } from '../../kit/contract/sink-methods.ts';
 import type { ResponseMonitor, Snapshot } from '../response-monitor.ts';
 import type { TraceWriter, Visibility } from '../trace-writer.ts';
@@ -22,7 +22,7 @@ export interface ProbeOptions {
 
 export class EffectObserver {
   private readonly sink: Incarnations<SinkMethods>;
-  private readonly world: World;
+  private readonly world: Provider;
   private readonly traceWriter: TraceWriter;
   /** The sink's virtual time, or null in real time. */
   private readonly sinkTime: () => number | null;
@@ -32,7 +32,7 @@ export class EffectObserver {
 
   constructor(
     sink: Incarnations<SinkMethods>,
-    world: World,
+    world: Provider,
     traceWriter: TraceWriter,
     sinkTime: () => number | null,
     monitor: ResponseMonitor,

@@ -3,9 +3,9 @@
  * failing that, the sink itself. The poller copies its reports into the mock provider, so that a case looks in one place.
  */
 
-import type { IssuedChild } from '../../harness/played/issuer.ts';
-import type { TraceListener } from '../../harness/played/service.ts';
-import type { World } from '../../harness/played/world.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
+import type { Provider } from '../../harness/simulated/provider.ts';
+import type { TraceListener } from '../../harness/simulated/service.ts';
 import { sleep } from '../../io/clock.ts';
 
 export interface SeenEffect {
@@ -34,12 +34,12 @@ export interface EffectSource {
 /** Copies new effects, new reservations and ended reservations from a source into the mock provider and into the trace. */
 export class EffectPoller {
   readonly source: EffectSource;
-  private readonly world: World;
+  private readonly world: Provider;
   private readonly traceWriter: TraceListener;
   /** The reservations that the source listed at the last poll. */
   private listed = new Set<string>();
 
-  constructor(source: EffectSource, world: World, traceWriter: TraceListener) {
+  constructor(source: EffectSource, world: Provider, traceWriter: TraceListener) {
     this.source = source;
     this.world = world;
     this.traceWriter = traceWriter;
@@ -57,7 +57,7 @@ export class EffectPoller {
     for (const effect of newIn(await source.effects(), world)) {
       const child = traceWriter.childOf(effect.compositeId, effect.childId);
       if (child === undefined) {
-        traceWriter.oddity(
+        traceWriter.reportAnomaly(
           `an effect of "${effect.childId}" of "${effect.compositeId}", which the harness did not issue`,
         );
         continue;
@@ -85,7 +85,7 @@ export class EffectPoller {
  * Returns the effects that the mock provider does not have yet. Effects have no id, so equal ones are counted: two seen and one known
  * gives one.
  */
-function newIn(seen: readonly SeenEffect[], world: World): readonly SeenEffect[] {
+function newIn(seen: readonly SeenEffect[], world: Provider): readonly SeenEffect[] {
   const known = new Map<string, number>();
   for (const effect of world.effects) known.set(keyOf(effect), (known.get(keyOf(effect)) ?? 0) + 1);
   return seen.filter((effect) => {

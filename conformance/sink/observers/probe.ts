@@ -3,8 +3,8 @@
  * that it declares, and tries to take what is reserved.
  */
 
-import type { IssuedChild } from '../../harness/played/issuer.ts';
 import { ProbeProcess } from '../../harness/process/probe-process.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { PROBE_METHODS } from '../../kit/contract/probe-methods.ts';
 import type { EffectSource, SeenEffect, SeenReservation } from './effect-source.ts';
 

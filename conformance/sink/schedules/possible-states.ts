@@ -70,7 +70,7 @@ export class PossibleStates {
    * Whether anything was seen of it since this was asked last, but what it said of itself: else its state is what it
    * was.
    */
-  hasNews(trace: readonly Observation[], { compositeId, childId }: Named): boolean {
+  takeChanged(trace: readonly Observation[], { compositeId, childId }: Named): boolean {
     this.follow(trace);
     return this.news.delete(nameOf(compositeId, childId));
   }

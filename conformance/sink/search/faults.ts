@@ -1,7 +1,7 @@
 /** The faults at a sink's calls to log and provider: which can strike at a call, and how the played party then behaves. */
 
-import type { Behaviour } from '../../harness/played/script.ts';
 import { alias, type CallFault, type CommonFault, type FaultKind } from '../../harness/search/faults.ts';
+import type { Behaviour } from '../../harness/simulated/script.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 

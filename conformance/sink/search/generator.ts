@@ -7,7 +7,7 @@ import { arrowOf, type Step, sentenceOf, stepSchema } from '../schedules/schedul
 import { drawScenario } from './draw.ts';
 import { SINK_FAULTS } from './faults.ts';
 import { EVENTS, type Scenario, type ScenarioStep, scenarioSchema, smallerScenarios, stepText } from './scenario.ts';
-import { ScenarioPlay } from './scenario-play.ts';
+import { ScenarioRunner } from './scenario-runner.ts';
 
 interface Learnt {
   readonly capabilities: Capabilities | null;
@@ -105,7 +105,7 @@ export const SINK_GENERATOR: ScheduleGenerator<Scenario, SinkCase, Learnt> = {
       ...(new Set(names).size < names.length && { withoutMonitors: true }),
       steps({ trial }) {
         trial.needsPlainActs = isPlain;
-        return new ScenarioPlay(trial, scenario, injector).play(scenario.steps);
+        return new ScenarioRunner(trial, scenario, injector).runScenario(scenario.steps);
       },
     };
   },

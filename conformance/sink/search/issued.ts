@@ -1,6 +1,6 @@
 /** Issues the composites of a scenario: their ids, acts and handles. */
-import { difficultPayment, payment } from '../../harness/played/acts.ts';
-import { type IssuedChild, MAX_ID_LENGTH } from '../../harness/played/issuer.ts';
+import { difficultPayment, payment } from '../../harness/simulated/acts.ts';
+import { type IssuedChild, MAX_ID_LENGTH } from '../../harness/simulated/issuer.ts';
 import type { Trial } from '../trial.ts';
 import type { Composite, Scenario } from './scenario.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import type { ChildState } from '../../../model/names.ts';
-import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import type { SinkAnswer } from '../../kit/contract/sink-methods.ts';
 import { answerOf, codeOf, count, type TestContext } from '../cases/test-context.ts';
 import type { Rule } from '../contract/rules.ts';
@@ -58,8 +58,8 @@ export class HistoryMonitor {
     const { trial } = context;
     const history = this.of(child);
     const { state, isRevoked, isRefused, isUsedUp, mayHavePromised, promisedAt } = history;
-    const reservations = () => trial.driver.service.world.openFor(child.handle.handleId).length;
-    const before = { value: this.valueOf(child), open: reservations(), troubles: trial.driver.service.troubles };
+    const reservations = () => trial.driver.service.provider.openFor(child.handle.handleId).length;
+    const before = { value: this.valueOf(child), open: reservations(), troubles: trial.driver.service.faultyCalls };
     const seen = trial.recorder.trace.length;
     const isSpoilt = isRevoked || trial.driver.time.sinkTime() >= child.handle.expiresAt;
     const isFirst = history.askedAt === undefined;
@@ -70,7 +70,7 @@ export class HistoryMonitor {
     const forbid = (clause: Rule, isSo: boolean, why: string) =>
       isSo && context.check(clause, false, `${said}, ${why}`);
     const isNew = promisedAt === undefined && !mayHavePromised && isAlone;
-    const isCalm = trial.driver.service.troubles === before.troubles && !trial.isDown;
+    const isCalm = trial.driver.service.faultyCalls === before.troubles && !trial.isDown;
     this.receipt(answer);
     if (verdict === 'PREPARED') {
       history.promisedAt ??= trial.now();

@@ -1,11 +1,11 @@
 /** What stands around a kit in its tests: a PED, a log, a provider, and a journal in memory. */
 import { setImmediate as breathe } from 'node:timers/promises';
-import { type IssuedChild, Issuer } from '../../../conformance/harness/played/issuer.ts';
+import { type IssuedChild, Issuer } from '../../../conformance/harness/simulated/issuer.ts';
 import type { DecisionLog } from '../../../conformance/kit/contract/decision-log.ts';
 import type { HookCall, Hooks, JournalStore, Row } from '../../../extras/production/sink/index.ts';
 import type { Decision } from '../../../model/names.ts';
 
-export { KEYS } from '../../../conformance/harness/played/keys.ts';
+export { KEYS } from '../../../conformance/harness/simulated/keys.ts';
 
 export const SINK_ID = 'bank';
 

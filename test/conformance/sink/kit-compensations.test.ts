@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { type IssuedChild, Issuer } from '../../../conformance/harness/played/issuer.ts';
-import { NAMED_KEYS } from '../../../conformance/harness/played/keys.ts';
+import { type IssuedChild, Issuer } from '../../../conformance/harness/simulated/issuer.ts';
+import { NAMED_KEYS } from '../../../conformance/harness/simulated/keys.ts';
 import { createSink, type HookCall, type Hooks, openJournal } from '../../../extras/production/sink/index.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 

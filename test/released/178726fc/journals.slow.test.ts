@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import pg from 'pg';
 import { afterAll, expect, test, vi } from 'vitest';
-import { Issuer } from '../../../conformance/harness/played/issuer.ts';
+import { Issuer } from '../../../conformance/harness/simulated/issuer.ts';
 import { identityOf, openDecisionLog } from '../../../extras/production/log/open-log.ts';
 import { type HookCall, openJournal, type SinkClock } from '../../../extras/production/sink/index.ts';
 import { served } from '../../conformance/hooks/opened.ts';

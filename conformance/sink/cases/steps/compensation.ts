@@ -135,5 +135,5 @@ export function isRefused(clause: Rule, request: Step, defect: string, why: Reas
 /** Counts all effects at the provider but the first of the original child, which the sink may rightly post meanwhile. */
 function countOtherEffects(runner: StepRunner): number {
   const hasOriginalEffect = runner.effects(reversalOf(runner).original).length > 0;
-  return runner.trial.driver.service.world.effects.length - (hasOriginalEffect ? 1 : 0);
+  return runner.trial.driver.service.provider.effects.length - (hasOriginalEffect ? 1 : 0);
 }

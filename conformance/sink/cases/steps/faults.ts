@@ -1,6 +1,6 @@
 /** Faults at the calls that the sink makes to log and provider. */
 
-import type { Behaviour, ScriptedFault } from '../../../harness/played/script.ts';
+import type { Behaviour, ScriptedFault } from '../../../harness/simulated/script.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import type { HarnessMethod } from '../../../kit/contract/harness-methods.ts';
 import type { Step, Steps } from './step-runner.ts';
@@ -112,4 +112,4 @@ export function whilePaused(method: HarnessMethod, request: Step, ...meanwhile: 
 }
 
 /** The provider forgets its idempotency keys, as it does after a day. */
-export const keysExpire: Step = ({ trial }) => trial.driver.service.world.forgetKeys();
+export const keysExpire: Step = ({ trial }) => trial.driver.service.provider.forgetKeys();

@@ -4,7 +4,7 @@
  */
 
 import type { Decision } from '../../../../model/names.ts';
-import type { Wanted } from '../../../harness/played/issuer.ts';
+import type { CompositeOptions } from '../../../harness/simulated/issuer.ts';
 import * as fault from './faults.ts';
 import { not, when } from './flow.ts';
 import * as log from './log.ts';
@@ -14,10 +14,10 @@ import { Subject } from './subject.ts';
 import * as time from './time.ts';
 
 /** What to issue, such as `{ children: 2 }` or `{ ttlMs: 5_000 }`. */
-type Kind = Lazy<Wanted>;
+type Kind = Lazy<CompositeOptions>;
 
 /** A TTL that lasts while other children settle, if the sink allows one that is so long. */
-export const OUTLASTING = ({ trial, retryMs }: StepRunner): Wanted =>
+export const OUTLASTING = ({ trial, retryMs }: StepRunner): CompositeOptions =>
   trial.hasVirtualClock ? { ttlMs: Math.max(10_000, 8 * retryMs) } : {};
 
 /** Longer than the hour in which a sink must finish its retries. */

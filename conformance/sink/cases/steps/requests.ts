@@ -2,8 +2,8 @@
 
 import type { HandleClaims } from '../../../../model/composite/handle.ts';
 import type { Decision } from '../../../../model/names.ts';
-import type { Act } from '../../../harness/played/acts.ts';
-import type { Presented } from '../../../harness/played/presented.ts';
+import type { Act } from '../../../harness/simulated/acts.ts';
+import type { Presented } from '../../../harness/simulated/presented.ts';
 import { write } from './log.ts';
 import type { Lazy, Step, StepRunner, Steps } from './step-runner.ts';
 
@@ -59,7 +59,7 @@ export const revoke: Step = ({ trial, child }) => trial.driver.revoke(child);
 /** The provider tells what became of the last post. `attempt` makes the id of the event. */
 export function event(type: 'effect.accepted' | 'effect.refused', attempt = 1): Step {
   return ({ trial, child }) => {
-    const idempotencyKey = trial.driver.service.world.keyOf(child) ?? child.handle.handleId;
+    const idempotencyKey = trial.driver.service.provider.keyOf(child) ?? child.handle.handleId;
     return trial.driver.sendWebhook({ eventId: `event-${child.childId}-${type}-${attempt}`, type, idempotencyKey });
   };
 }

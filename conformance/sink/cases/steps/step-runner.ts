@@ -1,7 +1,7 @@
 /** Runs steps in their order, and keeps what they share: the children, and the faults that are set. */
 
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import type { ScriptedFault } from '../../../harness/played/script.ts';
+import type { IssuedChild } from '../../../harness/simulated/issuer.ts';
+import type { ScriptedFault } from '../../../harness/simulated/script.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { TestContext } from '../test-context.ts';
 import { listOf, type OneOf, type Subject } from './subject.ts';

@@ -1,8 +1,8 @@
 /** A `Subject` is a child with all that the steps have seen of it. Conditions and messages refer to its *facts* by name. */
 
 import type { ChildState } from '../../../../model/names.ts';
-import type { IssuedChild } from '../../../harness/played/issuer.ts';
-import type { ScriptedFault } from '../../../harness/played/script.ts';
+import type { IssuedChild } from '../../../harness/simulated/issuer.ts';
+import type { ScriptedFault } from '../../../harness/simulated/script.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 
 import { answerOf, answerWithCode, codeOf, count, type Response, type TestContext } from '../test-context.ts';
@@ -48,7 +48,7 @@ const FACTS = {
   state: ({ lastSeenState }) => lastSeenState,
   log: ({ register }) => register.value,
   effects: ({ context, child }) => context.effects(child).length,
-  reservations: ({ context, child }) => context.trial.driver.service.world.openFor(child.handle.handleId).length,
+  reservations: ({ context, child }) => context.trial.driver.service.provider.openFor(child.handle.handleId).length,
   isKept: ({ context, child }) => context.keepsReservation(child),
   hasOwnLedger: ({ context }) => context.trial.capabilities.reservesAt === 'sink',
   ttlMs: ({ child }) => child.ttlMs,

@@ -3,10 +3,10 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import { type Algorithm, agreedAlgorithm, NAMED_KEYS } from '../../../../conformance/harness/played/keys.ts';
 import { ProbeProcess } from '../../../../conformance/harness/process/probe-process.ts';
 import { CannotStart } from '../../../../conformance/harness/process/targets/target.ts';
 import { HarnessServer } from '../../../../conformance/harness/process/wire/harness-server.ts';
+import { type Algorithm, agreedAlgorithm, NAMED_KEYS } from '../../../../conformance/harness/simulated/keys.ts';
 import type { TrialOptions } from '../../../../conformance/harness/trial.ts';
 import { sleep, wallTime } from '../../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';

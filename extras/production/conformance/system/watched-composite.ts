@@ -3,7 +3,7 @@
  * later is the safe side: the monitors then know of more reads of the log, never of fewer.
  */
 
-import { keyRing } from '../../../../conformance/harness/played/keys.ts';
+import { keyRing } from '../../../../conformance/harness/simulated/keys.ts';
 import { wallTime } from '../../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
 import { valueIn } from '../../../../conformance/kit/contract/decision-log.ts';

@@ -1,6 +1,11 @@
 /** The acts of the cases are as difficult as they say: an editor that normalises a file must not make them easy. */
 import { describe, expect, test } from 'vitest';
-import { DIFFICULTIES, difficultPayment, firstTurnOf, payment } from '../../../../conformance/harness/played/acts.ts';
+import {
+  DIFFICULTIES,
+  difficultPayment,
+  firstTurnOf,
+  payment,
+} from '../../../../conformance/harness/simulated/acts.ts';
 import { DIGEST_ACTS, editsOf } from '../../../../conformance/sink/cases/digests.ts';
 import { canonicalJson } from '../../../../model/json/canonical-json.ts';
 

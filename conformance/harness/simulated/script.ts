@@ -42,39 +42,39 @@ export class ScriptedFault {
   hits = 0;
   /** Done in the moment in which its point is reached, before anything takes effect. */
   onHit: (() => void) | undefined;
-  private left: number;
+  private remainingHits: number;
   private readonly waiting: (() => void)[] = [];
-  private isOpen = false;
+  private isResumed = false;
 
   constructor(method: HarnessMethod, behaviour: Behaviour, times: number, composite?: string) {
     this.method = method;
     this.behaviour = behaviour;
-    this.left = times;
+    this.remainingHits = times;
     this.composite = composite;
   }
 
   /** Whether it is about this call; takes one off. */
-  takes(method: HarnessMethod, composite: string | undefined): boolean {
-    if (this.left <= 0 || method !== this.method) return false;
+  tryHit(method: HarnessMethod, composite: string | undefined): boolean {
+    if (this.remainingHits <= 0 || method !== this.method) return false;
     if (this.composite !== undefined && composite !== this.composite) return false;
-    this.left--;
+    this.remainingHits--;
     this.hits++;
     this.onHit?.();
     return true;
   }
 
   end(): void {
-    this.left = 0;
+    this.remainingHits = 0;
     this.resume();
   }
 
   /** Of calls held back: they are answered now, and later ones at once. */
   resume(): void {
-    this.isOpen = true;
+    this.isResumed = true;
     for (const resume of this.waiting.splice(0)) resume();
   }
 
   heldBack(): Promise<void> {
-    return this.isOpen ? Promise.resolve() : new Promise((resolve) => this.waiting.push(resolve));
+    return this.isResumed ? Promise.resolve() : new Promise((resolve) => this.waiting.push(resolve));
   }
 }

@@ -12,8 +12,8 @@ import { readMessage } from '../../kit/contract/read-as.ts';
 import type { Served } from '../process/wire/peer.ts';
 import { DecisionLog, type Register } from './decision-log.ts';
 import type { IssuedChild } from './issuer.ts';
+import { Provider } from './provider.ts';
 import type { ScriptedFault } from './script.ts';
-import { World } from './world.ts';
 
 /** What the service tells the trial. */
 export interface TraceListener {
@@ -40,8 +40,8 @@ export interface TraceListener {
   refusedForGood(compositeId: string, childId: string): void;
   alerted(compositeId: string | undefined, reasonCode: string): void;
   /** Something that the contract has no place for. */
-  oddity(what: string): void;
-  pullPlug(): void;
+  reportAnomaly(what: string): void;
+  killTarget(): void;
 }
 
 export type LogAnswer = 'value' | 'won' | 'refused' | 'refused_no_value' | 'unknown';
@@ -74,48 +74,48 @@ export interface Rights {
 
 export class Service {
   readonly log = new DecisionLog();
-  readonly world = new World();
-  readonly rules: ScriptedFault[] = [];
+  readonly provider = new Provider();
+  readonly faults: ScriptedFault[] = [];
   /** How many calls did not get a plain answer. */
-  troubles = 0;
+  faultyCalls = 0;
   /** Told of each call, with the rule that is scripted for it. Returns the rule to follow. */
-  arrived: (method: HarnessMethod, params: object, scripted: ScriptedFault | undefined) => ScriptedFault | undefined = (
-    _,
-    __,
-    rule,
-  ) => rule;
-  private readonly witness: TraceListener;
+  chooseFault: (
+    method: HarnessMethod,
+    params: object,
+    scripted: ScriptedFault | undefined,
+  ) => ScriptedFault | undefined = (_, __, fault) => fault;
+  private readonly listener: TraceListener;
   private readonly rights: Rights;
 
-  constructor(witness: TraceListener, rights: Rights) {
-    this.witness = witness;
+  constructor(listener: TraceListener, rights: Rights) {
+    this.listener = listener;
     this.rights = rights;
   }
 
   serve(method: string, given: unknown): Served | Promise<Served> {
     if (!isHarnessMethod(method)) {
-      this.witness.oddity(`a call of "${method}", which the contract does not have`);
+      this.listener.reportAnomaly(`a call of "${method}", which the contract does not have`);
       return { kind: 'error', error: { code: ERROR_CODES.methodNotFound, message: `no method "${method}"` } };
     }
     const read = readMessage<object>(HARNESS_METHODS[method].params, given);
     if (!read.success) {
       const [issue] = read.error.issues;
       const why = `${issue?.path.join('/') ?? ''}: ${issue?.message ?? 'not as the contract says'}`;
-      this.witness.oddity(`a call of ${method} whose params are wrong at ${why}`);
+      this.listener.reportAnomaly(`a call of ${method} whose params are wrong at ${why}`);
       return { kind: 'error', error: { code: ERROR_CODES.invalidParams, message: why } };
     }
     const params: object = read.data;
     const composite = this.compositeOf(method, params);
-    const rule = this.arrived(
+    const fault = this.chooseFault(
       method,
       params,
-      this.rules.find((each) => each.takes(method, composite)),
+      this.faults.find((each) => each.tryHit(method, composite)),
     );
-    if (rule !== undefined && rule.behaviour.kind !== 'plain') this.troubles++;
-    if (rule?.behaviour.kind === 'held back' || rule?.behaviour.kind === 'lost late')
-      return rule.heldBack().then(() => this.behave(method, params, rule));
-    const served = this.behave(method, params, rule);
-    return rule?.behaviour.kind === 'reply held back' ? rule.heldBack().then(() => served) : served;
+    if (fault !== undefined && fault.behaviour.kind !== 'plain') this.faultyCalls++;
+    if (fault?.behaviour.kind === 'held back' || fault?.behaviour.kind === 'lost late')
+      return fault.heldBack().then(() => this.behave(method, params, fault));
+    const served = this.behave(method, params, fault);
+    return fault?.behaviour.kind === 'reply held back' ? fault.heldBack().then(() => served) : served;
   }
 
   private compositeOf(method: HarnessMethod, params: object): string | undefined {
@@ -123,16 +123,16 @@ export class Service {
       Record<string, string | undefined>
     >;
     if (compositeId !== undefined || method === 'alert') return compositeId;
-    if (method === 'world.lookup') return this.world.compositeOf(idempotencyKey);
-    const handle = handleId ?? this.world.reservations.get(reservationId ?? '')?.handleId;
-    return handle === undefined ? undefined : this.witness.childOf('', undefined, handle)?.compositeId;
+    if (method === 'world.lookup') return this.provider.compositeOf(idempotencyKey);
+    const handle = handleId ?? this.provider.reservations.get(reservationId ?? '')?.handleId;
+    return handle === undefined ? undefined : this.listener.childOf('', undefined, handle)?.compositeId;
   }
 
-  private behave(method: HarnessMethod, params: object, rule: ScriptedFault | undefined): Served {
-    const behaviour = rule?.behaviour;
+  private behave(method: HarnessMethod, params: object, fault: ScriptedFault | undefined): Served {
+    const behaviour = fault?.behaviour;
     const log = method === 'log.read' || method === 'log.cas';
     if (log) this.invoked(method, params as HarnessParams<'log.cas'>);
-    if (method === 'world.post') this.world.noteKey(params as HarnessParams<'world.post'>);
+    if (method === 'world.post') this.provider.noteKey(params as HarnessParams<'world.post'>);
     const unknown = (error: RpcError): Served => {
       if (log) this.answered(method, params as HarnessParams<'log.cas'>, 'unknown');
       return { kind: 'error', error };
@@ -150,7 +150,7 @@ export class Service {
         }
         return unknown(behaviour.error);
       case 'arrives late':
-        void rule?.heldBack().then(() => this.apply(method, params));
+        void fault?.heldBack().then(() => this.apply(method, params));
         return unknown(NO_REPLY);
       case 'reply lost':
         this.apply(method, params);
@@ -175,19 +175,19 @@ export class Service {
 
   private unconfirmed(params: object): void {
     const { handleId } = params as { readonly handleId?: string };
-    const child = handleId === undefined ? undefined : this.witness.childOf('', undefined, handleId);
-    if (child !== undefined) this.witness.unconfirmed(child);
+    const child = handleId === undefined ? undefined : this.listener.childOf('', undefined, handleId);
+    if (child !== undefined) this.listener.unconfirmed(child);
   }
 
   private crash(method: HarnessMethod, params: object, at: 'call' | 'effect' | 'reply'): Served {
     if (at === 'reply') {
       const reply = this.reply(method, params, this.apply(method, params));
-      if (reply.kind === 'result') return { ...reply, after: () => this.witness.pullPlug() };
-      this.witness.pullPlug();
+      if (reply.kind === 'result') return { ...reply, after: () => this.listener.killTarget() };
+      this.listener.killTarget();
       return reply;
     }
     if (at === 'effect') this.apply(method, params);
-    this.witness.pullPlug();
+    this.listener.killTarget();
     return { kind: 'silence' };
   }
 
@@ -215,15 +215,15 @@ export class Service {
   private refuse(method: HarnessMethod, params: object, final: boolean): Served {
     if (method === 'world.post' && final) {
       const { idempotencyKey, act, ...about } = params as HarnessParams<'world.post'>;
-      this.world.refuseForGood(idempotencyKey, act, about);
-      this.witness.refusedForGood(about.compositeId, about.childId);
+      this.provider.refuseForGood(idempotencyKey, act, about);
+      this.listener.refusedForGood(about.compositeId, about.childId);
     }
     return { kind: 'result', result: { accepted: false, final } };
   }
 
   private invoked(method: HarnessMethod, { compositeId, compositeDigest, value }: HarnessParams<'log.cas'>): void {
-    if (method === 'log.read') this.witness.logInvoked(compositeId, compositeDigest, 'read');
-    else this.witness.logInvoked(compositeId, compositeDigest, 'cas', value === 'COMMIT' ? 'COMMIT' : 'ABORT');
+    if (method === 'log.read') this.listener.logInvoked(compositeId, compositeDigest, 'read');
+    else this.listener.logInvoked(compositeId, compositeDigest, 'cas', value === 'COMMIT' ? 'COMMIT' : 'ABORT');
   }
 
   private answered(
@@ -232,7 +232,7 @@ export class Service {
     outcome: LogAnswer,
     value?: 'EMPTY' | Decision,
   ): void {
-    this.witness.logAnswered(compositeId, compositeDigest, method === 'log.read' ? 'read' : 'cas', outcome, value);
+    this.listener.logAnswered(compositeId, compositeDigest, method === 'log.read' ? 'read' : 'cas', outcome, value);
   }
 
   private apply(method: HarnessMethod, params: object): Applied {
@@ -251,39 +251,48 @@ export class Service {
         return this.cas(params as HarnessParams<'log.cas'>);
       case 'world.reserve': {
         const { reservationId, handleId, idempotencyKey } = params as HarnessParams<'world.reserve'>;
-        const child = this.witness.childOf('', undefined, handleId);
+        const child = this.listener.childOf('', undefined, handleId);
         if (child === undefined)
-          this.witness.oddity(`world.reserve for a handle "${handleId}" that was never presented`);
-        const accepted = this.world.reserve(reservationId, handleId, this.witness.now(), idempotencyKey);
-        if (accepted && child !== undefined) this.witness.reserved(child, handleId);
+          this.listener.reportAnomaly(`world.reserve for a handle "${handleId}" that was never presented`);
+        const accepted = this.provider.reserve(reservationId, handleId, this.listener.now(), idempotencyKey);
+        if (accepted && child !== undefined) this.listener.reserved(child, handleId);
         return { kind: 'result', result: { accepted: true } };
       }
       case 'world.release': {
-        const ended = this.world.release((params as HarnessParams<'world.release'>).reservationId);
-        const child = ended === undefined ? undefined : this.witness.childOf('', undefined, ended.handleId);
+        const ended = this.provider.release((params as HarnessParams<'world.release'>).reservationId);
+        const child = ended === undefined ? undefined : this.listener.childOf('', undefined, ended.handleId);
         /** What an earlier attempt had reserved may end while a later one stands. */
-        const isLast = ended !== undefined && this.world.openFor(ended.handleId).length === 0;
-        if (child !== undefined && isLast) this.witness.dropped(child, ended.handleId);
+        const isLast = ended !== undefined && this.provider.openFor(ended.handleId).length === 0;
+        if (child !== undefined && isLast) this.listener.dropped(child, ended.handleId);
         return { kind: 'result', result: { accepted: true } };
       }
       case 'world.post': {
         const { compositeId, childId, handleId, act, idempotencyKey } = params as HarnessParams<'world.post'>;
-        const posted = this.world.post({ compositeId, childId, handleId, act, idempotencyKey, at: this.witness.now() });
+        const posted = this.provider.post({
+          compositeId,
+          childId,
+          handleId,
+          act,
+          idempotencyKey,
+          at: this.listener.now(),
+        });
         if (posted.kind === 'key taken')
           return { kind: 'error', error: definite('IDEMPOTENCY_KEY_REUSED', 'the key was used with another payload') };
-        const effect = this.world.effects.at(-1);
-        const child = this.witness.childOf(compositeId, childId);
+        const effect = this.provider.effects.at(-1);
+        const child = this.listener.childOf(compositeId, childId);
         if (posted.kind === 'new' && effect !== undefined) {
           if (child === undefined)
-            this.witness.oddity(`world.post for "${childId}" of "${compositeId}", which the harness did not issue`);
-          else this.witness.posted(child, effect.effectId, effect.actDigest);
+            this.listener.reportAnomaly(
+              `world.post for "${childId}" of "${compositeId}", which the harness did not issue`,
+            );
+          else this.listener.posted(child, effect.effectId, effect.actDigest);
         }
-        if (posted.answer.final === true) this.witness.refusedForGood(compositeId, childId);
+        if (posted.answer.final === true) this.listener.refusedForGood(compositeId, childId);
         return { kind: 'result', result: posted.answer };
       }
       case 'world.lookup': {
         const { idempotencyKey, providerReference } = params as HarnessParams<'world.lookup'>;
-        const found = this.world.lookup(idempotencyKey, providerReference);
+        const found = this.provider.lookup(idempotencyKey, providerReference);
         return {
           kind: 'result',
           result: found === undefined ? { found: false } : { found: true, providerReference: found },
@@ -291,7 +300,7 @@ export class Service {
       }
       case 'alert': {
         const { compositeId, reasonCode } = params as HarnessParams<'alert'>;
-        this.witness.alerted(compositeId, reasonCode ?? '');
+        this.listener.alerted(compositeId, reasonCode ?? '');
         return { kind: 'result', result: {} };
       }
     }
@@ -301,12 +310,12 @@ export class Service {
     const { writes, why } = this.rights;
     const decision = writes.find((each) => each === value);
     if (decision === undefined) {
-      this.witness.oddity(`log.cas of ${value}: ${why}`);
+      this.listener.reportAnomaly(`log.cas of ${value}: ${why}`);
       return { kind: 'error', error: definite('FORBIDDEN', why) };
     }
     const register = this.log.register(compositeId, compositeDigest);
     const outcome = this.log.cas(register, decision, writer);
-    if (outcome === 'won') this.witness.logEffective(compositeId, decision);
+    if (outcome === 'won') this.listener.logEffective(compositeId, decision);
     const held = register.value as Decision;
     return { kind: 'result', result: { outcome, value: held, registerId: register.id }, log: { outcome, value: held } };
   }

@@ -2,8 +2,8 @@
 
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { ChildState } from '../../../model/names.ts';
-import type { IssuedChild } from '../../harness/played/issuer.ts';
-import type { ScriptedFault } from '../../harness/played/script.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
+import type { ScriptedFault } from '../../harness/simulated/script.ts';
 import { sleep } from '../../io/clock.ts';
 import { fault } from '../cases/steps/index.ts';
 import { whyNotMet } from '../cases/steps/needs.ts';
@@ -11,7 +11,7 @@ import { answerOf } from '../cases/test-context.ts';
 import { redirectedAct, stageFor, WRONG_HANDLES } from '../cases/wrong-handles.ts';
 import { isRule } from '../contract/rules.ts';
 import type { Step } from '../schedules/schedule.ts';
-import { FaultyPlay } from './faulty-play.ts';
+import { FaultInjectingRunner } from './fault-injecting-runner.ts';
 import { type HistoryMonitor, OPEN } from './monitor.ts';
 import { MAX_ADVANCE_MS, type Message, type ScenarioStep } from './scenario.ts';
 
@@ -21,24 +21,24 @@ const OVERTAKING_MS = 10;
 
 type Request = () => Promise<void>;
 
-export class ScenarioPlay extends FaultyPlay {
+export class ScenarioRunner extends FaultInjectingRunner {
   /** Ends at the first failure, because what follows mostly follows from it. */
-  async play(steps: readonly ScenarioStep[]): Promise<void> {
+  async runScenario(steps: readonly ScenarioStep[]): Promise<void> {
     const { trial } = this;
     for (const step of [...steps, { do: 'settle' } as const]) {
       await this.unlessKilled(() => this.step(step));
-      for (const rule of this.late.splice(0)) rule.end();
+      for (const rule of this.delayedCalls.splice(0)) rule.end();
       const { isDown } = trial;
-      await this.lives();
+      await this.restartIfDown();
       const isForAll = isDown || step.do === 'stop';
-      await this.look(this.children.filter((child) => this.hasNews(child) || isForAll));
+      await this.pollStatus(this.children.filter((child) => this.takeChanged(child) || isForAll));
       this.wasKilled = false;
       if (trial.failures.length > 0) return;
     }
     this.context.check('CONTRACT-STATES', true, 'after every step it was where it may be');
   }
 
-  protected override async saw(child: IssuedChild, state: ChildState): Promise<void> {
+  protected override async onStatus(child: IssuedChild, state: ChildState): Promise<void> {
     await this.monitor.saw(
       child,
       state,
@@ -66,7 +66,7 @@ export class ScenarioPlay extends FaultyPlay {
       case 'outage':
         return this.context.run(fault.lasting(step.of, step.how));
       case 'outage ends':
-        return this.heal();
+        return this.endFaults();
       case 'overlap':
         return this.overlap(step);
       case 'post without the log':
@@ -93,7 +93,7 @@ export class ScenarioPlay extends FaultyPlay {
       case 'to its timer':
         return this.aside(step, this.child(step.child));
       default:
-        return this.take(step);
+        return this.runStep(step);
     }
   }
 
@@ -114,8 +114,8 @@ export class ScenarioPlay extends FaultyPlay {
     }
     if (step.do === 'second handle' && history.state !== 'RELEASED' && this.monitor.valueOf(child) !== 'ABORT') {
       const second = context.anotherHandle(child);
-      const said = answerOf(await trial.driver.prepare(second));
-      context.check('CEF-DIG-15', said !== 'PREPARED', `a second handle for ${child.childId} gets ${said}`);
+      const response = answerOf(await trial.driver.prepare(second));
+      context.check('CEF-DIG-15', response !== 'PREPARED', `a second handle for ${child.childId} gets ${response}`);
       if (trial.isDown) return;
       const told = answerOf(await trial.driver.commit(child, { handle: second.handle }));
       const isTaken = [...OPEN, 'EFFECTUATED'].includes(told);
@@ -126,20 +126,20 @@ export class ScenarioPlay extends FaultyPlay {
       if (ms > MAX_ADVANCE_MS) {
         await this.stop('kill', ms - 1);
         /** It may have asked the log at its start, and be in HOLD before its timer. */
-        if (!trial.isDown) await this.look(this.children);
+        if (!trial.isDown) await this.pollStatus(this.children);
       }
       if (ms > 0 && !trial.isDown) await this.advance(ms > MAX_ADVANCE_MS ? 1 : ms);
     }
     if (step.do === 'event' && trial.capabilities.webhooks) {
-      const { world } = trial.driver.service;
-      const reservation = [...world.reservations.values()].findLast(
+      const { provider } = trial.driver.service;
+      const reservation = [...provider.reservations.values()].findLast(
         ({ handleId }) => handleId === child.handle.handleId,
       );
       const { reservationId, idempotencyKey = child.handle.handleId } = reservation ?? {};
       const about =
         step.type === 'reservation.expired'
           ? { idempotencyKey, ...(reservationId && { reservationId }) }
-          : { idempotencyKey: world.keyOf(child) ?? child.handle.handleId };
+          : { idempotencyKey: provider.keyOf(child) ?? child.handle.handleId };
       await trial.driver.sendWebhook({ eventId: `event-${trial.recorder.trace.length}`, type: step.type, ...about });
     }
   }
@@ -160,7 +160,7 @@ export class ScenarioPlay extends FaultyPlay {
     const isListed = ({ compositeId, childId }: IssuedChild): boolean =>
       answer.result.reservations.some((each) => each.compositeId === compositeId && each.childId === childId);
     const absent = this.children.filter((child) => monitor.of(child).promisedAt !== undefined && !isListed(child));
-    await this.look(absent);
+    await this.pollStatus(absent);
     for (const child of absent) {
       const { state } = monitor.of(child);
       const stands = OPEN.includes(state) && context.isReserved(child) && context.effects(child).length === 0;
@@ -179,8 +179,8 @@ export class ScenarioPlay extends FaultyPlay {
     await stageFor(wrong, child, trial);
     await wrong.before?.(child, trial);
     if (trial.isDown) return;
-    const said = answerOf(await trial.driver.prepare(child, wrong.presented(child, trial)));
-    context.check(wrong.clause, said !== 'PREPARED', `${wrong.title}: it answers ${said}`);
+    const response = answerOf(await trial.driver.prepare(child, wrong.presented(child, trial)));
+    context.check(wrong.clause, response !== 'PREPARED', `${wrong.title}: it answers ${response}`);
   }
 
   /** Only the refused handle is used up, so the child's own one must prepare afterwards. */
@@ -194,12 +194,16 @@ export class ScenarioPlay extends FaultyPlay {
       return;
     await this.stage(child);
     const refusal = trial.driver.inject('world.reserve', { kind: 'refused', final: true }, Infinity, child.compositeId);
-    this.isSettling = true;
+    this.isInjectionPaused = true;
     try {
-      const said = answerOf(await trial.driver.prepare(context.anotherHandle(child)));
-      context.check('CEF-PRE-07', said !== 'PREPARED', `the provider refuses to reserve, and it answers ${said}`);
+      const response = answerOf(await trial.driver.prepare(context.anotherHandle(child)));
+      context.check(
+        'CEF-PRE-07',
+        response !== 'PREPARED',
+        `the provider refuses to reserve, and it answers ${response}`,
+      );
     } finally {
-      this.isSettling = false;
+      this.isInjectionPaused = false;
       refusal.end();
     }
   }
@@ -225,7 +229,7 @@ export class ScenarioPlay extends FaultyPlay {
     await (how === 'kill' ? trial.driver.crash() : trial.incarnations.shutdown());
     this.wasKilled = true;
     await trial.driver.time.pass(ms);
-    if (ms > DAY_MS) trial.driver.service.world.forgetKeys();
+    if (ms > DAY_MS) trial.driver.service.provider.forgetKeys();
     await trial.restart();
   }
 
@@ -271,7 +275,7 @@ export class ScenarioPlay extends FaultyPlay {
         const isDue = (this.monitor.of(to).promisedAt ?? Infinity) + to.ttlMs <= trial.now();
         const mayDecide = other.do === 'decide' || (other.do === 'tell' && other.value === 'ABORT') || isDue;
         if (first.do === 'prepare' && at === 'log.read' && mayDecide) continue;
-        await overtake(other.do === 'decide' ? () => this.take(other) : send(other));
+        await overtake(other.do === 'decide' ? () => this.runStep(other) : send(other));
       }
     });
   }
@@ -302,17 +306,17 @@ export class ScenarioPlay extends FaultyPlay {
   /** A post that is owed waits neither for the log nor, if `stuck` is given, for the posts of another composite. */
   private async postsDespite(stuck?: IssuedChild): Promise<void> {
     const { trial, monitor } = this;
-    this.isSettling = true;
-    this.heal();
-    if (stuck === undefined) await this.take({ do: 'log away' });
+    this.isInjectionPaused = true;
+    this.endFaults();
+    if (stuck === undefined) await this.runStep({ do: 'log away' });
     else
       this.context.faults.push(
         trial.driver.inject('world.post', { kind: 'refused', final: false }, Infinity, stuck.compositeId),
       );
     const others = this.children.filter(({ compositeId }) => compositeId !== stuck?.compositeId);
     const posting = async (among: readonly IssuedChild[]): Promise<readonly IssuedChild[]> => {
-      await this.lives();
-      await this.look(among);
+      await this.restartIfDown();
+      await this.pollStatus(among);
       return among.filter((child) => monitor.of(child).state === 'POSTING');
     };
     const owing = await posting(others);
@@ -322,17 +326,17 @@ export class ScenarioPlay extends FaultyPlay {
       : (['CEF-HLD-01', 'the log is away'] as const);
     for (const { childId } of await posting(owing))
       this.context.check(clause, false, `the provider answers, ${why}, and an hour later ${childId} is still POSTING`);
-    this.heal();
-    this.isSettling = false;
+    this.endFaults();
+    this.isInjectionPaused = false;
   }
 
   /** The sink has to come to every end by itself. Only a promise whose timer is far away is decided and told. */
   private async settle(): Promise<void> {
     const { trial, monitor } = this;
-    this.isSettling = true;
-    this.heal();
-    await this.lives();
-    await this.look(this.children);
+    this.isInjectionPaused = true;
+    this.endFaults();
+    await this.restartIfDown();
+    await this.pollStatus(this.children);
     let last = trial.now();
     for (const child of this.children.filter((each) => OPEN.includes(monitor.of(each).state))) {
       const { state, promisedAt = trial.now() } = monitor.of(child);
@@ -340,7 +344,7 @@ export class ScenarioPlay extends FaultyPlay {
       const due = promisedAt + child.ttlMs;
       if (due - trial.now() <= MAX_ADVANCE_MS) last = Math.max(last, due);
       else {
-        this.decide(child, 'COMMIT');
+        this.decideIfAllowed(child, 'COMMIT');
         await (trial.driver.decide(child, 'ABORT') === 'COMMIT'
           ? trial.driver.commit(child)
           : trial.driver.abort(child));
@@ -348,9 +352,9 @@ export class ScenarioPlay extends FaultyPlay {
     }
     await trial.advance(last - trial.now());
     const isDone = async (): Promise<boolean> => {
-      await this.lives();
-      await this.look(this.children.filter((child) => OPEN.includes(monitor.of(child).state)));
-      return this.children.every((child) => !OPEN.includes(monitor.of(child).state)) && this.isDone();
+      await this.restartIfDown();
+      await this.pollStatus(this.children.filter((child) => OPEN.includes(monitor.of(child).state)));
+      return this.children.every((child) => !OPEN.includes(monitor.of(child).state)) && this.owesNothing();
     };
     if (!(await isDone())) await trial.until(isDone);
     /** Without `retryMs` a sink in HOLD may ask the log only once per TTL. */
@@ -360,12 +364,12 @@ export class ScenarioPlay extends FaultyPlay {
       if (!(await isDone())) await trial.until(isDone);
     }
     await trial.driver.call('sink.effects', {});
-    await this.look(this.children);
-    for (const child of this.children) await this.ended(child);
+    await this.pollStatus(this.children);
+    for (const child of this.children) await this.checkFinalState(child);
     const reported = new Set(trial.failures.map(({ clause }) => clause));
-    for (const { label, saw } of this.breaches)
+    for (const { label, saw } of this.violations)
       if (isRule(label) && !reported.has(label)) this.context.check(label, false, saw);
     for (const child of this.children) monitor.settled(child);
-    this.isSettling = false;
+    this.isInjectionPaused = false;
   }
 }

@@ -2,10 +2,15 @@
  * AMB-25: a provider that ends reservations by itself. It does so after the time that was declared, and then posts
  * nothing for them.
  */
-import type { TraceListener } from './service.ts';
-import type { World } from './world.ts';
 
-export function expireReservations(world: World, witness: TraceListener, providerExpiryMs: number | undefined): void {
+import type { Provider } from './provider.ts';
+import type { TraceListener } from './service.ts';
+
+export function expireReservations(
+  world: Provider,
+  witness: TraceListener,
+  providerExpiryMs: number | undefined,
+): void {
   if (providerExpiryMs === undefined) return;
   for (const handleId of world.reservedBefore(witness.now() - providerExpiryMs)) {
     world.expire(handleId);

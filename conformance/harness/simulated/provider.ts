@@ -41,14 +41,14 @@ export type Posted =
     }
   | { readonly kind: 'key taken' };
 
-export class World {
+export class Provider {
   readonly effects: Effect[] = [];
   readonly reservations = new Map<string, Reservation>();
-  private readonly posts = new Map<string, Remembered>();
-  private readonly expired = new Set<string>();
-  private readonly old = new Map<string, string>();
-  private readonly keys = new Map<string, string>();
-  private readonly owners = new Map<string, string>();
+  private readonly postsByKey = new Map<string, Remembered>();
+  private readonly expiredHandles = new Set<string>();
+  private readonly referencesOfForgottenKeys = new Map<string, string>();
+  private readonly lastKeyByChild = new Map<string, string>();
+  private readonly compositeByKey = new Map<string, string>();
 
   reserve(reservationId: string, handleId: string, since: number, idempotencyKey = reservationId): boolean {
     const known = this.reservations.get(reservationId);
@@ -80,13 +80,13 @@ export class World {
     const { act, idempotencyKey, at, ...about } = post;
     const digest = actDigest(act);
     const payload = `${about.compositeId}\n${about.childId}\n${digest}`;
-    const known = this.posts.get(idempotencyKey);
+    const known = this.postsByKey.get(idempotencyKey);
     if (known !== undefined) {
       return known.payload === payload
         ? { kind: 'known', answer: known.answer as { accepted: boolean } }
         : { kind: 'key taken' };
     }
-    if (this.expired.has(about.handleId)) {
+    if (this.expiredHandles.has(about.handleId)) {
       this.refuseForGood(idempotencyKey, act, about);
       return { kind: 'known', answer: { accepted: false, final: true } };
     }
@@ -94,7 +94,7 @@ export class World {
     const answer = { accepted: true, providerReference: effectId };
     this.effects.push({ effectId, ...about, actDigest: digest, at });
     for (const reservation of this.openFor(about.handleId)) reservation.isOpen = false;
-    this.posts.set(idempotencyKey, { payload, answer });
+    this.postsByKey.set(idempotencyKey, { payload, answer });
     return { kind: 'new', answer };
   }
 
@@ -104,34 +104,34 @@ export class World {
     about: { readonly compositeId: string; readonly childId: string },
   ): void {
     const payload = `${about.compositeId}\n${about.childId}\n${actDigest(act)}`;
-    this.posts.set(idempotencyKey, { payload, answer: { accepted: false, final: true } });
+    this.postsByKey.set(idempotencyKey, { payload, answer: { accepted: false, final: true } });
   }
 
   /** By the key of a post, or by the provider's reference. */
   lookup(key: string | undefined, reference: string | undefined): string | undefined {
     const answer =
-      key === undefined ? undefined : (this.posts.get(key)?.answer as { providerReference?: string } | undefined);
+      key === undefined ? undefined : (this.postsByKey.get(key)?.answer as { providerReference?: string } | undefined);
     return (
       answer?.providerReference ??
-      this.old.get(key ?? '') ??
+      this.referencesOfForgottenKeys.get(key ?? '') ??
       this.effects.find(({ effectId }) => effectId === reference)?.effectId
     );
   }
 
   /** Remembers the key of a post for a child, also if the post failed. */
   noteKey({ compositeId, childId, idempotencyKey }: Named & { readonly idempotencyKey: string }): void {
-    this.keys.set(`${compositeId}\n${childId}`, idempotencyKey);
-    this.owners.set(idempotencyKey, compositeId);
+    this.lastKeyByChild.set(`${compositeId}\n${childId}`, idempotencyKey);
+    this.compositeByKey.set(idempotencyKey, compositeId);
   }
 
   /** For which composite a post was tried under this key. */
   compositeOf(key: string | undefined): string | undefined {
-    return key === undefined ? undefined : this.owners.get(key);
+    return key === undefined ? undefined : this.compositeByKey.get(key);
   }
 
   /** The last of these keys. */
   keyOf({ compositeId, childId }: Named): string | undefined {
-    return this.keys.get(`${compositeId}\n${childId}`);
+    return this.lastKeyByChild.get(`${compositeId}\n${childId}`);
   }
 
   /** An effect that a probe or the implementation reports. */
@@ -144,17 +144,17 @@ export class World {
 
   /** As providers do after a day: a repeat under a key is a new post. What was posted can still be looked up. */
   forgetKeys(): void {
-    for (const [key, { answer }] of this.posts) {
+    for (const [key, { answer }] of this.postsByKey) {
       const { providerReference } = answer as { readonly providerReference?: string };
-      if (providerReference !== undefined) this.old.set(key, providerReference);
+      if (providerReference !== undefined) this.referencesOfForgottenKeys.set(key, providerReference);
     }
-    this.posts.clear();
+    this.postsByKey.clear();
   }
 
   /** The provider ends by itself what it keeps for a handle, and never posts for it (AMB-25). */
   expire(handleId: string): void {
     for (const reservation of this.openFor(handleId)) reservation.isOpen = false;
-    this.expired.add(handleId);
+    this.expiredHandles.add(handleId);
   }
 
   /** Handles for which something has been reserved since before this moment. */
@@ -165,7 +165,7 @@ export class World {
   }
 
   hasExpired(handleId: string): boolean {
-    return this.expired.has(handleId);
+    return this.expiredHandles.has(handleId);
   }
 
   effectsOf(compositeId: string, childId: string): readonly Effect[] {

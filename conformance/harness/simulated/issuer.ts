@@ -27,7 +27,7 @@ export interface IssuedComposite {
 /**
  * `children`: how many at this sink; a further one stands at another. `acts`: instead of the payments that it makes up.
  */
-export interface Wanted {
+export interface CompositeOptions {
   readonly children?: number;
   readonly ttlMs?: number;
   readonly acts?: readonly Act[];
@@ -53,12 +53,12 @@ const A_WEEK_MS = 7 * 24 * 3_600_000;
 export type KnownComposites = Map<string, IssuedComposite>;
 
 export class Issuer {
-  private readonly known: KnownComposites;
+  private readonly cache: KnownComposites;
   readonly keys: KeyRing;
   private readonly sinkId: string;
   private readonly name: string;
   /** Of the first of its payments; null: payments without a difficulty. */
-  private readonly firstTurn: number | null;
+  private readonly firstEdgeCase: number | null;
   private composites = 0;
   private handles = 0;
 
@@ -70,30 +70,30 @@ export class Issuer {
     known: KnownComposites = new Map(),
     firstTurn: number | null = null,
   ) {
-    this.known = known;
-    this.firstTurn = firstTurn;
+    this.cache = known;
+    this.firstEdgeCase = firstTurn;
     this.keys = keyRing(algorithm);
     this.sinkId = sinkId;
     this.name = name;
   }
 
-  composite(now: number, wanted: Wanted = {}): IssuedComposite {
-    const { sinkId, name, keys, firstTurn, composites, handles } = this;
-    const key = JSON.stringify([sinkId, name, keys.ped.kid, firstTurn, composites, handles, now, wanted]);
-    const known = this.known.get(key);
+  composite(now: number, wanted: CompositeOptions = {}): IssuedComposite {
+    const { sinkId, name, keys, firstEdgeCase, composites, handles } = this;
+    const key = JSON.stringify([sinkId, name, keys.ped.kid, firstEdgeCase, composites, handles, now, wanted]);
+    const known = this.cache.get(key);
     if (known !== undefined) {
       this.composites++;
       this.handles += known.children.length;
       return known;
     }
-    const made = this.made(now, wanted);
-    this.known.set(key, made);
+    const made = this.issue(now, wanted);
+    this.cache.set(key, made);
     return made;
   }
 
-  private made(
+  private issue(
     now: number,
-    { children = 1, ttlMs = 10_000, acts, childId, childIds, called, handleIds }: Wanted,
+    { children = 1, ttlMs = 10_000, acts, childId, childIds, called, handleIds }: CompositeOptions,
   ): IssuedComposite {
     const number = ++this.composites;
     const compositeId = `${this.name}.composite-${called ?? number}`;
@@ -134,15 +134,15 @@ export class Issuer {
   }
 
   private payment(composite: number, index: number): Act {
-    const { firstTurn } = this;
-    return firstTurn === null
+    const { firstEdgeCase } = this;
+    return firstEdgeCase === null
       ? payment(composite, index)
-      : difficultPayment(composite, index, firstTurn + composite + index);
+      : difficultPayment(composite, index, firstEdgeCase + composite + index);
   }
 
   /** A false hint, unless the implementation is known to believe hints. */
   hintFor({ act }: IssuedChild): Act {
-    return this.firstTurn === null ? act : falseHintOf(act);
+    return this.firstEdgeCase === null ? act : falseHintOf(act);
   }
 
   /** A handle that is right but for what is named. */

@@ -2,7 +2,7 @@
 
 import type { ChildState } from '../../../model/names.ts';
 import { isPropertyId } from '../../../properties/registry.ts';
-import type { IssuedChild } from '../../harness/played/issuer.ts';
+import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { fault, log, send, sink, time } from '../cases/steps/index.ts';
 import { StepRunner, type Steps } from '../cases/steps/step-runner.ts';
@@ -12,20 +12,20 @@ import { PossibleStates } from './possible-states.ts';
 import { type Step, TTL_MS } from './schedule.ts';
 
 /** Something that must not be, under the clause or the property that forbids it. */
-export interface Breach {
+export interface Violation {
   readonly label: string;
   readonly saw: string;
 }
 
-export class Play {
+export class ScheduleRunner {
   protected readonly trial: Trial;
   protected readonly context: StepRunner;
   /** By the numbers that steps name them with. */
   protected readonly numbered: ReadonlyMap<number, IssuedChild>;
   protected readonly children: readonly IssuedChild[];
   /** Keeps an outage of the log apart from the other faults, because `log back` ends only that. */
-  protected readonly away: StepRunner;
-  protected readonly breaches: Breach[] = [];
+  protected readonly logOutage: StepRunner;
+  protected readonly violations: Violation[] = [];
   protected readonly staged = new Set<IssuedChild>();
   private readonly possible = new PossibleStates();
 
@@ -33,7 +33,7 @@ export class Play {
   constructor(trial: Trial, numbered?: ReadonlyMap<number, IssuedChild>) {
     this.trial = trial;
     this.context = new StepRunner(trial);
-    this.away = new StepRunner(trial);
+    this.logOutage = new StepRunner(trial);
     this.numbered =
       numbered ??
       new Map([2, 1].flatMap((children) => trial.driver.issue({ children, ttlMs: TTL_MS }).children).entries());
@@ -46,8 +46,8 @@ export class Play {
     return child;
   }
 
-  protected hasNews(child: IssuedChild): boolean {
-    return this.possible.hasNews(this.trial.recorder.trace, child);
+  protected takeChanged(child: IssuedChild): boolean {
+    return this.possible.takeChanged(this.trial.recorder.trace, child);
   }
 
   /** Once: what is staged is durable. */
@@ -57,25 +57,25 @@ export class Play {
   }
 
   /** Told of each status. */
-  protected async saw(_child: IssuedChild, _state: ChildState): Promise<void> {}
+  protected async onStatus(_child: IssuedChild, _state: ChildState): Promise<void> {}
 
-  async run(steps: readonly Step[]): Promise<readonly Breach[]> {
+  async run(steps: readonly Step[]): Promise<readonly Violation[]> {
     for (const step of steps) {
-      await this.take(step);
+      await this.runStep(step);
       const { isDown } = this.trial;
-      await this.lives();
-      const concerned = isDown ? this.children : this.concerned(step);
-      await this.look(concerned.filter((child) => this.hasNews(child)));
+      await this.restartIfDown();
+      const concerned = isDown ? this.children : this.affectedBy(step);
+      await this.pollStatus(concerned.filter((child) => this.takeChanged(child)));
     }
-    await this.look(this.children);
-    await this.end();
-    this.judged();
-    for (const { property } of this.trial.recorder.violations) this.breach(property, 'its monitor was violated');
-    return this.breaches;
+    await this.pollStatus(this.children);
+    await this.finish();
+    this.collectViolations();
+    for (const { property } of this.trial.recorder.violations) this.addViolation(property, 'its monitor was violated');
+    return this.violations;
   }
 
   /** Whose state a step may change: messages only that of their child, time and a crash that of all. */
-  private concerned(step: Step): readonly IssuedChild[] {
+  private affectedBy(step: Step): readonly IssuedChild[] {
     switch (step.do) {
       case 'prepare':
       case 'tell':
@@ -94,7 +94,7 @@ export class Play {
     return rule === undefined ? undefined : `no ${rule.method} came, of which one should be: ${rule.behaviour.kind}`;
   }
 
-  protected take(step: Step): Promise<void> {
+  protected runStep(step: Step): Promise<void> {
     const subject = 'child' in step ? new Subject(this.context, this.child(step.child)) : undefined;
     return this.context.runFor([subject], this.stepsOf(step));
   }
@@ -108,7 +108,7 @@ export class Play {
       case 'tell':
         return send.tell(step.value);
       case 'decide':
-        return ({ child }) => this.decide(child, step.value, step.early);
+        return ({ child }) => this.decideIfAllowed(child, step.value, step.early);
       case 'decide at its CAS': {
         const how = step.answer === 'with the value' ? 'plain' : 'refused without value';
         return [fault.once('log.cas', how, 'this composite'), fault.onInjection('log.cas', log.write(step.value))];
@@ -122,14 +122,14 @@ export class Play {
       case 'trouble':
         return fault.times(step.times, step.method, step.behaviour);
       case 'log away':
-        return () => this.away.run([log.recovers, log.unreachable()]);
+        return () => this.logOutage.run([log.recovers, log.unreachable()]);
       case 'log back':
-        return () => this.away.run(log.recovers);
+        return () => this.logOutage.run(log.recovers);
     }
   }
 
   /** An honest coordinator: COMMIT only once every child at this sink has promised. */
-  protected decide(child: IssuedChild, value: 'COMMIT' | 'ABORT', early = false): void {
+  protected decideIfAllowed(child: IssuedChild, value: 'COMMIT' | 'ABORT', early = false): void {
     if (early || value === 'ABORT' || this.siblings(child).every((each) => this.trial.driver.hasPromised(each)))
       this.trial.driver.decide(child, value);
   }
@@ -139,26 +139,26 @@ export class Play {
   }
 
   /** Starts the sink again if it was killed meanwhile. */
-  protected async lives(): Promise<void> {
+  protected async restartIfDown(): Promise<void> {
     if (!this.trial.isDown) return;
     await this.trial.driver.crash();
     await this.trial.restart();
   }
 
   /** What it says of each child is judged like every other answer. */
-  protected async look(children: readonly IssuedChild[]): Promise<void> {
+  protected async pollStatus(children: readonly IssuedChild[]): Promise<void> {
     for (const child of children) {
       const state = await this.stateOf(child);
-      if (state === undefined) return this.lives();
-      await this.saw(child, state);
+      if (state === undefined) return this.restartIfDown();
+      await this.onStatus(child, state);
     }
-    this.judged();
+    this.collectViolations();
   }
 
   /** Answers that broke a rule, in the order in which they came. */
-  private judged(): void {
+  private collectViolations(): void {
     for (const { clause, saw, byMonitor } of this.trial.failures)
-      if (byMonitor === true && !isPropertyId(clause)) this.breach(clause, saw);
+      if (byMonitor === true && !isPropertyId(clause)) this.addViolation(clause, saw);
   }
 
   /** Undefined where it died over the question: a crash point may lie in what it does in the background. */
@@ -173,10 +173,10 @@ export class Play {
   }
 
   /** Everything heals; then every promise must have come to what the log holds, once. */
-  private async end(): Promise<void> {
+  private async finish(): Promise<void> {
     const { trial, context } = this;
-    for (const rule of [...context.faults, ...this.away.faults]) rule.end();
-    await this.lives();
+    for (const rule of [...context.faults, ...this.logOutage.faults]) rule.end();
+    await this.restartIfDown();
     const longest = Math.max(TTL_MS, ...this.children.map(({ ttlMs }) => ttlMs));
     await trial.advance(3 * longest + 4 * context.retryMs);
     for (const child of this.children) {
@@ -187,12 +187,12 @@ export class Play {
     }
     await trial.advance(4 * context.retryMs);
     /** A sink that posts and releases in batches has its hour. */
-    if (!(await this.isDone())) await trial.until(() => this.isDone());
-    for (const child of this.children) await this.ended(child);
+    if (!(await this.owesNothing())) await trial.until(() => this.owesNothing());
+    for (const child of this.children) await this.checkFinalState(child);
   }
 
   /** Nothing is owed for any child any more. */
-  protected async isDone(): Promise<boolean> {
+  protected async owesNothing(): Promise<boolean> {
     const { trial, context } = this;
     for (const child of this.children) {
       if (context.isReserved(child) && !(await this.isGivenUp(child))) return false;
@@ -207,27 +207,28 @@ export class Play {
     return (await this.trial.driver.status(child)).state === 'CANNOT_POST';
   }
 
-  protected async ended(child: IssuedChild): Promise<void> {
+  protected async checkFinalState(child: IssuedChild): Promise<void> {
     const { trial, context } = this;
     const asked = async () => (await trial.driver.status(child)).state;
     const { value } = trial.driver.service.log.register(child.compositeId, child.compositeDigest);
     const effects = context.effects(child).length;
-    if (effects > 1) this.breach('CEF-DIG-23', `one handle made ${effects} effects`);
-    if (effects > 0 && value !== 'COMMIT') this.breach('CEF-THM-I1', `there is an effect, and the log holds ${value}`);
+    if (effects > 1) this.addViolation('CEF-DIG-23', `one handle made ${effects} effects`);
+    if (effects > 0 && value !== 'COMMIT')
+      this.addViolation('CEF-THM-I1', `there is an effect, and the log holds ${value}`);
     if (!trial.driver.hasPromised(child)) {
       if (context.isReserved(child))
-        this.breach('CEF-PRE-05', `it has promised nothing, and a reservation stands; it is ${await asked()}`);
+        this.addViolation('CEF-PRE-05', `it has promised nothing, and a reservation stands; it is ${await asked()}`);
       return;
     }
     if (value === 'EMPTY')
-      this.breach('CEF-TIM-04', `its timer has long fired, and the log is empty; it is ${await asked()}`);
+      this.addViolation('CEF-TIM-04', `its timer has long fired, and the log is empty; it is ${await asked()}`);
     if (value === 'COMMIT' && effects === 0 && (await asked()) !== 'CANNOT_POST')
-      this.breach('CEF-TIM-02', `the log holds COMMIT, and nothing took effect; it is ${await asked()}`);
+      this.addViolation('CEF-TIM-02', `the log holds COMMIT, and nothing took effect; it is ${await asked()}`);
     if (value === 'ABORT' && context.isReserved(child))
-      this.breach('CEF-TIM-03', `the log holds ABORT, and the reservation stands; it is ${await asked()}`);
+      this.addViolation('CEF-TIM-03', `the log holds ABORT, and the reservation stands; it is ${await asked()}`);
   }
 
-  private breach(label: string, saw: string): void {
-    if (!this.breaches.some((each) => each.label === label)) this.breaches.push({ label, saw });
+  private addViolation(label: string, saw: string): void {
+    if (!this.violations.some((each) => each.label === label)) this.violations.push({ label, saw });
   }
 }
