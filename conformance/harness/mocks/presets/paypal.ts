@@ -104,6 +104,12 @@ function refund(resource: Resource, accepted = resource.refunds.at(-1) as Refund
   };
 }
 
+/** With `fenced`, the mock accepts the refund of a payment that it has never seen. Such a payment has no refund, so the response shows one of 0. */
+function refundMeantBy(call: Call, { id, refunds }: Resource): Refund {
+  const named = refunds.find((accepted) => accepted.id === call.id || accepted.call === call);
+  return named ?? refunds.at(-1) ?? { id, call, state: 'succeeded', amount: 0, currency: undefined };
+}
+
 const BUYER = {
   name: { given_name: 'A', surname: 'Customer' },
   email_address: 'customer@example.test',
@@ -163,11 +169,7 @@ function order(call: Call, resource: Resource, isApproved = call.id !== undefine
 function object(call: Call, resource: Resource): object {
   const { verb } = call.route;
   if (isAt(call, ORDERS)) return order(call, resource);
-  if (verb === 'undo' || isAt(call, REFUNDS))
-    return refund(
-      resource,
-      resource.refunds.find((accepted) => accepted.id === call.id || accepted.call === call),
-    );
+  if (verb === 'undo' || isAt(call, REFUNDS)) return refund(resource, refundMeantBy(call, resource));
   return verb === 'commit' || isAt(call, CAPTURES) ? capture(resource) : authorization(resource);
 }
 

@@ -22,6 +22,12 @@ describe('PayPal', () => {
     expect(body).not.toHaveProperty('purchase_units.0.payments');
   });
 
+  it('accepts the refund of an unknown capture if the effect is fenced', async () => {
+    const ask = mock({ fenced: true }, { preset: 'paypal' });
+    const refund = { status: 'COMPLETED', amount: { value: '0' } };
+    expect(await ask('POST /v2/payments/captures/unknown/refund')).toMatchObject([201, '', refund]);
+  });
+
   it('has no effect until an order is captured, which it is once', async () => {
     const ask = mock({}, { preset: 'paypal' });
     expect(await ask('POST /v2/checkout/orders', order('CAPTURE'))).toMatchObject([201, '', { status: 'CREATED' }]);
