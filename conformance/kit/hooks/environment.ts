@@ -70,11 +70,14 @@ function databaseValues({
   return placeholdersOfStore(service, url);
 }
 
+const USUAL_PORTS = { postgres: '5432', mysql: '3306', redis: '6379', mongodb: '27017' } as const;
+
 /** The values of `{SERVICE.url}` and its parts. A URL of a socket has no parts. */
 export function placeholdersOfStore(service: string, url: string): Readonly<Record<string, string>> {
   if (!URL.canParse(url)) return { [`${service}.url`]: url };
   const { protocol, hostname: host, port, pathname, username, password } = new URL(url);
-  const usualPort = protocol.startsWith('postgres') ? '5432' : '3306';
+  const usualPort =
+    Object.entries(USUAL_PORTS).find(([scheme]) => protocol.startsWith(scheme))?.[1] ?? USUAL_PORTS.mysql;
   const login = { user: decoded(username), password: decoded(password) };
   const parts = Object.entries({ url, host, port: port || usualPort, name: decoded(pathname.slice(1)), ...login });
   return Object.fromEntries(parts.map(([name, part]) => [`${service}.${name}`, part]));
