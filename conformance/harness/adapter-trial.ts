@@ -63,16 +63,16 @@ export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
 
   /** Without `serve`, the target may call no method of the harness. */
   protected connect(contract: Contract<M>, surroundings: Partial<Surroundings<M>> = {}): Incarnations<M> {
-    const oddity = (what: string) => this.remark('outside-contract', what);
+    const onAnomaly = (what: string) => this.remark('outside-contract', what);
     const serve = (method: string) => {
-      oddity(`a call of ${method}: the role ${contract.role} calls no method of the harness`);
+      onAnomaly(`a call of ${method}: the role ${contract.role} calls no method of the harness`);
       return {
         kind: 'error',
         error: { code: ERROR_CODES.methodNotFound, message: 'there is no such method' },
       } as const;
     };
     const options = { ...this.options, dataDir: this.dataDir };
-    return new Incarnations(contract, options, { serve, oddity, answered: () => {}, ...surroundings });
+    return new Incarnations(contract, options, { serve, onAnomaly, answered: () => {}, ...surroundings });
   }
 
   async start(): Promise<ResultOf<M, 'initialize'>> {

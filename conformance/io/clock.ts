@@ -40,7 +40,7 @@ export interface Clock {
   readonly zero: number;
 }
 
-export class DrivenClock implements Clock {
+export class VirtualClock implements Clock {
   readonly zero = 0;
   private ms: number;
 
@@ -100,14 +100,14 @@ export const withSettling = ({ ttlMs, slackMs, quietMs }: Pace, settleMs: number
 const LOOKS = 10;
 
 /** Lets signals and timers run: an implementation in this process may otherwise run for minutes without a pause. */
-export const breathe = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+export const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** To accept a connection, to read from it, and to hear of its end. */
 const READING_TURNS = 3;
 
 /** Resolves once what has arrived so far has been read. */
 export async function catchUp(): Promise<void> {
-  for (let turn = 0; turn < READING_TURNS; turn++) await breathe();
+  for (let turn = 0; turn < READING_TURNS; turn++) await yieldToEventLoop();
 }
 
 /** What has arrived meanwhile has been read when it resolves. */

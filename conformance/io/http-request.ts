@@ -19,7 +19,7 @@ export interface HttpOptions {
   readonly progress?: (soFar: string) => void;
 }
 
-export interface HttpQuestion {
+export interface HttpRequest {
   readonly method: 'GET' | 'POST';
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
@@ -41,18 +41,18 @@ export const post = (url: string, body: object, options: HttpOptions): Promise<H
 /** Rejects with {@link UnusableAnswer}, or with the reason why nothing came. */
 export async function exchange(
   url: string,
-  { method, headers: own = {}, body, most = MAXIMUM_LINE, isEnough, beforeLastByte }: HttpQuestion,
+  { method, headers: own = {}, body, most = MAXIMUM_LINE, isEnough, beforeLastByte }: HttpRequest,
   { signal, progress }: HttpOptions,
 ): Promise<HttpAnswer> {
   const { address, authorization } = withoutCredentials(url);
-  const held = body !== undefined && beforeLastByte !== undefined ? Buffer.from(body) : undefined;
+  const heldBody = body !== undefined && beforeLastByte !== undefined ? Buffer.from(body) : undefined;
   const response = await fetch(address, {
     method,
     redirect: 'manual',
-    headers: { ...authorization, ...own, ...(held && { 'content-length': String(held.length) }) },
+    headers: { ...authorization, ...own, ...(heldBody && { 'content-length': String(heldBody.length) }) },
     signal,
     ...(body === undefined ? {} : { body }),
-    ...(held && { body: inTwoParts(held, beforeLastByte), duplex: 'half' }),
+    ...(heldBody && { body: inTwoParts(heldBody, beforeLastByte), duplex: 'half' }),
   });
   const { status, headers } = response;
   if (status >= 300 && status < 400) {
@@ -79,7 +79,7 @@ export async function exchange(
   }
 }
 
-async function* inTwoParts(bytes: Buffer, between: HttpQuestion['beforeLastByte']): AsyncGenerator<Uint8Array> {
+async function* inTwoParts(bytes: Buffer, between: HttpRequest['beforeLastByte']): AsyncGenerator<Uint8Array> {
   yield bytes.subarray(0, -1);
   await between?.();
   yield bytes.subarray(-1);
@@ -96,7 +96,7 @@ function withoutCredentials(url: string) {
 }
 
 /** Whether a server answers anything at all at this URL. */
-export async function isThere(url: string, withinMs: number): Promise<boolean> {
+export async function respondsAt(url: string, withinMs: number): Promise<boolean> {
   const { address, authorization } = withoutCredentials(url);
   try {
     const signal = timeoutSignal(withinMs);

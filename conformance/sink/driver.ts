@@ -78,12 +78,12 @@ export class SinkDriver {
     const { options, recorder } = context;
     this.context = context;
     this.time = new TrialTime(options.clockStartMs ?? 0, paceOf(context.timeoutFactor), () => this.afterTimePassed());
-    if (options.isInRealTime === true) this.time.isReal();
+    if (options.isInRealTime === true) this.time.switchToWallClock();
     this.exchanges = new Exchanges(recorder, () => this.time.now());
     this.traceWriter = new TraceWriter(recorder, {
       warn: (what) => context.warn(what),
       now: () => this.time.now(),
-      hasVirtualClock: () => this.time.isDriven,
+      hasVirtualClock: () => this.time.hasVirtualClock,
       kill: () => this.incarnations.pullPlug(),
       isReservedAtProvider: (handleId) => this.service.provider.openFor(handleId).length > 0,
       visibilityOfReservations: () => this.observer.reservations,
@@ -97,7 +97,7 @@ export class SinkDriver {
       asked: (method, params) => this.exchanges.asked(method, params),
       answered: (method, params, result) => this.observer.onResponse(method, params, result),
     });
-    const virtualTime = (): number | null => (this.time.isDriven ? this.time.sinkTime() : null);
+    const virtualTime = (): number | null => (this.time.hasVirtualClock ? this.time.sinkTime() : null);
     this.observer = new EffectObserver(
       this.incarnations,
       this.service.provider,
@@ -122,9 +122,9 @@ export class SinkDriver {
       this.traceWriter.restarted();
       sink = await incarnations.start(time.sinkTime());
     }
-    if (sink.capabilities.virtualClock !== true && time.isDriven) {
+    if (sink.capabilities.virtualClock !== true && time.hasVirtualClock) {
       /** The sink was told the time of a clock that it does not follow. */
-      time.isReal();
+      time.switchToWallClock();
       await incarnations.startOver();
       return this.start();
     }
@@ -135,14 +135,14 @@ export class SinkDriver {
       throw new CouldNotRun('adapter', why);
     }
     this.issuer ??= new Issuer(sink.sinkId, name, algorithm, options.compositeCache, variant.firstTurn);
-    time.settlesIn(await this.observer.open({ ...options, dataDir }));
+    time.allowForSettling(await this.observer.open({ ...options, dataDir }));
     return sink;
   }
 
   /** Kills the sink with SIGKILL, or with what comes nearest to that. */
   async crash(): Promise<void> {
     this.traceWriter.killTarget();
-    await this.incarnations.dead();
+    await this.incarnations.waitUntilDead();
   }
 
   /**
@@ -206,7 +206,7 @@ export class SinkDriver {
     traceWriter.record(child, { type: 'prepare.received', truth: expectedVerification(child, params, knownToSink) });
     const sentAt = time.now();
     const response = await this.incarnations.ask('sink.prepare', params, (arrived) => {
-      const deadline = time.promisedSince(sentAt) + params.ttlMs;
+      const deadline = time.earliestTtlStart(sentAt) + params.ttlMs;
       if (arrived.kind === 'answered') traceWriter.noteVote(child, arrived.result, handleId, deadline);
       else if (arrived.kind === 'error') traceWriter.noteFailedPrepare(child, arrived.reasonCode);
     });
@@ -311,7 +311,7 @@ export class SinkDriver {
 
   private afterTimePassed(): void {
     this.traceWriter.fireTimers();
-    if (this.time.isDriven && this.incarnations.wasStarted)
+    if (this.time.hasVirtualClock && this.incarnations.wasStarted)
       expireReservations(this.service.provider, this.traceWriter, this.capabilities.providerExpiryMs);
   }
 }

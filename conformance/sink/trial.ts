@@ -110,7 +110,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
   }
 
   override get hasVirtualClock(): boolean {
-    return this.driver.time.isDriven;
+    return this.driver.time.hasVirtualClock;
   }
 
   override get isFreeOfRealTime(): boolean {
@@ -138,7 +138,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
       await observer.observe();
       return response;
     }
-    if (ms === 0) await time.hasActed(() => this.isDown);
+    if (ms === 0) await time.waitUntilQuiet(() => this.isDown);
     await observer.observe();
     return this.isDown ? { kind: 'crashed' } : { kind: 'answered', result: { now: time.sinkTime() } };
   }

@@ -66,7 +66,7 @@ function livesOf(target: Target): Incarnations<SagaMethods> {
       opening: (common) => ({ ...common, role: 'saga' }),
       serve: () => ({ kind: 'silence' }),
       answered: () => {},
-      oddity: () => {},
+      onAnomaly: () => {},
       server: service,
     },
   );

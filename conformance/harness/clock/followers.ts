@@ -1,5 +1,5 @@
 /** The processes on one clock: waits until all are at rest, and after a jump wakes their threads in the order of their deadlines. */
-import { breathe, preciseTime, sleep } from '../../io/clock.ts';
+import { preciseTime, sleep, yieldToEventLoop } from '../../io/clock.ts';
 import { procFile } from '../../io/launch/tree.ts';
 import { DAY, SECOND } from '../effects-file/lengths.ts';
 import type { SharedClock, Sleep } from './shared-clock.ts';
@@ -210,7 +210,7 @@ export class Followers {
     for (let looks = 0; looks < MAX_LOOKS; looks++) {
       const active = [...this.processes].filter(([, { isActive }]) => isActive);
       if ((await this.look(active, dueAt, isOver)) === undefined) return false;
-      for (let turn = 0; turn < PASSING_TURNS; turn++) await breathe();
+      for (let turn = 0; turn < PASSING_TURNS; turn++) await yieldToEventLoop();
       this.addNewProcesses();
       const hasAnyRun = isOver() ? undefined : await this.look(this.processes, dueAt, isOver);
       if (hasAnyRun === undefined) return false;
@@ -283,7 +283,7 @@ export class Followers {
       else if (!published?.wakesItself) await this.clock.waker.wake([thread]);
       if (isOver()) return false;
       const waitedMs = preciseTime() - began;
-      await (waitedMs < SPIN_MS ? breathe() : sleep(Math.min(LONGEST_PAUSE_MS, 1 + waitedMs / 10)));
+      await (waitedMs < SPIN_MS ? yieldToEventLoop() : sleep(Math.min(LONGEST_PAUSE_MS, 1 + waitedMs / 10)));
     }
   }
 

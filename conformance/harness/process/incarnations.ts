@@ -22,14 +22,14 @@ import { HARNESS_METHODS, isHarnessMethod } from '../../kit/contract/harness-met
 import { readMessage } from '../../kit/contract/read-as.ts';
 import type { PowerSupply } from '../power/supply.ts';
 import { NAMED_KEYS } from '../simulated/keys.ts';
-import type { Exception, Life, Target } from './targets/target.ts';
+import type { Exception, Incarnation, Target } from './targets/target.ts';
 import { Transcript } from './transcript.ts';
 import { HarnessServer } from './wire/harness-server.ts';
 import type { OutlivingServer } from './wire/outliving-server.ts';
 import { type Arrived, Peer, type Served } from './wire/peer.ts';
-import type { LineTroubles } from './wire/wire.ts';
+import type { LineFaults } from './wire/wire.ts';
 
-export interface LivesOptions {
+export interface IncarnationOptions {
   readonly target: Target;
   /** Empty, and this implementation's alone. */
   readonly dataDir: string;
@@ -58,7 +58,7 @@ export interface Surroundings<M extends Methods> {
   asked?(method: string, params: object): (answer: Answer<unknown>) => void;
   /** Called with every answer in the moment in which its line arrives. */
   answered<K extends keyof M & string>(method: K, params: ParamsOf<M, K>, result: ResultOf<M, K>): void;
-  oddity(what: string): void;
+  onAnomaly(what: string): void;
   /** What else it calls over HTTP. */
   readonly server?: OutlivingServer;
 }
@@ -69,16 +69,16 @@ const ONLY_READS =
 
 export class Incarnations<M extends Methods> {
   readonly contract: Contract<M>;
-  private readonly options: LivesOptions;
+  private readonly options: IncarnationOptions;
   private readonly surroundings: Surroundings<M>;
   /** Undefined while it starts. */
-  private life: Life | undefined;
-  private birth: Promise<Life> | undefined;
+  private life: Incarnation | undefined;
+  private birth: Promise<Incarnation> | undefined;
   private peer: Peer | undefined;
   private initialized: ResultOf<M, 'initialize'> | undefined;
   isDown = true;
   /** What is added to every message: members that the contract does not name, or null for those that are missing. */
-  saysMore: Further | null = null;
+  unknownFields: Further | null = null;
   lastAsked: string | undefined;
   /** How many calls to it have no answer yet. */
   openCalls = 0;
@@ -92,7 +92,7 @@ export class Incarnations<M extends Methods> {
   private isOver = false;
   private readonly transcript: Transcript;
 
-  constructor(contract: Contract<M>, options: LivesOptions, surroundings: Surroundings<M>) {
+  constructor(contract: Contract<M>, options: IncarnationOptions, surroundings: Surroundings<M>) {
     this.contract = contract;
     this.options = options;
     this.transcript = options.transcript ?? new Transcript();
@@ -134,8 +134,8 @@ export class Incarnations<M extends Methods> {
     }
     this.peer = new Peer((ears) => this.transcript.connect(life, ears), {
       serve: (method, params) => this.serve(method, params),
-      notified: (method, params) => void this.serve(method, params),
-      oddity: (what) => surroundings.oddity(what),
+      onNotification: (method, params) => void this.serve(method, params),
+      onAnomaly: (what) => surroundings.onAnomaly(what),
     });
     const harness = { name: 'composite-finality', version };
     const { versions } = this.contract;
@@ -157,15 +157,15 @@ export class Incarnations<M extends Methods> {
     this.initialized = answer.result;
     const { protocolVersion } = answer.result;
     if (!versions.includes(protocolVersion))
-      surroundings.oddity(
+      surroundings.onAnomaly(
         `a protocolVersion "${protocolVersion}", which was not offered: it is held to ${versions[0]}`,
       );
     return answer.result;
   }
 
   /** From now on it may call, and be killed at a call, though it cannot be asked yet. */
-  private begin(target: Target, dataDir: string): Promise<Life> {
-    for (const server of this.servers) server.starts();
+  private begin(target: Target, dataDir: string): Promise<Incarnation> {
+    for (const server of this.servers) server.startResponding();
     this.isDown = false;
     this.life = undefined;
     this.peer = undefined;
@@ -185,7 +185,7 @@ export class Incarnations<M extends Methods> {
   }
 
   /** Resolves once it can be asked. */
-  async hasBegun(): Promise<void> {
+  async waitUntilStarted(): Promise<void> {
     await this.birth;
   }
 
@@ -208,12 +208,12 @@ export class Incarnations<M extends Methods> {
     const power = target.server?.dataDir === dataDir ? undefined : this.options.power;
     if (this.isDown) return;
     this.isDown = true;
-    for (const server of this.servers) server.isBeingKilled();
+    for (const server of this.servers) server.fallSilent();
     const killed = this.life?.kill() ?? this.birth?.then((life) => life.kill()).catch(() => {});
     this.killing = Promise.resolve(killed).then(async () => {
       await (how === 'power cut' ? power?.afterKill(dataDir) : power?.afterCleanStop(dataDir));
-      for (const server of this.servers) server.isDead();
-      for (const server of this.servers) await server.drained();
+      for (const server of this.servers) server.breakConnections();
+      for (const server of this.servers) await server.drainLateCalls();
     });
     this.peer?.close(why);
   }
@@ -229,7 +229,7 @@ export class Incarnations<M extends Methods> {
   }
 
   /** Resolves once nothing of it runs any more. */
-  dead(): Promise<void> {
+  waitUntilDead(): Promise<void> {
     return this.killing;
   }
 
@@ -257,11 +257,11 @@ export class Incarnations<M extends Methods> {
     if (this.isDown) return { kind: 'silence' };
     if (!ONLY_READS.test(method)) this.options.power?.committed(this.options.dataDir, `${method} was called`);
     const served = this.surroundings.serve(method, params);
-    const { saysMore } = this;
-    if (saysMore === null) return served;
+    const { unknownFields } = this;
+    if (unknownFields === null) return served;
     return served instanceof Promise
-      ? served.then((one) => withMore(saysMore, method, one))
-      : withMore(saysMore, method, served);
+      ? served.then((one) => withMore(unknownFields, method, one))
+      : withMore(unknownFields, method, served);
   }
 
   /** How it ended by itself; undefined if it did not within two seconds. */
@@ -290,7 +290,8 @@ export class Incarnations<M extends Methods> {
     const heard: { answer?: Answer<ResultOf<M, K>> | CouldNotRun } = {};
     this.openCalls++;
     const schemas: Method = this.contract.methods[method] as M[K];
-    const said = this.saysMore === null ? params : withFurtherMembers(this.saysMore, schemas.params.shape, params);
+    const said =
+      this.unknownFields === null ? params : withFurtherMembers(this.unknownFields, schemas.params.shape, params);
     const heardFirst = this.surroundings.asked?.(method, Object(params));
     const reply = await peer.request(method, said, patience, (given) => {
       const answer = answerIn<ResultOf<M, K>>(method, schemas.result, given);
@@ -319,7 +320,7 @@ export class Incarnations<M extends Methods> {
   }
 
   /** What may happen to the lines that it is sent; undefined if it is not sent lines. */
-  get lines(): LineTroubles | undefined {
+  get lines(): LineFaults | undefined {
     return this.peer?.lines;
   }
 

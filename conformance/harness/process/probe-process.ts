@@ -3,7 +3,7 @@ import type * as z from 'zod';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Published } from '../../kit/contract/adapter-schemas.ts';
 import { startObserver } from './targets/stdio.ts';
-import type { Life } from './targets/target.ts';
+import type { Incarnation } from './targets/target.ts';
 import { Peer } from './wire/peer.ts';
 
 /** The first answer includes the start of the process, which takes seconds on a busy machine. */
@@ -16,19 +16,19 @@ const WRONG = "compare the probe's answers with `finality schema adapter`";
 
 export class ProbeProcess<M extends Published> {
   private readonly methods: M;
-  private readonly life: Life;
+  private readonly incarnation: Incarnation;
   private readonly peer: Peer;
   private readonly responseTimeoutMs: number;
   private hasAnswered = false;
 
-  private constructor(methods: M, life: Life, responseTimeoutMs: number) {
+  private constructor(methods: M, incarnation: Incarnation, responseTimeoutMs: number) {
     this.methods = methods;
-    this.life = life;
+    this.incarnation = incarnation;
     this.responseTimeoutMs = responseTimeoutMs;
-    this.peer = new Peer((ears) => life.connect(ears), {
+    this.peer = new Peer((listener) => incarnation.connect(listener), {
       serve: () => ({ kind: 'error', error: { code: -32601, message: 'a probe is asked, and asks nothing' } }),
-      notified: () => {},
-      oddity: () => {},
+      onNotification: () => {},
+      onAnomaly: () => {},
     });
   }
 
@@ -50,12 +50,12 @@ export class ProbeProcess<M extends Published> {
     const failure = (what: string, fix: string) => new CouldNotRun('adapter', what, { step: method, fix });
     if (reply.kind === 'silence')
       throw failure(
-        `the probe does not answer ${method} in ${responseTimeoutMs} ms${lastLine(this.life.log())}`,
+        `the probe does not answer ${method} in ${responseTimeoutMs} ms${lastLine(this.incarnation.log())}`,
         SILENT,
       );
     this.hasAnswered = true;
     if (reply.kind === 'gone' || reply.kind === 'no message')
-      throw failure(`the probe went away: ${reply.why}${lastLine(this.life.log())}`, GONE);
+      throw failure(`the probe went away: ${reply.why}${lastLine(this.incarnation.log())}`, GONE);
     if (reply.kind === 'error')
       throw failure(`the probe answers ${method} with an error: ${reply.error.message}`, WRONG);
     const schemas: Published[string] | undefined = this.methods[method];
@@ -67,7 +67,7 @@ export class ProbeProcess<M extends Published> {
 
   async end(): Promise<void> {
     this.peer.close('the trial is over');
-    await this.life.kill();
+    await this.incarnation.kill();
   }
 }
 

@@ -2,7 +2,7 @@
  * How time passes in a trial: in steps if the harness drives it, by waiting if the implementation has a clock of its
  * own.
  */
-import { type Clock, DrivenClock, LONGEST_TTL_MS, type Pace, sleep, WallClock, withSettling } from '../../io/clock.ts';
+import { type Clock, LONGEST_TTL_MS, type Pace, sleep, VirtualClock, WallClock, withSettling } from '../../io/clock.ts';
 import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
 
 /** What an implementation declares of its promises and retries. */
@@ -32,23 +32,23 @@ export class TrialTime {
 
   /** `passed`: told whenever time has gone by. */
   constructor(ms: number, pace: Pace, passed: () => void) {
-    this.clock = new DrivenClock(ms);
+    this.clock = new VirtualClock(ms);
     this.pace = pace;
     this.passed = passed;
   }
 
   /** The implementation does not claim a virtual clock. */
-  isReal(): void {
-    if (this.isDriven) this.clock = new WallClock();
+  switchToWallClock(): void {
+    if (this.hasVirtualClock) this.clock = new WallClock();
   }
 
   /** What the probe declares. */
-  settlesIn(ms: number): void {
+  allowForSettling(ms: number): void {
     this.pace = withSettling(this.pace, ms);
   }
 
-  get isDriven(): boolean {
-    return this.clock instanceof DrivenClock;
+  get hasVirtualClock(): boolean {
+    return this.clock instanceof VirtualClock;
   }
 
   now(): number {
@@ -62,8 +62,8 @@ export class TrialTime {
   /**
    * From when it may count a TTL: in real time from any moment since it was asked, by a clock that rounds otherwise.
    */
-  promisedSince(asked: number): number {
-    return this.isDriven ? this.now() : asked - ROUNDING_MS;
+  earliestTtlStart(asked: number): number {
+    return this.hasVirtualClock ? this.now() : asked - ROUNDING_MS;
   }
 
   noteCall(): void {
@@ -72,7 +72,7 @@ export class TrialTime {
   }
 
   ttlMs({ ttl }: Pacing, wanted: number | undefined): number {
-    const usual = wanted ?? (this.isDriven ? TTL_MS : this.pace.ttlMs);
+    const usual = wanted ?? (this.hasVirtualClock ? TTL_MS : this.pace.ttlMs);
     return Math.min(ttl?.maxMs ?? usual, Math.max(ttl?.minMs ?? 0, usual));
   }
 
@@ -83,10 +83,10 @@ export class TrialTime {
 
   async pass(ms: number): Promise<void> {
     if (!Number.isSafeInteger(ms) || ms < 0) throw new CouldNotRun('harness', `time cannot pass by ${ms} ms`);
-    if (!this.isDriven && ms > Math.max(LONGEST_TTL_MS, this.pace.ttlMs))
+    if (!this.hasVirtualClock && ms > Math.max(LONGEST_TTL_MS, this.pace.ttlMs))
       throw new NotApplicable(`it has no virtual clock, and its promises last ${ms} ms: too long to wait for`);
     if (ms > 0) this.callsBefore = this.calls;
-    if (this.clock instanceof DrivenClock) this.clock.pass(ms);
+    if (this.clock instanceof VirtualClock) this.clock.pass(ms);
     else await sleep(ms);
     this.passed();
   }
@@ -95,7 +95,7 @@ export class TrialTime {
    * Waits until the implementation has called since time began to pass and is quiet again, at most as long as the pace
    * allows.
    */
-  async hasActed(isDown: () => boolean): Promise<void> {
+  async waitUntilQuiet(isDown: () => boolean): Promise<void> {
     const until = this.now() + this.pace.slackMs;
     while (!isDown() && this.now() < until) {
       if (this.calls > this.callsBefore && this.now() - this.lastCall >= this.pace.quietMs) return;
@@ -114,7 +114,7 @@ export class TrialTime {
     advance: (ms: number) => Promise<void>,
   ): Promise<void> {
     const since = this.now();
-    if (this.isDriven) {
+    if (this.hasVirtualClock) {
       for (let round = 0; round < 4; round++) await advance(retryMs);
       for (const ms of PAUSES_MS) {
         if (this.now() - since >= limitMs || (await done())) return;

@@ -5,28 +5,28 @@
 
 import { type Observation, TRACE_FORMAT, TRACE_VERSION } from '../../../model/observation.ts';
 import { isTooDeep, MAX_NESTING } from '../../io/values.ts';
-import type { Life } from './targets/target.ts';
-import type { Wire, WireEars, WireTrouble } from './wire/wire.ts';
+import type { Incarnation } from './targets/target.ts';
+import type { Wire, WireError, WireListener } from './wire/wire.ts';
 
 /** Messages that are kept at least; earlier ones are dropped. */
 const KEPT = 500;
 const LONGEST = 2_000;
 
-interface Said {
+interface Entry {
   readonly sign: '>' | '<' | '!';
   readonly what: object;
 }
 
 export class Transcript {
   private readonly logs: (() => string)[] = [];
-  private readonly said: Said[] = [];
+  private readonly entries: Entry[] = [];
   /** How many were dropped. */
   private dropped = 0;
 
   /** `>`: to the implementation; `<`: from it; `!`: trouble on the wire. */
-  note(sign: Said['sign'], what: object): void {
-    if (this.said.push({ sign, what }) < 2 * KEPT) return;
-    this.said.splice(0, KEPT);
+  note(sign: Entry['sign'], what: object): void {
+    if (this.entries.push({ sign, what }) < 2 * KEPT) return;
+    this.entries.splice(0, KEPT);
     this.dropped += KEPT;
   }
 
@@ -34,19 +34,19 @@ export class Transcript {
     this.logs.push(log);
   }
 
-  connect(life: Life, ears: WireEars): Wire {
-    this.keepLog(() => life.log());
-    const suffer: WireEars['trouble'] = (trouble) => {
-      this.note('!', trouble);
-      ears.trouble(trouble);
+  connect(incarnation: Incarnation, listener: WireListener): Wire {
+    this.keepLog(() => incarnation.log());
+    const onError: WireListener['onError'] = (error) => {
+      this.note('!', error);
+      listener.onError(error);
     };
-    const wire = life.connect({
-      message: (message) => {
-        if (isTooDeep(message)) return suffer(tooDeep(Object(message)));
+    const wire = incarnation.connect({
+      onMessage: (message) => {
+        if (isTooDeep(message)) return onError(tooDeep(Object(message)));
         this.note('<', Object(message) as object);
-        ears.message(message);
+        listener.onMessage(message);
       },
-      trouble: suffer,
+      onError: onError,
     });
     return {
       send: (message) => {
@@ -80,21 +80,21 @@ export class Transcript {
   }
 
   get messages(): string {
-    return this.said.map((each) => line(each)).join('');
+    return this.entries.map((each) => line(each)).join('');
   }
 
   /**
    * The latest messages, with so many characters at most. The first line says how many are left out, if any are. The
    * same in every run: without its folder and its `nonce`, and with a number for each digest and signature.
    */
-  latest(most: number, nonce: string | undefined): string {
+  latest(maxLength: number, nonce: string | undefined): string {
     const numbers = new Map<string, number>();
     const numbered = (text: string): string => {
       const number = numbers.get(text) ?? numbers.size + 1;
       numbers.set(text, number);
       return `#${number}`;
     };
-    const alike = (key: string, value: unknown): unknown => {
+    const normalize = (key: string, value: unknown): unknown => {
       if (key === 'dataDir') return '…';
       if (key === 'signature' && typeof value === 'object' && value !== null && 'value' in value)
         return { ...value, value: numbered(String(value.value)) };
@@ -104,22 +104,22 @@ export class Transcript {
       const own = nonce === undefined ? value : value.replaceAll(`${nonce}.`, '');
       return own.replaceAll(/(?<=sha256:)[0-9a-f]{64}/g, numbered);
     };
-    const lines = this.said.map((each) => line(each, alike));
+    const lines = this.entries.map((each) => line(each, normalize));
     let from = lines.length;
     for (let length = 0; from > 0; from--) {
       length += lines[from - 1]?.length ?? 0;
-      if (length > most) break;
+      if (length > maxLength) break;
     }
     const omitted = this.dropped + from;
     return `${omitted === 0 ? '' : `… ${omitted} earlier messages\n`}${lines.slice(from).join('')}`;
   }
 }
 
-const line = ({ sign, what }: Said, replacer?: (key: string, value: unknown) => unknown): string =>
+const line = ({ sign, what }: Entry, replacer?: (key: string, value: unknown) => unknown): string =>
   `${sign} ${JSON.stringify(what, replacer).slice(0, LONGEST)}\n`;
 
 /** Such a message could be neither checked nor written down. A request of the target would stay open, so it ends the wire. */
-function tooDeep({ id, method }: { readonly id?: unknown; readonly method?: unknown }): WireTrouble {
+function tooDeep({ id, method }: { readonly id?: unknown; readonly method?: unknown }): WireError {
   const why = `it is nested more than ${MAX_NESTING} levels deep`;
   if (method === undefined) return { kind: 'no answer', id, isThere: true, why };
   return { kind: 'closed', what: `it has sent a call that cannot be read: ${why}` };

@@ -8,11 +8,11 @@ import type { CheckupResult, CheckupStep } from '../../../properties/results/res
 import type { Fault } from '../../../properties/results/verdict.ts';
 import { CouldNotRun, Unanswered, unlessEnded } from '../../io/could-not-run.ts';
 import type { Contract, Introduction } from '../../kit/contract/contract.ts';
-import type { LivesOptions } from '../process/incarnations.ts';
+import type { IncarnationOptions } from '../process/incarnations.ts';
 import { CannotStart, type TargetBase } from '../process/targets/target.ts';
 import type { Trial } from '../trial.ts';
 
-export interface ExamineOptions extends Omit<LivesOptions, 'target'> {
+export interface ExamineOptions extends Omit<IncarnationOptions, 'target'> {
   readonly target: TargetBase;
   readonly probe?: string;
   /** It is aborted if the checkup must end early. Its reason says why. */

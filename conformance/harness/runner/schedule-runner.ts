@@ -4,7 +4,7 @@
  */
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import type { CaseResult, ConformanceLevel, FoundScheduleResult } from '../../../properties/results/result.ts';
-import { breathe, preciseTime } from '../../io/clock.ts';
+import { preciseTime, yieldToEventLoop } from '../../io/clock.ts';
 import { ruleNamed, statementOf } from '../contract/rules.ts';
 import type { Transcript } from '../process/transcript.ts';
 import type { AnyGenerator } from '../search/generator.ts';
@@ -66,7 +66,7 @@ export class ScheduleRunner {
   async run(id: string, schedule: Schedule, options: RunOptions = {}): Promise<ScheduleOutcome> {
     const { state } = this;
     const context = this.contextWith(options.reuse);
-    await breathe();
+    await yieldToEventLoop();
     const source = this.caseSourceOf(id, schedule, options.drawingInjector);
     const { testCase, result, facts, transcript } =
       options.skipsRetries === true

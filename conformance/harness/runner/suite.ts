@@ -9,7 +9,7 @@
  */
 import type { CaseResult, ConformanceResult } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
-import { breathe, preciseTime } from '../../io/clock.ts';
+import { preciseTime, yieldToEventLoop } from '../../io/clock.ts';
 import { withPowerFaults } from '../power/faults.ts';
 import { powerLossFor } from '../power/run.ts';
 import type { TargetBase } from '../process/targets/target.ts';
@@ -138,7 +138,7 @@ async function restoreOrRun(
   const restored = restoreCase(progress, testCase, journal);
   if (restored !== undefined) return restored;
 
-  await breathe();
+  await yieldToEventLoop();
   if (signal?.aborted === true) return skippedCaseResult(testCase, String(signal.reason));
   options.onCaseStart?.(testCase, left);
   const startedAt = preciseTime();

@@ -1,5 +1,5 @@
 /** Moments of time as pause points. Nothing holds the call there, so a short window is hit only by luck. */
-import { breathe, sleep } from '../../io/clock.ts';
+import { sleep, yieldToEventLoop } from '../../io/clock.ts';
 import type { PausePoints, Step } from './pause-points.ts';
 
 /** The usual time of a call is divided into so many equal parts. */
@@ -13,7 +13,7 @@ export const MOMENTS: PausePoints = {
     const ms = Math.floor((usualMs * (nth - 1)) / COUNT);
     /** No timer is fine enough for a very short call, so its later moments come after one turn of the event loop. */
     if (ms > 0) await sleep(ms);
-    else if (nth > COUNT / 2) await breathe();
+    else if (nth > COUNT / 2) await yieldToEventLoop();
     return { text: 'is under way', untilOthersWait: async () => {}, resume: () => {} };
   },
 };

@@ -407,11 +407,11 @@ export class HooksDriver {
      * The provider's server is told of each stage: the kill begins, the process is dead, its last requests have been read, and the next process
      * may start. So no request of the old process is taken for one of the next.
      */
-    provider.isBeingKilled();
+    provider.fallSilent();
     await fixture.connection.kill();
     await power?.afterKill(fixture.dataDir);
-    provider.isDead();
-    await provider.drained();
-    provider.starts();
+    provider.breakConnections();
+    await provider.drainLateCalls();
+    provider.startResponding();
   }
 }

@@ -18,7 +18,7 @@ async function wrongEnd(runner: StepRunner): Promise<string | undefined> {
 }
 
 async function copesWith(runner: StepRunner, further: Further): Promise<void> {
-  runner.trial.incarnations.saysMore = further;
+  runner.trial.incarnations.unknownFields = further;
   const wrong = await wrongEnd(runner);
   runner.check('CONTRACT-WIRE', wrong === undefined, `with ${further} in every message: ${wrong ?? 'it ends well'}`);
 }

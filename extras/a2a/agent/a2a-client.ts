@@ -10,7 +10,7 @@ import {
   responseFrom03,
 } from '../../../conformance/harness/process/wire/a2a-0-3.ts';
 import { sleep } from '../../../conformance/io/clock.ts';
-import { exchange, type HttpAnswer, type HttpQuestion, reasonOf } from '../../../conformance/io/http-request.ts';
+import { exchange, type HttpAnswer, type HttpRequest, reasonOf } from '../../../conformance/io/http-request.ts';
 import { clearInterval, setInterval } from '../../../conformance/io/timers.ts';
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { excerpt } from '../../../model/excerpt.ts';
@@ -166,7 +166,7 @@ export class A2aClient {
     taskId: string,
     data: object,
     isActive: boolean,
-    together?: HttpQuestion['beforeLastByte'],
+    together?: HttpRequest['beforeLastByte'],
   ): Promise<Reply> {
     const parts = [{ text: 'Data of an extension. There is nothing to do for an agent that does not know it.' }];
     const message = {
@@ -185,7 +185,7 @@ export class A2aClient {
     method: string,
     params: object,
     isActive: boolean,
-    together?: HttpQuestion['beforeLastByte'],
+    together?: HttpRequest['beforeLastByte'],
   ): Promise<Reply> {
     const answer = await this.ask(at, method, params, isActive, together);
     return typeof answer === 'string' ? { kind: 'nothing', saw: answer } : replyIn(answer);
@@ -197,7 +197,7 @@ export class A2aClient {
     method: string,
     params: object,
     isActive: boolean,
-    beforeLastByte?: HttpQuestion['beforeLastByte'],
+    beforeLastByte?: HttpRequest['beforeLastByte'],
   ): Promise<Readonly<Record<string, unknown>> | string> {
     const id = ++this.lastId;
     const inNew = { jsonrpc: '2.0', id, method, params: tenant === undefined ? params : { ...params, tenant } };
@@ -231,7 +231,7 @@ export class A2aClient {
     }
   }
 
-  private async sent(url: string, question: HttpQuestion): Promise<HttpAnswer> {
+  private async sent(url: string, question: HttpRequest): Promise<HttpAnswer> {
     const { headers, responseTimeoutMs, signal } = this.options;
     /** The signal of `AbortSignal.any` may be forgotten while a body is read, and then it never comes. */
     const end = new AbortController();

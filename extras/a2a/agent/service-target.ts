@@ -1,6 +1,6 @@
 /** An agent behind a URL: one for all cases, since its tasks do not meet. */
 import type { CommandedServer } from '../../../conformance/harness/process/targets/commanded-server.ts';
-import type { Life, Service, Target } from '../../../conformance/harness/process/targets/target.ts';
+import type { Incarnation, Service, Target } from '../../../conformance/harness/process/targets/target.ts';
 
 export function serviceTarget(name: string, service: Service, server: CommandedServer): Target {
   return {
@@ -20,7 +20,7 @@ export function serviceTarget(name: string, service: Service, server: CommandedS
 }
 
 /** Nothing is said through it, and it outlives a case. */
-const LIFE: Life = {
+const LIFE: Incarnation = {
   connect: () => ({ send: () => {}, close: () => {}, soFar: () => undefined }),
   kill: () => Promise.resolve(),
   ended: () => Promise.resolve(undefined),

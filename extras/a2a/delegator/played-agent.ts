@@ -78,8 +78,8 @@ export class PlayedAgent extends OutlivingServer {
   }
 
   restarted(): void {
-    this.isDead();
-    this.starts();
+    this.breakConnections();
+    this.startResponding();
     this.cards.crashed();
   }
 

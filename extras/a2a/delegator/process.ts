@@ -133,14 +133,14 @@ export class DelegatorProcess {
     if (!this.session.incarnations.pullPlug()) return;
     this.kills++;
     for (const { witness } of this.delegations.begun) witness.say('delegator', { type: 'crashed' });
-    for (const agent of this.delegations.agents) agent.isBeingKilled();
+    for (const agent of this.delegations.agents) agent.fallSilent();
   }
 
   /** Starts the delegator until it runs, since it may be killed again while it starts. */
   async restart(): Promise<void> {
     const { session, delegations } = this;
     while (this.isDown) {
-      await session.incarnations.dead();
+      await session.incarnations.waitUntilDead();
       for (const agent of delegations.agents) agent.restarted();
       this.clock.restarted();
       this.hasStartedWithoutTrust ||= !session.isTrusted;

@@ -44,7 +44,7 @@ export class Session {
           return { kind: 'error', error: { code: ERROR_CODES.methodNotFound, message: 'there is no such method' } };
         },
         answered: () => {},
-        oddity,
+        onAnomaly: oddity,
       },
     );
     this.forget = () => trial.options.target.forget?.(dataDir);

@@ -8,7 +8,7 @@
  */
 
 import type { Event } from '../../../conformance/harness/events/events.ts';
-import { breathe, preciseTime } from '../../../conformance/io/clock.ts';
+import { preciseTime, yieldToEventLoop } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { clockStep } from '../history/time.ts';
 import type { Pace } from './pace.ts';
@@ -218,7 +218,7 @@ export class Scheduler implements Waiter {
       stretch.isOver || (stretch.wait.atRest !== undefined && !needsStep);
     const acting = waits.filter(mustAct);
     for (const each of acting) each.resume(true);
-    if (acting.length > 0) return breathe();
+    if (acting.length > 0) return yieldToEventLoop();
 
     const hasNothingToSkip = waits.every(({ isPassive }) => isPassive) && pace.nextTimerMs === Infinity;
     if (!hasNothingToSkip || this.alarms.size > 0) return this.step(waits);

@@ -11,7 +11,7 @@ import type { Duplex } from 'node:stream';
 import { createSecureContext, type SecureContext, TLSSocket } from 'node:tls';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
-import { breathe, sleep } from '../../../conformance/io/clock.ts';
+import { sleep, yieldToEventLoop } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { certificatesFor } from './certificates.ts';
 import { Connection, type ExchangeWatcher } from './exchanges.ts';
@@ -124,8 +124,8 @@ export class Site {
 
   /** Waits until what a program sent before it ended has been read. */
   async drained(): Promise<void> {
-    await breathe();
-    await breathe();
+    await yieldToEventLoop();
+    await yieldToEventLoop();
     for (let waited = 0; this.sockets.size > 0 && waited < DRAIN_MS; waited += 2) await sleep(2);
   }
 

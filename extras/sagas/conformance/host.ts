@@ -34,7 +34,7 @@ export class Host implements Reusable {
         opening: (common) => ({ ...common, role: 'saga', now: this.virtualNow }),
         server: this.server,
         answered: () => {},
-        oddity: (what) => this.warn(what),
+        onAnomaly: (what) => this.warn(what),
         serve: (method) => {
           this.warn(`a call of ${method}: the role saga calls no method of the harness`);
           return { kind: 'error', error: { code: -32601, message: 'there is no such method' } };

@@ -119,7 +119,7 @@ export class Play {
   private watchJournal(saga: Saga): void {
     const { trial } = this;
     const read = async (step: string, key: string) => {
-      await trial.incarnations.hasBegun();
+      await trial.incarnations.waitUntilStarted();
       if (trial.isDown) return;
       const answer = await trial.incarnations.ask('saga.journal', { saga: saga.id });
       if (answer.kind === 'error') trial.find('CONTRACT-CAPABILITIES', `saga.journal fails: ${answer.message}`);

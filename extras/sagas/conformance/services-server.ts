@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import { type Answered, OutlivingServer } from '../../../conformance/harness/process/wire/outliving-server.ts';
-import { breathe } from '../../../conformance/io/clock.ts';
+import { yieldToEventLoop } from '../../../conformance/io/clock.ts';
 import { decoded, jsonIn } from '../../../model/lenient.ts';
 import type { Body } from './call-rules.ts';
 import type { Reply, Served } from './services.ts';
@@ -33,7 +33,7 @@ export class ServicesServer extends OutlivingServer {
     const socket = connect(Number(new URL(this.base).port), '127.0.0.1');
     socket.resume().write('GET / HTTP/1.1\r\nhost: drain\r\nconnection: close\r\n\r\n');
     await once(socket, 'close').catch(() => {});
-    await breathe();
+    await yieldToEventLoop();
   }
 
   protected async answer({ method = 'GET', url = '/', headers }: IncomingMessage, text?: string): Promise<Answered> {

@@ -201,7 +201,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   /** Starts it again if it is down, as often as it is killed meanwhile, and repeats every start that it has not answered. */
   async up(): Promise<void> {
     while (this.isDown) {
-      await this.incarnations.dead();
+      await this.incarnations.waitUntilDead();
       await this.host.server.drain();
       if (this.hasVirtualClock) this.host.virtualNow += this.downMs;
       else {

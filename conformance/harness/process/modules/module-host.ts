@@ -6,7 +6,7 @@ import { moduleAt } from '../../../io/module.ts';
 import { SocketWatch } from '../../../io/socket-watch.ts';
 import { thrownOf } from '../../../io/thrown.ts';
 import { type CreateHooks, type HooksInstance, hookNamesOf, responseOf } from '../../../kit/hooks/instance.ts';
-import { type CreateTarget, ObjectLife } from '../targets/in-process.ts';
+import { type CreateTarget, ObjectIncarnation } from '../targets/in-process.ts';
 import type { Wire } from '../wire/wire.ts';
 import { CHANNEL, type FromModule, lineOf, messageIn, reading, type ToModule } from './messages.ts';
 
@@ -75,9 +75,9 @@ async function obey(message: ToModule): Promise<void> {
     case 'create target': {
       const create: CreateTarget = async (host) =>
         (await exported<CreateTarget>(message.factory, 'default').catch(endAfter))(host);
-      const life = new ObjectLife(create, message.dataDir, new MirroredDisk(message.disk));
-      const forward = (rpc: unknown): void => send({ type: 'rpc', message: rpc, exception: life.exception });
-      wire = life.connect({ message: forward, trouble: () => {} });
+      const incarnation = new ObjectIncarnation(create, message.dataDir, new MirroredDisk(message.disk));
+      const forward = (rpc: unknown): void => send({ type: 'rpc', message: rpc, exception: incarnation.exception });
+      wire = incarnation.connect({ onMessage: forward, onError: () => {} });
       return;
     }
     case 'rpc':

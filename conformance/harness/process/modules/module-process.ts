@@ -6,13 +6,15 @@ import { type Thrown, thrownText } from '../../../io/thrown.ts';
 import { ownScript } from '../targets/own-program.ts';
 import { CHANNEL, type FromModule, lineOf, reading, type ToModule } from './messages.ts';
 
-const WITH_VALUE = /^(-r|-C|--(import|require|conditions|(experimental-)?loader))$/;
-const ALONE = /^--((import|require|conditions|loader)=|experimental-(?!test)|enable-source-maps|preserve-symlinks)/;
+const FLAG_BEFORE_VALUE = /^(-r|-C|--(import|require|conditions|(experimental-)?loader))$/;
+const SELF_CONTAINED_FLAG =
+  /^--((import|require|conditions|loader)=|experimental-(?!test)|enable-source-maps|preserve-symlinks)/;
 
 /** The flags of this process that decide how a module is loaded, such as `--import tsx`. */
 const loaderFlags = (): readonly string[] =>
   process.execArgv.filter(
-    (word, at, all) => ALONE.test(word) || WITH_VALUE.test(word) || WITH_VALUE.test(all[at - 1] ?? ''),
+    (word, at, all) =>
+      SELF_CONTAINED_FLAG.test(word) || FLAG_BEFORE_VALUE.test(word) || FLAG_BEFORE_VALUE.test(all[at - 1] ?? ''),
   );
 
 let host: string | undefined;

@@ -1,7 +1,7 @@
 /** A module that speaks an adapter's contract, with a process for each start. `host.disk` stays in the harness. */
 import { within } from '../../../io/clock.ts';
-import type { Exception, Life, Target } from '../targets/target.ts';
-import type { Wire, WireEars } from '../wire/wire.ts';
+import type { Exception, Incarnation, Target } from '../targets/target.ts';
+import type { Wire, WireListener } from '../wire/wire.ts';
 import type { FromModule } from './messages.ts';
 import { ModuleProcess } from './module-process.ts';
 
@@ -28,7 +28,7 @@ export function withIsolation(inProcess: Target, file: string, factory: string):
     async start(dataDir) {
       const disk = disks.get(dataDir) ?? new Map<string, unknown>();
       disks.set(dataDir, disk);
-      return new ModuleLife({ file, factory, dataDir, disk, isolation });
+      return new ModuleIncarnation({ file, factory, dataDir, disk, isolation });
     },
     diskOf: (dataDir) => disks.get(dataDir),
     forget: (dataDir) => void disks.delete(dataDir),
@@ -36,7 +36,7 @@ export function withIsolation(inProcess: Target, file: string, factory: string):
   return {
     ...inProcess,
     isolated: () => (isolation.whyNot === undefined ? isolated : undefined),
-    survivesKill: () => isolation.whyNot,
+    killCaveat: () => isolation.whyNot,
   };
 }
 
@@ -48,31 +48,31 @@ interface Start {
   readonly isolation: Isolation;
 }
 
-class ModuleLife implements Life {
+class ModuleIncarnation implements Incarnation {
   exception: Exception | undefined;
   private readonly start: Start;
   private readonly module: ModuleProcess;
-  private ears: WireEars | undefined;
+  private listener: WireListener | undefined;
 
   constructor(start: Start) {
     this.start = start;
     this.module = new ModuleProcess(start.file, { dataDir: start.dataDir }, (message) => this.receive(message));
   }
 
-  connect(ears: WireEars): Wire {
+  connect(listener: WireListener): Wire {
     const { factory, dataDir, disk, isolation } = this.start;
-    this.ears = ears;
+    this.listener = listener;
     this.module.send({ type: 'create target', factory, dataDir, disk });
     void this.module.ended.then((what) => {
-      if (this.ears !== undefined && !isolation.hasAnswered) isolation.whyNot = cannotRunTwice(what);
-      this.ears?.trouble({ kind: 'closed', what });
+      if (this.listener !== undefined && !isolation.hasAnswered) isolation.whyNot = cannotRunTwice(what);
+      this.listener?.onError({ kind: 'closed', what });
     });
     return { send: (message) => this.module.send({ type: 'rpc', message }), close: () => {} };
   }
 
   /** What it sends from now on is lost, also its writes to the disk. */
   kill(): Promise<void> {
-    this.ears = undefined;
+    this.listener = undefined;
     return this.module.process.kill();
   }
 
@@ -86,15 +86,15 @@ class ModuleLife implements Life {
   }
 
   private receive(message: FromModule): void {
-    const { ears, start } = this;
-    if (ears === undefined) return;
+    const { listener, start } = this;
+    if (listener === undefined) return;
     if (message.type === 'set') start.disk.set(message.key, message.value);
     else if (message.type === 'delete') start.disk.delete(message.key);
     else if (message.type === 'cannot copy') start.isolation.whyNot = CANNOT_COPY;
     else if (message.type === 'rpc') {
       start.isolation.hasAnswered = true;
       this.exception = message.exception;
-      ears.message(message.message);
+      listener.onMessage(message.message);
     }
   }
 }

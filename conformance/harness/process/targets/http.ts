@@ -7,10 +7,10 @@
 import { excerpt } from '../../../../model/excerpt.ts';
 import { jsonIn } from '../../../../model/lenient.ts';
 import { waitUntil } from '../../../io/clock.ts';
-import { isThere, post, reasonOf, UnusableAnswer } from '../../../io/http-request.ts';
+import { post, reasonOf, respondsAt, UnusableAnswer } from '../../../io/http-request.ts';
 import { Process, runScript } from '../../../io/launch/process.ts';
-import type { Wire, WireEars } from '../wire/wire.ts';
-import { CannotStart, type Life, type Target } from './target.ts';
+import type { Wire, WireListener } from '../wire/wire.ts';
+import { CannotStart, type Incarnation, type Target } from './target.ts';
 
 export interface HttpCommands {
   /** What an agent is told to do. */
@@ -37,10 +37,10 @@ export interface HttpCommands {
 const STARTING_MS = 10_000;
 /** For `--kill-cmd`, and for the server to be gone after it. */
 export const KILLING_MS = 10_000;
-const GOING_MS = 1_000;
-const LOOK_MS = 15;
+const RESPONDING_MS = 1_000;
+const QUICK_PROBE_MS = 15;
 /** Servers that still answered long after a kill, as one does behind a proxy or under a supervisor. */
-const alwaysThere = new WeakSet<HttpCommands>();
+const stillRespondAfterKill = new WeakSet<HttpCommands>();
 
 export function httpTarget(url: string, commands: HttpCommands = {}): Target {
   const canCrash = commands.start !== undefined && commands.kill !== undefined;
@@ -51,17 +51,17 @@ export function httpTarget(url: string, commands: HttpCommands = {}): Target {
     severalAtOnce: false,
     cannotCrash: canCrash ? null : 'it cannot be killed: give --kill-cmd and --start-cmd',
     start: async (dataDir, isGivenUp = () => false) => {
-      const life = new HttpLife(url, commands);
-      await life.open(dataDir, isGivenUp);
-      return life;
+      const incarnation = new HttpIncarnation(url, commands);
+      await incarnation.open(dataDir, isGivenUp);
+      return incarnation;
     },
   };
 }
 
-class HttpLife implements Life {
+class HttpIncarnation implements Incarnation {
   private readonly url: string;
   private readonly commands: HttpCommands;
-  private ears: WireEars | undefined;
+  private listener: WireListener | undefined;
   private readonly over = new AbortController();
   /** The part of each incomplete answer that has arrived, by the id of the request. */
   private readonly soFar = new Map<unknown, string>();
@@ -75,17 +75,17 @@ class HttpLife implements Life {
   async open(dataDir: string, isGivenUp: () => boolean): Promise<void> {
     if (this.commands.start === undefined) return;
     this.starting = new Process({ command: this.commands.start, kind: 'script', dataDir });
-    if (await waitUntil(async () => isGivenUp() || (await isThere(this.url, GOING_MS)), STARTING_MS)) return;
+    if (await waitUntil(async () => isGivenUp() || (await respondsAt(this.url, RESPONDING_MS)), STARTING_MS)) return;
     await this.kill();
     throw new CannotStart(`nothing answers at ${this.url} ${STARTING_MS} ms after: ${this.commands.start}`);
   }
 
-  connect(ears: WireEars): Wire {
-    this.ears = ears;
+  connect(listener: WireListener): Wire {
+    this.listener = listener;
     return {
       send: (message) => void this.send(message as Readonly<Record<string, unknown>>),
       close: () => {
-        this.ears = undefined;
+        this.listener = undefined;
       },
       soFar: (id) => this.soFar.get(id),
     };
@@ -101,12 +101,12 @@ class HttpLife implements Life {
       /** An ordinary service answers an unknown request with JSON too, but never with the id of the request. */
       const isForeign = message.method === 'initialize' && answer !== undefined && !('id' in answer);
       if (answer === undefined || isForeign) throw new UnusableAnswer(`HTTP ${status}, and ${described(text)}`);
-      if (!signal.aborted) this.ears?.message(answer);
+      if (!signal.aborted) this.listener?.onMessage(answer);
     } catch (error) {
       if (signal.aborted) return;
       const isAnswer = error instanceof UnusableAnswer;
       const why = isAnswer ? error.message : `${this.url} does not answer: ${reasonOf(error)}`;
-      this.ears?.trouble({ kind: 'no answer', id, isThere: isAnswer, why });
+      this.listener?.onError({ kind: 'no answer', id, isThere: isAnswer, why });
     } finally {
       this.soFar.delete(id);
     }
@@ -116,8 +116,9 @@ class HttpLife implements Life {
   async kill(): Promise<void> {
     if (this.commands.kill !== undefined) {
       await runScript(this.commands.kill, KILLING_MS);
-      const withinMs = alwaysThere.has(this.commands) ? GOING_MS : KILLING_MS;
-      if (!(await waitUntil(async () => !(await isThere(this.url, LOOK_MS)), withinMs))) alwaysThere.add(this.commands);
+      const withinMs = stillRespondAfterKill.has(this.commands) ? RESPONDING_MS : KILLING_MS;
+      if (!(await waitUntil(async () => !(await respondsAt(this.url, QUICK_PROBE_MS)), withinMs)))
+        stillRespondAfterKill.add(this.commands);
     }
     /** A start command that stays in the foreground is the server, or its shell. */
     void this.starting?.kill();

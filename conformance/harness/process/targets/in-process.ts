@@ -6,8 +6,8 @@ import { isPromise } from '../../../io/realms.ts';
 import { thrownOf } from '../../../io/thrown.ts';
 import { ERROR_CODES, Refusal, type RpcError } from '../../../kit/contract/errors.ts';
 import type { TargetHost } from '../../../kit/contract/target-host.ts';
-import type { Wire, WireEars } from '../wire/wire.ts';
-import type { Exception, Life, Target } from './target.ts';
+import type { Wire, WireListener } from '../wire/wire.ts';
+import type { Exception, Incarnation, Target } from './target.ts';
 
 export { Refusal, type TargetHost };
 
@@ -33,76 +33,76 @@ const NO_HANDLE =
   "the factory returns no object with a method handle. If it returns hooks, test it in the role 'hooks'";
 
 /** `isForeign`: it may use files, and call over HTTP; a sink of ours only calls its host. */
-export function inProcessTarget(name: string, create: CreateTarget, isForeign = false): Target {
+export function inProcessTarget(name: string, create: CreateTarget, isUserCode = false): Target {
   const disks = new Map<string, Map<string, unknown>>();
-  const lives = new Set<ObjectLife>();
+  const incarnations = new Set<ObjectIncarnation>();
   /** The error would end a process of its own. Lives beside each other share this one, and which of them threw is not known. */
   function threw(error: unknown): boolean {
-    for (const life of lives) life.fail(error);
+    for (const incarnation of incarnations) incarnation.fail(error);
     return true;
   }
   return {
     name,
     cannotCrash: null,
     runsInHarness: true,
-    reachesUrls: isForeign,
-    needsFolder: isForeign,
+    reachesUrls: isUserCode,
+    needsFolder: isUserCode,
     severalAtOnce: true,
     start: async (dataDir) => {
       const disk = disks.get(dataDir) ?? new Map<string, unknown>();
       disks.set(dataDir, disk);
-      const life = new ObjectLife(create, dataDir, disk, () => lives.delete(life));
-      lives.add(life);
-      return life;
+      const incarnation = new ObjectIncarnation(create, dataDir, disk, () => incarnations.delete(incarnation));
+      incarnations.add(incarnation);
+      return incarnation;
     },
     diskOf: (dataDir) => disks.get(dataDir),
     forget: (dataDir) => void disks.delete(dataDir),
-    ...(isForeign && { threw }),
+    ...(isUserCode && { threw }),
   };
 }
 
-export class ObjectLife implements Life {
+export class ObjectIncarnation implements Incarnation {
   exception: Exception | undefined;
   /** One of its calls has failed, and an exception is a right way to pass that on. */
-  private hasMetFault = false;
+  private hasReceivedError = false;
   private readonly create: CreateTarget;
   private readonly dataDir: string;
   private readonly disk: Map<string, unknown>;
-  private alive = true;
-  private ears: WireEars | undefined;
-  private making: Promise<TargetObject> | undefined;
-  private sink: TargetObject | undefined;
-  private readonly open = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>();
+  private isAlive = true;
+  private listener: WireListener | undefined;
+  private creation: Promise<TargetObject> | undefined;
+  private instance: TargetObject | undefined;
+  private readonly openCalls = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>();
   private lastId = 0;
   private pause: Promise<void> | undefined;
-  private readonly killed: () => void;
+  private readonly onKill: () => void;
 
-  constructor(create: CreateTarget, dataDir: string, disk: Map<string, unknown>, killed: () => void = () => {}) {
-    this.killed = killed;
+  constructor(create: CreateTarget, dataDir: string, disk: Map<string, unknown>, onKill: () => void = () => {}) {
+    this.onKill = onKill;
     this.create = create;
     this.dataDir = dataDir;
     this.disk = disk;
   }
 
-  connect(ears: WireEars): Wire {
-    this.ears = ears;
+  connect(listener: WireListener): Wire {
+    this.listener = listener;
     const host: TargetHost = {
       dataDir: this.dataDir,
-      disk: new GuardedDisk(this.disk, () => this.alive),
+      disk: new GuardedDisk(this.disk, () => this.isAlive),
       call: (method, params) => this.call(method, params),
-      notify: (method, params) => this.tell({ jsonrpc: '2.0', method, params: cloned(params) }),
+      notify: (method, params) => this.sendToHarness({ jsonrpc: '2.0', method, params: cloned(params) }),
     };
-    this.making = new Promise((resolve) => resolve(this.create(host)));
+    this.creation = new Promise((resolve) => resolve(this.create(host)));
     /** The first call reports it. */
-    this.making.catch(() => {});
+    this.creation.catch(() => {});
     return { send: (message) => this.receive(message), close: () => {} };
   }
 
   async kill(): Promise<void> {
-    this.alive = false;
-    this.killed();
-    this.open.clear();
-    const closing: unknown = (this.sink ?? (await this.making?.catch(() => undefined)))?.close?.();
+    this.isAlive = false;
+    this.onKill();
+    this.openCalls.clear();
+    const closing: unknown = (this.instance ?? (await this.creation?.catch(() => undefined)))?.close?.();
     if (isPromise(closing))
       await within(
         closing.catch(() => {}),
@@ -112,27 +112,27 @@ export class ObjectLife implements Life {
 
   fail(error: unknown): void {
     const said = error instanceof Error ? (error.stack ?? error.message).split('\n', 2).join(' ') : String(error);
-    this.ears?.trouble({ kind: 'closed', what: `it threw outside of a call, which ends a process: ${said}` });
+    this.listener?.onError({ kind: 'closed', what: `it threw outside of a call, which ends a process: ${said}` });
   }
 
   /** An object has nothing to exit from: it has ended once it has nothing open. */
   ended(): Promise<string | undefined> {
-    return Promise.resolve(this.alive ? 'it is an object in this process' : 'it was killed');
+    return Promise.resolve(this.isAlive ? 'it is an object in this process' : 'it was killed');
   }
 
   log(): string {
     return '';
   }
 
-  private tell(message: object): void {
-    if (this.alive) this.ears?.message(message);
+  private sendToHarness(message: object): void {
+    if (this.isAlive) this.listener?.onMessage(message);
   }
 
   private call(method: string, params: object): Promise<unknown> {
     const id = ++this.lastId;
     const response = new Promise((resolve, reject) => {
-      this.open.set(id, { resolve, reject });
-      this.tell({ jsonrpc: '2.0', id, method, params: cloned(params) });
+      this.openCalls.set(id, { resolve, reject });
+      this.sendToHarness({ jsonrpc: '2.0', id, method, params: cloned(params) });
     });
     if (id < PACING.afterCalls) return response;
     if (id % PACING.callsPerPause === 0) this.pause = sleep(PACING.pauseMs);
@@ -141,28 +141,28 @@ export class ObjectLife implements Life {
 
   private receive(message: object): void {
     const { id, method, params, result, error } = message as Readonly<Record<string, unknown>>;
-    if (!this.alive) return;
+    if (!this.isAlive) return;
     if (typeof method !== 'string') {
-      const waiting = this.open.get(id as number);
-      this.open.delete(id as number);
-      this.hasMetFault ||= error !== undefined;
+      const waiting = this.openCalls.get(id as number);
+      this.openCalls.delete(id as number);
+      this.hasReceivedError ||= error !== undefined;
       if (error === undefined) waiting?.resolve(cloned(result));
       else waiting?.reject(new Refusal(cloned(error as RpcError)));
       return;
     }
-    void this.answer(id, method, cloned(params));
+    void this.respond(id, method, cloned(params));
   }
 
-  private async answer(id: unknown, method: string, params: unknown): Promise<void> {
+  private async respond(id: unknown, method: string, params: unknown): Promise<void> {
     try {
-      this.sink ??= await this.making;
-      if (typeof this.sink?.handle !== 'function') throw new Error(NO_HANDLE);
-      const result = cloned(await this.sink.handle(method, params));
+      this.instance ??= await this.creation;
+      if (typeof this.instance?.handle !== 'function') throw new Error(NO_HANDLE);
+      const result = cloned(await this.instance.handle(method, params));
       if (this.exception?.method === method) this.exception = undefined;
-      this.tell({ jsonrpc: '2.0', id, result });
+      this.sendToHarness({ jsonrpc: '2.0', id, result });
     } catch (thrown) {
-      if (!this.hasMetFault && !isOfContract(thrown)) this.exception ??= { method, ...thrownOf(thrown) };
-      this.tell({ jsonrpc: '2.0', id, error: cloned(errorOf(thrown)) });
+      if (!this.hasReceivedError && !isOfContract(thrown)) this.exception ??= { method, ...thrownOf(thrown) };
+      this.sendToHarness({ jsonrpc: '2.0', id, error: cloned(errorOf(thrown)) });
     }
   }
 }

@@ -5,8 +5,8 @@ import { afterWaiting, within } from '../../../io/clock.ts';
 import { Process } from '../../../io/launch/process.ts';
 import { LineReader } from '../../../io/lines.ts';
 import { Pieces } from '../wire/pieces.ts';
-import type { Wire, WireEars } from '../wire/wire.ts';
-import type { Life, Target } from './target.ts';
+import type { Wire, WireListener } from '../wire/wire.ts';
+import type { Incarnation, Target } from './target.ts';
 
 const LOG_KEPT = 64 * 1024;
 /** For the exit of a process that has closed its stdout. */
@@ -19,40 +19,43 @@ export function stdioTarget(command: string, name = `stdio:${command}`): Target 
     reachesUrls: true,
     needsFolder: true,
     severalAtOnce: true,
-    start: (dataDir) => Promise.resolve(new ProcessLife(command, dataDir)),
+    start: (dataDir) => Promise.resolve(new ProcessIncarnation(command, dataDir)),
   };
 }
 
 /** A command that only looks at the data folder of a target. */
-export const startObserver = (command: string, dataDir: string): Life => new ProcessLife(command, dataDir, true);
+export const startObserver = (command: string, dataDir: string): Incarnation =>
+  new ProcessIncarnation(command, dataDir, true);
 
-class ProcessLife implements Life {
+class ProcessIncarnation implements Incarnation {
   private readonly process: Process;
 
   constructor(command: string, dataDir: string, isObserver = false) {
     this.process = new Process({ command, kind: 'peer', dataDir, isObserver });
   }
 
-  connect(ears: WireEars): Wire {
+  connect(listener: WireListener): Wire {
     const { child, exited } = this.process;
     const lines = new LineReader({
       onLine: (text, number) => {
         try {
-          ears.message(JSON.parse(text));
+          listener.onMessage(JSON.parse(text));
         } catch {
-          ears.trouble({ kind: 'not a message', line: number, quoted: excerpt(text), why: 'it is not JSON' });
+          listener.onError({ kind: 'not a message', line: number, quoted: excerpt(text), why: 'it is not JSON' });
         }
       },
-      onBadLine: (line, quoted, why) => ears.trouble({ kind: 'not a message', line, quoted, why }),
+      onBadLine: (line, quoted, why) => listener.onError({ kind: 'not a message', line, quoted, why }),
     });
     child.stdout?.on('data', (chunk: Buffer) => lines.write(chunk));
     child.stdout?.on('end', () => {
       lines.end();
       void this.ended(EXITING_MS).then((what) =>
-        ears.trouble({ kind: 'closed', what: what ?? 'it closed its stdout' }),
+        listener.onError({ kind: 'closed', what: what ?? 'it closed its stdout' }),
       );
     });
-    void exited.then(({ text }) => afterWaiting(50, () => ears.trouble({ kind: 'closed', what: `it ${text}` }), false));
+    void exited.then(({ text }) =>
+      afterWaiting(50, () => listener.onError({ kind: 'closed', what: `it ${text}` }), false),
+    );
     let pieces: Pieces | undefined;
     const say = (line: string) => {
       if (pieces === undefined) child.stdin?.write(line);
@@ -65,7 +68,7 @@ class ProcessLife implements Life {
         arriveInPieces: () => {
           pieces ??= new Pieces((bytes) => void child.stdin?.write(bytes));
         },
-        sayNoMessage: (line) => say(`${line}\n`),
+        sendInvalidLine: (line) => say(`${line}\n`),
       },
     };
   }

@@ -3,7 +3,7 @@
 import type { KeyObject } from 'node:crypto';
 import type { Effort } from '../../../../properties/results/effort.ts';
 import type { Thrown } from '../../../io/thrown.ts';
-import type { Wire, WireEars } from '../wire/wire.ts';
+import type { Wire, WireListener } from '../wire/wire.ts';
 
 /** What the code of a module or a function has thrown in a method, other than an error of the contract. */
 export interface Exception extends Thrown {
@@ -11,8 +11,8 @@ export interface Exception extends Thrown {
 }
 
 /** One life of it, from a start to its end or its death. */
-export interface Life {
-  connect(ears: WireEars): Wire;
+export interface Incarnation {
+  connect(ears: WireListener): Wire;
   /** SIGKILL, or what comes nearest to it; resolves once nothing of it runs any more. */
   kill(): Promise<void>;
   /** Resolves with a description once it has ended by itself; `withinMs` has passed: undefined. */
@@ -42,7 +42,7 @@ export interface TargetBase {
   /** The same with a process for each start, which is slower. Undefined once that has turned out to be impossible. */
   isolated?(): Target | undefined;
   /** For `Not seen`, if its kills have left something that the death of a process would take. */
-  survivesKill?(): string | undefined;
+  killCaveat?(): string | undefined;
   /** Whether it is told URLs of log and world, beside the wire that it is talked to by. */
   readonly reachesUrls: boolean;
   /** Whether several lives of it, in folders of their own, can run beside each other. */
@@ -69,7 +69,7 @@ export interface Target extends TargetBase {
    * `dataDir`: empty before the first start, and the only thing that outlives a crash. `isGivenUp`: it will be killed as
    * soon as this resolves, so that waiting for it is of no use.
    */
-  start(dataDir: string, isGivenUp?: () => boolean): Promise<Life>;
+  start(dataDir: string, isGivenUp?: () => boolean): Promise<Incarnation>;
 }
 
 /** Where such a target is, and what the harness needs to be its client. */

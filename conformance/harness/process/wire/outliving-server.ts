@@ -55,11 +55,11 @@ export abstract class OutlivingServer {
   }
 
   /** The implementation starts, and may call before it can be asked. */
-  starts(): void {
+  startResponding(): void {
     this.state = 'answers';
   }
 
-  isBeingKilled(): void {
+  fallSilent(): void {
     this.state = 'is silent';
   }
 
@@ -67,7 +67,7 @@ export abstract class OutlivingServer {
    * Calls that wait for an answer never get it, and what the implementation has left behind gets none. Idle connections
    * stay: a client in this process would blame the next call for them.
    */
-  isDead(): void {
+  breakConnections(): void {
     this.state = 'breaks connections';
     for (const socket of this.waiting) socket.destroy();
     this.waiting.clear();
@@ -77,7 +77,7 @@ export abstract class OutlivingServer {
    * Once the calls that it had sent before it died have arrived, and were dropped. After its next start they would take
    * effect behind what that start does: a reservation behind its release.
    */
-  async drained(): Promise<void> {
+  async drainLateCalls(): Promise<void> {
     for (let turn = 0, quiet = 0; this.arrivals > 0 && quiet < QUIET_TURNS && turn < MAX_TURNS; turn++) {
       const { arrivals } = this;
       await nextTurn();

@@ -6,7 +6,7 @@
 import { preciseTime } from '../../../io/clock.ts';
 import { clearTimeout, setImmediate, setTimeout } from '../../../io/timers.ts';
 import { ERROR_CODES, type RpcError } from '../../../kit/contract/errors.ts';
-import type { LineTroubles, Wire, WireTrouble } from './wire.ts';
+import type { LineFaults, Wire, WireError, WireListener } from './wire.ts';
 
 export type Reply =
   | Arrived
@@ -28,12 +28,12 @@ export type Served =
   | { readonly kind: 'error'; readonly error: RpcError }
   | { readonly kind: 'silence' };
 
-export interface PeerEars {
+export interface PeerListener {
   /** A promise only if the answer takes time: most calls are served at once. */
   serve(method: string, params: unknown): Served | Promise<Served>;
-  notified(method: string, params: unknown): void;
+  onNotification(method: string, params: unknown): void;
   /** What it said that has no place in the contract: an answer to nothing, a message of no kind. */
-  oddity(what: string): void;
+  onAnomaly(what: string): void;
 }
 
 /** More open calls than this are a flood, and so are more lines that are no message. */
@@ -54,7 +54,7 @@ interface OpenRequest {
 }
 
 export class Peer {
-  private readonly ears: PeerEars;
+  private readonly ears: PeerListener;
   private readonly wire: Wire;
   /** Requests that are not awaited any more stay in it, because a late answer is no oddity. */
   private readonly open = new Map<number, OpenRequest | 'given up'>();
@@ -71,14 +71,11 @@ export class Peer {
   /** Why it was closed; undefined while it is not. */
   private end: string | undefined;
 
-  constructor(
-    connect: (ears: { message(message: unknown): void; trouble(trouble: WireTrouble): void }) => Wire,
-    ears: PeerEars,
-  ) {
+  constructor(connect: (listener: WireListener) => Wire, ears: PeerListener) {
     this.ears = ears;
     this.wire = connect({
-      message: (message) => this.hear(message),
-      trouble: (trouble) => this.suffer(trouble),
+      onMessage: (message) => this.hear(message),
+      onError: (trouble) => this.suffer(trouble),
     });
   }
 
@@ -87,14 +84,14 @@ export class Peer {
   }
 
   /** Undefined if the wire does not consist of lines. */
-  get lines(): LineTroubles | undefined {
+  get lines(): LineFaults | undefined {
     const { lines } = this.wire;
     if (lines === undefined) return undefined;
     return {
       arriveInPieces: () => lines.arriveInPieces(),
-      sayNoMessage: (line) => {
+      sendInvalidLine: (line) => {
         this.unread++;
-        lines.sayNoMessage(line);
+        lines.sendInvalidLine(line);
       },
     };
   }
@@ -167,7 +164,7 @@ export class Peer {
     return this.end !== undefined;
   }
 
-  private suffer(trouble: WireTrouble): void {
+  private suffer(trouble: WireError): void {
     if (this.isClosed) return;
     if (trouble.kind === 'no answer') {
       const { id, isThere, why } = trouble;
@@ -179,7 +176,7 @@ export class Peer {
         this.close('it prints what is no message');
         return;
       }
-      this.ears.oddity(`line ${trouble.line} of its output is no message (${trouble.why}): ${trouble.quoted}`);
+      this.ears.onAnomaly(`line ${trouble.line} of its output is no message (${trouble.why}): ${trouble.quoted}`);
       return;
     }
     this.close(trouble.what);
@@ -188,12 +185,12 @@ export class Peer {
   private hear(message: unknown): void {
     if (this.isClosed) return;
     if (typeof message !== 'object' || message === null || Array.isArray(message)) {
-      this.ears.oddity('a message that is no JSON object (batches are not part of the contract)');
+      this.ears.onAnomaly('a message that is no JSON object (batches are not part of the contract)');
       return;
     }
     const { id, method, params, result, error } = message as Readonly<Record<string, unknown>>;
     if (typeof method === 'string') {
-      if (id === undefined) this.ears.notified(method, params);
+      if (id === undefined) this.ears.onNotification(method, params);
       else void this.answer(id, method, params);
       return;
     }
@@ -204,14 +201,14 @@ export class Peer {
         return;
       }
       const said = error === undefined ? '' : `: error ${errorIn(error).code} ${errorIn(error).message}`;
-      this.ears.oddity(`a message with neither a method nor the id of a request${said}`);
+      this.ears.onAnomaly(`a message with neither a method nor the id of a request${said}`);
       return;
     }
     const isOpen = this.resolve(
       id,
       error === undefined ? { kind: 'result', result } : { kind: 'error', error: errorIn(error) },
     );
-    if (!isOpen) this.ears.oddity(`an answer to request ${id}, which is not open`);
+    if (!isOpen) this.ears.onAnomaly(`an answer to request ${id}, which is not open`);
   }
 
   /** False if no such request was made, or if it was answered before. */

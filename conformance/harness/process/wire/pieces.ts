@@ -4,7 +4,7 @@
  */
 import { setTimeout } from '../../../io/timers.ts';
 
-const MOST_PIECES = 4;
+const MAX_PIECES = 4;
 /** Long enough for the other end to read each piece by itself. */
 const PAUSE_MS = 5;
 
@@ -28,6 +28,6 @@ export class Pieces {
 
 /** In front of bytes that continue a character. */
 export function cutInside(line: Buffer): readonly Buffer[] {
-  const cuts = [...line.keys()].filter((at) => ((line[at] ?? 0) & 0xc0) === 0x80).slice(0, MOST_PIECES - 1);
+  const cuts = [...line.keys()].filter((at) => ((line[at] ?? 0) & 0xc0) === 0x80).slice(0, MAX_PIECES - 1);
   return [0, ...cuts].map((from, index) => line.subarray(from, cuts[index] ?? line.length));
 }

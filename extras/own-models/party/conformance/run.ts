@@ -5,7 +5,7 @@ import { powerLossFor } from '../../../../conformance/harness/power/run.ts';
 import { sortedRemarks } from '../../../../conformance/harness/runner/target-facts.ts';
 import { pooled } from '../../../../conformance/harness/search/pooled.ts';
 import type { TrialSettings } from '../../../../conformance/harness/trial.ts';
-import { breathe } from '../../../../conformance/io/clock.ts';
+import { yieldToEventLoop } from '../../../../conformance/io/clock.ts';
 import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
 import { beginsWith, type Path } from '../paths.ts';
@@ -128,7 +128,7 @@ export class PartyRun {
     const eventsOfPassed: (number | undefined)[] = [];
     let isOver = false;
     const play = async ([index, path]: readonly [number, Path]): Promise<undefined> => {
-      await breathe();
+      await yieldToEventLoop();
       if (isOver) return;
       settings.progress?.(`${id}: test ${index + 1} of ${paths.length}`);
       const played = await this.player.play(tested.testOf(path));

@@ -40,7 +40,7 @@ export class Session {
       {
         serve: (method, params) => this.serve(method, Object(params)),
         answered: () => {},
-        oddity: (what) => this.listener?.warn(what),
+        onAnomaly: (what) => this.listener?.warn(what),
       },
     );
   }

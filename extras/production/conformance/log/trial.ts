@@ -196,7 +196,7 @@ export class LogTrial extends AdapterTrial<LogMethods> {
   private async restart(): Promise<void> {
     if (this.server === undefined) {
       this.incarnations.pullPlug();
-      await this.incarnations.dead();
+      await this.incarnations.waitUntilDead();
       await this.start();
     } else {
       this.isServerDown = true;

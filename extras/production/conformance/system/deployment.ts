@@ -120,7 +120,7 @@ export class Deployment {
 
   kill(member: Member): void {
     member.kill();
-    this.servers.get(member.name)?.isDead();
+    this.servers.get(member.name)?.breakConnections();
   }
 
   async restart(member: Member): Promise<void> {
@@ -221,7 +221,7 @@ export class Deployment {
     const { name, options, life } = member;
     const server = this.servers.get(name);
     member.state = 'starting';
-    server?.starts();
+    server?.startResponding();
     await member.start();
     const role = Object.hasOwn(this.file.sinks, name) ? 'sink' : name;
     const introduction =

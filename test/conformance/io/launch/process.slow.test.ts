@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { breathe, waitUntil, within } from '../../../../conformance/io/clock.ts';
+import { waitUntil, within, yieldToEventLoop } from '../../../../conformance/io/clock.ts';
 import { killStrays, Process, runScript } from '../../../../conformance/io/launch/process.ts';
 import { procFile, signal } from '../../../../conformance/io/launch/tree.ts';
 
@@ -84,7 +84,7 @@ test('an answer of several megabytes is kept whole', async () => {
 
 test('what has arrived while this process stood still is read before a wait is over', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'finality-wait-'));
-  await breathe();
+  await yieldToEventLoop();
   const { child } = new Process({ command: 'sleep 0.05; echo answer; touch written', kind: 'peer', cwd: folder });
   const heard = within(once(child.stdout ?? child, 'data'), 1);
   while (!existsSync(join(folder, 'written')));

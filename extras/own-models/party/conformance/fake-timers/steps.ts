@@ -1,5 +1,5 @@
 /** Runs one event of a party until its code has nothing left to do but wait, and collects what it has done as a reaction. */
-import { breathe, within } from '../../../../../conformance/io/clock.ts';
+import { within, yieldToEventLoop } from '../../../../../conformance/io/clock.ts';
 import { onClock, routeClocks } from '../../../../../conformance/io/clock-routing.ts';
 import { cloneInOurRealm } from '../../../../../conformance/io/realms.ts';
 import type { PartyEvent } from '../../../../../model/system/model.ts';
@@ -77,7 +77,7 @@ export class Steps {
   /** A turn of the event loop runs all callbacks of promises and of `process.nextTick`. */
   private async settle(): Promise<void> {
     for (let count = 0; count <= MAX_IMMEDIATES; count++) {
-      await breathe();
+      await yieldToEventLoop();
       if (!this.run(() => this.timers.runImmediate())) return;
     }
     throw new Error(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type CreateTarget, ObjectLife } from '../../../../../conformance/harness/process/targets/in-process.ts';
+import { type CreateTarget, ObjectIncarnation } from '../../../../../conformance/harness/process/targets/in-process.ts';
 import { Peer } from '../../../../../conformance/harness/process/wire/peer.ts';
 
 /** The reply of an object that answers only after so many calls of its own, which it makes without a pause. */
@@ -10,11 +10,11 @@ async function replyAfter(calls: number, responseTimeoutMs: number) {
       return { calls };
     },
   });
-  const life = new ObjectLife(create, 'memory', new Map());
+  const life = new ObjectIncarnation(create, 'memory', new Map());
   const peer = new Peer((ears) => life.connect(ears), {
     serve: () => ({ kind: 'result', result: {} }),
-    notified: () => {},
-    oddity: (what) => expect.fail(what),
+    onNotification: () => {},
+    onAnomaly: (what) => expect.fail(what),
   });
   const reply = await peer.request('clock.advance', {}, responseTimeoutMs);
   peer.close('the test is over');

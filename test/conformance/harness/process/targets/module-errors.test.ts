@@ -15,7 +15,7 @@ async function answerAfter(members: object) {
   const lives = new Incarnations(SAGA_CONTRACT, options, {
     serve: () => ({ kind: 'silence' }),
     answered() {},
-    oddity() {},
+    onAnomaly() {},
   });
   await lives.start(0);
   return lives.ask('saga.result', { saga: 'one' }).finally(() => lives.end());

@@ -2,7 +2,7 @@
 import { stat } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Peer } from '../../../../../conformance/harness/process/wire/peer.ts';
-import type { WireEars } from '../../../../../conformance/harness/process/wire/wire.ts';
+import type { WireListener } from '../../../../../conformance/harness/process/wire/wire.ts';
 import * as clock from '../../../../../conformance/io/clock.ts';
 import * as timers from '../../../../../conformance/io/timers.ts';
 
@@ -19,13 +19,13 @@ afterEach(() => void vi.restoreAllMocks().useRealTimers());
 function silentPeer() {
   const oddities: string[] = [];
   const ends: string[] = [];
-  let ears: WireEars | undefined;
+  let ears: WireListener | undefined;
   const peer = new Peer(
     (given) => {
       ears = given;
       return { send: () => {}, close: () => {} };
     },
-    { serve: () => ({ kind: 'silence' }), notified: () => {}, oddity: (what) => oddities.push(what) },
+    { serve: () => ({ kind: 'silence' }), onNotification: () => {}, onAnomaly: (what) => oddities.push(what) },
   );
   return {
     oddities,
@@ -33,7 +33,7 @@ function silentPeer() {
     peer,
     ask: (name: string, responseTimeoutMs: number) =>
       void peer.request(name, {}, responseTimeoutMs).then(({ kind }) => ends.push(`${name}: ${kind}`)),
-    answers: (id: number) => ears?.message({ jsonrpc: '2.0', id, result: {} }),
+    answers: (id: number) => ears?.onMessage({ jsonrpc: '2.0', id, result: {} }),
   };
 }
 
@@ -105,7 +105,7 @@ test('nothing is left to wait for once it is closed', async () => {
 
 test('an answer is noted in the moment in which its line arrives, before a call that arrives right after it', async () => {
   const order: string[] = [];
-  let ears: WireEars | undefined;
+  let ears: WireListener | undefined;
   const peer = new Peer(
     (given) => {
       ears = given;
@@ -116,15 +116,15 @@ test('an answer is noted in the moment in which its line arrives, before a call 
         order.push(method);
         return { kind: 'silence' };
       },
-      notified: () => {},
-      oddity: () => {},
+      onNotification: () => {},
+      onAnomaly: () => {},
     },
   );
   const asked = peer
     .request('sink.status', {}, 1000, () => order.push('status answered'))
     .then(() => order.push('awaited'));
-  ears?.message({ jsonrpc: '2.0', id: 1, result: {} });
-  ears?.message({ jsonrpc: '2.0', id: 7, method: 'log.read', params: {} });
+  ears?.onMessage({ jsonrpc: '2.0', id: 1, result: {} });
+  ears?.onMessage({ jsonrpc: '2.0', id: 7, method: 'log.read', params: {} });
   await asked;
   expect(order).toEqual(['status answered', 'log.read', 'awaited']);
   peer.close('the test is over');
