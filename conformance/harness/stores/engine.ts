@@ -15,7 +15,7 @@ export interface Account {
 export interface Link {
   rows(sql: string): Promise<readonly Readonly<Record<string, unknown>>[]>;
   close(): Promise<void>;
-  /** It no longer keeps this process alive. */
+  /** After this call, the connection no longer keeps this process alive. */
   unref(): void;
 }
 
@@ -24,11 +24,11 @@ export interface Statement {
   readonly text: string;
   readonly isInTransaction: boolean;
   /**
-   * Sends it, and resolves with the server's response. The program gets that response only if it `isHeard`.
-   * A wire that can do so awaits `beforeCommit` when the statement is carried out, and no other connection sees that yet.
+   * Sends it, and resolves with the server's response. The program gets that response only if it `isDelivered`.
+   * A wire that can do so awaits `beforeCommit` when the server has executed the statement, and before it commits.
    */
-  send(isHeard: boolean, beforeCommit?: () => Promise<void>): Promise<StatementResponse>;
-  /** In its place, responds with the error that the server gives at a failover. It takes no effect. */
+  send(isDelivered: boolean, beforeCommit?: () => Promise<void>): Promise<StatementResponse>;
+  /** In its place, responds with the error that the server gives at a failover. The statement takes no effect. */
   fail(): Promise<unknown> | undefined;
   /** In its place, fails the transaction as a conflict with another one does. `isCommit`: that also ends it. */
   readonly conflict?: ((isCommit: boolean) => Promise<unknown>) | undefined;
@@ -60,12 +60,14 @@ export interface Passage {
   enter(asked: string): string;
   /** Told once the login has succeeded, of the server's id of the connection. */
   loggedInAs?(id: number): void;
+  /** Gets each statement, and must send it or inject a fault. The connection's next statement waits until this resolves. */
   deal(statement: Statement): Promise<unknown>;
 }
 
 /** A connection whose statements nobody watches. */
 export type UnreadPassage = Pick<Passage, 'near' | 'far' | 'enter'>;
 
+/** What the harness gives a server that it starts itself. */
 export interface Premises {
   /** Empty, and writable by the server. */
   readonly folder: string;
@@ -81,8 +83,11 @@ export interface Engine {
   readonly port: number;
   /** Where packages put its programs if not on the PATH. */
   folders(): readonly string[];
-  /** With `isOpen`, the account needs no password. */
-  start(premises: Premises, isOpen?: boolean): Promise<{ readonly server: Process; readonly account: Account }>;
+  /** With `acceptsAnyLogin`, the account needs no password. */
+  start(
+    premises: Premises,
+    acceptsAnyLogin?: boolean,
+  ): Promise<{ readonly server: Process; readonly account: Account }>;
   /** Ends the server at once, but lets it give back what it has from the system. */
   readonly stopSignal: NodeJS.Signals;
   connect(account: Account, database: string | undefined): Promise<Link>;
@@ -115,11 +120,11 @@ export interface Engine {
   /** A checksum of the rows of each table, by its quoted name. */
   checksums(link: Link): Promise<ReadonlyMap<string, string>>;
   copyRows(link: Link, from: string, to: string): Promise<void>;
-  /** The settings with which a connection can write rows in any order, and does not wait long for a lock. */
+  /** The statements after which a connection can write rows in any order, and does not wait long for a lock. */
   readonly unguarded: readonly string[];
   /** The query for the `name` of each function that the program has made, and that may write; and `trigger on` each table that has one. */
   readonly routines: string;
-  /** Also while it has connections. */
+  /** Drops a database, also while it has connections. */
   drop(admin: Link, name: string): Promise<void>;
   /**
    * Only on a server of the harness. It saves databases that refer to each other by name, and returns what makes them again under

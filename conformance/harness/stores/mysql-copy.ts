@@ -1,4 +1,5 @@
 /** MySQL has no templates, so each object of a database is made again, under the settings with which it was made. */
+import { isObject } from '../../io/values.ts';
 import type { Link } from './engine.ts';
 
 export const UNCHECKED =
@@ -62,7 +63,7 @@ export async function copyDatabase(link: Link, template: string, copy: string): 
       failures = 0;
     } catch (error) {
       if (next.kind !== 'VIEW' || ++failures > left.length)
-        throw new Error(`${next.name} cannot be copied: ${Object(error).message}`);
+        throw new Error(`${next.name} cannot be copied: ${isObject(error) ? error.message : error}`);
       left.push(next);
     }
   }

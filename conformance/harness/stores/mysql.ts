@@ -1,12 +1,15 @@
 /** MariaDB, and the protocol of MySQL. */
 import { writeFileSync } from 'node:fs';
+import { Socket } from 'node:net';
 import { join } from 'node:path';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { optionalLibrary } from '../../io/libraries/optional.ts';
+import { isObject } from '../../io/values.ts';
 import { branchIdOf } from './branches.ts';
 import type { Engine, Link } from './engine.ts';
 import { copyDatabase, copyRows, quoted, UNCHECKED } from './mysql-copy.ts';
-import { askForTls, passMysql } from './mysql-wire.ts';
+import { askForTls } from './mysql-login.ts';
+import { passMysql } from './mysql-wire.ts';
 import { START_MS } from './premises.ts';
 
 /** Nothing of it needs to survive a crash of the server. */
@@ -55,14 +58,21 @@ const driver = () =>
     Promise.reject(new CouldNotRun('adapter', error.message)),
   );
 
+/** The driver has no `unref`, and its types do not show the socket. */
+function unrefSocketOf(client: unknown): void {
+  const socket = isObject(client) && isObject(client.connection) ? client.connection.stream : undefined;
+  if (!(socket instanceof Socket)) throw new TypeError('this version of mysql2 does not show its socket');
+  socket.unref();
+}
+
 export const MYSQL: Engine = {
   scheme: 'mysql',
   port: 3306,
   folders: () => ['/usr/sbin', '/usr/libexec'],
-  async start({ folder, password: secret, start, run }, isOpen) {
+  async start({ folder, password: secret, start, run }, acceptsAnyLogin) {
     /** Without the driver, the server would only seem never to get ready. */
     await driver();
-    const password = isOpen ? '' : secret;
+    const password = acceptsAnyLogin ? '' : secret;
     const [path, first] = [join(folder, 'socket'), join(folder, 'first.sql')];
     const common = ['--no-defaults', `--datadir=${join(folder, 'data')}`, ...SETTINGS];
     writeFileSync(first, `alter user root@localhost identified by '${password}';\n`);
@@ -77,7 +87,9 @@ export const MYSQL: Engine = {
   async connect({ address, user, password, tls }, database) {
     const { createConnection } = await driver();
     const where = 'path' in address ? { socketPath: address.path } : address;
-    const ssl = tls && { ssl: { ...Object(tls), verifyIdentity: tls.checkServerIdentity === undefined } };
+    /** The driver hands these on to `tls.connect`, and its own type for them is narrower. */
+    const tlsOptions: object | undefined = tls;
+    const ssl = tls && { ssl: { ...tlsOptions, verifyIdentity: tls.checkServerIdentity === undefined } };
     const login = { user, password, ...(database && { database }) };
     const connection = await createConnection({
       ...where,
@@ -93,7 +105,7 @@ export const MYSQL: Engine = {
         return Array.isArray(rows) ? (rows as Record<string, unknown>[]) : [];
       },
       close: async () => connection.destroy(),
-      unref: () => Object(connection).connection.stream.unref(),
+      unref: () => unrefSocketOf(connection),
     };
   },
   socketAt: (path) => path,

@@ -1,298 +1,363 @@
 /**
- * Passes a connection to PostgreSQL through. A statement is a Query or an Execute. The next one is sent only when the server
- * has answered, also in a pipeline, so each answer belongs to one statement, and the state of the transaction is known.
+ * The proxy of one PostgreSQL connection. It cuts the program's messages into batches with at most one statement (a Query or
+ * an Execute), and sends a statement only when the previous one has its response. So each response belongs to one statement,
+ * and the state of the transaction is known. A pipeline of two statements becomes three batches:
+ *
+ *   the program sends   Parse Bind Execute         Parse Bind Execute         Sync
+ *   the server gets     Parse Bind Execute Flush | Parse Bind Execute Flush | Sync
+ *   `deal` gets         the first statement        the second statement       "commit of the pipeline"
  */
-
 import type { Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { StatementResponse } from '../events/events.ts';
-import type { Passage, UnreadPassage } from './engine.ts';
-import { nextBytes, onMessages, Relay } from './relay.ts';
+import type { Guard, Passage, Statement } from './engine.ts';
+import {
+  BODY_AT,
+  CLIENT,
+  errorCodeOf,
+  errorMessageOf,
+  execution,
+  FLUSH,
+  isBlankRow,
+  isIdle,
+  messageSizeOf,
+  parse,
+  query,
+  responseOfTag,
+  SERVER,
+  SHUTDOWN,
+  SYNC,
+  stringsIn,
+  typeOf,
+} from './postgres-messages.ts';
+import {
+  asksForEncryption,
+  CANCEL_REQUEST,
+  codeOf,
+  NO_ENCRYPTION,
+  rewriteStartup,
+  UNTYPED_HEADER_BYTES,
+  untypedSizeOf,
+  withoutChannelBinding,
+} from './postgres-startup.ts';
+import { onMessages, Relay } from './relay.ts';
 import { digestOf } from './transactions.ts';
 
-const ASKS_FOR_TLS = 80877103;
-const ASKS_FOR_ENCRYPTION = [ASKS_FOR_TLS, 80877104];
-const CANCEL = 80877102;
-/** The server refuses a longer first message. */
-const MAX_STARTUP_BYTES = 10_000;
-/** The answers that the program gets. A COPY cannot be carried out until it has been asked for its data, so that is never lost. */
-const HEARD = { all: /./, lost: /[12G]/, notifications: /A/, outcome: /[AEZ]/, beforeCommit: /[^Z]/ };
-/** The last message of an answer: to a Query or a Sync, and to an Execute that a Flush follows. */
-const [READY, EXECUTED] = ['Z', 'CEIs'];
-const RAISE =
+type TypeTest = (type: string) => boolean;
+const oneOf =
+  (...types: readonly string[]): TypeTest =>
+  (type) =>
+    types.includes(type);
+
+/** Which messages of a response the program gets. */
+const DELIVER = {
+  all: () => true,
+  /** For a lost response. A COPY takes no effect unless the program is asked for its data, so the messages up to there pass. */
+  untilCopyData: oneOf(SERVER.parseComplete, SERVER.bindComplete, SERVER.copyIn),
+  /** For a statement of the proxy's own, which the program must not notice. */
+  notifications: oneOf(SERVER.notification),
+  /** For a statement of the proxy's own whose outcome the program takes for that of its statement. */
+  outcome: oneOf(SERVER.notification, SERVER.error, SERVER.readyForQuery),
+  allButReady: (type) => type !== SERVER.readyForQuery,
+} satisfies Record<string, TypeTest>;
+
+const endsExecute = oneOf(SERVER.commandComplete, SERVER.error, SERVER.emptyQuery, SERVER.portalSuspended);
+const isCopyMessage = oneOf(CLIENT.copyData, CLIENT.copyDone, CLIENT.copyFail);
+const startsNextStatement = oneOf(CLIENT.parse, CLIENT.bind, CLIENT.execute, CLIENT.query, CLIENT.functionCall);
+
+const RAISE_CONFLICT =
   "DO $$ BEGIN RAISE serialization_failure USING MESSAGE = 'could not serialize access due to concurrent update'; END $$";
 
-const typeOf = (message: Buffer): string => String.fromCharCode(message[0] ?? 0);
-const textsIn = (message: Buffer): readonly string[] => message.toString('utf8', 5).split('\0', 8);
-const fieldIn = (error: Buffer, type: string): string =>
-  textsIn(error)
-    .find((field) => field.startsWith(type))
-    ?.slice(1) ?? '';
-const typedSize = (bytes: Buffer): number | undefined => (bytes.length < 5 ? undefined : bytes.readInt32BE(1) + 1);
+/** The server would ignore a CancelRequest that overtakes its statement. These are the keys of the connections with an unsent one. */
+const keysWithUnsentStatement = new Set<string>();
+const CANCEL_POLL_MS = 50;
 
-function framed(type: string, body: Buffer): Buffer {
-  const size = Buffer.alloc(4);
-  size.writeInt32BE(body.length + 4);
-  return Buffer.concat([Buffer.from(type), size, body]);
-}
-
-const [SYNC, FLUSH] = [framed('S', Buffer.alloc(0)), framed('H', Buffer.alloc(0))];
-/** A server that shuts down, as at a failover, sends this and closes the connection. */
-const SHUTDOWN = framed(
-  'E',
-  Buffer.from('SFATAL\0VFATAL\0C57P01\0Mterminating connection due to administrator command\0\0'),
-);
-const query = (sql: string): Buffer => framed('Q', Buffer.from(`${sql}\0`));
-/** Unlike a Query, it may stand in a pipeline. */
-const execution = (sql: string): Buffer =>
-  Buffer.concat([
-    framed('P', Buffer.from(`\0${sql}\0\0\0`)),
-    framed('B', Buffer.alloc(8)),
-    framed('E', Buffer.alloc(5)),
-  ]);
-
-export async function askForTls(_near: Socket, far: Socket): Promise<void> {
-  far.write(framed('', Buffer.from(ASKS_FOR_TLS.toString(16).padStart(8, '0'), 'hex')));
-  if (String(await nextBytes(far, 1)) !== 'S') throw new Error('the server has no TLS');
-}
-
-/** The program has no TLS, so it cannot bind its login to the channel. */
-const withoutBinding = (offer: Buffer): Buffer =>
-  framed('R', Buffer.from(offer.toString('latin1', 5).replace('SCRAM-SHA-256-PLUS\0', ''), 'latin1'));
-
-/** A Query or a Parse as it is, or with a statement that only fails. */
-function guarded(message: Buffer, guard: Passage['guard']): Buffer {
-  const type = typeOf(message);
-  if (guard === undefined || !'QP'.includes(type)) return message;
-  const [first = '', second = ''] = textsIn(message);
-  const refusal = guard.refusalOf(type === 'Q' ? first : second);
-  if (refusal === undefined) return message;
-  const sql = `DO $$ BEGIN RAISE '${refusal}'; END $$`;
-  return type === 'Q' ? query(sql) : framed('P', Buffer.from(`${first}\0${sql}\0\0\0`));
-}
-
-/** The program's first message, with the database that it gets in place of the one that it asks for. */
-function startupFor(startup: Buffer, { enter, guard, user }: Pick<Passage, 'enter' | 'guard' | 'user'>): Buffer {
-  const words = startup.toString('utf8', 8, startup.length - 2).split('\0');
-  const parameter = (name: string) => words.findLast((_, index) => index % 2 === 1 && words[index - 1] === name);
-  guard?.loggedIn(parameter('user') ?? '');
-  const database = enter(parameter('database') ?? parameter('user') ?? '');
-  const replaced = { database, ...(user && { user }) };
-  const others = words.filter((_, index) => !Object.hasOwn(replaced, words[index - (index % 2)] ?? ''));
-  const parameters = Buffer.from(`${[...others, ...Object.entries(replaced).flat()].join('\0')}\0\0`);
-  return framed('', Buffer.concat([startup.subarray(4, 8), parameters]));
-}
-
-/** A message before the login has no type. It begins with its length, and a code that says what it asks for. */
-async function nextUntypedMessage(near: Socket): Promise<{ readonly code: number; readonly message: Buffer }> {
-  const head = await nextBytes(near, 8);
-  const restSize = head.readInt32BE(0) - head.length;
-  if (restSize > MAX_STARTUP_BYTES) throw new Error('the program does not speak the protocol of PostgreSQL');
-  const message = restSize > 0 ? Buffer.concat([head, await nextBytes(near, restSize)]) : head;
-  return { code: head.readInt32BE(4), message };
-}
-
-/** Reads only the program's first message, which names the database. All further bytes pass as they come. */
-export async function passPostgresUnread(passage: UnreadPassage): Promise<void> {
-  const { near, far } = passage;
-  far.on('close', () => near.destroySoon());
-  let first = await nextUntypedMessage(near);
-  while (ASKS_FOR_ENCRYPTION.includes(first.code)) {
-    near.write('N');
-    first = await nextUntypedMessage(near);
-  }
-  far.write(first.code === CANCEL ? first.message : startupFor(first.message, passage));
-  near.on('close', () => far.end()).pipe(far);
-  far.pipe(near);
-}
-
-/** The keys of the connections whose statement has not been sent yet. The server gives each its own. */
-const holding = new Set<string>();
-const CANCEL_MS = 50;
-
-/** The server would drop a request to cancel that overtakes its statement. */
-async function cancelInOrder(far: Passage['far'], request: Buffer): Promise<void> {
-  const key = request.toString('hex', 8);
-  if (holding.has(key)) {
-    while (holding.has(key)) await pause(CANCEL_MS);
-    await pause(CANCEL_MS);
+async function cancelAfterStatement(far: Socket, request: Buffer): Promise<void> {
+  const key = request.toString('hex', UNTYPED_HEADER_BYTES);
+  if (keysWithUnsentStatement.has(key)) {
+    while (keysWithUnsentStatement.has(key)) await pause(CANCEL_POLL_MS);
+    await pause(CANCEL_POLL_MS);
   }
   far.write(request);
 }
 
-/** The answer that the server is giving. */
-interface Awaited {
-  readonly heard: RegExp;
-  readonly last: string;
-  response: StatementResponse;
-  /** Undefined until a row has come. */
+/** Returns the message itself, unless it is a Query or a Parse that the guard refuses: then one that only raises the refusal. */
+function guarded(message: Buffer, guard: Guard | undefined): Buffer {
+  const type = typeOf(message);
+  if (guard === undefined || (type !== CLIENT.query && type !== CLIENT.parse)) return message;
+  const [sqlOrName = '', sqlOfParse = ''] = stringsIn(message);
+  const refusal = guard.refusalOf(type === CLIENT.query ? sqlOrName : sqlOfParse);
+  if (refusal === undefined) return message;
+  const sql = `DO $$ BEGIN RAISE '${refusal}'; END $$`;
+  return type === CLIENT.query ? query(sql) : parse(sqlOrName, sql);
+}
+
+/** BEGIN opens an `explicit` transaction. Outside one, the statements of a pipeline are an `implicit` one, which a Sync commits. */
+type Transaction = 'none' | 'implicit' | 'explicit';
+
+/** After a Flush the server does not tell the state, so it is worked out from the statement and the tag of its response. */
+function transactionAfter(before: Transaction, text: string, tag: string): Transaction {
+  if (/^(BEGIN|START)/.test(tag)) return 'explicit';
+  const staysOpen = /\b(to|and chain)\b/i;
+  if (/^(COMMIT|ROLLBACK|PREPARE TRANSACTION)/.test(tag) && !staysOpen.test(text)) return 'none';
+  return before === 'none' ? 'implicit' : before;
+}
+
+/** Messages that go to the server together. */
+interface Batch {
+  readonly messages: readonly Buffer[];
+  /** The message after them: the constant `SYNC`, the constant `FLUSH`, a Query or a FunctionCall. */
+  readonly ending: Buffer;
+}
+
+const alone = (ending: Buffer): Batch => ({ messages: [], ending });
+const bytesOf = ({ messages, ending }: Batch): Buffer => Buffer.concat([...messages, ending]);
+
+/** The response that the server is sending. */
+interface PendingResponse {
+  readonly isDelivered: TypeTest;
+  /** False after a Flush, where the response ends with the result of the Execute. */
+  readonly endsWithReady: boolean;
+  summary: StatementResponse;
+  /** Whether the only row is blank. Undefined until a row has come. */
   isBlank?: boolean;
   firstRow?: string;
-  done(response: StatementResponse): void;
-}
-
-/** Whether a row has one column, which is null, empty, 0 or false, as text or in binary. */
-function isBlank(row: Buffer): boolean {
-  const value = row.subarray(11);
-  return (
-    row.readInt16BE(5) === 1 && (value.every((byte) => byte === 0) || /^[0f]$/.test(value.toString('latin1', 0, 2)))
-  );
-}
-
-const TAG_WITH_ROW_COUNT = /^(SELECT|UPDATE|DELETE|MERGE|INSERT 0) (\d+)$/;
-
-/** PostgreSQL completes each command with a tag, such as `UPDATE 2` or `COMMIT`. */
-function responseOfTag(tag: string): StatementResponse {
-  const [, command, count] = TAG_WITH_ROW_COUNT.exec(tag) ?? [];
-  if (count === undefined) return { kind: 'other', text: tag };
-  return { kind: command === 'SELECT' ? 'value' : 'other', text: tag, rowCount: Number(count) };
-}
-
-/** Outside a block that BEGIN has opened, the statements of a pipeline are an `implicit` transaction, which a Sync commits. */
-type Block = 'none' | 'implicit' | 'explicit';
-
-function blockAfter(block: Block, text: string, tag: string): Block {
-  if (/^(BEGIN|START)/.test(tag)) return 'explicit';
-  if (/^(COMMIT|ROLLBACK|PREPARE TRANSACTION)/.test(tag) && !/\b(to|and chain)\b/i.test(text)) return 'none';
-  return block === 'none' ? 'implicit' : block;
+  resolve(summary: StatementResponse): void;
 }
 
 export function passPostgres(passage: Passage): void {
-  const { near, far, guard, deal } = passage;
-  const prepared = new Map<string, string>();
-  const portals = new Map<string, string>();
-  let [isStarted, isCopying, key] = [false, false, ''];
-  /** After an error the server passes over all up to a Sync, and answers nothing. */
-  let isSkipping = false;
-  let block: Block = 'none';
-  let batch: Buffer[] = [];
-  let executed: string | undefined;
-  let awaited: Awaited | undefined;
+  new PostgresProxy(passage).start();
+}
+
+class PostgresProxy {
+  private readonly passage: Passage;
+  private readonly relay: Relay;
+  /** The SQL of each prepared statement and of each portal (a statement with its parameters), by name. */
+  private readonly preparedTexts = new Map<string, string>();
+  private readonly portalTexts = new Map<string, string>();
+  private hasStartedUp = false;
+  /** The key by which a CancelRequest names this connection. */
+  private cancelKey = '';
+  private transaction: Transaction = 'none';
+  /** After an error the server skips all messages up to a Sync, and responds to none. */
+  private isSkipping = false;
+  /** The messages of the batch that has not ended yet, and the SQL of its statement once that has come. */
+  private collected: Buffer[] = [];
+  private collectedText: string | undefined;
+  private pending: PendingResponse | undefined;
+  /** True from the server's request for the data of a COPY until the end of the response. */
+  private isCopying = false;
+  /** True from the same request until the end of the data, or an error. */
+  private needsCopyData = false;
   /** The data of a COPY that the program has sent before the server asked for it. */
-  const early = new Set<Buffer>();
-  let needsData = false;
-  const relay = new Relay(near, far, () => needsData && early.size === 0);
-  const sendData = (message: Buffer) => {
-    early.delete(message);
-    needsData &&= typeOf(message) === 'd';
-    relay.toServer(message);
-  };
-  const exchange = (messages: readonly Buffer[], heard = HEARD.all) =>
-    new Promise<StatementResponse>((done) => {
-      holding.delete(key);
-      if (far.destroyed) return done({ kind: 'other', text: 'the connection had closed' });
-      awaited = {
-        heard,
-        last: messages.at(-1) === FLUSH ? EXECUTED : READY,
-        response: { kind: 'other', text: 'done' },
-        done,
-      };
-      relay.toServer(Buffer.concat(messages));
+  private readonly earlyCopyData = new Set<Buffer>();
+
+  constructor(passage: Passage) {
+    this.passage = passage;
+    this.relay = new Relay(passage.near, passage.far, () => this.needsCopyData && this.earlyCopyData.size === 0);
+  }
+
+  start(): void {
+    const { near, far, guard } = this.passage;
+    far.on('close', () => {
+      keysWithUnsentStatement.delete(this.cancelKey);
+      this.pending?.resolve({ kind: 'other', text: 'the connection closed' });
     });
-  far.on('close', () => {
-    holding.delete(key);
-    awaited?.done({ kind: 'other', text: 'the connection closed' });
-  });
+    onMessages(far, messageSizeOf, (message) => this.onServerMessage(message));
+    onMessages(
+      near,
+      (bytes) => (this.hasStartedUp ? messageSizeOf(bytes) : untypedSizeOf(bytes)),
+      (message) => (this.hasStartedUp ? this.onProgramMessage(guarded(message, guard)) : this.onStartup(message)),
+    );
+  }
 
-  onMessages(far, typedSize, (message) => {
+  private onServerMessage(message: Buffer): void {
     const type = typeOf(message);
-    if ('GE'.includes(type)) needsData = type === 'G';
-    if (type === 'G') for (const data of early) if (needsData) sendData(data);
-    if (type === 'E') guard?.failed(fieldIn(message, 'C'), fieldIn(message, 'M'));
-    if (awaited?.heard.test(type) !== false) relay.toProgram(type === 'R' ? withoutBinding(message) : message);
-    if (type === 'K') key = message.toString('hex', 5);
-    if (type === 'K') passage.loggedInAs?.(message.readInt32BE(5));
-    if (type === 'G') isCopying = true;
-    if (type === 'E') isSkipping = true;
-    if (type === 'Z') [block, isSkipping] = [message[5] === 0x49 ? 'none' : 'explicit', false];
-    if (awaited === undefined) return;
-    if (type === 'D') awaited.isBlank = awaited.isBlank === undefined && isBlank(message);
-    if (type === 'D') awaited.firstRow ??= digestOf(message);
-    if (type === 'C')
-      awaited.response = {
-        ...responseOfTag(textsIn(message)[0] ?? ''),
-        ...(awaited.isBlank && { isBlank: true }),
-        ...(awaited.firstRow && { firstRow: awaited.firstRow }),
-      };
-    if (type === 'E') awaited.response = { kind: 'error', text: `error ${fieldIn(message, 'C')}` };
-    if (!awaited.last.includes(type)) return;
-    awaited.done(awaited.response);
-    [awaited, isCopying] = [undefined, false];
-  });
-
-  const begin = (message: Buffer) => {
-    const code = message.length < 8 ? 0 : message.readInt32BE(4);
-    if (ASKS_FOR_ENCRYPTION.includes(code)) return void near.write('N');
-    isStarted = true;
-    if (code === CANCEL) relay.inTurn(0, () => cancelInOrder(far, message));
-    else far.write(startupFor(message, passage));
-  };
-  /** The commit comes with the Sync. A Query has none, so it is put into a block. */
-  const sendHeld = async (messages: readonly Buffer[], beforeCommit: () => Promise<void>) => {
-    const isQuery = messages.at(-1) !== SYNC;
-    if (isQuery) await exchange([query('BEGIN')], HEARD.notifications);
-    const response = await exchange(isQuery ? messages : [...messages.slice(0, -1), FLUSH], HEARD.beforeCommit);
-    await beforeCommit();
-    await (isQuery ? exchange([query('COMMIT')], HEARD.outcome) : exchange([SYNC]));
-    return response;
-  };
-  /** `messages` end with a Query, a Sync or a Flush. */
-  const carryOut = async (messages: readonly Buffer[], text: string | undefined): Promise<unknown> => {
-    const isFlushed = messages.at(-1) === FLUSH;
-    if (messages.at(-1) === SYNC && block === 'implicit' && !isSkipping) {
-      if (text !== undefined)
-        return carryOut([...messages.slice(0, -1), FLUSH], text).then(() => carryOut([SYNC], undefined));
-      text = 'commit of the pipeline';
+    if (type === SERVER.copyIn) this.beginCopy();
+    if (type === SERVER.error) {
+      this.needsCopyData = false;
+      this.isSkipping = true;
+      this.passage.guard?.failed(errorCodeOf(message), errorMessageOf(message));
     }
-    if (text === undefined || isSkipping)
-      return isFlushed ? relay.toServer(Buffer.concat(messages)) : exchange(messages);
-    const statement = text;
-    if (!far.destroyed) holding.add(key);
-    return deal({
+    if (this.pending === undefined || this.pending.isDelivered(type))
+      this.relay.toProgram(type === SERVER.authentication ? withoutChannelBinding(message) : message);
+    if (type === SERVER.backendKeyData) {
+      this.cancelKey = message.toString('hex', BODY_AT);
+      this.passage.loggedInAs?.(message.readInt32BE(BODY_AT));
+    }
+    if (type === SERVER.readyForQuery) {
+      this.transaction = isIdle(message) ? 'none' : 'explicit';
+      this.isSkipping = false;
+    }
+    if (this.pending !== undefined) this.addToResponse(this.pending, type, message);
+  }
+
+  private addToResponse(pending: PendingResponse, type: string, message: Buffer): void {
+    if (type === SERVER.dataRow) {
+      pending.isBlank = pending.isBlank === undefined && isBlankRow(message);
+      pending.firstRow ??= digestOf(message);
+    }
+    if (type === SERVER.commandComplete)
+      pending.summary = {
+        ...responseOfTag(stringsIn(message)[0] ?? ''),
+        ...(pending.isBlank && { isBlank: true }),
+        ...(pending.firstRow && { firstRow: pending.firstRow }),
+      };
+    if (type === SERVER.error) pending.summary = { kind: 'error', text: `error ${errorCodeOf(message)}` };
+    const isLast = pending.endsWithReady ? type === SERVER.readyForQuery : endsExecute(type);
+    if (!isLast) return;
+    pending.resolve(pending.summary);
+    this.pending = undefined;
+    this.isCopying = false;
+  }
+
+  /** Early data behind the end of this COPY belongs to a later one, and stays. */
+  private beginCopy(): void {
+    this.isCopying = true;
+    this.needsCopyData = true;
+    for (const message of this.earlyCopyData) if (this.needsCopyData) this.sendCopyMessage(message);
+  }
+
+  private sendCopyMessage(message: Buffer): void {
+    this.earlyCopyData.delete(message);
+    this.needsCopyData &&= typeOf(message) === CLIENT.copyData;
+    this.relay.toServer(message);
+  }
+
+  private onStartup(message: Buffer): void {
+    const { near, far } = this.passage;
+    const code = codeOf(message);
+    if (asksForEncryption(code)) {
+      near.write(NO_ENCRYPTION);
+      return;
+    }
+    this.hasStartedUp = true;
+    if (code === CANCEL_REQUEST) this.relay.inTurn(0, () => cancelAfterStatement(far, message));
+    else far.write(rewriteStartup(message, this.passage));
+  }
+
+  /** The messages of a running COPY pass the queue of batches, since the batch of the COPY waits for them. */
+  private onProgramMessage(message: Buffer): void {
+    const { relay, earlyCopyData } = this;
+    const type = typeOf(message);
+    /** The server ignores a Sync during a COPY, so the program sends another one after the data. */
+    const isSyncOfCopy = type === CLIENT.sync && this.isCopying && this.pending?.endsWithReady === true;
+    if (isSyncOfCopy) relay.toServer(message);
+    else if (!isCopyMessage(type)) this.collect(type, message);
+    else if (this.needsCopyData) this.sendCopyMessage(message);
+    else {
+      earlyCopyData.add(message);
+      relay.inTurn(0, () => earlyCopyData.has(message) && this.sendCopyMessage(message));
+    }
+  }
+
+  private collect(type: string, message: Buffer): void {
+    if (this.collectedText !== undefined && startsNextStatement(type)) this.endBatch(FLUSH);
+    this.noteText(type, message);
+    switch (type) {
+      case CLIENT.parse:
+      case CLIENT.bind:
+      case CLIENT.describe:
+      case CLIENT.execute:
+      case CLIENT.close:
+        this.collected.push(message);
+        break;
+      case CLIENT.sync:
+        this.endBatch(SYNC);
+        break;
+      case CLIENT.flush:
+        this.endBatch(FLUSH);
+        break;
+      case CLIENT.query:
+      case CLIENT.functionCall:
+        this.endBatch(message);
+        break;
+      default:
+        this.relay.inTurn(message.length, () => this.relay.toServer(message));
+    }
+  }
+
+  /** Follows the SQL from a Parse through a Bind to an Execute. Where a name is unknown, the name stands for the SQL. */
+  private noteText(type: string, message: Buffer): void {
+    if (type === CLIENT.parse) {
+      const [name = '', sql = ''] = stringsIn(message);
+      this.preparedTexts.set(name, sql);
+    } else if (type === CLIENT.bind) {
+      const [portal = '', name = ''] = stringsIn(message);
+      this.portalTexts.set(portal, this.preparedTexts.get(name) ?? name);
+    } else if (type === CLIENT.execute) {
+      const [portal = ''] = stringsIn(message);
+      this.collectedText = this.portalTexts.get(portal) ?? portal;
+    } else if (type === CLIENT.query) this.collectedText = stringsIn(message)[0] ?? '';
+  }
+
+  private endBatch(ending: Buffer): void {
+    const { collected: messages, collectedText: text } = this;
+    this.collected = [];
+    this.collectedText = undefined;
+    const size = messages.reduce((sum, { length }) => sum + length, ending.length);
+    this.relay.inTurn(size, () => this.dispatch({ messages, ending }, text));
+  }
+
+  /** `text` is the SQL of the batch's statement, if it has one. The next batch waits until this resolves. */
+  private async dispatch(batch: Batch, text: string | undefined): Promise<unknown> {
+    const commitsPipeline = batch.ending === SYNC && this.transaction === 'implicit' && !this.isSkipping;
+    /** The last statement of a pipeline and the commit are two fault points. */
+    if (commitsPipeline && text !== undefined)
+      return this.dispatch({ ...batch, ending: FLUSH }, text).then(() => this.dispatch(alone(SYNC), undefined));
+    /** By its first word, `kindOf` in statements.ts takes this text for a commit. */
+    const statementText = commitsPipeline ? 'commit of the pipeline' : text;
+    if (statementText === undefined || this.isSkipping)
+      return batch.ending === FLUSH ? this.relay.toServer(bytesOf(batch)) : this.exchange(batch);
+    if (!this.passage.far.destroyed) keysWithUnsentStatement.add(this.cancelKey);
+    const { deal } = this.passage;
+    return deal(this.statementOf(batch, statementText));
+  }
+
+  private statementOf(batch: Batch, text: string): Statement {
+    const isInPipeline = batch.ending === FLUSH;
+    return {
       text,
-      isInTransaction: isFlushed || block !== 'none',
-      async send(isHeard, beforeCommit) {
-        if (beforeCommit !== undefined) return sendHeld(messages, beforeCommit);
-        const response = await exchange(messages, isHeard ? HEARD.all : HEARD.lost);
-        if (isFlushed) block = blockAfter(block, statement, response.text);
+      isInTransaction: isInPipeline || this.transaction !== 'none',
+      send: async (isDelivered, beforeCommit) => {
+        if (beforeCommit !== undefined) return this.sendWithLateCommit(batch, beforeCommit);
+        const response = await this.exchange(batch, isDelivered ? DELIVER.all : DELIVER.untilCopyData);
+        if (isInPipeline) this.transaction = transactionAfter(this.transaction, text, response.text);
         return response;
       },
-      fail() {
-        relay.toProgram(SHUTDOWN);
-        far.destroy();
+      fail: () => {
+        this.relay.toProgram(SHUTDOWN);
+        this.passage.far.destroy();
       },
-      async conflict(isCommit) {
-        if (isCommit) await exchange([execution('ROLLBACK'), FLUSH], HEARD.notifications);
-        await exchange([execution(RAISE), isFlushed ? FLUSH : SYNC], HEARD.outcome);
+      conflict: async (isCommit) => {
+        if (isCommit) await this.exchange({ messages: [execution('ROLLBACK')], ending: FLUSH }, DELIVER.notifications);
+        const ending = isInPipeline ? FLUSH : SYNC;
+        await this.exchange({ messages: [execution(RAISE_CONFLICT)], ending }, DELIVER.outcome);
       },
-    });
-  };
-  const endBatch = (last: Buffer) => {
-    const [messages, text] = [[...batch, last], executed];
-    [batch, executed] = [[], undefined];
-    const bytes = messages.reduce((sum, { length }) => sum + length, 0);
-    relay.inTurn(bytes, () => carryOut(messages, text));
-  };
+    };
+  }
 
-  const sizeOf = (bytes: Buffer) =>
-    isStarted ? typedSize(bytes) : bytes.length < 4 ? undefined : bytes.readInt32BE(0);
-  onMessages(near, sizeOf, (sent) => {
-    if (!isStarted) return begin(sent);
-    const [type, message] = [typeOf(sent), guarded(sent, guard)];
-    /** The data of a COPY belongs to the statement that is open. */
-    if (type === 'S' && isCopying && awaited?.last === READY) return relay.toServer(message);
-    if ('dcf'.includes(type)) {
-      if (needsData) return sendData(message);
-      early.add(message);
-      return relay.inTurn(0, () => early.has(message) && sendData(message));
-    }
-    if (executed !== undefined && 'PBEQF'.includes(type)) endBatch(FLUSH);
-    const [first = '', second = ''] = 'QPBE'.includes(type) ? textsIn(message) : [];
-    if (type === 'P') prepared.set(first, second);
-    if (type === 'B') portals.set(first, prepared.get(second) ?? second);
-    if (type === 'E' || type === 'Q') executed = type === 'Q' ? first : (portals.get(first) ?? first);
-    if ('PBDEC'.includes(type)) batch.push(message);
-    else if ('SHQF'.includes(type)) endBatch(type === 'S' ? SYNC : type === 'H' ? FLUSH : message);
-    else relay.inTurn(message.length, () => relay.toServer(message));
-  });
+  /**
+   * Only for a statement outside a transaction, whose batch ends with a Sync or is a Query. The Sync commits, so it is held
+   * back. A Query would commit by itself, so it is put between BEGIN and COMMIT.
+   */
+  private async sendWithLateCommit(batch: Batch, beforeCommit: () => Promise<void>): Promise<StatementResponse> {
+    const isQuery = batch.ending !== SYNC;
+    if (isQuery) await this.exchange(alone(query('BEGIN')), DELIVER.notifications);
+    const response = await this.exchange(isQuery ? batch : { ...batch, ending: FLUSH }, DELIVER.allButReady);
+    await beforeCommit();
+    await (isQuery ? this.exchange(alone(query('COMMIT')), DELIVER.outcome) : this.exchange(alone(SYNC)));
+    return response;
+  }
+
+  /** Sends a batch, and resolves at the end of its response. */
+  private exchange(batch: Batch, isDelivered: TypeTest = DELIVER.all): Promise<StatementResponse> {
+    return new Promise((resolve) => {
+      keysWithUnsentStatement.delete(this.cancelKey);
+      if (this.passage.far.destroyed) return resolve({ kind: 'other', text: 'the connection had closed' });
+      const endsWithReady = batch.ending !== FLUSH;
+      this.pending = { isDelivered, endsWithReady, summary: { kind: 'other', text: 'done' }, resolve };
+      this.relay.toServer(bytesOf(batch));
+    });
+  }
 }

@@ -5,7 +5,8 @@ import { dirname, extname, join } from 'node:path';
 import { attempt } from '../../io/launch/tree.ts';
 import { jsonIn } from '../../io/values.ts';
 import type { Engine, Link } from './engine.ts';
-import { askForTls, passPostgres, passPostgresUnread } from './postgres-wire.ts';
+import { askForTls, passPostgresUnread } from './postgres-startup.ts';
+import { passPostgres } from './postgres-wire.ts';
 import { START_MS } from './premises.ts';
 
 const DEBIAN = '/usr/lib/postgresql';
@@ -80,10 +81,14 @@ export const POSTGRES: Engine = {
     (attempt(() => readdirSync(DEBIAN)) ?? [])
       .sort((a, b) => Number(b) - Number(a))
       .map((version) => join(DEBIAN, version, 'bin')),
-  async start({ folder, password, start, run }, isOpen) {
+  async start({ folder, password, start, run }, acceptsAnyLogin) {
     const [data, secret] = [join(folder, 'data'), join(folder, 'password')];
     writeFileSync(secret, password);
-    const access = ['--username=postgres', `--auth=${isOpen ? 'trust' : 'scram-sha-256'}`, `--pwfile=${secret}`];
+    const access = [
+      '--username=postgres',
+      `--auth=${acceptsAnyLogin ? 'trust' : 'scram-sha-256'}`,
+      `--pwfile=${secret}`,
+    ];
     await run('initdb', ['-D', data, ...access, '--no-sync', '--encoding=UTF8', '--locale=C']);
     const server = start('postgres', ['-D', data, '-k', folder, ...SETTINGS.flatMap((each) => ['-c', each])]);
     return { server, account: { address: { path: POSTGRES.socketAt(folder, PORT) }, user: 'postgres', password } };

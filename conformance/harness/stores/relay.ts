@@ -4,39 +4,51 @@ import type { Socket } from 'node:net';
 import { connect as connectSecurely } from 'node:tls';
 import type { Account, Engine } from './engine.ts';
 
-/** So many bytes of the program may wait for their turn. */
+/** The program is no longer read once so many of its bytes wait in the queue. */
 const MAX_BACKLOG = 2 ** 20;
 
-/** Neither side is read faster than the other takes, and what the program sent before it left still arrives. */
+/**
+ * Gives a proxy order and backpressure. Neither side is read faster than the other one accepts bytes, and what the program has
+ * sent before it disconnected still reaches the server. To hold a response back, a caller may `cork()` the socket `near`.
+ */
 export class Relay {
   private readonly near: Socket;
   private readonly far: Socket;
-  private readonly isWatched: () => boolean;
+  private readonly isServerAwaitingProgram: () => boolean;
   private queue: Promise<unknown> = Promise.resolve();
+  /** The bytes of the program that wait in `queue`. */
   private backlog = 0;
-  private hasLeft = false;
+  private hasProgramLeft = false;
+  /** True while `toProgram` has corked `near`. */
   private isBatching = false;
 
-  /** `isWatched`: the server is in a wait that ends when the program leaves, so it must hear of that out of turn. */
-  constructor(near: Socket, far: Socket, isWatched = () => false) {
-    [this.near, this.far, this.isWatched] = [near, far, isWatched];
+  /**
+   * `isServerAwaitingProgram`: the server waits for more bytes, as during a COPY, and so holds up the queue. If the program
+   * disconnects then, the server's socket is ended at once, and not behind the queue.
+   */
+  constructor(near: Socket, far: Socket, isServerAwaitingProgram = () => false) {
+    [this.near, this.far, this.isServerAwaitingProgram] = [near, far, isServerAwaitingProgram];
     const leave = () => {
-      this.hasLeft = true;
+      this.hasProgramLeft = true;
       this.inTurn(0, () => far.end());
     };
-    near.on('end', leave).on('close', leave).on('drain', this.adjust);
-    far.on('close', () => near.destroySoon()).on('drain', this.adjust);
+    near.on('end', leave).on('close', leave).on('drain', this.regulateFlow);
+    far.on('close', () => near.destroySoon()).on('drain', this.regulateFlow);
     if (near.destroyed || near.readableEnded) leave();
-    this.adjust();
+    this.regulateFlow();
   }
 
+  /**
+   * Queues `work`, which handles `bytes` of the program. It runs when all earlier work has resolved, and is skipped if the server
+   * is gone by then. If it throws, the connection is destroyed, and the error is not reported.
+   */
   inTurn(bytes: number, work: () => unknown): void {
     this.backlog += bytes;
-    this.adjust();
+    this.regulateFlow();
     this.queue = this.queue
       .then(() => {
         this.backlog -= bytes;
-        this.adjust();
+        this.regulateFlow();
         return this.far.writable && work();
       })
       .catch(() => this.far.destroy());
@@ -44,7 +56,7 @@ export class Relay {
 
   toServer(bytes: Buffer): void {
     if (this.far.writable) this.far.write(bytes);
-    this.adjust();
+    this.regulateFlow();
   }
 
   /** What is written in one turn of the event loop leaves in one piece. */
@@ -59,18 +71,21 @@ export class Relay {
       });
     }
     if (near.writable) near.write(bytes);
-    this.adjust();
+    this.regulateFlow();
   }
 
-  private readonly adjust = (): void => {
+  /** Called after each change of state. It pauses or resumes both sockets, and passes on a disconnect that must not wait. */
+  private readonly regulateFlow = (): void => {
     const { near, far } = this;
-    /** A program may write a whole pipeline before it reads an answer. To stop both ways would stop it for good. */
-    const isAhead = far.writableNeedDrain || (this.backlog > MAX_BACKLOG && !near.writableNeedDrain);
-    near[isAhead ? 'pause' : 'resume']();
-    /** A reply that is held back while time passes must still be read to its end. */
-    const isHeld = near.writableCorked > Number(this.isBatching);
-    far[near.writableNeedDrain && !isHeld ? 'pause' : 'resume']();
-    if (this.hasLeft && far.writable && this.isWatched()) far.end();
+    const isServerSlow = far.writableNeedDrain;
+    const isProgramSlow = near.writableNeedDrain;
+    /** A program may write a whole pipeline before it reads a response. Pausing it while it does not read would be a deadlock. */
+    const isBacklogFull = this.backlog > MAX_BACKLOG && !isProgramSlow;
+    near[isServerSlow || isBacklogFull ? 'pause' : 'resume']();
+    /** A caller that has corked `near` waits for the end of the response, so the server must still be read. */
+    const isCorkedByCaller = near.writableCorked > (this.isBatching ? 1 : 0);
+    far[isProgramSlow && !isCorkedByCaller ? 'pause' : 'resume']();
+    if (this.hasProgramLeft && far.writable && this.isServerAwaitingProgram()) far.end();
   };
 }
 

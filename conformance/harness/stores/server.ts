@@ -1,9 +1,13 @@
-/** The database server of one search: its own, or one at a URL, where it touches only the databases that it has made. */
+/**
+ * One SQL server: either the harness starts it, or it is the user's, at a URL, and then `tenancy` is set. It is started or
+ * reached at its first use. The user's setup fills a template once, and each run of the program gets a copy of that template.
+ */
 import { randomBytes } from 'node:crypto';
 import { within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Process } from '../../io/launch/process.ts';
 import { realProcess } from '../../io/real-process.ts';
+import { isObject } from '../../io/values.ts';
 import type { DatabaseKind, WrittenDatabase } from '../effects-file/flow-schema.ts';
 import type { Account, Engine, Link, Premises } from './engine.ts';
 import { MYSQL } from './mysql.ts';
@@ -19,95 +23,102 @@ const STOP_MS = 2_000;
 /** Runs the setup on this database. */
 type Seed = (template: string) => Promise<void>;
 
-/** What a setup has left that has created further databases. All keep their names, since they may refer to each other. */
+/** The databases of a setup that has created further ones beside the template. All keep their names, since they may refer to each other. */
 interface Saved {
-  /** The first database comes first. */
+  /** The first is the one that the program gets by default. */
   readonly names: readonly string[];
   /** Makes them again, once they are dropped. */
   restore(): Promise<unknown>;
 }
 
-const failure = (what: string, error: unknown): CouldNotRun =>
-  error instanceof CouldNotRun
-    ? error
-    : new CouldNotRun('adapter', `${what}: ${Object(error).message || Object(error).code}`);
+interface Connection {
+  readonly account: Account;
+  readonly admin: Link;
+}
+
+/** Returns a handler of rejections, which says what has failed. An error of a connection may have a code and no message. */
+const failAs =
+  (what: string) =>
+  (error: unknown): never => {
+    if (error instanceof CouldNotRun) throw error;
+    throw new CouldNotRun('adapter', `${what}: ${isObject(error) ? error.message || error.code : error}`);
+  };
 
 export class DatabaseServer {
   readonly engine: Engine;
+  /** The database as the user's file describes it. */
   readonly written: WrittenDatabase;
   /** Undefined on a server of the harness, which has nothing to guard. */
   readonly tenancy: Tenancy | undefined;
   private readonly parent: string;
   private readonly prefix = prefixOf(randomBytes(6).toString('hex'));
+  /** The databases that `drop` may drop. */
   private readonly made = new Set<string>();
   private readonly processes: Process[] = [];
   private readonly clock: object | undefined;
-  private readonly isOpen: boolean;
+  private readonly acceptsAnyLogin: boolean;
   private copies = 0;
-  private opened: Promise<{ readonly account: Account; readonly admin: Link }> | undefined;
-  /** By `lacksRights` at the time when each was begun. */
-  private readonly templates = new Map<boolean, Promise<string>>();
+  private opened: Promise<Connection> | undefined;
+  /** The name of the template, by the login that has filled it. There is a second one only after `lacksRights` has turned true. */
+  private readonly templates = new Map<'first login' | 'login of the user', Promise<string>>();
   private saved: Saved | undefined;
   private premises: Premises | undefined;
   /** The databases that a server of the harness had before the setup. */
   private builtIn: readonly string[] = [];
-  private turn: Promise<unknown> = Promise.resolve();
+  /** Ends with the latest work on the admin connection. */
+  private adminQueue: Promise<unknown> = Promise.resolve();
 
   /** Set once a server that takes any login has started. */
   userForEveryLogin: string | undefined;
 
   /**
-   * `parent`: the folder of the search, whose janitor also ends the server. `isOpen`: only contained programs can reach it, so it
-   * may take whatever login they have in their code.
+   * `parent`: the folder in which a server of the harness gets its premises. `clock`: the environment variables that put it on the
+   * virtual clock. `acceptsAnyLogin`: only programs in a network of their own can reach it, so it may take whatever login they have
+   * in their code.
    */
-  constructor(written: WrittenDatabase, parent: string, clock?: object, isOpen = false) {
+  constructor(written: WrittenDatabase, parent: string, clock?: object, acceptsAnyLogin = false) {
     this.clock = clock;
-    this.isOpen = isOpen;
+    this.acceptsAnyLogin = acceptsAnyLogin;
     this.written = written;
     this.parent = parent;
     this.engine = ENGINES[written.kind];
     this.tenancy = written.server === undefined ? undefined : new Tenancy(this.engine, written.kind, this.prefix);
   }
 
-  /** Once this turns true, what was begun before has to be done again. */
+  /** Turns true when the restricted login proves too weak. The caller must then repeat its runs, and `copy` repeats the setup. */
   get lacksRights(): boolean {
     return this.tenancy?.lacksRights === true;
   }
 
-  /** What the program and the queries of the file log in with. */
+  /** What the program and the queries of the user's file log in with. */
   async login(): Promise<Account> {
     const account = await this.account();
     return this.tenancy?.loginFor(account) ?? account;
   }
 
+  /** What the harness administers the server with. */
   async account(): Promise<Account> {
-    this.opened ??= this.open().catch((error: unknown) =>
-      Promise.reject(failure('the database cannot be reached', error)),
-    );
-    return (await this.opened).account;
+    return (await this.connection()).account;
   }
 
   /**
-   * Makes the databases of one deployment, and returns their names, that of the first one first. The first call has the template
-   * filled by `seed`. A further database keeps its name, so a server that has one serves one deployment at a time.
+   * Makes the databases for one run of the program, and returns their names. The first call has `seed` fill the template.
+   * Usually the result is one new copy of the template. If the setup has created further databases, every call returns the same
+   * names, so the caller must drop them before the next call, and cannot have two runs at once.
    */
   async copy(seed: Seed): Promise<readonly string[]> {
-    const isFirstCall = this.templates.size === 0;
+    const runsSetup = this.templates.size === 0;
     const template = await this.template(seed);
-    if (this.saved !== undefined) {
-      const { names, restore } = this.saved;
-      for (const name of names) this.made.add(name);
-      await restore().catch((error: unknown) => Promise.reject(failure('no database could be made', error)));
-      return names;
-    }
-    /** A database that appears later is the program's doing. */
-    const further = isFirstCall ? await this.furtherDatabases() : [];
+    if (this.saved !== undefined) return this.restore(this.saved);
+    /** A database that appears later than the setup is the program's doing. */
+    const further = runsSetup ? await this.furtherDatabases() : [];
     if (further.length === 0) return [await this.copyOf(template)];
+    /** The first run uses the databases as the setup has left them. */
     this.saved = await this.save(template, further);
     return this.saved.names;
   }
 
-  /** The same for a user of the server that has only one database, and runs several deployments at once. */
+  /** Makes one copy of the template, and ignores further databases. So several runs may have their copies at once. */
   async copyOfFirst(seed: Seed): Promise<string> {
     return this.copyOf(await this.template(seed));
   }
@@ -138,17 +149,17 @@ export class DatabaseServer {
   async takeChanges(): Promise<readonly string[]> {
     const { opened, tenancy } = this;
     if (opened === undefined || tenancy === undefined) return [];
-    const changes = await this.inTurn((admin) => tenancy.takeChanges(admin)).catch(() => undefined);
+    const changes = await this.withAdmin((admin) => tenancy.takeChanges(admin)).catch(() => undefined);
     return changes === undefined ? [] : [changes];
   }
 
-  /** What cannot be dropped costs no verdict. */
+  /** A failure is ignored, since a database that is left over does not change a result. */
   async drop(name: string): Promise<void> {
-    if (this.made.delete(name)) await this.inTurn((admin) => this.engine.drop(admin, name)).catch(() => {});
+    if (this.made.delete(name)) await this.withAdmin((admin) => this.engine.drop(admin, name)).catch(() => {});
   }
 
   async close(): Promise<void> {
-    if (this.opened && this.tenancy) await this.inTurn(async (admin) => this.tenancy?.end(admin)).catch(() => {});
+    if (this.opened && this.tenancy) await this.withAdmin(async (admin) => this.tenancy?.end(admin)).catch(() => {});
     for (const each of this.processes.filter(({ exit }) => exit === undefined)) {
       each.signal(this.engine.stopSignal);
       await within(each.exited, STOP_MS);
@@ -157,29 +168,36 @@ export class DatabaseServer {
     await this.opened?.then(({ admin }) => admin.close()).catch(() => {});
   }
 
-  private inTurn<T>(work: (admin: Link) => Promise<T>): Promise<T> {
-    const done = this.turn.then(async () => work((await (this.opened ?? this.open())).admin));
-    this.turn = done.catch(() => {});
+  private connection(): Promise<Connection> {
+    this.opened ??= this.open().catch(failAs('the database cannot be reached'));
+    return this.opened;
+  }
+
+  /** Runs `work` on the admin connection, after all earlier work. */
+  private withAdmin<T>(work: (admin: Link) => Promise<T>): Promise<T> {
+    const done = this.adminQueue.then(async () => work((await this.connection()).admin));
+    this.adminQueue = done.catch(() => {});
     return done;
   }
 
   private async databases(): Promise<readonly string[]> {
-    return (await this.inTurn((admin) => admin.rows(this.engine.databases))).map(({ name }) => String(name));
+    return (await this.withAdmin((admin) => admin.rows(this.engine.databases))).map(({ name }) => String(name));
   }
 
   private async template(seed: Seed): Promise<string> {
     await this.account();
-    const { tenancy, templates, lacksRights } = this;
+    const { tenancy, templates } = this;
+    const login = this.lacksRights ? 'login of the user' : 'first login';
     const seeded = async () => {
       if (tenancy === undefined) this.builtIn = await this.databases();
       const name = await this.emptyDatabase();
-      await seed(name).catch((error: unknown) => Promise.reject(failure('the setup of the database was ended', error)));
+      await seed(name).catch(failAs('the setup of the database was ended'));
       /** As warnings of the runs, these also reach the report that is merged from shards. */
       for (const change of await this.takeChanges()) tenancy?.warnings.add(change);
       return name;
     };
-    const making = templates.get(lacksRights) ?? seeded();
-    templates.set(lacksRights, making);
+    const making = templates.get(login) ?? seeded();
+    templates.set(login, making);
     return making;
   }
 
@@ -201,6 +219,12 @@ export class DatabaseServer {
     return { names, restore: () => Promise.all([...templates].map(([name, template]) => this.copyOf(template, name))) };
   }
 
+  private async restore({ names, restore }: Saved): Promise<readonly string[]> {
+    for (const name of names) this.made.add(name);
+    await restore().catch(failAs('no database could be made'));
+    return names;
+  }
+
   private copyOf(template: string, name?: string): Promise<string> {
     return this.make(async (admin, copy) => this.engine.copy(admin, template, copy, await this.login()), name);
   }
@@ -210,30 +234,37 @@ export class DatabaseServer {
     name = `${this.prefix}_${++this.copies}`,
   ): Promise<string> {
     this.made.add(name);
-    await this.inTurn((admin) => create(admin, name)).catch((error: unknown) =>
-      Promise.reject(failure('no database could be made', error)),
-    );
+    await this.withAdmin((admin) => create(admin, name)).catch(failAs('no database could be made'));
     return name;
   }
 
-  private async open(): Promise<{ readonly account: Account; readonly admin: Link }> {
-    const { engine, written, tenancy } = this;
-    if (written.server !== undefined) {
-      const variable = written.server.slice('env:'.length);
-      const { accounts, database, unused } = serverAt(process.env[variable] ?? '', variable, engine);
-      if (unused.length > 0)
-        tenancy?.warnings.add(`these parameters of ${variable} had no effect: ${unused.join(', ')}`);
-      for (const account of accounts) {
-        const connecting = engine.connect(account, database);
-        const admin = await (account === accounts.at(-1) ? connecting : connecting.catch(() => undefined));
-        if (admin === undefined) continue;
-        await tenancy?.begin(admin, account).catch((error) => admin.close().then(() => Promise.reject(error)));
-        return { account, admin };
-      }
+  private open(): Promise<Connection> {
+    const { server } = this.written;
+    return server === undefined ? this.startOwnServer() : this.connectAsGuest(server.slice('env:'.length));
+  }
+
+  /** The URL in the environment variable may allow several accounts, such as one with TLS and one without. They are tried in order. */
+  private async connectAsGuest(variable: string): Promise<Connection> {
+    const { engine, tenancy } = this;
+    const { accounts, database, unused } = serverAt(process.env[variable] ?? '', variable, engine);
+    if (unused.length > 0) tenancy?.warnings.add(`these parameters of ${variable} had no effect: ${unused.join(', ')}`);
+    let lastError: unknown;
+    for (const account of accounts) {
+      const admin = await engine.connect(account, database).catch((error: unknown) => {
+        lastError = error;
+      });
+      if (admin === undefined) continue;
+      await tenancy?.begin(admin, account).catch((error) => admin.close().then(() => Promise.reject(error)));
+      return { account, admin };
     }
+    throw lastError;
+  }
+
+  private async startOwnServer(): Promise<Connection> {
+    const { engine } = this;
     this.premises = premisesIn(this.parent, engine.folders(), this.processes, this.clock);
-    const { server, account } = await engine.start(this.premises, this.isOpen);
-    if (this.isOpen) this.userForEveryLogin = account.user;
+    const { server, account } = await engine.start(this.premises, this.acceptsAnyLogin);
+    if (this.acceptsAnyLogin) this.userForEveryLogin = account.user;
     let admin: Link | undefined;
     await server.ready(async () => {
       admin = await engine.connect(account, undefined).catch(() => undefined);

@@ -1,10 +1,16 @@
-/** Statements as fault points: a name that is the same in every run, and the faults that can make a difference there. */
+/**
+ * What the text of an SQL statement shows: its shape, a name that is the same in every run, its kind, and its tables.
+ * All functions but `shapeOf` take a shape. They are heuristics, and in doubt they take a statement for a write.
+ */
 import { createHash } from 'node:crypto';
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';
 import type { StatementKind } from '../events/events.ts';
 
 const MAX_NAME = 72;
-/** A quoted name, a comment, or a value. The two dialects quote differently. */
+/**
+ * Matches a quoted name (group 1), a value (group 2), or a comment (no group). A value is a string, a number, or in PostgreSQL a
+ * parameter such as `$1`. Group 3 is the tag of a string such as `$tag$…$tag$`.
+ */
 export const TOKEN: Readonly<Record<DatabaseKind, RegExp>> = {
   postgres:
     /("[^"]*")|--.*|\/\*[\s\S]*?\*\/|(\bE'[^'\\]*(?:(?:''|\\[\s\S])[^'\\]*)*'|(?:'[^']*')+|\$\d+|\$(\w*)\$[\s\S]*?\$\3\$|\b\d+(?:\.\d+)?\b)/gi,
@@ -14,7 +20,10 @@ export const TOKEN: Readonly<Record<DatabaseKind, RegExp>> = {
 /** What drivers put before a statement: a time limit, or a cursor whose name is new each time. */
 const WRAPPER = /^ ?(set statement .*?|declare .*? cursor\b.*?) for /i;
 
-/** Without its comments and values, which may be secret and differ from run to run. */
+/**
+ * The statement without its comments and values, which may be secret and differ from run to run.
+ * `select * from t where id in (1, 'b'); -- note` has the shape `select * from t where id in (?)`.
+ */
 export const shapeOf = (text: string, dialect: DatabaseKind = 'postgres'): string =>
   text
     .replace(TOKEN[dialect], (_, name?: string, value?: string) => name ?? (value === undefined ? ' ' : '?'))
@@ -23,7 +32,7 @@ export const shapeOf = (text: string, dialect: DatabaseKind = 'postgres'): strin
     .replace(/\?(?: ?, ?\?)+/g, '?')
     .replace(/^ |[ ;]+$/g, '');
 
-/** The list of columns says little, so a long statement loses that first. */
+/** A short shape is its own name. A long one loses its list of columns, is cut off, and gets a digest: `select … from t wh… (3fa81c)`. */
 export function nameOf(shape: string): string {
   if (shape.length <= MAX_NAME) return shape;
   const digest = createHash('sha256').update(shape).digest('hex').slice(0, 6);
@@ -32,41 +41,52 @@ export function nameOf(shape: string): string {
 
 export type Kind = StatementKind;
 
+/** Statements that touch no row of the program: `begin`, `set names utf8`, `select 1`, `select version()`. */
 const UPKEEP =
   /^($|(begin(?! not atomic)|start transaction|xa (start|begin|end)|rollback|savepoint|release|set|show|reset|use|discard|deallocate|listen|unlisten|fetch|close)\b|select (\?|(pg_catalog\.)?version\(\)|@@)(?!.*\bfrom\b))/i;
-/** A driver looks up types and columns. */
-const CATALOG =
+/** A driver looks up types and columns: `select oid from pg_type`. That counts as upkeep too. */
+const READ_OF_CATALOG =
   /^(select|with)\b(?!.*\b(insert|update|delete)\b).*\b(from|join) [("`]*(pg_(catalog|type|class|attribute|index)|information_schema)\b/i;
-/** A select may call a function that writes, unless it begins with a table. */
-const READ = /^select (?!.*\binto [^@]).*? from [\w."`]+(?![\w."`]| ?\()/i;
-/** What makes a statement that begins with `with` more than a read. */
-const WRITING = /\b(into|(?<!(for|key) )update|delete)\b|\bfrom [\w."`]+ ?\(/i;
-const isRead = (part: string): boolean =>
-  /^xa recover\b/i.test(part) || READ.test(WRITING.test(part) ? part : part.replace(/^with .*?(?=\bselect )/i, ''));
+/** A select from a table. `select refund(?)`, `select * from refund(?)` and `select * into t from u` do not match, since they may write. */
+const SELECT_FROM_TABLE = /^select (?!.*\binto [^@]).*? from [\w."`]+(?![\w."`]| ?\()/i;
+/** Signs that a `with` clause writes: `into`, `update` (but not `for update`), `delete`, or a function in place of a table. */
+const MAY_WRITE = /\b(into|(?<!(for|key) )update|delete)\b|\bfrom [\w."`]+ ?\(/i;
+
+function isRead(part: string): boolean {
+  if (/^xa recover\b/i.test(part)) return true;
+  /** A `with` clause that cannot write is skipped up to its first select. Any other stays, and then the pattern does not match. */
+  const fromFirstSelect = MAY_WRITE.test(part) ? part : part.replace(/^with .*?(?=\bselect )/i, '');
+  return SELECT_FROM_TABLE.test(fromFirstSelect);
+}
+
 /** The functions of the server itself that change something. */
-const ACTING = /\b(pg_(try_)?advisory\w+|(get|release)_lock|nextval|setval|pg_notify) ?\(/i;
+const BUILT_IN_WITH_EFFECT = /\b(pg_(try_)?advisory\w+|(get|release)_lock|nextval|setval|pg_notify) ?\(/i;
 
 /** The names, in small letters, of the program's own functions that may write. A table with a trigger is there as `trigger on NAME`. */
 export type Routines = ReadonlySet<string>;
 
+/** One text may hold several statements. */
 const partsOf = (shape: string): readonly string[] => shape.split(/ ?; ?/);
 const callsRoutine = (shape: string, routines: Routines): boolean =>
   [...shape.matchAll(/\b(\w+)["`]? ?\(/g)].some(([, name = '']) => routines.has(name.toLowerCase()));
 
+/** The kind of a text is the first of these that one of its statements has: commit, write, read, upkeep. */
 export function kindOf(shape: string, routines: Routines = new Set()): Kind {
-  const isActing = ACTING.test(shape) || callsRoutine(shape, routines);
-  const parts = partsOf(shape).filter((part) => !UPKEEP.test(part) && !CATALOG.test(part));
+  const callsFunctionWithEffect = BUILT_IN_WITH_EFFECT.test(shape) || callsRoutine(shape, routines);
+  const parts = partsOf(shape).filter((part) => !UPKEEP.test(part) && !READ_OF_CATALOG.test(part));
   if (parts.some((part) => /^(commit|end)\b/i.test(part))) return 'commit';
-  return isActing || !parts.every(isRead) ? 'write' : parts.length === 0 ? 'upkeep' : 'read';
+  if (callsFunctionWithEffect || !parts.every(isRead)) return 'write';
+  return parts.length === 0 ? 'upkeep' : 'read';
 }
 
-/** Whether a write may check and act in one, as `insert … where not exists` does. A procedure may commit, so it is left out. */
+/** Several statements, a `merge`, a prepared text, a write with a select or a join in it, or `update … from …`. */
+const READS_AND_WRITES = /;|^(merge|execute)|^(?!select).*\b(select|join)\b|^update .* from /i;
+
+/** Whether a write may first read and then act on what it has read, as `insert … where not exists` does. A procedure may commit, so it is left out. */
 export const isCompound = (shape: string, routines: Routines): boolean =>
   kindOf(shape, routines) === 'write' &&
   partsOf(shape).every((part) => /^(insert|update|delete|merge|execute|with|select)\b/i.test(part)) &&
-  (/;|^(merge|execute)|^(?!select).*\b(select|join)\b|^update .* from /i.test(shape) ||
-    callsRoutine(shape, routines) ||
-    firesTrigger(shape, routines));
+  (READS_AND_WRITES.test(shape) || callsRoutine(shape, routines) || firesTrigger(shape, routines));
 
 const firesTrigger = (shape: string, routines: Routines): boolean =>
   tablesOf(shape, 'write').names.some((table) => routines.has(`trigger on ${table}`));
@@ -81,46 +101,29 @@ export interface Tables {
   readonly names: string[];
 }
 
-const NAME = /(?:only |ignore |low_priority )*((?:"[^"]*"|`[^`]*`|[^\s"`(),;])+)/.source;
-const NAMED = {
-  read: new RegExp(`(?:\\b(?:from|join) |, ?)\\(*(?!\\(|select )${NAME}`, 'gi'),
+/** The name of a table, as group 1, after any modifiers: `only public."Orders"`. */
+const TABLE = /(?:only |ignore |low_priority )*((?:"[^"]*"|`[^`]*`|[^\s"`(),;])+)/.source;
+/** A read has its tables after `from`, `join` or a comma. A write has them after `into`, `update`, `delete from` and the like. */
+const TABLES_OF = {
+  read: new RegExp(`(?:\\b(?:from|join) |, ?)\\(*(?!\\(|select )${TABLE}`, 'gi'),
   write: new RegExp(
-    `\\b(?:into|(?<!(?:do|for|key) )update|delete from|^(?:lock|truncate|copy)(?: tables?)?) ${NAME}`,
+    `\\b(?:into|(?<!(?:do|for|key) )update|delete from|^(?:lock|truncate|copy)(?: tables?)?) ${TABLE}`,
     'gi',
   ),
 };
-/** In MySQL an update or a delete may write to every table that it joins. */
+/** MySQL may write to every table that it joins. The groups are `a join b` in `update a join b set …` and `delete a from a join b`. */
 const JOINED = /(?:^|[;)] ?)(?:update (.*?) set |delete (?!from ).*? from (.*?)(?: where |$))/gi;
 const LOCKING = /\bfor (no key |key )?(update|share)\b|\block in share mode\b/i;
 
-/** A read that takes a lock counts as a write. A column may be taken for a table, which only keeps a fault. */
+/**
+ * A read that takes a lock counts as a write. `names` may have too many, as `b` for `select * from t order by a, b`. That is the safe
+ * side: a needless name only keeps the search from skipping a fault.
+ */
 export function tablesOf(shape: string, kind: 'read' | 'write'): Tables {
   const text = kind === 'read' ? shape.slice(shape.search(/ from /i)) : shape;
   const joined = [...shape.matchAll(JOINED)].map(([, updated, deleted]) => `from ${updated ?? deleted}`).join(' ');
-  const names = [...text.matchAll(NAMED[kind]), ...joined.matchAll(NAMED.read)].map(([, name = '']) =>
+  const names = [...text.matchAll(TABLES_OF[kind]), ...joined.matchAll(TABLES_OF.read)].map(([, name = '']) =>
     name.replace(/.*\.|["`]/g, '').toLowerCase(),
   );
   return { isRead: kind === 'read' && !LOCKING.test(shape), names: [...new Set(names)] };
-}
-
-export type StatementFault =
-  | 'kill-after'
-  | 'reply-lost'
-  | 'serialization-failure'
-  | 'kill-before'
-  | 'request-lost'
-  | 'error-before';
-
-/** What it has written outlasts a crash. */
-export const isDurable = (kind: Kind, isInTransaction: boolean): boolean =>
-  kind === 'commit' || (kind === 'write' && !isInTransaction);
-
-/** A kill after a read, or inside a transaction, leaves the database as a kill at the point before it does. */
-export function faultsAt(kind: Kind, isInTransaction: boolean, isPruned: boolean): readonly StatementFault[] {
-  const mayConflict = isInTransaction && (kind !== 'read' || !isPruned);
-  return [
-    ...(isDurable(kind, isInTransaction) || !isPruned ? (['kill-after', 'reply-lost'] as const) : []),
-    ...(mayConflict ? (['serialization-failure'] as const) : []),
-    ...(isDurable(kind, isInTransaction) ? (['request-lost', 'error-before'] as const) : []),
-  ];
 }

@@ -1,71 +1,97 @@
-/** What the text of a statement shows of a reach beyond the copy. This is the weaker guard: it cannot see a name that is computed. */
+/**
+ * Reads from the text of a statement whether it reaches beyond the copy. This file finds other databases, and
+ * `server-statements.ts` finds the rest. It is a weaker guard than a login without rights, since it cannot see a computed name.
+ */
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';
-import { type Surroundings, serverChangeIn } from './server-statements.ts';
+import type { Scope } from './login-changes.ts';
+import { serverChangeIn } from './server-statements.ts';
+import { contentsOfComment } from './sql-code.ts';
 import { TOKEN } from './statements.ts';
 
-/** Its strings may be statements. */
-const DYNAMIC = /\b(execute|prepare)\b|(^|;) ?(do|set ?@\w+|create (or replace )?(function|procedure))\b/;
-const IF = '(?: if(?: not)? exists)?';
-/** The first group is the name of a database. */
-const NAMES: Readonly<Record<DatabaseKind, RegExp>> = {
+/** A text whose strings may be statements: `execute '…'`, `do $$ … $$`, `set @sql = '…'`, `create function …`. */
+const RUNS_STRINGS = /\b(execute|prepare)\b|(^|;) ?(do|set ?@\w+|create (or replace )?(function|procedure))\b/;
+const IF_EXISTS = '(?: if(?: not)? exists)?';
+/**
+ * Statements about a database, with its name as the first group: `drop database if exists shop`, `grant connect on database shop`,
+ * `alter role ann in database shop`, and MySQL's `use shop`. MySQL's `alter database character set …` names none.
+ */
+const NAMED_DATABASE: Readonly<Record<DatabaseKind, RegExp>> = {
   postgres: new RegExp(
-    `\\b(?:create|alter|drop|(?:comment|security label(?: for \\S+)?|(?:grant|revoke) [a-z ,]{1,80}) on|alter (?:role|user) \\S+ in) database${IF} (?![=.])((?:[^\\s;,]+ ?, ?)*[^\\s;]*)`,
+    `\\b(?:create|alter|drop|(?:comment|security label(?: for \\S+)?|(?:grant|revoke) [a-z ,]{1,80}) on|alter (?:role|user) \\S+ in) database${IF_EXISTS} (?![=.])((?:[^\\s;,]+ ?, ?)*[^\\s;]*)`,
     'g',
   ),
   mysql: new RegExp(
-    `(?:\\b(?:create|replace|alter|drop) (?:database|schema)${IF}|(?:^|;) ?use) (?!(?:default|character|charset|collate|comment)[ =])([^\\s;]*)`,
+    `(?:\\b(?:create|replace|alter|drop) (?:database|schema)${IF_EXISTS}|(?:^|;) ?use) (?!(?:default|character|charset|collate|comment)[ =])([^\\s;]*)`,
     'g',
   ),
 };
 /** The server's own databases, which drivers and tools for migrations read. */
-export const CATALOG = /^(mysql|sys|(information|performance)_schema)$/;
-const TABLE_FOLLOWS = /\b(into|from|\w*join|(?<!key )update|insert|ignore|delayed|\w+_priority|using|for)[ (]*$/;
-const IN_LIST_OF_TABLES = /\b((?<!key )update|from|delete)\b((?!\b(set|where|select|by)\b).)*,[ (]*$/;
+export const SYSTEM_DATABASE = /^(mysql|sys|(information|performance)_schema)$/;
+/** Text after which a table stands: `insert into `, `left join (`. */
+const ENDS_BEFORE_TABLE = /\b(into|from|\w*join|(?<!key )update|insert|ignore|delayed|\w+_priority|using|for)[ (]*$/;
+/** Text that ends inside a list of tables: `select * from orders, `. */
+const ENDS_IN_LIST_OF_TABLES = /\b((?<!key )update|from|delete)\b((?!\b(set|where|select|by)\b).)*,[ (]*$/;
+/** These two patterns get only so many characters, which keeps a long statement cheap. */
+const MAX_LOOKBEHIND = 500;
 
-/** In small letters, without comments and quotes. */
-function wordsOf(text: string, kind: DatabaseKind, withStrings: boolean): string {
-  const words = text.replace(TOKEN[kind], (whole, name?: string, value?: string) => {
+/**
+ * The text in lower case, with single spaces, and without comments and quotes: ``USE `Shop` -- 'x'`` gives `use shop `.
+ * A value becomes `?`, unless `keepsValues`.
+ */
+function plainTextOf(text: string, kind: DatabaseKind, keepsValues: boolean): string {
+  const plain = text.replace(TOKEN[kind], (token, name?: string, value?: string) => {
     if (name !== undefined) return ` ${name.slice(1, -1)} `;
-    /** MySQL runs what a comment with a version holds, and may read double quotes as those of a name. */
-    if (/^\/\*M?!/.test(whole)) return ` ${wordsOf(whole.replace(/^\/\*M?!\d*|\*\/$/g, ''), kind, withStrings)} `;
+    /** MySQL runs the contents of a comment that begins with `/*!`. */
+    if (/^\/\*M?!/.test(token)) return ` ${plainTextOf(contentsOfComment(token), kind, keepsValues)} `;
     if (value === undefined) return ' ';
-    return withStrings || /^"[^\s.]*"$/.test(value) ? ` ${value.replace(/['"`]/g, ' ')} ` : '?';
+    /** In its mode ANSI_QUOTES, MySQL reads `"shop"` as a name. */
+    const mayBeName = /^"[^\s.]*"$/.test(value);
+    return keepsValues || mayBeName ? ` ${value.replace(/['"`]/g, ' ')} ` : '?';
   });
-  return words
+  return plain
     .toLowerCase()
     .replace(/\s+/g, ' ')
     .replace(/ ?\. ?/g, '.');
 }
 
-/** `shop.id` is a column if the statement has a table `shop`, and if no table can stand there. */
-function isQualifiedBy(database: string, statement: string): boolean {
+/**
+ * Whether a statement of MySQL names an object of the database, as `delete from shop.orders` does. In `select shop.id from shop`,
+ * `shop.id` is a column: the statement has a table `shop`, and no table can stand in that place.
+ */
+function namesObjectOf(database: string, statement: string): boolean {
   if (!statement.includes(`${database}.`)) return false;
-  if (CATALOG.test(database) && /^ ?(select|show)\b/.test(statement)) return false;
+  if (SYSTEM_DATABASE.test(database) && /^ ?(select|show)\b/.test(statement)) return false;
   const name = database.replace(/[^\w]/g, '\\$&');
-  const table = new RegExp(
+  const hasTableOfSameName = new RegExp(
     `^ ?(?=select|insert|update|delete|with).*\\b(from|join|update|into|as) (\\w+ )?${name}( |$)`,
-  );
-  const hasTable = table.test(statement);
-  return [...statement.matchAll(new RegExp(`(?<![\\w$.@])${name}\\.[\\w$]*(\\.| ?\\()?`, 'g'))].some((found) => {
-    const before = statement.slice(Math.max(0, found.index - 500), found.index);
-    return !hasTable || found[1] !== undefined || TABLE_FOLLOWS.test(before) || IN_LIST_OF_TABLES.test(before);
+  ).test(statement);
+  const qualifiedName = new RegExp(`(?<![\\w$.@])${name}\\.[\\w$]*(\\.| ?\\()?`, 'g');
+  return [...statement.matchAll(qualifiedName)].some(({ 1: dotOrBracket, index }) => {
+    /** Neither `shop.orders.id` nor `shop.refund(` can be a column of a table `shop`. */
+    if (!hasTableOfSameName || dotOrBracket !== undefined) return true;
+    const before = statement.slice(Math.max(0, index - MAX_LOOKBEHIND), index);
+    return ENDS_BEFORE_TABLE.test(before) || ENDS_IN_LIST_OF_TABLES.test(before);
   });
 }
 
-/** What the statement reaches, in a few words; undefined if it stays in `own`. `others`: the databases of the server. */
+/** The reach of the text, such as `the database shop`; undefined if it stays in `copy`. */
 export function trespassIn(
   text: string,
   kind: DatabaseKind,
-  own: string,
-  others: readonly string[],
-  logins: Surroundings['logins'] = [],
+  copy: string,
+  otherDatabases: readonly string[],
+  protectedLogins: Scope['protectedLogins'] = [],
 ): string | undefined {
-  const code = wordsOf(text, kind, false);
-  const words = DYNAMIC.test(code) ? wordsOf(text, kind, true) : code;
-  const isOwn = (name: string) => name === own || (/^(%[is]|\|\|)$/.test(name) && words.includes('current_database'));
+  const withoutValues = plainTextOf(text, kind, false);
+  const plain = RUNS_STRINGS.test(withoutValues) ? plainTextOf(text, kind, true) : withoutValues;
+  /** Migrations name their own database by `format('alter database %I …', current_database())`, or with `||`. */
+  const isComputedNameOfCopy = (name: string) => /^(%[is]|\|\|)$/.test(name) && plain.includes('current_database');
+  const named = [...plain.matchAll(NAMED_DATABASE[kind])].map(([, name = '']) => name);
+  /** A connection to PostgreSQL cannot name the tables of another database. */
+  const isReachedByObject = (database: string) =>
+    kind === 'mysql' && plain.split(';').some((statement) => namesObjectOf(database.toLowerCase(), statement));
   const other =
-    [...words.matchAll(NAMES[kind])].map(([, name = '']) => name).find((name) => !isOwn(name)) ??
-    others.find((name) => kind === 'mysql' && words.split(';').some((each) => isQualifiedBy(name.toLowerCase(), each)));
+    named.find((name) => name !== copy && !isComputedNameOfCopy(name)) ?? otherDatabases.find(isReachedByObject);
   if (other !== undefined) return `the database ${other.replace(/[^\w-]/g, '?')}`;
-  return serverChangeIn(text, { kind, own, logins });
+  return serverChangeIn(text, { kind, copy, protectedLogins });
 }

@@ -3,7 +3,6 @@ import type { Socket } from 'node:net';
 import { type InstalledService, routeOf } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent, StatementResponse } from '../../../conformance/harness/events/events.ts';
 import type { Statement } from '../../../conformance/harness/stores/engine.ts';
-import { faultsAt, isDurable, type StatementFault } from '../../../conformance/harness/stores/statements.ts';
 import { preciseTime } from '../../../conformance/io/clock.ts';
 import { WAITS } from '../clock/time.ts';
 import { isToRedis } from '../history/calls.ts';
@@ -15,6 +14,7 @@ import { countedEffectsOf, wordsOfQuery } from '../history/writers.ts';
 import type { Arrival, Message, Transport } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import type { Host, Named } from './host.ts';
+import { faultsAt, isDurable, type StatementFault } from './statement-faults.ts';
 
 export interface Passing {
   readonly host: Host;

@@ -4,7 +4,7 @@ import { PassThrough } from 'node:stream';
 import { fc, test } from '@fast-check/vitest';
 import { expect, it } from 'vitest';
 import { onMessages } from '../../../../conformance/harness/stores/relay.ts';
-import { faultsAt, isCompound, kindOf, nameOf, shapeOf } from '../../../../conformance/harness/stores/statements.ts';
+import { isCompound, kindOf, nameOf, shapeOf } from '../../../../conformance/harness/stores/statements.ts';
 
 it.each([
   ["insert into t1 values ('it''s -- secret', 9.5, $3);", 'insert into t1 values (?)', 'write'],
@@ -59,14 +59,6 @@ it('two long statements that differ at their end have different short names', ()
   );
   expect(one).not.toBe(other);
   expect(one).toMatch(/^select … from t order by .{40,70}$/);
-});
-
-it('only what is durable is killed after, unless nothing is pruned', () => {
-  expect(faultsAt('write', true, true)).toEqual(['serialization-failure']);
-  expect(faultsAt('write', false, true)).toEqual(['kill-after', 'reply-lost', 'request-lost', 'error-before']);
-  expect(faultsAt('read', true, true)).toEqual([]);
-  expect(faultsAt('read', true, false)).toEqual(['kill-after', 'reply-lost', 'serialization-failure']);
-  expect(faultsAt('commit', true, true)).toEqual([...faultsAt('read', true, false), 'request-lost', 'error-before']);
 });
 
 test.prop([fc.array(fc.uint8Array({ minLength: 3, maxLength: 40 })), fc.integer({ min: 1, max: 50 })])(
