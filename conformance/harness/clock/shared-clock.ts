@@ -1,11 +1,11 @@
-/** The harness's side of `library/clock.h`: the file through which the processes of one job share a clock. */
+/** The harness's side of `library/clock.h`: the file through which the processes of one program and its stores share a clock. */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, closeSync, fstatSync, ftruncateSync, mkdtempSync, openSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { provideLibrary } from './compiled.ts';
 import { Waker } from './waker.ts';
 
-/** Places in `struct shared`, in words of eight bytes. */
+/** The offsets of the fields of `struct shared`, in words of eight bytes. `TURN` says which of the two `OFFSETS` is in use. */
 const [TURN, OFFSETS, JUMP_COUNT, JUMPS] = [0, 1, 3, 4];
 const MAX_JUMPS = 2 ** 16;
 const DEADLINES = JUMPS + 2 * MAX_JUMPS;
@@ -68,13 +68,14 @@ export class SharedClock {
   advance(ms: number): void {
     if (this.isClosed) return;
     this.offset += Math.ceil(ms);
+    /** When the table of jumps is full, its last row is overwritten. */
     this.jumps = Math.min(this.jumps + 1, MAX_JUMPS - 1);
     this.write(JUMPS + 2 * (this.jumps - 1), this.stampOfFiles(), nanoseconds(this.offset));
     this.publish();
     for (const listener of this.jumpListeners) listener(ms);
   }
 
-  /** Only between two programs, so that each finds the rows of the database's setup equally young. */
+  /** Sets the clock back between two runs of the program, so that the rows of the database's setup have the same age in each. */
   reset(): void {
     [this.offset, this.jumps] = [0, 0];
     this.publish();
@@ -127,6 +128,7 @@ export class SharedClock {
     return touch();
   }
 
+  /** `TURN` is written last, so that no process reads an offset that is half written. */
   private publish(): void {
     this.changes++;
     this.turn = 1 - this.turn;
@@ -135,8 +137,8 @@ export class SharedClock {
     this.write(TURN, BigInt(this.turn));
   }
 
-  private write(place: number, ...words: readonly bigint[]): void {
+  private write(index: number, ...words: readonly bigint[]): void {
     if (this.isClosed) return;
-    writeSync(this.file, BigInt64Array.from(words), 0, 8 * words.length, 8 * place);
+    writeSync(this.file, BigInt64Array.from(words), 0, 8 * words.length, 8 * index);
   }
 }

@@ -37,7 +37,7 @@ export class Strays {
       const candidates = name ? searchPath.split(':').map((each) => resolve(folder, each, name)) : [];
       const program = candidates.find(existsSync);
       if (program !== undefined) this.examineProgram(program, keepsClock === '1');
-      return this.isForeign(Number(subject)) ? [] : Number(subject);
+      return this.isInOtherNamespace(Number(subject)) ? [] : Number(subject);
     });
   }
 
@@ -45,7 +45,7 @@ export class Strays {
    * A program in a PID namespace of its own reports ids that belong to other processes here, and the signal that wakes a thread
    * would end those. One of ours that is loading a program has no clock for a moment, and reports again when it has one.
    */
-  private isForeign(pid: number): boolean {
+  private isInOtherNamespace(pid: number): boolean {
     const maps = procFile(`${pid}/maps`);
     /** The maps of another user's process cannot be read. */
     return maps === '' ? startTickOf(pid) < startTickOf(process.pid) : !this.hasClockIn(maps);
@@ -56,7 +56,7 @@ export class Strays {
     return maps.includes(Buffer.from(this.clock.path).toString('latin1'));
   }
 
-  /** Takes its main thread. False if that has run meanwhile, since it may then be in the middle of loading a program. */
+  /** Returns false if the main thread has run meanwhile (each reading of `usage` is new), since it may then be loading a program. */
   examineProcess(main: Thread): boolean {
     const { pid, usage } = main;
     const [maps, program] = [procFile(`${pid}/maps`), programOf(pid)];

@@ -1,7 +1,7 @@
 /* One clock for unmodified programs, by LD_PRELOAD. It shows the machine's time plus an offset, which the harness writes into the
  * file $FINALITY_CLOCK. ../shared-clock.ts is the other side of that file. All times here are in nanoseconds.
  *
- * The library replaces these functions. Any other wait with a timeout sends the search to real time.
+ * The library replaces these functions. Any other wait with a timeout makes the harness give up the virtual clock.
  * - reading the time: `clock_gettime`, `gettimeofday`, `time`, `timespec_get`, `ftime`, `times`, `sysinfo`, `adjtimex`,
  *   `clock_adjtime`, `ntp_adjtime`, `ntp_gettimex`, and C++'s `system_clock::now`.
  * - the times of files, except that of the last read: `stat`, `lstat`, `fstat`, `fstatat`, `statx`, also in their
@@ -60,7 +60,7 @@ struct shared {
   int64_t turn, offsets[2], jump_count;
   /* For each jump: the machine's time, and the offset from then on. */
   struct { int64_t at, offset; } jumps[1 << 16];
-  /* By thread: when its wait ends, on the monotonic clock. 0 if it is in no timed wait. */
+  /* By thread id, which Linux keeps below 1 << 22: when its wait ends, on the monotonic clock. 0 if it is in no timed wait. */
   int64_t deadlines[1 << 22];
 };
 
@@ -74,9 +74,12 @@ static inline int is_moved(clockid_t c) { return c >= 0 && c != CLOCK_PROCESS_CP
 #pragma GCC visibility push(hidden)
 /* Null if the process has no clock. */
 extern volatile struct shared *shared;
+/* How far the virtual clock is ahead of the machine's. */
 int64_t offset(void);
+/* The real time on the clock `c`, and the virtual time. */
 int64_t machine_now(clockid_t c);
 int64_t now(clockid_t c);
+/* Writes the deadline of the calling thread into the shared file. */
 void publish(int64_t deadline);
 void shift_statx(struct statx *s);
 /* Appends a line to $FINALITY_CLOCK.starts. */

@@ -22,7 +22,7 @@ static int poll_during(struct wait w, struct pollfd *files, nfds_t count, const 
 
 int ppoll(struct pollfd *files, nfds_t count, const spec *limit, const sigset_t *mask) {
   REAL(ppoll);
-  return is_timed(limit) ? poll_during(wait_for(RELATIVE, limit), files, count, mask) : real(files, count, limit, mask);
+  return is_timed(limit) ? poll_during(new_wait(RELATIVE, limit), files, count, mask) : real(files, count, limit, mask);
 }
 
 int poll(struct pollfd *files, nfds_t count, int ms) {
@@ -44,7 +44,7 @@ static int whole_ms(const spec *t) {
 int epoll_pwait2(int file, struct epoll_event *events, int count, const spec *limit, const sigset_t *asked) {
   REAL(epoll_pwait);
   if (!is_timed(limit)) return real(file, events, count, limit ? whole_ms(limit) : -1, asked);
-  struct wait w = wait_for(RELATIVE, limit);
+  struct wait w = new_wait(RELATIVE, limit);
   sigset_t mask;
   SLEEP_THROUGH(w, RELATIVE, SIG_BLOCK, real(file, events, count, whole_ms(&timeout), mask_during(&w, asked, &mask)), result == 0);
   return result;
@@ -66,7 +66,7 @@ int pselect(int count, fd_set *in, fd_set *out, fd_set *odd, const spec *limit, 
   char saved[3][size + 1];
   for (int i = 0; i < 3; i++)
     if (sets[i]) memcpy(saved[i], sets[i], size);
-  struct wait w = wait_for(RELATIVE, limit);
+  struct wait w = new_wait(RELATIVE, limit);
   sigset_t mask;
   SLEEP_THROUGH(w, RELATIVE, SIG_BLOCK, ({
     for (int i = 0; i < 3; i++)
@@ -79,7 +79,7 @@ int pselect(int count, fd_set *in, fd_set *out, fd_set *odd, const spec *limit, 
 int select(int count, fd_set *in, fd_set *out, fd_set *odd, struct timeval *limit) {
   if (!limit) return pselect(count, in, out, odd, 0, 0);
   spec length = from_timeval(*limit);
-  struct wait w = wait_for(RELATIVE, &length);
+  struct wait w = new_wait(RELATIVE, &length);
   int result = pselect(count, in, out, odd, &length, 0);
   *limit = as_timeval(time_left(&w));
   return result;
@@ -89,7 +89,7 @@ int clock_nanosleep(clockid_t c, int flags, const spec *limit, spec *rest) {
   REAL(clock_nanosleep);
   if (!is_timed(limit) || !is_moved(c)) return real(c, flags, limit, rest);
   int is_absolute = flags & TIMER_ABSTIME, old_error = errno;
-  struct wait w = wait_for(is_absolute ? c : RELATIVE, limit);
+  struct wait w = new_wait(is_absolute ? c : RELATIVE, limit);
   int error = poll_during(w, 0, 0, 0) ? errno : 0;
   if (error && rest && !is_absolute) *rest = as_spec(time_left(&w));
   errno = old_error;
@@ -121,7 +121,7 @@ int thrd_sleep(const spec *length, spec *rest) {
 int sigtimedwait(const sigset_t *set, siginfo_t *info, const spec *limit) {
   REAL(sigtimedwait);
   if (!is_timed(limit)) return real(set, info, limit);
-  struct wait w = wait_for(RELATIVE, limit);
+  struct wait w = new_wait(RELATIVE, limit);
   sigset_t wanted = *set;
   SLEEP_THROUGH(w, RELATIVE, SIG_UNBLOCK, ({
     if (!(w.flags & WAKES_ITSELF)) sigdelset(&wanted, WAKE_SIGNAL);

@@ -25,12 +25,12 @@ extern THREAD_LOCAL spec timeout;
 extern THREAD_LOCAL volatile sig_atomic_t was_woken;
 
 /* `limit` is a time on the clock `base`, or a length. */
-struct wait wait_for(clockid_t base, const spec *limit);
+struct wait new_wait(clockid_t base, const spec *limit);
 int64_t time_left(const struct wait *w);
-/* Sets `timeout` for the next sleep. */
-void prepare_sleep(struct wait *w, clockid_t base);
 /* `how`: SIG_BLOCK for a function that takes a signal mask, and lets WAKE_SIGNAL in by that. SIG_UNBLOCK for any other. */
 void begin_wait(struct wait *w, int how);
+/* Publishes the deadline, and sets `timeout` for the next sleep: as a time on the machine's clock `base`, or as a length. */
+void prepare_sleep(struct wait *w, clockid_t base);
 void end_wait(struct wait *w);
 #pragma GCC visibility pop
 
@@ -39,7 +39,8 @@ static inline int is_timed(const spec *t) {
   return shared && t && t->tv_sec >= 0 && t->tv_nsec >= 0 && t->tv_nsec < SECOND && ns(t) > 0;
 }
 
-/* Repeats `call`, which sleeps for `timeout`, until it ends for a reason of its own or the time is over. Declares its `result`.
+/* Repeats `call`, which sleeps for `timeout`, until the wait `w` is over, or the call ends for another reason than its timeout or
+ * WAKE_SIGNAL. Declares `result`, the value of the last call, which the expression `has_timed_out` may use.
  * A call that succeeds leaves errno alone, and Python's epoll takes a stale EINTR there for a failure. */
 #define SLEEP_THROUGH(w, base, how, call, has_timed_out) \
   long result; \
