@@ -3,37 +3,44 @@
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import type { Loss } from '../../io/power/losses.ts';
-import type { Control, Cut, PowerLoss, PowerSupply } from './supply.ts';
+import type { Commitment, Control, Cut, PowerLoss, PowerSupply } from './supply.ts';
 
-/** Each suspect costs one more play of the case. */
+/** Each suspect costs one more run of the case. */
 const MAX_SUSPECTS = 4;
 /** Files that most programs write without needing them again. */
 const SCRATCH = /(-shm|\.(log|out|pid|lock|tmp|new))$/;
+
+/** The control of a replay in which each kill ends only the processes, and nothing is lost. */
+const NO_LOSS: Control = {};
 
 export interface Suspect {
   readonly loss: Loss;
   readonly cut: Cut;
 }
 
-/** One for each path, the likeliest first. A file's own bytes come before its name, since they must be synced first. */
+/** The target's last commitment before the cut, if the lost data was already unsynced then. */
+const commitmentAfter = ({ loss, cut: { lastCommitment } }: Suspect): Commitment | undefined =>
+  lastCommitment !== undefined && lastCommitment.at >= loss.since ? lastCommitment : undefined;
+
+/** Returns one suspect for each path, the likeliest first. */
 function suspectsIn(cuts: readonly Cut[], culprits: ReadonlySet<string>): readonly Suspect[] {
-  const isCommitted = ({ loss, cut }: Suspect): boolean => (cut.lastCommitment?.at ?? -1) >= loss.since;
-  const ranks = (each: Suspect): readonly boolean[] => [
-    !culprits.has(each.loss.path),
-    SCRATCH.test(each.loss.path),
-    !isCommitted(each),
-    each.loss.what !== 'bytes',
-  ];
-  const rankOf = (each: Suspect): number => ranks(each).reduce((rank, isLess) => 2 * rank + Number(isLess), 0);
-  const all = cuts.flatMap((cut) => cut.losses.map((loss) => ({ loss, cut }))).sort((a, b) => rankOf(a) - rankOf(b));
+  const isKnownCulprit = ({ loss }: Suspect) => culprits.has(loss.path);
+  const isNoScratchFile = ({ loss }: Suspect) => !SCRATCH.test(loss.path);
+  const wasReliedOn = (suspect: Suspect) => commitmentAfter(suspect) !== undefined;
+  /** A file's bytes must be synced before its name. */
+  const isLossOfBytes = ({ loss }: Suspect) => loss.what === 'bytes';
+  /** The first sign that only one of two suspects has decides between them. */
+  const signs = [isKnownCulprit, isNoScratchFile, wasReliedOn, isLossOfBytes];
+  const likelierFirst = (a: Suspect, b: Suspect): number =>
+    signs.map((hasSign) => Number(hasSign(b)) - Number(hasSign(a))).find((order) => order !== 0) ?? 0;
+  const all = cuts.flatMap((cut) => cut.losses.map((loss) => ({ loss, cut }))).sort(likelierFirst);
   return all.filter(({ loss }, index) => all.findIndex((each) => each.loss.path === loss.path) === index);
 }
 
 /** The reason of a failure that this loss has caused. */
 export function reasonOf({ loss, cut }: Suspect): Reason {
-  const { path: file, what, unsyncedBytes: bytes, lostBytes, isSqlite, since } = loss;
-  const commitment =
-    cut.lastCommitment !== undefined && cut.lastCommitment.at >= since ? cut.lastCommitment : undefined;
+  const { path: file, what, unsyncedBytes: bytes, lostBytes, isSqlite } = loss;
+  const commitment = commitmentAfter({ loss, cut });
   const when = commitment?.text ?? 'the power was cut';
   if (isSqlite) {
     const unsynced = what === 'bytes' ? `${bytes} bytes of ${file} were` : `the ${what} of ${file} was`;
@@ -44,16 +51,15 @@ export function reasonOf({ loss, cut }: Suspect): Reason {
   return reason('power/file-not-synced', { when, file, bytes });
 }
 
-/** The loss that a failure goes away with; the likeliest if none alone does it. Undefined if nothing was lost. */
+/** Finds the loss without which the case passes, or else takes the likeliest. Undefined if nothing was lost. */
 export async function culpritIn(
   cuts: readonly Cut[],
   { culprits }: Pick<PowerLoss, 'culprits'>,
   passesWith: (control: Control) => Promise<boolean>,
 ): Promise<Suspect | undefined> {
-  const suspects = suspectsIn(cuts, culprits);
-  const [likeliest] = suspects;
-  if (likeliest === undefined || suspects.length === 1 || culprits.has(likeliest.loss.path)) return likeliest;
-  for (const suspect of suspects.slice(0, MAX_SUSPECTS))
+  const [likeliest, ...others] = suspectsIn(cuts, culprits);
+  if (likeliest === undefined || others.length === 0 || culprits.has(likeliest.loss.path)) return likeliest;
+  for (const suspect of [likeliest, ...others].slice(0, MAX_SUSPECTS))
     if (await passesWith({ spared: suspect.loss.path })) {
       culprits.add(suspect.loss.path);
       return suspect;
@@ -61,7 +67,8 @@ export async function culpritIn(
   return likeliest;
 }
 
-const unjudged = (result: CaseResult, why: string): CaseResult => ({
+/** The case without a verdict on the target, because of a limit of the harness. */
+const withoutVerdict = (result: CaseResult, why: string): CaseResult => ({
   id: result.id,
   title: result.title,
   hint: result.hint,
@@ -75,7 +82,7 @@ const unjudged = (result: CaseResult, why: string): CaseResult => ({
 /** A case in which nothing could be rolled back has not passed. */
 export const unlessInDoubt = (result: CaseResult, { doubt, cuts }: PowerSupply): CaseResult =>
   doubt !== undefined && cuts.length > 0 && result.verdict.verdict === 'passed'
-    ? unjudged(result, `nothing was rolled back: ${doubt}`)
+    ? withoutVerdict(result, `nothing was rolled back: ${doubt}`)
     : result;
 
 /** Puts the reason first, for every rule that was broken. */
@@ -88,28 +95,39 @@ function withReason(failure: CaseResult, first: Reason): CaseResult {
   return { ...failure, reasons: [...reasons, ...(failure.reasons ?? [])] };
 }
 
+/** Runs the failed case again, with a control or without the supervisor. */
+type Replay = (control: Control | 'unsupervised') => Promise<CaseResult>;
+
+const hasPassed = ({ verdict }: CaseResult): boolean => verdict.verdict === 'passed';
+
+/** The supervisor refuses io_uring and Linux AIO. A target that has asked for them, and passes without the supervisor, is not to blame. */
+async function excuseIfNeedsAsyncIo(failure: CaseResult, supply: PowerSupply, replay: Replay): Promise<CaseResult> {
+  /** Without the supervisor no thread can be held at a sync, so the replay would not be the same case. */
+  const canReplayUnsupervised = supply.cuts.every(({ isAtSync }) => !isAtSync);
+  return supply.wasRefusedQueues && canReplayUnsupervised && hasPassed(await replay('unsupervised'))
+    ? withoutVerdict(failure, 'the target fails without io_uring or Linux AIO, which --power-loss must refuse')
+    : failure;
+}
+
 /**
- * A failure is laid to a power cut only if the same case passes with plain kills. `replay` plays it with a control, or
- * without the supervisor.
+ * Returns the failure with its cause. If a cut has lost something, the case is replayed without any loss:
+ *
+ * - It passes: the loss is the cause, and the first reason names the missing sync.
+ * - It fails too: the loss is not the cause, and the failure is treated like one without a loss.
+ * - It has no verdict: the first reason names the likeliest loss, and says that this is not confirmed.
  */
 export async function blamed(
   failure: CaseResult,
   supply: PowerSupply,
-  run: PowerLoss,
-  replay: (control: Control | 'unsupervised') => Promise<CaseResult>,
+  powerLoss: PowerLoss,
+  replay: Replay,
 ): Promise<CaseResult> {
-  const passesWith = async (control: Control | 'unsupervised') => (await replay(control)).verdict.verdict === 'passed';
-  const hasKillsOnly = supply.cuts.every(({ isAtSync }) => !isAtSync);
-  const unlessRefusalDidIt = async (): Promise<CaseResult> =>
-    supply.wasRefusedQueues && hasKillsOnly && (await passesWith('unsupervised'))
-      ? unjudged(failure, 'the target fails without io_uring or Linux AIO, which --power-loss must refuse')
-      : failure;
-  const [likeliest] = suspectsIn(supply.cuts, run.culprits);
-  if (likeliest === undefined) return unlessRefusalDidIt();
-  const { verdict: withPlainKills } = (await replay({})).verdict;
-  if (withPlainKills === 'failed') return unlessRefusalDidIt();
-  /** The case's own reasons assume that nothing was lost, so they would mislead. */
-  if (withPlainKills !== 'passed')
-    return withReason(failure, reason('power/unconfirmed', { file: likeliest.loss.path }));
-  return withReason(failure, reasonOf((await culpritIn(supply.cuts, run, passesWith)) ?? likeliest));
+  const [likeliest] = suspectsIn(supply.cuts, powerLoss.culprits);
+  if (likeliest === undefined) return excuseIfNeedsAsyncIo(failure, supply, replay);
+  const { verdict: withoutLoss } = (await replay(NO_LOSS)).verdict;
+  if (withoutLoss === 'failed') return excuseIfNeedsAsyncIo(failure, supply, replay);
+  /** The case's own reasons assume that nothing was lost, so alone they would mislead. */
+  if (withoutLoss !== 'passed') return withReason(failure, reason('power/unconfirmed', { file: likeliest.loss.path }));
+  const culprit = await culpritIn(supply.cuts, powerLoss, async (control) => hasPassed(await replay(control)));
+  return withReason(failure, reasonOf(culprit ?? likeliest));
 }

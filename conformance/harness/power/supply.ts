@@ -1,4 +1,13 @@
-/** The power of one trial: its data folders are supervised, and each kill of the target is a cut. */
+/**
+ * The power of one trial. The trial calls `supervise` for each data folder, `afterKill` or `afterCleanStop` whenever its target has
+ * ended, and `end` at last. Each `afterKill` is a cut. There are three ways to make the kill come at a sync:
+ *
+ * - By default, each sync is a fault point. If the injector chooses a fault there, `interruption` kills the target.
+ * - `holdAtSync` replaces that default: the caller names the sync, and kills the target.
+ * - `cutAfterResponse` goes before both: it holds each sync that follows a response, and the caller kills the target.
+ *
+ * `afterKill` returns to the default.
+ */
 import { Disk, type SyncPoint } from '../../io/power/disk.ts';
 import type { Loss } from '../../io/power/losses.ts';
 import { SYNC_FAULTS, type SyncFault } from '../search/faults.ts';
@@ -15,9 +24,9 @@ export interface PowerLoss {
   readonly culprits: Set<string>;
 }
 
-/** A failed case is played again with less loss, to find its cause. */
+/** A failed case is run again with less loss, to find its cause. */
 export interface Control {
-  /** The only path that loses nothing. Absent: every cut is a plain kill. */
+  /** The only path that loses nothing. Absent: no path loses anything. */
   readonly spared?: string;
 }
 
@@ -43,17 +52,18 @@ export class PowerSupply {
   readonly cuts: Cut[] = [];
   /** How the trial kills its target in the middle of whatever it does; undefined while it cannot. */
   interruption: () => (() => void) | undefined = () => undefined;
-  private readonly run: PowerLoss;
+  private readonly powerLoss: PowerLoss;
   private readonly injector: Injector<string> | undefined;
   private readonly control: Control | undefined;
   private readonly disks = new Set<Disk>();
-  /** Chosen at a sync, for the kill that follows. */
-  private due: { readonly fault: SyncFault; readonly seed: string } | undefined;
+  /** Set while a thread is held at a sync for this fault. The next `afterKill` takes it. */
+  private pendingFault: { readonly fault: SyncFault; readonly seed: string } | undefined;
+  /** The target's latest commitment since the last cut. */
   private lastCommitment: Commitment | undefined;
 
-  /** Without an injector no sync is a fault point, and a kill loses all that was not synced. */
-  constructor(run: PowerLoss, injector?: Injector<string>, control?: Control) {
-    this.run = run;
+  /** Without an injector no sync is a fault point, and a kill loses all that was not synced. Only a replay has a `control`. */
+  constructor(powerLoss: PowerLoss, injector?: Injector<string>, control?: Control) {
+    this.powerLoss = powerLoss;
     this.injector = injector;
     this.control = control;
   }
@@ -73,30 +83,30 @@ export class PowerSupply {
 
   /** Takes a folder that the harness has just made, and returns it. */
   supervise(folder: string): string {
-    const disk = new Disk(folder, this.run.program);
-    disk.atSync = (point) => this.faultAt(point);
+    const disk = new Disk(folder, this.powerLoss.program);
+    disk.atSync = (point) => this.injectAt(point);
     this.disks.add(disk);
     return folder;
   }
 
   /** What the folder holds now was set up long before the trial, and is durable. It may be that of a server. */
   settle(folder: string): void {
-    this.diskAt(folder)?.syncAll();
+    this.adoptDisk(folder)?.syncAll();
   }
 
   committed(folder: string, text: string): void {
     this.lastCommitment = { text, at: Disk.at(folder)?.now ?? 0 };
   }
 
-  /** Holds the thread at the `nth` sync from now on, and then resolves. The caller kills the target. */
+  /** Holds the thread at the `nth` sync from now on, and then resolves. It never resolves if there is no such sync. */
   holdAtSync(folder: string, nth: number, fault: SyncFault, seed: string): Promise<void> {
-    const disk = this.diskAt(folder);
+    const disk = this.adoptDisk(folder);
     let count = 0;
     return new Promise((resolve) => {
       if (disk === undefined) return;
       disk.atSync = ({ isWrite }) => {
         if (++count !== nth) return undefined;
-        this.due = { fault, seed };
+        this.pendingFault = { fault, seed };
         resolve();
         return isWrite ? 'before' : fault.side;
       };
@@ -105,66 +115,72 @@ export class PowerSupply {
 
   /** The target will be killed once it has responded. A sync that follows its response is held, so that the cut comes first. */
   cutAfterResponse(folder: string, hasResponded: () => boolean): void {
-    const disk = this.diskAt(folder);
+    const disk = this.adoptDisk(folder);
     if (disk !== undefined) disk.isCutDue = hasResponded;
   }
 
   /** The target was killed. This ends what is left of it, and rolls its folder back. */
   async afterKill(folder: string): Promise<void> {
-    const disk = this.diskAt(folder);
+    const disk = this.adoptDisk(folder);
     if (disk === undefined || !disk.isOn) return;
-    const { due, lastCommitment, control } = this;
-    const chosen = due === undefined ? this.injector?.at('the kill', namesOf(KILL_FAULTS)) : undefined;
-    const isTorn = chosen === 'power-cut-tears' || due?.fault.isTorn === true;
-    const seed = due?.seed ?? this.seed;
-    this.due = undefined;
-    /** A sync that is still waiting for its answer must not get one. */
+    const { pendingFault, lastCommitment, control } = this;
+    const isAtSync = pendingFault !== undefined;
+    /** Any other kill is a fault point of its own, at which the injector may soften the cut. */
+    const killFault = isAtSync ? undefined : this.injector?.at('the kill', namesOf(KILL_FAULTS));
+    const isTorn = killFault === 'power-cut-tears' || pendingFault?.fault.isTorn === true;
+    const seed = pendingFault?.seed ?? this.seed;
+    this.pendingFault = undefined;
+    /** `kill` ends the supervisors' sockets at once. It must precede the reset, which would let a waiting sync go on. */
     const killed = disk.kill();
     disk.isCutDue = undefined;
-    disk.atSync = (point) => this.faultAt(point);
+    disk.atSync = (point) => this.injectAt(point);
     await killed;
-    if (chosen === 'power-stays-on' || (control !== undefined && control.spared === undefined)) return;
+    const isReplayWithoutLoss = control !== undefined && control.spared === undefined;
+    if (killFault === 'power-stays-on' || isReplayWithoutLoss) return;
     const losses = await disk.cut({ ...(isTorn && { seed }), ...control });
-    this.cuts.push({ losses, isTorn, isAtSync: due !== undefined, lastCommitment });
+    this.cuts.push({ losses, isTorn, isAtSync, lastCommitment });
     this.lastCommitment = undefined;
   }
 
   /** The target has stopped by itself, so nothing is lost. */
   async afterCleanStop(folder: string): Promise<void> {
-    await this.diskAt(folder)?.kill();
+    await this.adoptDisk(folder)?.kill();
     this.settle(folder);
   }
 
-  /** `kept`: the folder of a server that outlives the trial. */
+  /** Closes the disks, except `kept`, the folder of a server that outlives the trial. A replay adds nothing to the coverage. */
   async end(kept?: string): Promise<void> {
+    const isReplay = this.control !== undefined;
     for (const disk of this.disks) {
       disk.atSync = undefined;
       if (disk.folder !== kept) await disk.close();
-      /** A target that has not answered yet may have been ended in the middle of its start, between two syncs. */
+      /** Without a commitment since the last cut, the target may still have been starting, and about to sync the folder. */
       const impliedName = this.lastCommitment === undefined ? undefined : disk.use.impliedName;
-      if (this.control === undefined) this.run.coverage.noteDisk({ ...disk.use, impliedName });
+      if (!isReplay) this.powerLoss.coverage.noteDisk({ ...disk.use, impliedName });
     }
-    if (this.control === undefined) this.run.coverage.noteCuts(this.cuts);
+    if (!isReplay) this.powerLoss.coverage.noteCuts(this.cuts);
   }
 
-  private diskAt(folder: string): Disk | undefined {
+  /** Finds the disk of a folder, which another supply may have made, and includes it in this trial's `end`. */
+  private adoptDisk(folder: string): Disk | undefined {
     const disk = Disk.at(folder);
     if (disk !== undefined) this.disks.add(disk);
     return disk;
   }
 
-  /** It depends only on the last fault, so it stays the same when a schedule is replayed or shrunk. */
+  /** The seed of a torn cut. It depends only on the last fault, so it stays the same when a schedule is replayed or shrunk. */
   private get seed(): string {
     return this.injector?.injected.at(-1)?.at ?? '';
   }
 
-  private faultAt(point: SyncPoint): SyncFault['side'] | undefined {
-    const interrupt = this.injector && this.due === undefined ? this.interruption() : undefined;
+  /** Offers a sync to the injector. If that chooses a fault, this kills the target, and returns where the thread is to be held. */
+  private injectAt(point: SyncPoint): SyncFault['side'] | undefined {
+    const interrupt = this.injector && this.pendingFault === undefined ? this.interruption() : undefined;
     if (interrupt === undefined) return undefined;
     const name = this.injector?.at(...offerAt(point));
     if (name === undefined) return undefined;
-    this.due = { fault: SYNC_FAULTS[name], seed: this.seed };
+    this.pendingFault = { fault: SYNC_FAULTS[name], seed: this.seed };
     interrupt();
-    return this.due.fault.side;
+    return this.pendingFault.fault.side;
   }
 }

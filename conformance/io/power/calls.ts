@@ -38,6 +38,7 @@ export type Call = { readonly thread: number } & (
   | { readonly kind: 'name'; readonly entries: readonly Entry[] }
   /** `syncfs` syncs only the file system of one inode. */
   | { readonly kind: 'sync-all'; readonly inode: InodeId | undefined }
+  /** The process asked for io_uring or Linux AIO; does not let the supervisor look into it; or is of another architecture. */
   | { readonly kind: 'refused' | 'hidden' | 'foreign' }
   /** This is no call: the command begins with the boot id from before the cut. */
   | { readonly kind: 'same-boot' }
@@ -50,7 +51,7 @@ export interface Change {
   readonly supervisor: number;
   /** The change before it was a write to the same file too, and no sync came between the two. */
   readonly continuesWrite: boolean;
-  /** From the folder. */
+  /** Relative to the folder. */
   readonly path: string;
 }
 
@@ -65,6 +66,7 @@ export function readLines(socket: Socket, line: (text: string) => void): void {
 
 const fromHex = (hex = ''): string => Buffer.from(hex, 'hex').toString('latin1');
 
+/** A line is `KIND THREAD ARGUMENT…`, such as `resize 4711 3 2049:17 4096` (descriptor, inode, size). Names are in hexadecimal. */
 export function callIn(line: string): Call | Change {
   const [kind, number, ...words] = line.split(' ');
   const thread = Number(number);

@@ -1,4 +1,7 @@
-/** A data folder on a machine whose power can be cut. */
+/**
+ * A data folder on a machine whose power can be cut. The first process that starts turns the disk on, with a new `WatchedFolder`.
+ * `cut` turns it off until the next process starts, and `close` ends it.
+ */
 import { readdirSync, realpathSync, rmSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
@@ -11,13 +14,14 @@ import { bootIdFile } from './boot-id.ts';
 import { ANSWER, type Call, type Change, callIn, readLines } from './calls.ts';
 import { pathsIn } from './durable-names.ts';
 import { readable } from './inodes.ts';
-import { type Loss, type LossPlan, refuseOpenFiles, refuseOutsiders, remainsOf, shapeOf, Unseen } from './losses.ts';
+import { type Loss, type LossPlan, remainsOf, shapeOf } from './losses.ts';
+import { CannotRollBack, refuseOpenFiles, refuseOutsiders } from './outsiders.ts';
 import { rollBack } from './rollback.ts';
 import { WatchedFolder } from './watched-folder.ts';
 
 /** A sync in the folder, whose thread waits. */
 export interface SyncPoint {
-  /** From the data folder. Empty for that folder itself, and for a sync of all files. */
+  /** Relative to the data folder. Empty for that folder itself, and for a sync of all files. */
   readonly path: string;
   readonly isFolder: boolean;
   /** A synchronous write, as with O_DSYNC. It can be held only before it. */
@@ -74,7 +78,7 @@ export class Disk implements Supervision {
     doubt: undefined,
   };
   /**
-   * Asked at each sync. If it names a side, the thread is held there, just before or just after the sync, and `cut` or
+   * Asked at each sync. Unless it returns undefined, the thread is held just before or just after the sync, and `cut` or
    * `kill` must follow.
    */
   atSync: ((point: SyncPoint) => 'before' | 'after' | undefined) | undefined;
@@ -83,7 +87,7 @@ export class Disk implements Supervision {
    * by then, the sync is held, and `cut` or `kill` must follow.
    */
   isCutDue: (() => boolean) | undefined;
-  /** It decides on the changes of the processes that are started while it is set. */
+  /** A process that is started while this is set also reports each change of a file, and this decides whether its thread is held. */
   changes: Changes | undefined;
   private cuts = 0;
   private watched: WatchedFolder | undefined;
@@ -127,13 +131,19 @@ export class Disk implements Supervision {
     });
   }
 
+  /** Takes the socket of a new supervisor. The thread of each call waits for an answer, so a call without one is held. */
   attach(socket: Socket, isQuery = false): void {
     const queryBegan = isQuery ? this.now : undefined;
     const answer = (text: string): void => {
       if (!socket.writable) return;
       const call = this.orDoubt(() => callIn(text));
-      if (call?.kind === 'change') socket.write(this.changes?.answerTo(call, socket) ?? ANSWER.goOn);
-      else if (this.orDoubt(() => call && this.letsPass(call, queryBegan)) !== false) socket.write(ANSWER.goOn);
+      if (call?.kind === 'change') {
+        socket.write(this.changes?.answerTo(call, socket) ?? ANSWER.goOn);
+        return;
+      }
+      /** A call that cannot be read or followed leaves a doubt, and goes on. */
+      const decision = call && this.orDoubt(() => this.handleCall(call, queryBegan));
+      if (decision !== 'hold') socket.write(ANSWER.goOn);
     };
     /** The supervisor sends no other line meanwhile. Two turns of the event loop include one look at every pipe. */
     const line = (text: string): void => {
@@ -189,7 +199,7 @@ export class Disk implements Supervision {
     this.finish(() => undefined);
   }
 
-  /** Kills every supervised process, and puts a new disk with an empty folder in this one's place. */
+  /** Kills every supervised process, and empties the folder. This disk is closed, and `Disk.at` finds a new one in its place. */
   async replace(): Promise<void> {
     await this.close();
     if (mountPointIn(this.folder) !== undefined) throw new Error(`something is mounted in ${this.folder}`);
@@ -199,20 +209,20 @@ export class Disk implements Supervision {
 
   private noteImpliedName(): void {
     this.orDoubt(() => {
-      this.watched?.settle();
+      this.watched?.reconcile();
       this.use.impliedName ??= this.watched && impliedNameIn(this.watched);
     });
   }
 
-  /** Ends the record of this boot. `work` runs only if the record can be trusted. */
+  /** Turns the disk off, and adds what the model has seen to `use`. `work` runs only if the model can be trusted. */
   private finish<Result>(work: (watched: WatchedFolder) => Result): Result | undefined {
     const { watched, use } = this;
     if (watched === undefined) return undefined;
     this.watched = undefined;
     const result = this.orDoubt(() => {
-      watched.settle();
+      watched.reconcile();
       use.isUsed ||= watched.isUsed;
-      for (const { path, isSynced } of watched.outside)
+      for (const { path, isSynced } of watched.registry.outside)
         use.outside.set(path, isSynced || use.outside.get(path) === true);
       use.doubt ??= watched.doubt;
       if (use.doubt !== undefined) return undefined;
@@ -223,30 +233,32 @@ export class Disk implements Supervision {
     return result;
   }
 
-  /** `queryBegan`: if a query makes the call, when that was started, by the count of `now`. */
-  private letsPass(call: Call, queryBegan: number | undefined): boolean {
+  /** Puts a call into the model, and decides whether its thread goes on. `queryBegan`: the `now` at the start of the calling query. */
+  private handleCall(call: Call, queryBegan: number | undefined): 'continue' | 'hold' {
     const { watched, use } = this;
     use.wasRefusedQueues ||= call.kind === 'refused';
     use.keptBootId ||= call.kind === 'same-boot';
-    if (watched === undefined || use.doubt !== undefined) return true;
+    if (watched === undefined || use.doubt !== undefined) return 'continue';
     const synced = watched.begin(call);
     if (synced !== undefined) use.syncs++;
-    if (synced !== undefined && this.isCutDue?.() === true) return false;
-    const syncsForTarget =
+    if (synced !== undefined && this.isCutDue?.() === true) return 'hold';
+    const isQuerySyncingWritesOfTarget =
       call.kind === 'sync' && queryBegan !== undefined && watched.wasUnsyncedAt(queryBegan, call.inode);
-    if (syncsForTarget) use.syncedByQuery ??= synced && shapeOf(readable(synced.path));
+    if (isQuerySyncingWritesOfTarget) use.syncedByQuery ??= synced && shapeOf(readable(synced.path));
     const heldAt = synced && this.atSync?.({ ...synced, isWrite: call.kind === 'sync-write' });
+    /** Either way the thread waits before the real sync. The two sides differ only in whether the model counts the sync as done. */
     if (heldAt !== 'before') watched.record(call);
-    return heldAt === undefined;
+    return heldAt === undefined ? 'continue' : 'hold';
   }
 
-  /** What cannot be read or written must never pass for durable. */
+  /** Turns an error of `work` into a doubt, since what cannot be read or written must never pass for durable. */
   private orDoubt<Result>(work: () => Result): Result | undefined {
     try {
       return work();
     } catch (error) {
       const { message } = error as Error;
-      this.use.doubt ??= error instanceof Unseen ? message : `the data folder could not be followed: ${message}`;
+      this.use.doubt ??=
+        error instanceof CannotRollBack ? message : `the data folder could not be followed: ${message}`;
       return undefined;
     }
   }

@@ -1,14 +1,11 @@
 /** What a cut leaves of a watched folder, and what it loses. It reads the folder, and changes nothing. */
 import { createHash } from 'node:crypto';
-import { fstatSync, readdirSync, readlinkSync } from 'node:fs';
-import { relative } from 'node:path';
-import { attempt, procFile } from '../launch/tree.ts';
-import { mountPointIn } from '../mounts.ts';
-import { deviceOf, type InodeId } from './calls.ts';
+import type { InodeId } from './calls.ts';
 import { differingBytes, type Pick, tornContent } from './durable-bytes.ts';
-import { type Change, pathsIn, type Tree } from './durable-names.ts';
-import { contentOf, idAt, idIn, namesIn, readable } from './inodes.ts';
-import type { WatchedFile, WatchedFolder } from './watched-folder.ts';
+import { type Binding, type Change, pathsIn, type Tree } from './durable-names.ts';
+import { contentOf, readable } from './inodes.ts';
+import { CannotRollBack, joined, refuseFileOfOutsider } from './outsiders.ts';
+import type { WatchedFolder } from './watched-folder.ts';
 
 export interface LossPlan {
   /** Absent: all that was not synced is lost. Otherwise a part of it, which the seed decides. */
@@ -18,7 +15,7 @@ export interface LossPlan {
 }
 
 export interface Loss {
-  /** From the data folder. */
+  /** Relative to the data folder. */
   readonly path: string;
   /** `bytes`: the file was not synced. The others say what had happened to the name, whose folder was not synced. */
   readonly what: 'bytes' | 'creation' | 'rename' | 'removal';
@@ -31,6 +28,7 @@ export interface Loss {
   readonly isSqlite: boolean;
 }
 
+/** What the folder must hold after the cut. */
 export interface Remains {
   readonly tree: Tree;
   /** The files of that tree which differ from what they hold now. */
@@ -38,130 +36,137 @@ export interface Remains {
   readonly losses: readonly Loss[];
 }
 
-/** The folder cannot be rolled back; the message says why. */
-export class Unseen extends Error {}
-
-const OUTSIDER = 'by a process that the harness has not started, as under Docker';
 const SQLITE_HEADER = 'SQLite format 3\0';
 const SQLITE_SUFFIX = /-(wal|journal|shm)$/;
 
-/** A choice is a share of its range, so a record that is a few bytes longer in a replay is torn at about the same place. */
+/**
+ * Each `subject` has its own sequence of choices. A choice is a share of its range, so a record that is a few bytes longer in a
+ * replay is torn at about the same place.
+ */
 function picker(seed: string, subject: string): Pick {
   let draws = 0;
   const share = () => createHash('sha256').update(`${seed}\n${subject}\n${draws++}`).digest().readUInt32BE() / 2 ** 32;
   return (count) => Math.floor(share() * count);
 }
 
-/** A path without the keys and numbers that differ from one play to the next. */
+/** A path without the keys and numbers that differ from one run to the next: `wal/000017.log` has the shape `wal/#.log`. */
 export const shapeOf = (path: string): string => path.replace(/[0-9a-f][0-9a-f-]{7,}|\d+/g, '#');
 
-/** All supervised processes have ended. It throws `Unseen` if the model cannot be trusted. */
-export function remainsOf(folder: WatchedFolder, { seed, spared }: LossPlan): Remains {
-  const { names, root, files } = folder;
-  const livePaths = pathsIn(names.live, root.id);
-  const pathOf = new Map([[root.id, ''], ...livePaths.map(([path, id]) => [id, readable(path)] as const)]);
-  const pathsOf = ({ bindings }: Change) => bindings.map((each) => joined(pathOf.get(each.folder), each.name));
-  const isSpared = (path: string): boolean => spared !== undefined && shapeOf(path) === shapeOf(spared);
-  const keptChanges = seed === undefined ? 0 : picker(seed, '')(names.unsynced.length + 1);
-  /** Its other half cannot be taken back, and a rename is never half done. */
-  const isMoveOutside = ({ bindings }: Change): boolean =>
-    bindings.every(({ before, after }) => {
-      const inode = before === undefined || pathOf.has(before) ? undefined : folder.inodes.get(before);
-      return after === undefined && inode !== undefined && folder.pathOf(inode) === undefined;
-    });
-  const { tree, lost } = names.after(
-    (change, index) => index < keptChanges || isMoveOutside(change) || pathsOf(change).some(isSpared),
-  );
-  const leftPaths = new Map(pathsIn(tree, root.id).map(([path, id]) => [id, readable(path)]));
-  const stranded = [...folder.movedIn].find((id) => pathOf.has(id) && !leftPaths.has(id));
+const isSpared = ({ spared }: LossPlan, path: string): boolean =>
+  spared !== undefined && shapeOf(path) === shapeOf(spared);
+
+/** The paths of a tree, relative to the data folder. A file with several names is in `all` once for each. */
+interface Paths {
+  readonly all: readonly (readonly [path: string, id: InodeId])[];
+  readonly byId: ReadonlyMap<InodeId, string>;
+}
+
+/** The folder as it is before the cut. `byId` also has the data folder itself. */
+function livePathsOf({ names, root }: WatchedFolder): Paths {
+  const all = pathsIn(names.live, root.id).map(([path, id]) => [readable(path), id] as const);
+  return { all, byId: new Map([[root.id, ''], ...all.map(([path, id]) => [id, path] as const)]) };
+}
+
+const pathsOfChange = (live: Paths, { bindings }: Change): readonly string[] =>
+  bindings.map(({ folder, name }) => joined(live.byId.get(folder), name));
+
+/** All supervised processes must have ended. It throws `CannotRollBack` if the model cannot be trusted. */
+export function remainsOf(folder: WatchedFolder, plan: LossPlan): Remains {
+  const live = livePathsOf(folder);
+  const { tree, lost } = survivingNames(folder, plan, live);
+  const survivingPathById = new Map(pathsIn(tree, folder.root.id).map(([path, id]) => [id, readable(path)]));
+  const stranded = [...folder.registry.movedIn].find((id) => live.byId.has(id) && !survivingPathById.has(id));
   if (stranded !== undefined)
-    throw new Unseen(`${pathOf.get(stranded)} was moved in from outside the data folder, and cannot be put back there`);
-  const isSqlite = sqliteTest(folder, pathOf);
+    throw new CannotRollBack(
+      `${live.byId.get(stranded)} was moved in from outside the data folder, and cannot be put back there`,
+    );
+  const { contents, losses } = byteLosses(folder, plan, live, survivingPathById);
+  return { tree, contents, losses: [...losses, ...nameLosses(folder, lost, live, survivingPathById)] };
+}
+
+/** Of the unsynced changes of names, a prefix survives, whose length the seed decides. So do the spared ones, and moves to the outside. */
+function survivingNames({ names, registry }: WatchedFolder, plan: LossPlan, live: Paths) {
+  const prefixLength = plan.seed === undefined ? 0 : picker(plan.seed, '')(names.unsynced.length + 1);
+  /** The name is gone, and its inode now has a path outside. That half cannot be taken back, and a rename is never half done. */
+  const hasMovedOutside = ({ before, after }: Binding): boolean => {
+    if (before === undefined || after !== undefined || live.byId.has(before)) return false;
+    const inode = registry.inodes.get(before);
+    return inode !== undefined && registry.pathOf(inode) === undefined;
+  };
+  return names.after(
+    (change, index) =>
+      index < prefixLength ||
+      change.bindings.every(hasMovedOutside) ||
+      pathsOfChange(live, change).some((path) => isSpared(plan, path)),
+  );
+}
+
+/** The files that lose bytes, in the order in which they were first written after their last sync. */
+function byteLosses(
+  folder: WatchedFolder,
+  plan: LossPlan,
+  live: Paths,
+  survivingPathById: ReadonlyMap<InodeId, string>,
+): Omit<Remains, 'tree'> {
+  const { files } = folder.registry;
   const contents = new Map<InodeId, Buffer>();
   const losses: Loss[] = [];
   const sinceOf = (id: InodeId): number => files.get(id)?.unsyncedSince ?? folder.now;
-  const inOrderOfWriting = [...new Map([...leftPaths, ...pathOf])].sort(([a], [b]) => sinceOf(a) - sinceOf(b));
-  /** Files of one shape are told apart by that order. */
+  const pathById = new Map([...survivingPathById, ...live.byId]);
+  /** Files of one shape are told apart by their number in that order. */
   const countOfShape = new Map<string, number>();
-  for (const [id, path] of inOrderOfWriting) {
+  for (const [id, path] of [...pathById].sort(([a], [b]) => sinceOf(a) - sinceOf(b))) {
     const file = files.get(id);
     if (file === undefined) continue;
-    const live = contentOf(file.inode);
-    if (live.equals(file.state.durable)) continue;
-    refuseForeignFile(file, path, livePaths.filter(([, each]) => each === id).length);
+    const { state } = file;
+    const current = contentOf(file.inode);
+    if (current.equals(state.durable)) continue;
+    refuseFileOfOutsider(file, path, live.all.filter(([, each]) => each === id).length);
     const shape = shapeOf(path);
     countOfShape.set(shape, (countOfShape.get(shape) ?? 0) + 1);
-    if (isSpared(path)) continue;
+    if (isSpared(plan, path)) continue;
     const subject = `${shape} ${countOfShape.get(shape)}`;
-    const left = seed === undefined ? file.state.durable : tornContent(file.state, live, picker(seed, subject));
-    const [unsyncedBytes, lostBytes] = [differingBytes(live, file.state.durable), differingBytes(live, left)];
+    const surviving = plan.seed === undefined ? state.durable : tornContent(state, current, picker(plan.seed, subject));
+    const unsyncedBytes = differingBytes(current, state.durable);
+    const lostBytes = differingBytes(current, surviving);
     if (lostBytes === 0) continue;
-    if (leftPaths.has(id)) contents.set(id, left);
-    losses.push({ path, what: 'bytes', unsyncedBytes, lostBytes, since: sinceOf(id), isSqlite: isSqlite(path) });
+    if (survivingPathById.has(id)) contents.set(id, surviving);
+    const isSqlite = isOfSqlite(folder, live, path);
+    losses.push({ path, what: 'bytes', unsyncedBytes, lostBytes, since: sinceOf(id), isSqlite });
   }
-  const left = new Map([...leftPaths].map(([id, path]) => [path, id]));
-  const live = new Map(livePaths.map(([path, id]) => [readable(path), id]));
-  const differs = (path: string): boolean => left.get(path) !== live.get(path);
-  for (const change of lost) {
-    const paths = pathsOf(change);
+  return { contents, losses };
+}
+
+/** One loss for each path that leads to something else after the cut. The first lost change of that path describes it. */
+function nameLosses(
+  folder: WatchedFolder,
+  lostChanges: readonly Change[],
+  live: Paths,
+  survivingPathById: ReadonlyMap<InodeId, string>,
+): readonly Loss[] {
+  const survivingIdByPath = new Map([...survivingPathById].map(([id, path]) => [path, id]));
+  const liveIdByPath = new Map(live.all);
+  const differs = (path: string): boolean => survivingIdByPath.get(path) !== liveIdByPath.get(path);
+  const losses: Loss[] = [];
+  for (const change of lostChanges) {
+    const paths = pathsOfChange(live, change);
     const newNames = paths.filter((path, index) => change.bindings[index]?.after !== undefined && differs(path));
     /** The old name of a renamed file is no loss of its own. */
     const isRename = paths.length > 1 && newNames.length > 0;
+    const whatMadeName = isRename ? 'rename' : 'creation';
     for (const path of isRename ? newNames : paths.filter(differs)) {
-      if (losses.some((each) => each.path === path && each.what !== 'bytes')) continue;
-      const what = !live.has(path) ? 'removal' : isRename ? 'rename' : 'creation';
-      losses.push({ path, what, unsyncedBytes: 0, lostBytes: 0, since: change.at, isSqlite: isSqlite(path) });
+      if (losses.some((each) => each.path === path)) continue;
+      const what = liveIdByPath.has(path) ? whatMadeName : 'removal';
+      const isSqlite = isOfSqlite(folder, live, path);
+      losses.push({ path, what, unsyncedBytes: 0, lostBytes: 0, since: change.at, isSqlite });
     }
   }
-  return { tree, contents, losses };
+  return losses;
 }
 
-const joined = (folder: string | undefined, name: string): string =>
-  folder ? `${folder}/${readable(name)}` : readable(name);
-
-function sqliteTest({ files }: WatchedFolder, pathOf: ReadonlyMap<InodeId, string>): (path: string) => boolean {
-  return (path) => {
-    const [id = ''] = [...pathOf].find(([, each]) => each === path.replace(SQLITE_SUFFIX, '')) ?? [];
-    const file = files.get(id);
-    return file !== undefined && contentOf(file.inode, 0, SQLITE_HEADER.length).toString('latin1') === SQLITE_HEADER;
-  };
-}
-
-function refuseForeignFile({ inode, isWritten }: WatchedFile, path: string, namesInFolder: number): void {
-  if (!isWritten) throw new Unseen(`${path} was written ${OUTSIDER}`);
-  if (fstatSync(inode.descriptor).nlink > namesInFolder)
-    throw new Unseen(`${path} has another name outside the data folder, where nothing is rolled back`);
-}
-
-/** Throws `Unseen` if the folder is not as the supervised calls have left it, or if somebody may still write there. */
-export function refuseOutsiders(folder: WatchedFolder): void {
-  const { names, root, inodes, path: rootPath } = folder;
-  const mountPoint = mountPointIn(rootPath);
-  if (mountPoint !== undefined)
-    throw new Unseen(
-      `something is mounted at ${relative(rootPath, mountPoint) || 'the data folder'}, where nothing is rolled back`,
-    );
-  if (idAt(rootPath) !== root.id) throw new Unseen('the data folder itself was removed or replaced');
-  for (const [path, id] of [['', root.id] as const, ...pathsIn(names.live, root.id)]) {
-    const [inode, known] = [inodes.get(id), names.live.get(id)];
-    if (inode === undefined || known === undefined) continue;
-    if (deviceOf(id) !== deviceOf(root.id)) throw new Unseen(`another file system is mounted at ${readable(path)}`);
-    const changed = [...namesIn(inode), ...known.keys()].find((name) => idIn(inode, name) !== known.get(name));
-    if (changed !== undefined)
-      throw new Unseen(`${joined(readable(path), changed)} was made, replaced or removed ${OUTSIDER}`);
-  }
-}
-
-const ACCESS_MODE = 0o3;
-
-/** Throws `Unseen` if a process that has outlived the cut has a file of the folder open for writing. */
-export function refuseOpenFiles(rootPath: string, pids: readonly number[]): void {
-  for (const pid of pids)
-    for (const descriptor of attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
-      const path = attempt(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`));
-      if (path?.startsWith(`${rootPath}/`) !== true) continue;
-      const flags = /^flags:\s*(\d+)/m.exec(procFile(`${pid}/fdinfo/${descriptor}`))?.[1] ?? '0';
-      if ((Number.parseInt(flags, 8) & ACCESS_MODE) !== 0)
-        throw new Unseen(`${path.slice(rootPath.length + 1)} is held open for writing ${OUTSIDER}, or by the probe`);
-    }
+/** Whether the path is that of a database of SQLite, or of a file that SQLite keeps beside one. */
+function isOfSqlite({ registry }: WatchedFolder, live: Paths, path: string): boolean {
+  const [id = ''] = [...live.byId].find(([, each]) => each === path.replace(SQLITE_SUFFIX, '')) ?? [];
+  const file = registry.files.get(id);
+  return file !== undefined && contentOf(file.inode, 0, SQLITE_HEADER.length).toString('latin1') === SQLITE_HEADER;
 }

@@ -27,7 +27,7 @@ import type { WatchedFolder } from './watched-folder.ts';
 
 const OWNER_MAY_WRITE = 0o200;
 
-export function rollBack({ root, names, inodes }: WatchedFolder, { tree, contents }: Remains): void {
+export function rollBack({ root, names, registry: { inodes } }: WatchedFolder, { tree, contents }: Remains): void {
   const at = (path: string): Buffer => bytesOf(`${pathTo(root)}/${path}`);
   const wanted = new Map(pathsIn(tree, root.id));
   /** The paths that are right already. A folder comes before what it holds. */

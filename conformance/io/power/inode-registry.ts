@@ -1,0 +1,179 @@
+/**
+ * The inodes that the model of a data folder tracks. Each is pinned by an open descriptor, so its id is not given to another file,
+ * and its bytes can be read after its last name is gone. What the collections hold:
+ *
+ * - `inodes` has all that was found under a name in the folder, and each file anywhere that was empty at its first call, since
+ *   such a file may be linked or moved into the folder later.
+ * - `files` has the regular files among `inodes`.
+ * - `elsewhere` has the files outside the folder that were written to. So a new file there is in all three.
+ */
+import { existsSync, readlinkSync } from 'node:fs';
+import { attempt } from '../launch/tree.ts';
+import type { Call, Entry, InodeId } from './calls.ts';
+import { type FileState, synced } from './durable-bytes.ts';
+import type { DurableNames } from './durable-names.ts';
+import {
+  contentOf,
+  holdEntry,
+  holdOpenFile,
+  type Inode,
+  idAt,
+  idIn,
+  namesIn,
+  pathTo,
+  readable,
+  release,
+  sizeOf,
+} from './inodes.ts';
+
+export interface WatchedFile {
+  readonly inode: Inode;
+  state: FileState;
+  /** A supervised process has written to it, or has mapped it. */
+  isWritten: boolean;
+  isMapped: boolean;
+  /** When it was first written after its last sync, by the count of `WatchedFolder.now`. */
+  unsyncedSince: number | undefined;
+}
+
+export interface OutsideFile {
+  readonly path: string;
+  isSynced: boolean;
+}
+
+export type CallOnInode = Extract<Call, { readonly inode: InodeId }>;
+
+/** What the registry needs of the `WatchedFolder`. */
+interface Owner {
+  /** The path of the data folder. */
+  readonly path: string;
+  readonly names: DurableNames;
+  noteDoubt(why: string): void;
+  /** Whether a call in flight moves something to this entry from outside the folder. */
+  isArriving(entry: Entry): boolean;
+}
+
+/** Files that no cut can bring back are released after so many new ones. */
+const FILES_PER_SWEEP = 256;
+/** /proc adds this to the path of a file that has lost its name. */
+const DELETED = / \(deleted\)$/;
+
+export class InodeRegistry {
+  readonly inodes = new Map<InodeId, Inode>();
+  readonly files = new Map<InodeId, WatchedFile>();
+  readonly elsewhere = new Map<InodeId, OutsideFile>();
+  /** What was moved into the folder, unless it is a file that the target has just written. */
+  readonly movedIn = new Set<InodeId>();
+  private readonly owner: Owner;
+  private filesSinceSweep = 0;
+
+  constructor(owner: Owner) {
+    this.owner = owner;
+  }
+
+  /** The files outside the folder that were written to, also before a move there, and still exist. */
+  get outside(): readonly OutsideFile[] {
+    const movedOut = [...this.files]
+      .filter(([id, { inode, isWritten }]) => isWritten && !this.elsewhere.has(id) && this.pathOf(inode) === undefined)
+      .map(([id, { inode }]) => [id, { path: readlinkSync(pathTo(inode)), isSynced: false }] as const);
+    return [...this.elsewhere, ...movedOut]
+      .map(([id, file]) => {
+        /** A pinned file is found also after a rename. */
+        const pinned = this.inodes.get(id);
+        return pinned === undefined ? file : { ...file, path: readlinkSync(pathTo(pinned)) };
+      })
+      .filter(({ path }) => !/^\/(proc|sys|dev)\//.test(path) && existsSync(path));
+  }
+
+  /** The path relative to the folder; undefined if the inode is elsewhere. */
+  pathOf(inode: Inode): string | undefined {
+    const folder = this.owner.path;
+    const path = `${readlinkSync(pathTo(inode)).replace(DELETED, '')}/`;
+    return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1, -1) : undefined;
+  }
+
+  mappedFile(inodeNumber: string): WatchedFile | undefined {
+    return [...this.files.values()].find(({ inode, isMapped }) => isMapped && inode.id.endsWith(`:${inodeNumber}`));
+  }
+
+  /** Takes over a pinned inode, and tracks it with all that is below it. What a file holds now counts as durable. */
+  track(inode: Inode): Inode {
+    const known = this.inodes.get(inode.id);
+    if (known !== undefined) {
+      release(inode);
+      return known;
+    }
+    this.inodes.set(inode.id, inode);
+    if (inode.kind === 'file') {
+      this.filesSinceSweep++;
+      const state = synced(contentOf(inode));
+      this.files.set(inode.id, { inode, state, isWritten: false, isMapped: false, unsyncedSince: undefined });
+    }
+    if (inode.kind === 'folder') {
+      const entries = namesIn(inode).map((name) => [name, this.trackEntry({ folder: inode.id, name })] as const);
+      const existing = new Map(entries.flatMap(([name, id]) => (id === undefined ? [] : [[name, id]])));
+      this.owner.names.addFolder(inode.id, existing);
+    }
+    return inode;
+  }
+
+  /** Returns the inode of a call, if it is tracked. An unknown file is tracked if it is empty, and is noted if it lies elsewhere. */
+  trackInodeOf({ kind, thread, descriptor, inode: id }: CallOnInode): Inode | undefined {
+    const known = this.inodes.get(id);
+    if (known !== undefined || descriptor < 0 || (kind === 'sync' && this.elsewhere.has(id))) return known;
+    const inode = holdOpenFile(thread, descriptor);
+    if (inode === undefined) return undefined;
+    const isFile = inode.id === id && inode.kind === 'file';
+    const path = readlinkSync(pathTo(inode));
+    const pathInFolder = this.pathOf(inode);
+    /** A mapping does not count as a write, since libraries map files that they only read. */
+    if (isFile && kind !== 'map' && pathInFolder === undefined && !this.elsewhere.has(id))
+      this.elsewhere.set(id, { path, isSynced: false });
+    /** A mount in a namespace of the target is not in our table of mounts, but the same path leads us to another file. */
+    if (isFile && pathInFolder !== undefined && !DELETED.test(path) && idAt(path) !== id)
+      this.owner.noteDoubt(
+        `${pathInFolder} lies in something that is mounted in the data folder, where nothing is rolled back`,
+      );
+    if (isFile && sizeOf(inode) === 0) return this.track(inode);
+    release(inode);
+    return undefined;
+  }
+
+  /** Returns the inode that a name in the folder leads to now, and tracks it. A file that was elsewhere no longer is. */
+  trackEntry({ folder: folderId, name }: Entry): InodeId | undefined {
+    const folder = this.inodes.get(folderId);
+    const id = folder && idIn(folder, name);
+    if (folder === undefined || id === undefined) return undefined;
+    const wasElsewhere = this.elsewhere.get(id);
+    this.elsewhere.delete(id);
+    if (this.inodes.has(id)) return id;
+    const inode = holdEntry(folder, name);
+    if (inode === undefined) return undefined;
+    if (inode.kind === 'file' && wasElsewhere?.isSynced === false && sizeOf(inode) > 0)
+      this.owner.noteDoubt(
+        `${readable(name)} came into the folder from ${wasElsewhere.path}, where its writes were not followed`,
+      );
+    if (this.owner.isArriving({ folder: folderId, name })) this.movedIn.add(inode.id);
+    return this.track(inode).id;
+  }
+
+  /** From time to time, releases the deleted inodes that no cut can bring back. */
+  sweep(isBeingWritten: (id: InodeId) => boolean): void {
+    if (this.filesSinceSweep <= FILES_PER_SWEEP) return;
+    this.filesSinceSweep = 0;
+    for (const id of this.owner.names.takeUnreachable()) {
+      const inode = this.inodes.get(id);
+      if (inode === undefined) continue;
+      const hasOtherName = !DELETED.test(attempt(() => readlinkSync(pathTo(inode))) ?? '');
+      if (hasOtherName || isBeingWritten(id)) continue;
+      release(inode);
+      this.inodes.delete(id);
+      this.files.delete(id);
+    }
+  }
+
+  close(): void {
+    for (const inode of this.inodes.values()) release(inode);
+    this.inodes.clear();
+  }
+}

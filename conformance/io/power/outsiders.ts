@@ -1,0 +1,62 @@
+/** The checks that nothing but the supervised processes has changed a data folder. Each throws `CannotRollBack` if something has. */
+import { fstatSync, readdirSync, readlinkSync } from 'node:fs';
+import { relative } from 'node:path';
+import { attempt, procFile } from '../launch/tree.ts';
+import { mountPointIn } from '../mounts.ts';
+import { deviceOf } from './calls.ts';
+import { pathsIn } from './durable-names.ts';
+import type { WatchedFile } from './inode-registry.ts';
+import { idAt, idIn, namesIn, readable } from './inodes.ts';
+import type { WatchedFolder } from './watched-folder.ts';
+
+/** The folder cannot be rolled back; the message says why. */
+export class CannotRollBack extends Error {}
+
+const OUTSIDER = 'by a process that the harness has not started, as under Docker';
+
+/** The path of an entry, for a message or a `Loss`. */
+export const joined = (folder: string | undefined, name: string): string =>
+  folder ? `${folder}/${readable(name)}` : readable(name);
+
+/** For a file whose bytes differ from the durable ones. */
+export function refuseFileOfOutsider({ inode, isWritten }: WatchedFile, path: string, namesInFolder: number): void {
+  if (!isWritten) throw new CannotRollBack(`${path} was written ${OUTSIDER}`);
+  if (fstatSync(inode.descriptor).nlink > namesInFolder)
+    throw new CannotRollBack(`${path} has another name outside the data folder, where nothing is rolled back`);
+}
+
+/** Throws if the folder is not as the supervised calls have left it, or if somebody may still write there. */
+export function refuseOutsiders(folder: WatchedFolder): void {
+  const { names, root, registry, path: rootPath } = folder;
+  const mountPoint = mountPointIn(rootPath);
+  if (mountPoint !== undefined)
+    throw new CannotRollBack(
+      `something is mounted at ${relative(rootPath, mountPoint) || 'the data folder'}, where nothing is rolled back`,
+    );
+  if (idAt(rootPath) !== root.id) throw new CannotRollBack('the data folder itself was removed or replaced');
+  for (const [path, id] of [['', root.id] as const, ...pathsIn(names.live, root.id)]) {
+    const [inode, known] = [registry.inodes.get(id), names.live.get(id)];
+    if (inode === undefined || known === undefined) continue;
+    if (deviceOf(id) !== deviceOf(root.id))
+      throw new CannotRollBack(`another file system is mounted at ${readable(path)}`);
+    const changed = [...namesIn(inode), ...known.keys()].find((name) => idIn(inode, name) !== known.get(name));
+    if (changed !== undefined)
+      throw new CannotRollBack(`${joined(readable(path), changed)} was made, replaced or removed ${OUTSIDER}`);
+  }
+}
+
+const ACCESS_MODE = 0o3;
+
+/** Throws if a process that has outlived the cut has a file of the folder open for writing. */
+export function refuseOpenFiles(rootPath: string, pids: readonly number[]): void {
+  for (const pid of pids)
+    for (const descriptor of attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
+      const path = attempt(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`));
+      if (path?.startsWith(`${rootPath}/`) !== true) continue;
+      const flags = /^flags:\s*(\d+)/m.exec(procFile(`${pid}/fdinfo/${descriptor}`))?.[1] ?? '0';
+      if ((Number.parseInt(flags, 8) & ACCESS_MODE) !== 0)
+        throw new CannotRollBack(
+          `${path.slice(rootPath.length + 1)} is held open for writing ${OUTSIDER}, or by the probe`,
+        );
+    }
+}
