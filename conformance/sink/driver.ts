@@ -2,6 +2,7 @@
 
 import type { Decision } from '../../model/names.ts';
 import type { Incarnations, Surroundings } from '../harness/process/incarnations.ts';
+import { paceOf } from '../harness/process/pace.ts';
 import { TrialTime } from '../harness/process/time.ts';
 import type { Recorder } from '../harness/runner/recorder.ts';
 import type { Act } from '../harness/simulated/acts.ts';
@@ -13,7 +14,6 @@ import { type Behaviour, ScriptedFault } from '../harness/simulated/script.ts';
 import { Service } from '../harness/simulated/service.ts';
 import { postWebhook } from '../harness/simulated/webhook.ts';
 import type { TrialOptions } from '../harness/trial.ts';
-import { paceOf } from '../io/clock.ts';
 import { CouldNotRun, NotReached } from '../io/could-not-run.ts';
 import {
   type Capabilities,

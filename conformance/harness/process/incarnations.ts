@@ -1,11 +1,20 @@
 /**
- * The implementation under test over several starts in the same folder: it is started, asked, killed, and started
- * again.
+ * Runs a target through a trial: starts it, calls it, kills it, and starts it again in the same data folder.
+ *
+ * | State    | Fields                      | Left by                                                  |
+ * | -------- | --------------------------- | -------------------------------------------------------- |
+ * | down     | `isDown`                    | `start`, once `killing` has resolved                     |
+ * | starting | not `isDown`, no `peer` yet | the end of `target.start`, or `stop`                     |
+ * | running  | not `isDown`, a `peer`      | `stop`                                                   |
+ * | over     | `isDown` and `isOver`       | nothing. `end` leads here from every state.              |
+ *
+ * A starting target can already call the harness over HTTP, and a fault may kill it at such a call.
  */
 
 import type * as z from 'zod';
 import { excerpt } from '../../../model/excerpt.ts';
 import { CouldNotRun, NotReached, TimedOut, Unanswered } from '../../io/could-not-run.ts';
+import { fieldsOf } from '../../io/fields.ts';
 import { thrownText } from '../../io/thrown.ts';
 import {
   type Answer,
@@ -26,23 +35,24 @@ import type { Exception, Incarnation, Target } from './targets/target.ts';
 import { Transcript } from './transcript.ts';
 import { HarnessServer } from './wire/harness-server.ts';
 import type { OutlivingServer } from './wire/outliving-server.ts';
-import { type Arrived, Peer, type Served } from './wire/peer.ts';
+import { type Arrived, Peer, type Reply, type Served } from './wire/peer.ts';
 import type { LineFaults } from './wire/wire.ts';
 
 export interface IncarnationOptions {
   readonly target: Target;
-  /** Empty, and this implementation's alone. */
+  /** An empty folder that no other trial uses. */
   readonly dataDir: string;
-  /** Real ms to wait for an answer; ten of its own timeouts if it declares one and that is longer. */
+  /** How long to wait for a response, in real ms. A target that declares long timeouts of its own gets more. */
   readonly responseTimeoutMs: number;
-  /** Of the harness. */
+  /** The version of the harness. */
   readonly version: string;
-  /** What is said is kept here, to be read after a failure. */
+  /** The messages are kept here, to be read after a failure. */
   readonly transcript?: Transcript;
+  /** Set under `--power-loss`. */
   readonly power?: PowerSupply | undefined;
 }
 
-/** What every role is told first. */
+/** The params of `initialize` that all roles share. */
 export interface Opening {
   readonly protocolVersion: string;
   readonly protocolVersions: string[];
@@ -50,43 +60,48 @@ export interface Opening {
   readonly dataDir: string;
 }
 
+/** What a role adds: how the target's calls are served, and who observes the harness's calls. */
 export interface Surroundings<M extends Methods> {
-  /** What a role is told that calls neither log nor world; absent: it is told where they are, and the keys. */
+  /** Builds the params of `initialize` for a role without decision log and provider. By default, their URLs and keys are added. */
   opening?(common: Opening): ParamsOf<M, 'initialize'>;
   serve(method: string, params: unknown): Served | Promise<Served>;
-  /** Told of every call. Returns what is told of its answer or error, before anybody else is. */
+  /** Is called before every request. The function that it returns is the first to get the result or error. */
   asked?(method: string, params: object): (answer: Answer<unknown>) => void;
-  /** Called with every answer in the moment in which its line arrives. */
+  /** Is called with every result in the moment in which its line arrives. */
   answered<K extends keyof M & string>(method: K, params: ParamsOf<M, K>, result: ResultOf<M, K>): void;
   onAnomaly(what: string): void;
-  /** What else it calls over HTTP. */
+  /** Another server that the target calls over HTTP. */
   readonly server?: OutlivingServer;
 }
 
-/** Calls in either direction that promise nothing, so a report of a missing sync does not name them. */
+/** Any other call or result, in either direction, tells its receiver that something is stored. A report of a missing sync names those. */
 const ONLY_READS =
   /^(initialize|alert|clock\..*)$|\.(status|read|lookup|check|list|receipt|effects|reservations|held)$/;
+
+/** A request may take this many of the timeouts that the target declares for its own calls. */
+const DECLARED_TIMEOUTS_PER_REQUEST = 10;
+const SHUTDOWN_MS = 2_000;
 
 export class Incarnations<M extends Methods> {
   readonly contract: Contract<M>;
   private readonly options: IncarnationOptions;
   private readonly surroundings: Surroundings<M>;
-  /** Undefined while it starts. */
-  private life: Incarnation | undefined;
-  private birth: Promise<Incarnation> | undefined;
+  /** The latest incarnation. Undefined while it starts. */
+  private incarnation: Incarnation | undefined;
+  /** Resolves with the latest incarnation once it has started. */
+  private starting: Promise<Incarnation> | undefined;
   private peer: Peer | undefined;
   private initialized: ResultOf<M, 'initialize'> | undefined;
   isDown = true;
-  /** What is added to every message: members that the contract does not name, or null for those that are missing. */
+  /** If set, every message to the target gets an unknown field, or `null` for its absent fields. The target must tolerate both. */
   unknownFields: Further | null = null;
+  /** The method of the latest request to the target. */
   lastAsked: string | undefined;
-  /** How many calls to it have no answer yet. */
+  /** How many requests to the target have no response yet. */
   openCalls = 0;
+  /** Resolves once the latest `stop` has finished. */
   private killing: Promise<void> = Promise.resolve();
-  /**
-   * It has called log or world over HTTP. The timeouts of its client are in real time, whatever the clock of the trial
-   * says.
-   */
+  /** The target has called the harness over HTTP. The timeouts of its client are in real time, whatever the trial's clock says. */
   callsByUrl = false;
   private server: HarnessServer | undefined;
   private isOver = false;
@@ -99,22 +114,23 @@ export class Incarnations<M extends Methods> {
     this.surroundings = surroundings;
   }
 
+  /** True once any incarnation has responded to `initialize`. */
   get wasStarted(): boolean {
     return this.initialized !== undefined;
   }
 
-  /** Its last answer to `initialize`. */
+  /** The target's latest response to `initialize`. */
   get introduction(): ResultOf<M, 'initialize'> {
     if (this.initialized === undefined)
       throw new CouldNotRun('harness', 'the implementation was asked before it was started');
     return this.initialized;
   }
 
-  /** Undefined if it was killed before it could answer. */
+  /** Starts an incarnation, and returns its response to `initialize`. Undefined if it was killed before it could respond. */
   async start(now: number): Promise<ResultOf<M, 'initialize'> | undefined> {
     await this.killing;
-    this.mustGoOn();
-    const { target, dataDir, version } = this.options;
+    this.throwIfOver();
+    const { target, dataDir } = this.options;
     const { surroundings } = this;
     if (target.reachesUrls && surroundings.opening === undefined && this.server === undefined) {
       this.server = new HarnessServer((method, params) => {
@@ -124,23 +140,38 @@ export class Incarnations<M extends Methods> {
       });
       await this.server.open();
     }
-    const urls = this.server?.urls;
-    const life = await this.begin(target, dataDir);
-    if (this.isDown) {
+    const incarnation = await this.launch(target, dataDir);
+    const wasStoppedWhileStarting = this.isDown;
+    if (wasStoppedWhileStarting) {
       await this.killing;
-      /** The trial may have ended while it was starting. */
-      this.mustGoOn();
+      this.throwIfOver();
       return undefined;
     }
-    this.peer = new Peer((ears) => this.transcript.connect(life, ears), {
+    this.peer = new Peer((listener) => this.transcript.connect(incarnation, listener), {
       serve: (method, params) => this.serve(method, params),
       onNotification: (method, params) => void this.serve(method, params),
       onAnomaly: (what) => surroundings.onAnomaly(what),
     });
-    const harness = { name: 'composite-finality', version };
+    const answer = await this.ask('initialize', this.initializeParams(now));
+    if (answer.kind === 'crashed') return undefined;
+    if (answer.kind !== 'answered')
+      throw new CouldNotRun('adapter', `it does not answer initialize: ${this.reasonOf('initialize', answer)}`);
+    this.initialized = answer.result;
     const { versions } = this.contract;
-    const offer = { protocolVersion: PROTOCOL_VERSION, protocolVersions: [...versions] };
-    const opening = surroundings.opening?.({ ...offer, harness, dataDir }) ?? {
+    const { protocolVersion } = answer.result;
+    if (!versions.includes(protocolVersion))
+      surroundings.onAnomaly(
+        `a protocolVersion "${protocolVersion}", which was not offered: it is held to ${versions[0]}`,
+      );
+    return answer.result;
+  }
+
+  private initializeParams(now: number): ParamsOf<M, 'initialize'> {
+    const { dataDir, version } = this.options;
+    const harness = { name: 'composite-finality', version };
+    const offer = { protocolVersion: PROTOCOL_VERSION, protocolVersions: [...this.contract.versions] };
+    const urls = this.server?.urls;
+    const params = this.surroundings.opening?.({ ...offer, harness, dataDir }) ?? {
       ...offer,
       role: this.contract.role,
       harness,
@@ -150,66 +181,64 @@ export class Incarnations<M extends Methods> {
       world: urls === undefined ? {} : { url: urls.world },
       keys: NAMED_KEYS,
     };
-    const answer = await this.ask('initialize', opening as unknown as ParamsOf<M, 'initialize'>);
-    if (answer.kind === 'crashed') return undefined;
-    if (answer.kind !== 'answered')
-      throw new CouldNotRun('adapter', `it does not answer initialize: ${this.reasonOf('initialize', answer)}`);
-    this.initialized = answer.result;
-    const { protocolVersion } = answer.result;
-    if (!versions.includes(protocolVersion))
-      surroundings.onAnomaly(
-        `a protocolVersion "${protocolVersion}", which was not offered: it is held to ${versions[0]}`,
-      );
-    return answer.result;
+    return params as unknown as ParamsOf<M, 'initialize'>;
   }
 
-  /** From now on it may call, and be killed at a call, though it cannot be asked yet. */
-  private begin(target: Target, dataDir: string): Promise<Incarnation> {
+  /** Enters the state "starting". */
+  private launch(target: Target, dataDir: string): Promise<Incarnation> {
     for (const server of this.servers) server.startResponding();
     this.isDown = false;
-    this.life = undefined;
+    this.incarnation = undefined;
     this.peer = undefined;
-    this.birth = target
+    this.starting = target
       .start(dataDir, () => this.isDown)
       .then(
-        (life) => {
-          this.life = life;
-          return life;
+        (incarnation) => {
+          this.incarnation = incarnation;
+          return incarnation;
         },
         (error: unknown) => {
           this.isDown = true;
           throw error;
         },
       );
-    return this.birth;
+    return this.starting;
   }
 
-  /** Resolves once it can be asked. */
+  /** Resolves once the target can be asked. */
   async waitUntilStarted(): Promise<void> {
-    await this.birth;
+    await this.starting;
   }
 
-  /** Whether it runs, and has yet to answer the last call, which was one of these. */
+  /** True if the target runs, a request is open, and the latest request had one of these methods. */
   isAnswering(methods: readonly string[]): boolean {
     return !this.isDown && this.openCalls > 0 && methods.includes(this.lastAsked ?? '');
   }
 
-  /** Kills it at once, also while calls are open; false if it was down before. */
+  /** Kills the target at once, also while requests are open. Returns false if it was down already. */
   pullPlug(): boolean {
     if (this.isDown) return false;
     this.stop('it was killed', 'power cut');
     return true;
   }
 
-  /** `how`: what becomes of its unsynced writes under `--power-loss`. */
+  /**
+   * Enters the state "down" at once. `how` decides whether `--power-loss` drops the unsynced writes. The order matters:
+   *
+   * 1. The servers fall silent, so that the dying target sees no failure that it could act on.
+   * 2. The kill begins, or is queued behind the start. The peer closes without waiting, so that open requests end as `crashed`.
+   * 3. Once the target is dead and can write no more, the power supply settles what its data folder keeps.
+   * 4. The servers break the waiting connections and drop late calls, which must not reach the next incarnation's time.
+   */
   private stop(why: string, how: 'power cut' | 'clean stop' = 'clean stop'): void {
     const { target, dataDir } = this.options;
-    /** A server keeps the folder of the trial that has started it, and runs on when its client ends. */
-    const power = target.server?.dataDir === dataDir ? undefined : this.options.power;
+    /** The target's database server may keep its data in this folder. That server runs on, so the folder must not lose power. */
+    const isFolderOfServer = target.server?.dataDir === dataDir;
+    const power = isFolderOfServer ? undefined : this.options.power;
     if (this.isDown) return;
     this.isDown = true;
     for (const server of this.servers) server.fallSilent();
-    const killed = this.life?.kill() ?? this.birth?.then((life) => life.kill()).catch(() => {});
+    const killed = this.incarnation?.kill() ?? this.starting?.then((started) => started.kill()).catch(() => {});
     this.killing = Promise.resolve(killed).then(async () => {
       await (how === 'power cut' ? power?.afterKill(dataDir) : power?.afterCleanStop(dataDir));
       for (const server of this.servers) server.breakConnections();
@@ -222,24 +251,24 @@ export class Incarnations<M extends Methods> {
     return [this.server, this.surroundings.server].filter((server) => server !== undefined);
   }
 
-  /** Throws if its wire has closed although it was not killed, as when its process has exited. */
+  /** Throws if the wire has closed although the target was not killed, as when its process has exited. */
   mustBeRunning(): void {
     const why = this.peer?.whyClosed;
-    if (!this.isDown && why !== undefined) throw new Unanswered(`it has ended: ${why}${this.lastWords()}`);
+    if (!this.isDown && why !== undefined) throw new Unanswered(`it has ended: ${why}${this.endOfLog()}`);
   }
 
-  /** Resolves once nothing of it runs any more. */
+  /** After a kill, resolves once nothing of the target runs any more. */
   waitUntilDead(): Promise<void> {
     return this.killing;
   }
 
-  /** As if it had never been started: nothing was asked of it yet. */
+  /** Stops the target cleanly, so that it can be started again. `introduction` and the data folder stay. */
   async startOver(): Promise<void> {
     this.stop('it is started over');
     await this.killing;
   }
 
-  /** Nothing of it runs after this, and nothing can be started again. */
+  /** Stops the target permanently. */
   async end(): Promise<void> {
     this.isOver = true;
     this.stop('the trial is over');
@@ -248,11 +277,11 @@ export class Incarnations<M extends Methods> {
   }
 
   /** A case that was cut short may still try to go on. */
-  private mustGoOn(): void {
+  private throwIfOver(): void {
     if (this.isOver) throw new CouldNotRun('limit', 'the trial is over');
   }
 
-  /** A process that was left behind by a killed implementation gets no answer. */
+  /** Serves a call of the target. A process that a killed target has left behind gets no response. */
   private serve(method: string, params: unknown): Served | Promise<Served> {
     if (this.isDown) return { kind: 'silence' };
     if (!ONLY_READS.test(method)) this.options.power?.committed(this.options.dataDir, `${method} was called`);
@@ -260,71 +289,77 @@ export class Incarnations<M extends Methods> {
     const { unknownFields } = this;
     if (unknownFields === null) return served;
     return served instanceof Promise
-      ? served.then((one) => withMore(unknownFields, method, one))
-      : withMore(unknownFields, method, served);
+      ? served.then((one) => withUnknownFields(unknownFields, method, one))
+      : withUnknownFields(unknownFields, method, served);
   }
 
-  /** How it ended by itself; undefined if it did not within two seconds. */
+  /** Asks the target to exit, and says how it has ended. Undefined if it refused, or had to be killed after `SHUTDOWN_MS`. */
   async shutdown(this: Incarnations<M & { readonly shutdown: Method }>): Promise<string | undefined> {
     const answer = await this.ask('shutdown', {} as never);
-    const ended = answer.kind === 'answered' ? await this.life?.ended(2_000) : undefined;
+    const ended = answer.kind === 'answered' ? await this.incarnation?.ended(SHUTDOWN_MS) : undefined;
     this.stop('it was asked to shut down');
     await this.killing;
     return ended;
   }
 
   /**
-   * One call, and how it ended. If there is no answer at all, the target or its adapter is at fault. `arrived` is
-   * called in the moment in which the answer's line arrives.
+   * Sends a request, and returns the result, the error, or `crashed` if the harness has killed the target meanwhile. Throws if no valid
+   * response comes. `arrived` is called in the moment in which the response's line is read, so it sees the true order of messages.
    */
   async ask<K extends keyof M & string>(
     method: K,
     params: ParamsOf<M, K>,
     arrived?: (answer: Answer<ResultOf<M, K>>) => void,
   ): Promise<Answer<ResultOf<M, K>>> {
-    const { peer, life } = this;
+    const { peer, unknownFields } = this;
     this.lastAsked = method;
-    if (peer === undefined || life === undefined) throw new CouldNotRun('harness', `${method} before a start`);
-    const declared = this.initialized?.capabilities.callTimeoutMs ?? 0;
-    const patience = Math.max(this.options.responseTimeoutMs, 10 * declared);
-    const heard: { answer?: Answer<ResultOf<M, K>> | CouldNotRun } = {};
+    if (peer === undefined || this.incarnation === undefined)
+      throw new CouldNotRun('harness', `${method} before a start`);
+    const declaredMs = this.initialized?.capabilities.callTimeoutMs ?? 0;
+    const timeoutMs = Math.max(this.options.responseTimeoutMs, DECLARED_TIMEOUTS_PER_REQUEST * declaredMs);
     this.openCalls++;
     const schemas: Method = this.contract.methods[method] as M[K];
-    const said =
-      this.unknownFields === null ? params : withFurtherMembers(this.unknownFields, schemas.params.shape, params);
-    const heardFirst = this.surroundings.asked?.(method, Object(params));
-    const reply = await peer.request(method, said, patience, (given) => {
-      const answer = answerIn<ResultOf<M, K>>(method, schemas.result, given);
-      heard.answer = answer;
+    const sent = unknownFields === null ? params : withFurtherMembers(unknownFields, schemas.params.shape, params);
+    const observe = this.surroundings.asked?.(method, params);
+    /** The callback sets this if a response arrives. It runs before the next line is read, and the `await` resumes later. */
+    let response: Answer<ResultOf<M, K>> | CouldNotRun | undefined;
+    const reply = await peer.request(method, sent, timeoutMs, (message) => {
+      response = readResponse<ResultOf<M, K>>(method, schemas.result, message);
       this.openCalls--;
-      if (answer instanceof CouldNotRun) return;
-      heardFirst?.(answer);
-      if (answer.kind === 'answered' && !ONLY_READS.test(method))
-        this.options.power?.committed(this.options.dataDir, `${Object(answer.result).decision ?? method} was answered`);
-      if (answer.kind === 'answered') this.surroundings.answered(method, params, answer.result);
-      arrived?.(answer);
+      if (response instanceof CouldNotRun) return;
+      observe?.(response);
+      if (response.kind === 'answered') this.announceResult(method, params, response.result);
+      arrived?.(response);
     });
-    if (heard.answer instanceof CouldNotRun) throw heard.answer;
-    if (heard.answer !== undefined) return heard.answer;
+    if (response instanceof CouldNotRun) throw response;
+    if (response !== undefined) return response;
     this.openCalls--;
-    if (reply.kind === 'silence') {
-      const soFar = reply.soFar === undefined ? '' : `: ${reply.soFar}`;
-      throw new TimedOut(`no answer to ${method} in ${patience} ms${soFar}${this.lastWords()}`);
-    }
-    if (reply.kind === 'gone') {
-      if (this.isDown) return { kind: 'crashed' };
-      throw new Unanswered(`${method} was not answered: ${reply.why}${this.lastWords()}`);
-    }
-    const why = reply.kind === 'no message' ? reply.why : reply.kind;
-    throw new CouldNotRun('adapter', `its answer to ${method} is no message: ${why}`);
+    if (reply.kind === 'gone' && this.isDown) return { kind: 'crashed' };
+    throw this.missingResponseError(method, reply, timeoutMs);
   }
 
-  /** What may happen to the lines that it is sent; undefined if it is not sent lines. */
+  private announceResult<K extends keyof M & string>(method: K, params: ParamsOf<M, K>, result: ResultOf<M, K>): void {
+    const { power, dataDir } = this.options;
+    if (!ONLY_READS.test(method)) power?.committed(dataDir, `${fieldsOf(result).decision ?? method} was answered`);
+    this.surroundings.answered(method, params, result);
+  }
+
+  private missingResponseError(method: string, reply: Reply, timeoutMs: number): CouldNotRun {
+    if (reply.kind === 'silence') {
+      const soFar = reply.soFar === undefined ? '' : `: ${reply.soFar}`;
+      return new TimedOut(`no answer to ${method} in ${timeoutMs} ms${soFar}${this.endOfLog()}`);
+    }
+    if (reply.kind === 'gone') return new Unanswered(`${method} was not answered: ${reply.why}${this.endOfLog()}`);
+    const why = reply.kind === 'no message' ? reply.why : reply.kind;
+    return new CouldNotRun('adapter', `its answer to ${method} is no message: ${why}`);
+  }
+
+  /** Injects faults into the lines that the target is sent. Undefined if the wire does not consist of lines. */
   get lines(): LineFaults | undefined {
     return this.peer?.lines;
   }
 
-  /** The same for a call that a working adapter answers with a result: anything else is the adapter's fault. */
+  /** Like `ask`, for a request to which a working adapter always responds with a result. An error is blamed on the adapter. */
   async mustAnswer<K extends keyof M & string>(
     method: K,
     params: ParamsOf<M, K>,
@@ -337,9 +372,9 @@ export class Incarnations<M extends Methods> {
     throw new CouldNotRun('adapter', `${method} failed: ${this.reasonOf(method, answer)}`);
   }
 
-  /** Of the user's own code, so not of a built-in target. */
+  /** What the user's own code has thrown. Undefined for a built-in target. */
   get exception(): Exception | undefined {
-    return this.options.target.name.startsWith('builtin:') ? undefined : this.life?.exception;
+    return this.options.target.name.startsWith('builtin:') ? undefined : this.incarnation?.exception;
   }
 
   private reasonOf(method: string, answer: Exclude<Answer<unknown>, { readonly kind: 'answered' }>): string {
@@ -347,19 +382,19 @@ export class Incarnations<M extends Methods> {
     return this.exception?.method === method ? `it threw ${thrownText(this.exception)}` : answer.message;
   }
 
-  private lastWords(): string {
-    const [last] = (this.life?.log() ?? '').trim().split('\n').slice(-1);
+  private endOfLog(): string {
+    const [last] = (this.incarnation?.log() ?? '').trim().split('\n').slice(-1);
     return last === undefined || last === '' ? '' : `; its log ends with: ${excerpt(last)}`;
   }
 }
 
-function withMore(further: Further, method: string, served: Served): Served {
+function withUnknownFields(further: Further, method: string, served: Served): Served {
   if (served.kind !== 'result' || !isHarnessMethod(method)) return served;
   return { ...served, result: withFurtherMembers(further, HARNESS_METHODS[method].result.shape, served.result) };
 }
 
-/** An answer as the contract reads it. */
-function answerIn<Result>(method: string, schema: z.ZodType<object>, reply: Arrived): Answer<Result> | CouldNotRun {
+/** Checks a response against the contract's schema. A result that does not fit is returned as a `CouldNotRun`. */
+function readResponse<Result>(method: string, schema: z.ZodType<object>, reply: Arrived): Answer<Result> | CouldNotRun {
   if (reply.kind === 'error') {
     const { code, message, data } = reply.error;
     return { kind: 'error', definite: isDefinite(reply.error), code, reasonCode: data?.reasonCode, message };

@@ -1,4 +1,10 @@
-/** Removes what a search leaves on the machine, also if the harness is killed first. */
+/**
+ * Removes the processes and files that a search leaves on the machine, also if the harness is killed first.
+ *
+ * The folder of a search has a subfolder for each *site*, which is one running copy of the program under test. Every process that is
+ * started for a site carries a tag (`io/launch/tree.ts`), and the site's file `tags` lists those tags. The *janitor* is a shell that
+ * sleeps until the harness has ended, and then runs the script `JANITOR` on the folder.
+ */
 import { spawn, spawnSync } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
@@ -7,8 +13,9 @@ import { attempt, newTag, type Tag } from '../../io/launch/tree.ts';
 import { removeUnlessMounted } from '../../io/mounts.ts';
 
 /**
- * Runs if the harness was killed: it ends the processes that carry a tag of a site, and removes the search's folder,
- * unless something is mounted in it (see conformance/io/mounts.ts).
+ * The source of a script for `node -e`, whose argument is the folder of a search. The script kills the processes that carry a listed
+ * tag, and removes the folder unless something is mounted in it. It cannot import, so it repeats `tagOf` of `io/launch/tree.ts` and the
+ * check of `io/mounts.ts`.
  */
 export const JANITOR = String.raw`
 const fs = require('node:fs');
@@ -27,7 +34,7 @@ require('node:child_process').spawnSync('chmod', ['-R', 'u+rwX', folder]);
 fs.rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
 `;
 
-/** A program may leave folders that are read-only, as Go's module cache does. What cannot be removed costs no verdict. */
+/** Removes a folder, also if it has read-only parts such as Go's module cache. It never throws, since a leftover must not fail a run. */
 export function removeFolder(folder: string): void {
   const remove = () => {
     removeUnlessMounted(folder);
@@ -38,14 +45,21 @@ export function removeFolder(folder: string): void {
   attempt(remove);
 }
 
-/** A tag for the processes of a site. It is written down first, so that the janitor knows it whenever the harness dies. */
+/** A tag is a memory limit in KiB. `/proc/PID/limits` shows the limit in bytes, so the file `tags` has bytes too. */
+const BYTES_PER_KIB = 1024;
+
+/** Returns a tag for a process of a site. The tag is listed before the process starts, so that the janitor knows it whenever the harness dies. */
 export function announceTag(siteFolder: string, tag = newTag()): Tag {
-  appendFileSync(join(siteFolder, 'tags'), `${tag * 1024}\n`);
+  appendFileSync(join(siteFolder, 'tags'), `${tag * BYTES_PER_KIB}\n`);
   return tag;
 }
 
-/** A shell that waits for the end of this process, and then runs `script`. The function that is returned dismisses it. */
-function afterThisProcess(script: string, path: string): () => void {
+/**
+ * Starts a shell that runs `script` once this process has ended, and returns a function that cancels it. Nothing is ever written to the
+ * shell's stdin, so its `read` returns only when the kernel closes the pipe, however this process ends.
+ * In `script`, `$0` is the path of Node, `$1` is `JANITOR`, and `$2` is `path`.
+ */
+function runAfterThisProcess(script: string, path: string): () => void {
   const janitor = spawn('/bin/sh', ['-c', `read -r _; ${script}`, process.execPath, JANITOR, path], {
     detached: true,
     env: { PATH: process.env.PATH },
@@ -57,9 +71,9 @@ function afterThisProcess(script: string, path: string): () => void {
 }
 
 /** Cleans the folder up once this process has ended. The function that is returned dismisses the janitor. */
-export const startJanitor = (folder: string): (() => void) => afterThisProcess('exec "$0" -e "$1" "$2"', folder);
+export const startJanitor = (folder: string): (() => void) => runAfterThisProcess('exec "$0" -e "$1" "$2"', folder);
 
-/** One janitor for all folders of this user whose paths begin with `prefix`, also for those that are made later. */
+/** Starts one janitor for all folders of this user whose paths begin with `prefix`, also for those that are made later. */
 export function startJanitorOfAll(prefix: string): void {
-  afterThisProcess('for each in "$2"*; do [ -O "$each" ] && [ ! -L "$each" ] && "$0" -e "$1" "$each"; done', prefix);
+  runAfterThisProcess('for each in "$2"*; do [ -O "$each" ] && [ ! -L "$each" ] && "$0" -e "$1" "$each"; done', prefix);
 }

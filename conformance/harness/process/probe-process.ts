@@ -1,4 +1,4 @@
-/** A command of the vendor's that looks at the real system, and speaks lines of JSON-RPC. It is asked, and asks nothing. */
+/** A probe is a user's command that looks at the real system behind the target. It responds to lines of JSON-RPC, and makes no calls. */
 import type * as z from 'zod';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Published } from '../../kit/contract/adapter-schemas.ts';
@@ -6,7 +6,7 @@ import { startObserver } from './targets/stdio.ts';
 import type { Incarnation } from './targets/target.ts';
 import { Peer } from './wire/peer.ts';
 
-/** The first answer includes the start of the process, which takes seconds on a busy machine. */
+/** The first response includes the start of the process, which takes seconds on a busy machine. */
 const START_MS = 30_000;
 const INVALID_PARAMS = -32602;
 
@@ -32,7 +32,7 @@ export class ProbeProcess<M extends Published> {
     });
   }
 
-  /** `methods`: what it may be asked. */
+  /** `methods` has the schemas of the methods that the probe may be asked. */
   static async start<M extends Published>(
     methods: M,
     command: string,
@@ -42,7 +42,7 @@ export class ProbeProcess<M extends Published> {
     return new ProbeProcess(methods, startObserver(command, dataDir), responseTimeoutMs);
   }
 
-  /** What a probe does not say is the adapter's fault, not that of the implementation. `added`: what an older probe may refuse. */
+  /** A failure of the probe is blamed on the adapter, not on the target. If an older probe refuses the `added` params, it is asked without them. */
   async ask<K extends keyof M & string>(method: K, params: object, added?: object): Promise<z.infer<M[K]['result']>> {
     const responseTimeoutMs = this.hasAnswered ? this.responseTimeoutMs : Math.max(this.responseTimeoutMs, START_MS);
     const reply = await this.peer.request(method, { ...params, ...added }, responseTimeoutMs);

@@ -1,30 +1,31 @@
 /**
- * All messages to and from an implementation, and its own log, to find the cause of a failure. Only the latest messages
+ * All messages to and from a target, and its own log, to find the cause of a failure. Only the latest messages
  * of a failed case are part of its result.
  */
 
 import { type Observation, TRACE_FORMAT, TRACE_VERSION } from '../../../model/observation.ts';
+import { fieldsOf } from '../../io/fields.ts';
 import { isTooDeep, MAX_NESTING } from '../../io/values.ts';
 import type { Incarnation } from './targets/target.ts';
 import type { Wire, WireError, WireListener } from './wire/wire.ts';
 
 /** Messages that are kept at least; earlier ones are dropped. */
 const KEPT = 500;
-const LONGEST = 2_000;
+const MAX_LINE_LENGTH = 2_000;
 
 interface Entry {
   readonly sign: '>' | '<' | '!';
-  readonly what: object;
+  readonly what: unknown;
 }
 
 export class Transcript {
   private readonly logs: (() => string)[] = [];
   private readonly entries: Entry[] = [];
-  /** How many were dropped. */
+  /** How many entries were dropped. */
   private dropped = 0;
 
-  /** `>`: to the implementation; `<`: from it; `!`: trouble on the wire. */
-  note(sign: Entry['sign'], what: object): void {
+  /** `>` marks a message to the target, `<` one from the target, and `!` an error of the wire. */
+  note(sign: Entry['sign'], what: unknown): void {
     if (this.entries.push({ sign, what }) < 2 * KEPT) return;
     this.entries.splice(0, KEPT);
     this.dropped += KEPT;
@@ -34,6 +35,7 @@ export class Transcript {
     this.logs.push(log);
   }
 
+  /** Connects to the incarnation, and records all that passes over the wire. */
   connect(incarnation: Incarnation, listener: WireListener): Wire {
     this.keepLog(() => incarnation.log());
     const onError: WireListener['onError'] = (error) => {
@@ -42,8 +44,8 @@ export class Transcript {
     };
     const wire = incarnation.connect({
       onMessage: (message) => {
-        if (isTooDeep(message)) return onError(tooDeep(Object(message)));
-        this.note('<', Object(message) as object);
+        if (isTooDeep(message)) return onError(tooDeep(fieldsOf(message)));
+        this.note('<', message ?? {});
         listener.onMessage(message);
       },
       onError: onError,
@@ -74,7 +76,7 @@ export class Transcript {
       : [header, ...this.observed].map((each) => `${JSON.stringify(each)}\n`).join('');
   }
 
-  /** Its own log, of all lives. */
+  /** The target's own log, of all its incarnations. */
   get log(): string {
     return this.logs.map((log) => log()).join('');
   }
@@ -84,8 +86,9 @@ export class Transcript {
   }
 
   /**
-   * The latest messages, with so many characters at most. The first line says how many are left out, if any are. The
-   * same in every run: without its folder and its `nonce`, and with a number for each digest and signature.
+   * Returns the latest messages that fit into `maxLength` characters. The first line says how many are left out, if any are.
+   * The text is the same in every run. It omits the data folder and the `nonce`, a random prefix of the run's ids, and has a number in
+   * place of each digest and signature.
    */
   latest(maxLength: number, nonce: string | undefined): string {
     const numbers = new Map<string, number>();
@@ -99,7 +102,7 @@ export class Transcript {
       if (key === 'signature' && typeof value === 'object' && value !== null && 'value' in value)
         return { ...value, value: numbered(String(value.value)) };
       if (typeof value !== 'string') return value;
-      /** The kit's key for a provider is a digest of names that hold the nonce. */
+      /** The idempotency key that the built-in sink sends to a provider is a digest of names that hold the nonce. */
       if (key === 'key' && /^[0-9a-f]{32}$/.test(value)) return numbered(value);
       const own = nonce === undefined ? value : value.replaceAll(`${nonce}.`, '');
       return own.replaceAll(/(?<=sha256:)[0-9a-f]{64}/g, numbered);
@@ -116,7 +119,7 @@ export class Transcript {
 }
 
 const line = ({ sign, what }: Entry, replacer?: (key: string, value: unknown) => unknown): string =>
-  `${sign} ${JSON.stringify(what, replacer).slice(0, LONGEST)}\n`;
+  `${sign} ${JSON.stringify(what, replacer).slice(0, MAX_LINE_LENGTH)}\n`;
 
 /** Such a message could be neither checked nor written down. A request of the target would stay open, so it ends the wire. */
 function tooDeep({ id, method }: { readonly id?: unknown; readonly method?: unknown }): WireError {

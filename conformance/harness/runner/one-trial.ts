@@ -4,7 +4,6 @@
  */
 import type { CaseResult } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
-import { SLOWER } from '../../io/clock.ts';
 import {
   CannotStart,
   CouldNotRun,
@@ -15,6 +14,7 @@ import {
 } from '../../io/could-not-run.ts';
 import { unlessInDoubt } from '../power/blame.ts';
 import { type Control, PowerSupply } from '../power/supply.ts';
+import { SLOWER } from '../process/pace.ts';
 import type { TargetBase } from '../process/targets/target.ts';
 import { Transcript } from '../process/transcript.ts';
 import type { CaseRow, Role } from '../role.ts';

@@ -10,8 +10,9 @@
  */
 import { remark } from '../../../properties/results/remarks/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
-import { TOO_LATE_MS, watchLateness } from '../../io/clock.ts';
+import { watchLateness } from '../../io/clock.ts';
 import type { ReadWriteLock } from '../../io/read-write-lock.ts';
+import { TOO_LATE_MS } from '../process/pace.ts';
 import { type CaseContext, type RunnableCase, runTrial, type TrialOutcome } from './one-trial.ts';
 import { mergeFacts, type TargetFacts } from './target-facts.ts';
 

@@ -1,8 +1,8 @@
 /** Takes the steps of one vector on a real sink, in the words of the suite's cases, and then lets the contract's time pass. */
 
 import type { ChangeVector, ChangeVectors, VectorStep } from '../../../properties/results/result.ts';
+import { paceOf, SLOWER } from '../../harness/process/pace.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
-import { paceOf, SLOWER } from '../../io/clock.ts';
 import { NotJudged, NotReached } from '../../io/could-not-run.ts';
 import { fault, log, send, sink } from '../cases/steps/index.ts';
 import type { NeedName } from '../cases/steps/needs.ts';

@@ -2,9 +2,10 @@
 import { setMaxListeners } from 'node:events';
 import type { ProbeProcess } from '../../../conformance/harness/process/probe-process.ts';
 import type { Server, Service, Target } from '../../../conformance/harness/process/targets/target.ts';
+import { WallClock } from '../../../conformance/harness/process/trial-clocks.ts';
 import { Recorder } from '../../../conformance/harness/runner/recorder.ts';
 import { type Check, type Identity, Trial, type TrialOptions } from '../../../conformance/harness/trial.ts';
-import { sleep, WallClock } from '../../../conformance/io/clock.ts';
+import { sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { reasonOf } from '../../../conformance/io/http-request.ts';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';

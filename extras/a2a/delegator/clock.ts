@@ -1,5 +1,5 @@
 /** The time of a delegator's trial. It is virtual if the delegator has the capability `virtualClock`, and real otherwise. */
-import { WallClock } from '../../../conformance/io/clock.ts';
+import { WallClock } from '../../../conformance/harness/process/trial-clocks.ts';
 import type { Session } from './session.ts';
 
 /**

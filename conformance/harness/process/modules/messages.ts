@@ -1,4 +1,4 @@
-/** What the harness and the process of a module send each other, one message a line. */
+/** What the harness and the process of a module send each other, one message a line. A module has hooks (`create hooks`, `call`) or a target (`create target`, `rpc`). */
 
 import { deserialize, serialize } from 'node:v8';
 import type { Contact } from '../../../io/socket-watch.ts';

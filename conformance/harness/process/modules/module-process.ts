@@ -21,9 +21,9 @@ let host: string | undefined;
 
 export class ModuleProcess {
   readonly process: Process;
-  /** Resolves after its last message, with a clause that says how it has ended. */
+  /** Resolves after its last message, with the words for how the process has ended, such as "it exited with code 1". */
   readonly ended: Promise<string>;
-  /** The exception that has ended it. */
+  /** The exception that has ended the process. */
   uncaught: Thrown | undefined;
 
   /** What is compiled goes beside the data folder, so that all starts of a run share it, and the run removes it. */
@@ -35,6 +35,7 @@ export class ModuleProcess {
     host ??= ownScript('conformance/harness/process/modules/module-host.ts', 'module-host');
     const cacheFolder = join(dirname(launch.dataDir), 'compiled');
     const words = [process.execPath, ...loaderFlags(), host, resolve(file), cacheFolder].map(shellWord);
+    /** The pipe of stdout becomes the descriptor `CHANNEL`, and what the module prints goes to stderr. */
     this.process = new Process({ ...launch, kind: 'peer', command: `${words.join(' ')} ${CHANNEL}>&1 1>&2` });
     const deliver = (message: FromModule): void => {
       if (message.type === 'uncaught') this.uncaught = message.thrown;

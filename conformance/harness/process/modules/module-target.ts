@@ -15,7 +15,7 @@ const cannotRunTwice = (what: string): string =>
 /** What all starts of one module have shown. */
 interface Isolation {
   hasAnswered: boolean;
-  /** Why it must stay in this process. */
+  /** Why the module must stay in the harness's process. */
   whyNot: string | undefined;
 }
 
@@ -52,6 +52,7 @@ class ModuleIncarnation implements Incarnation {
   exception: Exception | undefined;
   private readonly start: Start;
   private readonly module: ModuleProcess;
+  /** Undefined before `connect`, and after the kill. */
   private listener: WireListener | undefined;
 
   constructor(start: Start) {
@@ -70,13 +71,13 @@ class ModuleIncarnation implements Incarnation {
     return { send: (message) => this.module.send({ type: 'rpc', message }), close: () => {} };
   }
 
-  /** What it sends from now on is lost, also its writes to the disk. */
+  /** What the module sends from now on is lost, also its writes to the disk. */
   kill(): Promise<void> {
     this.listener = undefined;
     return this.module.process.kill();
   }
 
-  /** A module has no process to exit from, so it need not end by itself. */
+  /** The process belongs to the harness and not to the module, so a module counts as ended even if its process still runs. */
   async ended(): Promise<string> {
     return (await within(this.module.ended, 0)) ?? 'it is a module';
   }

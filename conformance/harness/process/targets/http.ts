@@ -1,7 +1,7 @@
 /**
- * An implementation behind HTTP: the harness posts each request to its URL, and it calls log and world at the URLs that
- * `initialize` names. It is killed and started by commands, if there are any. Every request and command ends with the
- * life that it belongs to.
+ * A target behind HTTP. The harness posts each request to the target's URL, and the target calls the decision log and the provider at
+ * the URLs that `initialize` names. The user's commands, if there are any, start and kill it. Every request and command ends with its
+ * incarnation.
  */
 
 import { excerpt } from '../../../../model/excerpt.ts';
@@ -12,34 +12,44 @@ import { Process, runScript } from '../../../io/launch/process.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
 import { CannotStart, type Incarnation, type Target } from './target.ts';
 
-export interface HttpCommands {
-  /** What an agent is told to do. */
-  readonly order?: string;
-  /** `Name: value`, for every request to an agent. */
-  readonly headers?: readonly string[];
-  /** A file with the key that signs the card of an agent. */
-  readonly cardKey?: string;
-  readonly allowOrigin?: string;
-  readonly leftStanding?: string;
-  /** Starts it, with FINALITY_DATA_DIR; it must answer at the URL soon after. */
+/** The flags by which the harness controls a server: the target itself, or the database behind it (`commanded-server.ts`). */
+export interface ServerCommands {
+  /** Starts the server, with FINALITY_DATA_DIR. The server must respond soon after. */
   readonly start?: string;
-  /** Kills it as SIGKILL would. */
+  /** Kills the server as SIGKILL would. */
   readonly kill?: string;
-  /** HOST:PORT of another node of the store behind it. */
+  /** HOST:PORT of a standby node of the database. */
   readonly standby?: string;
-  /** Cuts the standby off from the others, and heals that. */
+  /** Partitions the standby from the other nodes. */
   readonly cut?: string;
+  /** Undoes `cut`. */
   readonly heal?: string;
   /** Ends the primary, and lets the standby take over. */
   readonly failover?: string;
 }
 
+/** All flags about a target at a URL. The additional ones are for an agent, and become its `Service` (see `target.ts`). */
+export interface HttpCommands extends ServerCommands {
+  /** The task that the agent is given. */
+  readonly order?: string;
+  /** `Name: value`, for every request to the agent. */
+  readonly headers?: readonly string[];
+  /** A file with the key that verifies the agent's card. */
+  readonly cardKey?: string;
+  /** `--allow-origin`, for `Service.origins`. */
+  readonly allowOrigin?: string;
+  /** `--left-standing`, for `Service.mustUndo`. */
+  readonly leftStanding?: string;
+}
+
 const STARTING_MS = 10_000;
 /** For `--kill-cmd`, and for the server to be gone after it. */
 export const KILLING_MS = 10_000;
+/** The timeout of a GET that checks whether the server is up. A server that never seems to go is also awaited only this long. */
 const RESPONDING_MS = 1_000;
+/** The timeout of a GET that checks whether the server is gone. */
 const QUICK_PROBE_MS = 15;
-/** Servers that still answered long after a kill, as one does behind a proxy or under a supervisor. */
+/** The commands of servers that still responded long after a kill, as one does behind a proxy or under a service manager. */
 const stillRespondAfterKill = new WeakSet<HttpCommands>();
 
 export function httpTarget(url: string, commands: HttpCommands = {}): Target {
@@ -63,7 +73,7 @@ class HttpIncarnation implements Incarnation {
   private readonly commands: HttpCommands;
   private listener: WireListener | undefined;
   private readonly over = new AbortController();
-  /** The part of each incomplete answer that has arrived, by the id of the request. */
+  /** The part of each incomplete response that has arrived, by the id of the request. */
   private readonly soFar = new Map<unknown, string>();
   private starting: Process | undefined;
 
@@ -97,22 +107,22 @@ class HttpIncarnation implements Incarnation {
     try {
       const progress = (what: string) => void this.soFar.set(id, what);
       const { status, text } = await post(this.url, message, { signal, progress });
-      const answer = messageIn(text);
+      const response = messageIn(text);
       /** An ordinary service answers an unknown request with JSON too, but never with the id of the request. */
-      const isForeign = message.method === 'initialize' && answer !== undefined && !('id' in answer);
-      if (answer === undefined || isForeign) throw new UnusableAnswer(`HTTP ${status}, and ${described(text)}`);
-      if (!signal.aborted) this.listener?.onMessage(answer);
+      const isOtherService = message.method === 'initialize' && response !== undefined && !('id' in response);
+      if (response === undefined || isOtherService) throw new UnusableAnswer(`HTTP ${status}, and ${described(text)}`);
+      if (!signal.aborted) this.listener?.onMessage(response);
     } catch (error) {
       if (signal.aborted) return;
-      const isAnswer = error instanceof UnusableAnswer;
-      const why = isAnswer ? error.message : `${this.url} does not answer: ${reasonOf(error)}`;
-      this.listener?.onError({ kind: 'no answer', id, isThere: isAnswer, why });
+      const hasResponded = error instanceof UnusableAnswer;
+      const why = hasResponded ? error.message : `${this.url} does not answer: ${reasonOf(error)}`;
+      this.listener?.onError({ kind: 'no answer', id, isThere: hasResponded, why });
     } finally {
       this.soFar.delete(id);
     }
   }
 
-  /** Its requests stay open until it is dead: it could take the end of one for a caller that has changed its mind. */
+  /** Requests stay open until the server is dead. It could take a closed request for a caller that has changed its mind. */
   async kill(): Promise<void> {
     if (this.commands.kill !== undefined) {
       await runScript(this.commands.kill, KILLING_MS);

@@ -1,7 +1,8 @@
-/** An implementation in this process: an object that answers methods. A crash forgets the object and keeps its disk. */
+/** A target in this process: an object that handles methods. A crash drops the object and keeps `host.disk`, the map that stands in for files. */
 
 import { sleep, within } from '../../../io/clock.ts';
 import { cloned } from '../../../io/cloned.ts';
+import { fieldsOf } from '../../../io/fields.ts';
 import { isPromise } from '../../../io/realms.ts';
 import { thrownOf } from '../../../io/thrown.ts';
 import { ERROR_CODES, Refusal, type RpcError } from '../../../kit/contract/errors.ts';
@@ -32,11 +33,11 @@ const PACING = { afterCalls: 50_000, callsPerPause: 1_000, pauseMs: 100 } as con
 const NO_HANDLE =
   "the factory returns no object with a method handle. If it returns hooks, test it in the role 'hooks'";
 
-/** `isForeign`: it may use files, and call over HTTP; a sink of ours only calls its host. */
+/** A user's code (`isUserCode`) may use files and call over HTTP. A built-in target only calls its host. */
 export function inProcessTarget(name: string, create: CreateTarget, isUserCode = false): Target {
   const disks = new Map<string, Map<string, unknown>>();
   const incarnations = new Set<ObjectIncarnation>();
-  /** The error would end a process of its own. Lives beside each other share this one, and which of them threw is not known. */
+  /** An uncaught error would end a process. It is unknown which of the running incarnations threw it, so it ends them all. */
   function threw(error: unknown): boolean {
     for (const incarnation of incarnations) incarnation.fail(error);
     return true;
@@ -62,8 +63,12 @@ export function inProcessTarget(name: string, create: CreateTarget, isUserCode =
 }
 
 export class ObjectIncarnation implements Incarnation {
+  /**
+   * The exception that a report shows as the likely cause of a failure. It is the first one that `handle` throws, and it is cleared when
+   * the same method succeeds. An error of the contract is not recorded, and nor is any exception once `hasReceivedError` is true.
+   */
   exception: Exception | undefined;
-  /** One of its calls has failed, and an exception is a right way to pass that on. */
+  /** The harness has responded to a call of this incarnation with an error. An exception is a correct way to pass that on. */
   private hasReceivedError = false;
   private readonly create: CreateTarget;
   private readonly dataDir: string;
@@ -72,6 +77,7 @@ export class ObjectIncarnation implements Incarnation {
   private listener: WireListener | undefined;
   private creation: Promise<TargetObject> | undefined;
   private instance: TargetObject | undefined;
+  /** The object's calls to the harness that await a response, by id. */
   private readonly openCalls = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>();
   private lastId = 0;
   private pause: Promise<void> | undefined;
@@ -93,7 +99,7 @@ export class ObjectIncarnation implements Incarnation {
       notify: (method, params) => this.sendToHarness({ jsonrpc: '2.0', method, params: cloned(params) }),
     };
     this.creation = new Promise((resolve) => resolve(this.create(host)));
-    /** The first call reports it. */
+    /** If the factory fails, the first request reports that. */
     this.creation.catch(() => {});
     return { send: (message) => this.receive(message), close: () => {} };
   }
@@ -110,12 +116,13 @@ export class ObjectIncarnation implements Incarnation {
       );
   }
 
+  /** Closes the wire, as an uncaught exception would end a process. */
   fail(error: unknown): void {
-    const said = error instanceof Error ? (error.stack ?? error.message).split('\n', 2).join(' ') : String(error);
-    this.listener?.onError({ kind: 'closed', what: `it threw outside of a call, which ends a process: ${said}` });
+    const summary = error instanceof Error ? (error.stack ?? error.message).split('\n', 2).join(' ') : String(error);
+    this.listener?.onError({ kind: 'closed', what: `it threw outside of a call, which ends a process: ${summary}` });
   }
 
-  /** An object has nothing to exit from: it has ended once it has nothing open. */
+  /** An object has no process that could exit, so it always counts as ended. */
   ended(): Promise<string | undefined> {
     return Promise.resolve(this.isAlive ? 'it is an object in this process' : 'it was killed');
   }
@@ -139,6 +146,7 @@ export class ObjectIncarnation implements Incarnation {
     return response.finally(() => this.pause);
   }
 
+  /** Takes a message of the harness: a response to a call of the object or, if it has a method, a request. */
   private receive(message: object): void {
     const { id, method, params, result, error } = message as Readonly<Record<string, unknown>>;
     if (!this.isAlive) return;
@@ -161,30 +169,42 @@ export class ObjectIncarnation implements Incarnation {
       if (this.exception?.method === method) this.exception = undefined;
       this.sendToHarness({ jsonrpc: '2.0', id, result });
     } catch (thrown) {
-      if (!this.hasReceivedError && !isOfContract(thrown)) this.exception ??= { method, ...thrownOf(thrown) };
-      this.sendToHarness({ jsonrpc: '2.0', id, error: cloned(errorOf(thrown)) });
+      if (!this.hasReceivedError && !isContractError(thrown)) this.exception ??= { method, ...thrownOf(thrown) };
+      this.sendToHarness({ jsonrpc: '2.0', id, error: cloned(rpcErrorOf(thrown)) });
     }
   }
 }
 
-function isOfContract(thrown: unknown): boolean {
-  const { code, data, reasonCode, definite, kind } = Object(thrown);
+/** An error is meant for the harness if it has a numeric `code`, as in JSON-RPC, or one of the fields that `dataOf` reads. */
+function isContractError(thrown: unknown): boolean {
+  const { code, data, reasonCode, definite, kind } = fieldsOf(thrown);
   return typeof code === 'number' || (data ?? reasonCode ?? definite ?? kind) !== undefined;
 }
 
-/**
- * What an error would be on a wire. A numeric `code` is that of JSON-RPC; the codes of Node's own errors are texts. An
- * error without `data` may have `reasonCode`, and `kind` or `definite`, as members of its own.
- */
-function errorOf(thrown: unknown): object {
-  const { code, message, data, reasonCode, definite, kind } = Object(thrown) as Readonly<Record<string, unknown>>;
-  const own = { reasonCode, kind: typeof definite === 'boolean' ? (definite ? 'definite' : 'indefinite') : kind };
-  const said = data !== undefined ? { data } : (own.reasonCode ?? own.kind) === undefined ? {} : { data: own };
-  if (typeof code !== 'number') return { code: ERROR_CODES.indefinite, message: String(thrown), ...said };
-  return { code, message: String(message), ...said };
+/** Converts what `handle` has thrown to an error of JSON-RPC. Node's own errors have a string as their `code`, which is not used. */
+function rpcErrorOf(thrown: unknown): object {
+  const { code, message } = fieldsOf(thrown);
+  const data = dataOf(thrown);
+  const details = data === undefined ? {} : { data };
+  if (typeof code !== 'number') return { code: ERROR_CODES.indefinite, message: String(thrown), ...details };
+  return { code, message: String(message), ...details };
 }
 
-/** The disk as one life sees it. Writes of a killed implementation are ignored. */
+/**
+ * An error may give its details in three forms, of which the first that it has counts:
+ *
+ *     { data: { reasonCode: 'NO_FUNDS', kind: 'definite' } }
+ *     { reasonCode: 'NO_FUNDS', definite: true }
+ *     { reasonCode: 'NO_FUNDS', kind: 'definite' }
+ */
+function dataOf(thrown: unknown): unknown {
+  const { data, reasonCode, definite, kind } = fieldsOf(thrown);
+  if (data !== undefined) return data;
+  if (typeof definite === 'boolean') return { reasonCode, kind: definite ? 'definite' : 'indefinite' };
+  return (reasonCode ?? kind) === undefined ? undefined : { reasonCode, kind };
+}
+
+/** `host.disk` as one incarnation sees it. Its writes are ignored once it is killed. */
 class GuardedDisk extends Map<string, unknown> {
   private readonly disk: Map<string, unknown>;
   private readonly isAlive: () => boolean;

@@ -7,8 +7,8 @@ import { shellWord } from '../../../io/launch/shell.ts';
 import { builtFile, IS_SOURCE, packaged } from '../../../io/package-files.ts';
 
 /**
- * The command that starts one, as a shell reads it. `source`: from the root of the repository. Built, it is `NAME.js`
- * beside the command line.
+ * Returns the shell command that starts such a program. `source` is its path from the root of the repository. In the built package,
+ * the program is `NAME.js`, beside the script of the command `finality`.
  */
 export function ownProgram(source: string, name: string, args: readonly string[]): string {
   return [process.execPath, ownScript(source, name), ...args].map(shellWord).join(' ');
@@ -29,7 +29,7 @@ function bundled(source: string, name: string): string {
     outExtension: { '.js': '.mjs' },
     write: false,
     bundle: true,
-    /** What a program imports late stays late: it may set options of V8 before. */
+    /** A dynamic `import()` must stay dynamic, since a program may set options of V8 before it. */
     splitting: true,
     format: 'esm',
     platform: 'node',

@@ -8,9 +8,12 @@ import { Pieces } from '../wire/pieces.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
 import type { Incarnation, Target } from './target.ts';
 
+/** How many characters of stderr are kept. */
 const LOG_KEPT = 64 * 1024;
-/** For the exit of a process that has closed its stdout. */
+/** How long to wait for the exit of a process that has closed its stdout. */
 const EXITING_MS = 1000;
+/** After an exit the wire stays open this long, so that the last lines are read. A child of the process may keep stdout open. */
+const LAST_LINES_MS = 50;
 
 export function stdioTarget(command: string, name = `stdio:${command}`): Target {
   return {
@@ -54,21 +57,21 @@ class ProcessIncarnation implements Incarnation {
       );
     });
     void exited.then(({ text }) =>
-      afterWaiting(50, () => listener.onError({ kind: 'closed', what: `it ${text}` }), false),
+      afterWaiting(LAST_LINES_MS, () => listener.onError({ kind: 'closed', what: `it ${text}` }), false),
     );
     let pieces: Pieces | undefined;
-    const say = (line: string) => {
+    const write = (line: string) => {
       if (pieces === undefined) child.stdin?.write(line);
       else pieces.send(line);
     };
     return {
-      send: (message) => say(`${JSON.stringify(message)}\n`),
+      send: (message) => write(`${JSON.stringify(message)}\n`),
       close: () => child.stdout?.removeAllListeners('data'),
       lines: {
         arriveInPieces: () => {
           pieces ??= new Pieces((bytes) => void child.stdin?.write(bytes));
         },
-        sendInvalidLine: (line) => say(`${line}\n`),
+        sendInvalidLine: (line) => write(`${line}\n`),
       },
     };
   }

@@ -1,4 +1,4 @@
-/** An implementation under test: how it is started, talked to, and killed. */
+/** The types of a target, which is the program under test, and of the servers that belong to it. */
 
 import type { KeyObject } from 'node:crypto';
 import type { Effort } from '../../../../properties/results/effort.ts';
@@ -10,119 +10,127 @@ export interface Exception extends Thrown {
   readonly method: string;
 }
 
-/** One life of it, from a start to its end or its death. */
+/** One run of the target, from a start to its end or its kill. */
 export interface Incarnation {
-  connect(ears: WireListener): Wire;
-  /** SIGKILL, or what comes nearest to it; resolves once nothing of it runs any more. */
+  connect(listener: WireListener): Wire;
+  /** Sends SIGKILL, or does what comes nearest. Resolves once nothing of the incarnation runs any more. */
   kill(): Promise<void>;
-  /** Resolves with a description once it has ended by itself; `withinMs` has passed: undefined. */
+  /** Waits for the incarnation to end by itself, and says how it has ended. Undefined if it still runs after `withinMs`. */
   ended(withinMs: number): Promise<string | undefined>;
-  /** Its own log so far, the last part of it. */
+  /** The last part of what the incarnation has logged. */
   log(): string;
-  /** The first one that no fault explains, unless its method has succeeded since. */
+  /** The first exception that no injected fault explains, unless its method has succeeded since. */
   readonly exception?: Exception | undefined;
 }
 
-/** What the runner knows of any implementation under test, however its role starts and calls it. */
-export interface TargetBase {
-  /** As on the command line. */
-  readonly name: string;
-  /** Commands that its file names. Secrets in them are hidden like those in its name. */
+/** Fields of a target that is described in a file, such as an effects file. */
+interface DescribedInFile {
+  /** The commands in the file. Reports hide the secrets in them, as they do in `name`. */
   readonly commands?: readonly string[];
-  /** What its file says about how hard a run tries. */
+  /** The file's settings for how thorough a run is. */
   readonly effort?: Effort;
-  /** The content of its file, if that describes the test. */
+  /** The content of the file, if it describes the test. */
   readonly written?: object | undefined;
-  /** Why it cannot be killed and started again; null if it can. */
-  readonly cannotCrash: string | null;
-  /** It runs already, so what the suite does to it is real there. */
-  readonly isElsewhere?: boolean;
-  /** Its code runs in the harness's own process. */
+}
+
+/** Fields of a target that is a JavaScript module or function. */
+interface LoadedAsCode {
+  /** The target's code runs in the harness's own process. */
   readonly runsInHarness?: boolean;
-  /** The same with a process for each start, which is slower. Undefined once that has turned out to be impossible. */
+  /** Returns the same target with a process for each start, which is slower. Undefined once that has turned out to be impossible. */
   isolated?(): Target | undefined;
-  /** For `Not seen`, if its kills have left something that the death of a process would take. */
+  /** Returns a caveat for the report's section "Not seen", if kills have spared state that the death of a process would destroy. */
   killCaveat?(): string | undefined;
-  /** Whether it is told URLs of log and world, beside the wire that it is talked to by. */
-  readonly reachesUrls: boolean;
-  /** Whether several lives of it, in folders of their own, can run beside each other. */
-  readonly severalAtOnce: boolean;
-  /** Whether `dataDir` must be there; else any name will do that no other has. */
-  readonly needsFolder: boolean;
-  /** What an object in this process has written to `host.disk`. */
+  /** Returns what the target has written to `host.disk`, the map that stands in for its files. */
   diskOf?(dataDir: string): ReadonlyMap<string, unknown> | undefined;
-  /** It is not started there again. */
+  /** Frees the `host.disk` of this folder. Call it when the target will not be started there again. */
   forget?(dataDir: string): void;
-  /** A server that keeps its data, if the harness can get at it. */
-  readonly server?: Server;
-  /** It speaks a protocol of its own, and not through an adapter. */
-  readonly service?: Service;
-  /** The run is over: nothing that was started for the target outlives it. */
-  end?(): Promise<void>;
-  /** Told of an error of its run that nothing in this process has caught. Returns whether it has dealt with the error. */
+  /** Receives an error of the target's run that nothing in this process has caught. Returns whether it has dealt with the error. */
   threw?(error: unknown): boolean;
 }
 
-/** An implementation that the harness starts, and calls over JSON-RPC. */
+/** What the runner knows of any target, however its role starts and calls it. */
+export interface TargetBase extends DescribedInFile, LoadedAsCode {
+  /** The target as the command line names it, such as `stdio:./bank`. */
+  readonly name: string;
+  /** Why the target cannot be killed and started again; null if it can. */
+  readonly cannotCrash: string | null;
+  /** The target was running before the test, so what the suite does to it has real effects there. */
+  readonly isElsewhere?: boolean;
+  /** The target can make HTTP calls, so `initialize` gives it the URLs of the decision log and the provider. */
+  readonly reachesUrls: boolean;
+  /** Several incarnations can run at the same time, each in its own data folder. */
+  readonly severalAtOnce: boolean;
+  /** If true, `dataDir` must exist on the disk. If false, it is only a unique name. */
+  readonly needsFolder: boolean;
+  /** The server that keeps the target's data, if the harness can control it. */
+  readonly server?: Server;
+  /** Set if the target is an agent that the harness calls in the agent's own protocol, without an adapter. */
+  readonly service?: Service;
+  /** Ends everything that was started for the target. It is called when the run is over. */
+  end?(): Promise<void>;
+}
+
+/** A target that the harness starts, and calls over JSON-RPC. */
 export interface Target extends TargetBase {
   /**
-   * `dataDir`: empty before the first start, and the only thing that outlives a crash. `isGivenUp`: it will be killed as
-   * soon as this resolves, so that waiting for it is of no use.
+   * `dataDir` is empty before the first start, and is the only thing that outlives a crash. Once `isGivenUp` returns true, the
+   * incarnation will be killed as soon as it is returned, so `start` need not wait until it is ready.
    */
   start(dataDir: string, isGivenUp?: () => boolean): Promise<Incarnation>;
 }
 
-/** Where such a target is, and what the harness needs to be its client. */
+/** An agent that speaks A2A (Agent2Agent), and what the harness needs to be its client. The agent describes itself in a JSON *card*. */
 export interface Service {
   readonly url: string;
-  /** Of every request, for example credentials. */
+  /** Every request has these headers, for example credentials. */
   readonly headers: Readonly<Record<string, string>>;
-  /** What it is told to do, in words; absent without --order. */
+  /** The task that the agent is given, in words; absent without --order. */
   readonly order?: string;
-  /** Where its card may send requests, besides the origin of `url`. */
+  /** The origins to which the card may direct requests, besides that of `url`. */
   readonly origins?: readonly string[];
-  /** An effect that a canceled task leaves standing is a failure. */
+  /** If true, the agent fails when a canceled task leaves an effect applied. */
   readonly mustUndo?: boolean;
-  /** What delegators verify its card with; absent without --card-key. */
+  /** The key with which clients verify the card's signature; absent without --card-key. */
   readonly cardKey?: KeyObject;
-  /** A command that looks at the real system behind it, unless the run names another. */
+  /** A command that looks at the real system behind the agent, unless the run names another. */
   readonly probe?: string;
 }
 
-/** A store behind a target, as far as the harness can do something to it. */
+/** The database server behind a target, as far as the harness can control it. */
 export interface Server {
-  /** Why it cannot be killed and started again; null if it can. */
+  /** Why the server cannot be killed and started again; null if it can. */
   readonly cannotCrash: string | null;
-  /** Why `--power-loss` cannot reach it, even if it can be killed; null if it can. */
+  /** Why `--power-loss` cannot reach the server, even if it can be killed; null if it can. */
   readonly cannotLosePower: string | null;
-  /** The data folder that the harness has started it with; empty if it has not. */
+  /** The data folder that the harness has started the server with; empty if the server ran before the test. */
   readonly dataDir: string;
-  /** As SIGKILL; resolves once nothing answers any more. */
+  /** Acts as SIGKILL, and resolves once nothing responds any more. */
   kill(): Promise<void>;
-  /** Resolves once it takes connections. */
+  /** Resolves once the server accepts connections. */
   start(): Promise<void>;
-  /** Throws `CannotStart` if it has ended by itself since its start, as a server does that cannot read its files. */
+  /** Throws `CannotStart` if the server has ended by itself since its start, as one does that cannot read its files. */
   mustBeRunning(): Promise<void>;
-  /** Lies between the target and the server; null if the target makes its connections by itself. */
+  /** The proxy between the target and the server; null if the target connects directly. */
   readonly network: Network | null;
-  /** What can be done with another node of it, by name. Absent if no other node was named. */
+  /** Commands that partition a standby node (`cut`), reconnect it (`heal`) or promote it (`failover`). Absent without a standby. */
   readonly standby?: Readonly<Partial<Record<'cut' | 'heal' | 'failover', () => Promise<void>>>>;
 }
 
-/** What the harness can do to the connections between a target and its server. */
+/** The faults that the harness can inject into the connections between a target and its server. */
 export interface Network {
-  /** Bytes that have come to it so far, from either side. */
+  /** How many bytes the proxy has received so far, from either side. */
   readonly carried: number;
-  /** Ends every connection; new ones are taken. */
+  /** Ends every connection. New ones are accepted. */
   cut(): void;
   /**
-   * `no replies`: the server hears everything and answers, and nothing of that arrives. `still`: nothing moves, and all
-   * of it arrives once the network is `open` again.
+   * With `no replies`, the server gets every request, and its responses are lost. With `still`, nothing moves in either direction,
+   * and all of it arrives once the network is `open` again.
    */
   become(state: 'open' | 'no replies' | 'still'): void;
-  /** Ends every connection; new ones lead to the standby from now on, or to the primary again. */
+  /** Ends every connection, and routes new ones to this node. */
   lead(to: 'primary' | 'standby'): void;
-  /** Ends every fault for good: a case that was interrupted may still ask for one. */
+  /** Ends every fault and routes to this node, permanently: an interrupted case may still ask for a fault, which is then ignored. */
   restore(to: 'primary' | 'standby'): void;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Log and world over HTTP on a loopback port: JSON-RPC posted to the two URLs that `initialize` names, and plain HTTP
+ * The decision log and the provider (`world`) over HTTP: JSON-RPC posted to the two URLs that `initialize` names, and plain HTTP
  * for a real client whose base URL is set to them.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -54,8 +54,8 @@ const NO_MESSAGE: RpcError = {
 function plainError(error: RpcError): Answered {
   const { code, data } = error;
   if (!isDefinite(error) && code !== ERROR_CODES.refusedWithoutValue) return null;
-  const isTaken = code === ERROR_CODES.refusedWithoutValue || data?.reasonCode === 'IDEMPOTENCY_KEY_REUSED';
-  return reply(code === ERROR_CODES.invalidParams ? 400 : isTaken ? 409 : 503, { error });
+  const isConflict = code === ERROR_CODES.refusedWithoutValue || data?.reasonCode === 'IDEMPOTENCY_KEY_REUSED';
+  return reply(code === ERROR_CODES.invalidParams ? 400 : isConflict ? 409 : 503, { error });
 }
 
 function statusOf({ method }: Asked, result: object): number {

@@ -1,24 +1,26 @@
 /**
- * An HTTP server on a loopback port, for what the implementation under test calls. It outlives a crash of it. A command
- * may take a second to kill an implementation, which runs on meanwhile: its calls stay open until it is dead. It would
- * take a connection that breaks for a service that fails, and decide something that no killed implementation could.
+ * An HTTP server on a loopback port that the target calls, and that outlives the target's crashes. Around a crash, its owner calls
+ * `fallSilent`, kills the target, and then calls `breakConnections`, `drainLateCalls` and `startResponding`.
+ *
+ * The silence is needed because a kill command may take a second, in which the target runs on. The target would take a broken connection
+ * for a failing service, and decide something that no killed program could. So its calls stay open until it is dead.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { MAXIMUM_LINE } from '../../../io/lines.ts';
 
-/** `null`: no answer comes, and the connection breaks. */
+/** Writes the response. With `null`, no response comes, and the connection breaks. */
 export type Answered = ((response: ServerResponse) => void) | null;
 
-/** Turns of the event loop: a call on a new connection takes a few to arrive. What is left behind may never be quiet. */
+/** A call on a new connection takes a few turns of the event loop to arrive. A surviving child of the target may never stop calling. */
 const [QUIET_TURNS, MAX_TURNS] = [8, 200];
 
 export const MAX_HEADER_BYTES: number = 2 ** 20;
 
 export abstract class OutlivingServer {
   private readonly server: Server;
-  /** On which a call waits for its answer. */
+  /** The connections on which a call waits for its response. */
   protected readonly waiting = new Set<Socket>();
   private state: 'answers' | 'is silent' | 'breaks connections' = 'answers';
   /** Connections and calls so far. */
@@ -54,7 +56,7 @@ export abstract class OutlivingServer {
     this.server.emit('connection', socket);
   }
 
-  /** The implementation starts, and may call before it can be asked. */
+  /** Call this before the target starts, since the target may make calls before it can be asked. */
   startResponding(): void {
     this.state = 'answers';
   }
@@ -64,8 +66,8 @@ export abstract class OutlivingServer {
   }
 
   /**
-   * Calls that wait for an answer never get it, and what the implementation has left behind gets none. Idle connections
-   * stay: a client in this process would blame the next call for them.
+   * Waiting calls never get their response, and nor do later calls of processes that the target has left behind. Idle connections stay
+   * open: a client in this process would notice their end only at its next call, and fail that call.
    */
   breakConnections(): void {
     this.state = 'breaks connections';
@@ -74,8 +76,8 @@ export abstract class OutlivingServer {
   }
 
   /**
-   * Once the calls that it had sent before it died have arrived, and were dropped. After its next start they would take
-   * effect behind what that start does: a reservation behind its release.
+   * Resolves once the calls that the target had sent before it died have arrived and were dropped. Otherwise such a call could take
+   * effect after those of the next incarnation, such as a reservation after its release.
    */
   async drainLateCalls(): Promise<void> {
     for (let turn = 0, quiet = 0; this.arrivals > 0 && quiet < QUIET_TURNS && turn < MAX_TURNS; turn++) {
@@ -102,7 +104,7 @@ export abstract class OutlivingServer {
     else answered(response);
   }
 
-  /** Also a call that was made before may be the one at which it is killed. */
+  /** The state is read again after `answer`, since serving a call may be what kills the target. */
   private get isSilent(): boolean {
     return this.state === 'is silent';
   }

@@ -1,6 +1,6 @@
 /**
- * An HTTP request as a call: a JSON-RPC message, or the plain twin of one, with the key in the header as providers have
- * it.
+ * Reads an HTTP request as a call of the contract. The request is a JSON-RPC message, or its *plain* equivalent in the style of REST, which
+ * has the idempotency key in a header, as providers do.
  */
 
 import type { IncomingMessage } from 'node:http';
@@ -15,7 +15,7 @@ export interface Asked {
 
 type Body = Readonly<Record<string, unknown>>;
 
-/** Undefined if it is neither. */
+/** Undefined if the request has neither form. */
 export function askedIn({ method = 'GET', url = '/', headers }: IncomingMessage, text: string): Asked | undefined {
   const { pathname, searchParams } = new URL(url, 'http://127.0.0.1');
   const body = bodyIn(text);
@@ -26,12 +26,12 @@ export function askedIn({ method = 'GET', url = '/', headers }: IncomingMessage,
   for (const { verb, path, to, params } of PLAIN) {
     const match = verb === method ? path.exec(pathname) : null;
     if (match !== null)
-      return { kind: 'plain', id: null, method: to, params: params(part(match[1]), given, searchParams) };
+      return { kind: 'plain', id: null, method: to, params: params(decodeSegment(match[1]), given, searchParams) };
   }
   return undefined;
 }
 
-interface Twin {
+interface Route {
   readonly verb: string;
   readonly path: RegExp;
   readonly to: string;
@@ -41,7 +41,7 @@ interface Twin {
 const query = (from: URLSearchParams, ...names: readonly string[]): object =>
   Object.fromEntries(names.flatMap((name) => (from.has(name) ? [[name, from.get(name)]] : [])));
 
-const PLAIN: readonly Twin[] = [
+const PLAIN: readonly Route[] = [
   {
     verb: 'GET',
     path: /^\/log\/composites\/([^/]+)\/decision$/,
@@ -80,7 +80,7 @@ function bodyIn(text: string): Body | undefined {
   return typeof given === 'object' && given !== null && !Array.isArray(given) ? (given as Body) : undefined;
 }
 
-function part(text: string | undefined): string {
+function decodeSegment(text: string | undefined): string {
   try {
     return decodeURIComponent(text ?? '');
   } catch {

@@ -1,32 +1,31 @@
-/** Messages to and from an implementation under test, whatever carries them. */
+/** A wire carries messages to and from a target, whether by pipes, by HTTP, or by function calls. */
 
-/** Why an implementation cannot be talked to any more, or what it said that is no message. */
 export type WireError =
+  /** The wire has ended. `what` says how, as in "it exited with code 1". */
   | { readonly kind: 'closed'; readonly what: string }
-  /** To this one request; `isThere`: something came, and it is no message. */
+  /** The request `id` will get no response. `isThere` is true if the target did respond, but not with a message. */
   | { readonly kind: 'no answer'; readonly id: unknown; readonly isThere: boolean; readonly why: string }
-  /** `line`: which line of its output, from 1; `quoted`: how it begins. */
+  /** A line of the target's output is no message. `line` counts from 1, and `quoted` is the beginning of the line. */
   | { readonly kind: 'not a message'; readonly line: number; readonly quoted: string; readonly why: string };
 
 export interface WireListener {
   onMessage(message: unknown): void;
-  onError(trouble: WireError): void;
+  onError(error: WireError): void;
 }
 
-/** What may happen to lines on their way to the other end. */
+/** The faults that a case can inject into the lines that it sends to the target. */
 export interface LineFaults {
   /** From now on every line arrives in pieces that are cut inside characters. */
   arriveInPieces(): void;
-  /** A line that is no message. */
   sendInvalidLine(line: string): void;
 }
 
 export interface Wire {
   send(message: object): void;
-  /** No more is heard after it. */
+  /** The harness wants no more messages. */
   close(): void;
-  /** What has come of an answer that is not complete, as a clause; absent or undefined: nothing. */
+  /** Describes what has arrived of an incomplete response, for the message of a timeout. Undefined if nothing has arrived. */
   soFar?(id: number): string | undefined;
-  /** Only a wire of lines has it. */
+  /** Absent unless the wire consists of lines. */
   readonly lines?: LineFaults;
 }

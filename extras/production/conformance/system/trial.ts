@@ -2,11 +2,12 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Target } from '../../../../conformance/harness/process/targets/target.ts';
+import { WallClock } from '../../../../conformance/harness/process/trial-clocks.ts';
 import { Recorder } from '../../../../conformance/harness/runner/recorder.ts';
 import { scheduleLines, type TraceFormat } from '../../../../conformance/harness/runner/schedule-lines.ts';
 import { trialTimeline } from '../../../../conformance/harness/runner/trial-timeline.ts';
 import { type Check, type Identity, Trial, type TrialOptions } from '../../../../conformance/harness/trial.ts';
-import { WallClock, wallTime } from '../../../../conformance/io/clock.ts';
+import { wallTime } from '../../../../conformance/io/clock.ts';
 import { REFERENCE_SWITCHES } from '../../../../model/composite/switches.ts';
 import type { Observation } from '../../../../model/observation.ts';
 import { eventWords } from '../../../../properties/event-words.ts';

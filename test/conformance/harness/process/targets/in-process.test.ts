@@ -10,15 +10,15 @@ async function replyAfter(calls: number, responseTimeoutMs: number) {
       return { calls };
     },
   });
-  const life = new ObjectIncarnation(create, 'memory', new Map());
-  const peer = new Peer((ears) => life.connect(ears), {
+  const incarnation = new ObjectIncarnation(create, 'memory', new Map());
+  const peer = new Peer((listener) => incarnation.connect(listener), {
     serve: () => ({ kind: 'result', result: {} }),
     onNotification: () => {},
     onAnomaly: (what) => expect.fail(what),
   });
   const reply = await peer.request('clock.advance', {}, responseTimeoutMs);
   peer.close('the test is over');
-  await life.kill();
+  await incarnation.kill();
   return reply;
 }
 

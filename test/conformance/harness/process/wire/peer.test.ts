@@ -17,23 +17,23 @@ afterEach(() => void vi.restoreAllMocks().useRealTimers());
 
 /** A peer whose other end says only what a test makes it say. */
 function silentPeer() {
-  const oddities: string[] = [];
+  const anomalies: string[] = [];
   const ends: string[] = [];
-  let ears: WireListener | undefined;
+  let listener: WireListener | undefined;
   const peer = new Peer(
     (given) => {
-      ears = given;
+      listener = given;
       return { send: () => {}, close: () => {} };
     },
-    { serve: () => ({ kind: 'silence' }), onNotification: () => {}, onAnomaly: (what) => oddities.push(what) },
+    { serve: () => ({ kind: 'silence' }), onNotification: () => {}, onAnomaly: (what) => anomalies.push(what) },
   );
   return {
-    oddities,
+    anomalies,
     ends,
     peer,
     ask: (name: string, responseTimeoutMs: number) =>
       void peer.request(name, {}, responseTimeoutMs).then(({ kind }) => ends.push(`${name}: ${kind}`)),
-    answers: (id: number) => ears?.onMessage({ jsonrpc: '2.0', id, result: {} }),
+    answers: (id: number) => listener?.onMessage({ jsonrpc: '2.0', id, result: {} }),
   };
 }
 
@@ -81,17 +81,17 @@ test('an answer that lies unread when the patience ends is read first', async ()
   expect(ends).toEqual(['in time: result']);
 });
 
-test('an answer in time ends the waiting, and one that comes too late is no oddity; a second one is', async () => {
-  const { ask, answers, ends, oddities } = silentPeer();
+test('an answer in time ends the waiting, and one that comes too late is no anomaly; a second one is', async () => {
+  const { ask, answers, ends, anomalies } = silentPeer();
   ask('first', 1000);
   ask('second', 1000);
   answers(1);
   await vi.advanceTimersByTimeAsync(1000);
   expect(ends).toEqual(['first: result', 'second: silence']);
   answers(2);
-  expect(oddities).toEqual([]);
+  expect(anomalies).toEqual([]);
   answers(2);
-  expect(oddities).toEqual(['an answer to request 2, which is not open']);
+  expect(anomalies).toEqual(['an answer to request 2, which is not open']);
 });
 
 test('nothing is left to wait for once it is closed', async () => {
@@ -105,10 +105,10 @@ test('nothing is left to wait for once it is closed', async () => {
 
 test('an answer is noted in the moment in which its line arrives, before a call that arrives right after it', async () => {
   const order: string[] = [];
-  let ears: WireListener | undefined;
+  let listener: WireListener | undefined;
   const peer = new Peer(
     (given) => {
-      ears = given;
+      listener = given;
       return { send: () => {}, close: () => {} };
     },
     {
@@ -123,8 +123,8 @@ test('an answer is noted in the moment in which its line arrives, before a call 
   const asked = peer
     .request('sink.status', {}, 1000, () => order.push('status answered'))
     .then(() => order.push('awaited'));
-  ears?.onMessage({ jsonrpc: '2.0', id: 1, result: {} });
-  ears?.onMessage({ jsonrpc: '2.0', id: 7, method: 'log.read', params: {} });
+  listener?.onMessage({ jsonrpc: '2.0', id: 1, result: {} });
+  listener?.onMessage({ jsonrpc: '2.0', id: 7, method: 'log.read', params: {} });
   await asked;
   expect(order).toEqual(['status answered', 'log.read', 'awaited']);
   peer.close('the test is over');
