@@ -26,17 +26,17 @@ export function remoteHostOf(address: Address): string | undefined {
 export function isListening(at: Address, withinMs = 1_000): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(at);
-    const end = (is: boolean) => {
+    const end = (hasConnected: boolean) => {
       cancel();
       socket.destroy();
-      resolve(is);
+      resolve(hasConnected);
     };
     const cancel = afterWaiting(withinMs, () => end(false));
     socket.once('connect', () => end(true)).once('error', () => end(false));
   });
 }
 
-/** Resolves once a connection that is made now has ended; false if it has not in this time. */
+/** Opens a connection, and resolves with true once it has ended or was refused. False if it is still open after `withinMs`. */
 export function endOfConnection(at: Address, withinMs: number): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(at);

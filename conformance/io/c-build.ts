@@ -43,7 +43,11 @@ export function provideBuild(build: CBuild, path: string): BuildProblem | undefi
   const sources = readdirSync(folder).flatMap((name) => (/\.[ch]$/.test(name) ? [join(folder, name)] : []));
   const cached = pathInCache(build, sources);
   /** A crash of the machine can leave the file empty. */
-  const isCopied = attempt(() => statSync(cached).size > 0 && [copyFileSync(cached, path)]);
+  const isCopied = attempt(() => {
+    if (statSync(cached).size === 0) return false;
+    copyFileSync(cached, path);
+    return true;
+  });
   if (isCopied && fits(path)) return undefined;
   const units = sources.filter((each) => each.endsWith('.c'));
   const { status, stderr, error } = spawnSync('cc', ['-o', path, ...units, ...flags], { encoding: 'utf8' });

@@ -1,9 +1,9 @@
-/** Ways in which a case ends without a verdict on the implementation. */
+/** Ways in which a case ends without a verdict on the target. */
 import type { Fault } from '../../model/run-faults.ts';
 
-/** For a checkup of several processes, in which the one that has failed need not be the one that was asked last. */
+/** For `finality doctor` with several processes, in which the one that has failed need not be the one that was asked last. */
 export interface Culprit {
-  /** The step of the checkup, with the name of the process. */
+  /** The doctor's step, with the name of the process. */
   readonly step: string;
   /** What to change, if the usual advice for the fault does not fit. */
   readonly fix?: string;
@@ -24,14 +24,14 @@ export class CouldNotRun extends Error {
 /** It did not start; the message says why. */
 export class CannotStart extends Error {}
 
-/** The implementation has not answered a call in time, or has ended. */
+/** The target has not answered a call in time, or has ended. */
 export class Unanswered extends CouldNotRun {
   constructor(message: string) {
     super('target', message);
   }
 }
 
-/** The implementation still runs, but the time for its response is over. */
+/** The target still runs, but the time for its response is over. */
 export class TimedOut extends Unanswered {}
 
 /**
@@ -44,7 +44,7 @@ export class NotJudged extends CouldNotRun {
   }
 }
 
-/** The trigger of the case never came. If real time had a part in that, the case is played once more, with more time. */
+/** The trigger of the case never came. If real time had a part in that, the case is run once more, with more time. */
 export class NotReached extends NotJudged {}
 
 /**
@@ -54,7 +54,7 @@ export class NotReached extends NotJudged {}
 export class NotApplicable extends Error {}
 
 /**
- * The result of the work, unless the run ends first. Then it rejects at once, with the signal's reason, and does not
+ * The result of the work, unless the run ends first. Then it rejects at once, with a `CouldNotRun` that quotes the signal's reason, and does not
  * wait for the work: the caller ends what the work uses, and later results are ignored.
  */
 export function unlessEnded<T>(work: Promise<T>, end: AbortSignal | undefined): Promise<T> {

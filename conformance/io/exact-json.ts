@@ -1,5 +1,7 @@
 /** JSON whose numbers keep their digits. A double has 53 bits, and many ids have 64. */
+
 import { compareNumber, isInteger, parse, stringify } from 'lossless-json';
+import { fieldsOf } from './fields.ts';
 
 /** An integer that a double would change. Where `JSON.stringify` writes it, it is a text with all its digits. */
 export class Digits {
@@ -49,8 +51,9 @@ function isRounded(digits: string): boolean {
   return !Number.isFinite(value) || spellings.every((each) => compareNumber(digits, each) !== 0);
 }
 
-/** Whether `JSON.parse` changes the value of a number within this member of a JSON text. */
+/** Whether `JSON.parse` changes the value of a number within a field of a JSON text. `member` is the path of the field. */
 export function losesDigits(text: string, member: readonly string[]): boolean {
+  /** A quick check first: only a number with 16 digits or a huge exponent can change. */
   if (!/(?<![\w."])([\d.]{16}|[\d.]+[eE][+-]?\d{3,}\b)/.test(text)) return false;
-  return hasDigits(member.reduce((value, name) => Object(value)[name], parseKeeping(text, isRounded)));
+  return hasDigits(member.reduce<unknown>((value, name) => fieldsOf(value)[name], parseKeeping(text, isRounded)));
 }

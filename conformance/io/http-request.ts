@@ -3,6 +3,7 @@
 import { excerpt } from '../../model/excerpt.ts';
 import { isListening } from './address.ts';
 import { timeoutSignal } from './clock.ts';
+import { fieldsOf } from './fields.ts';
 import { MAXIMUM_LINE } from './lines.ts';
 
 /** The server answered, with something that cannot be used. */
@@ -15,7 +16,7 @@ export interface HttpAnswer {
 
 export interface HttpOptions {
   readonly signal: AbortSignal;
-  /** Told what has come so far, as a clause: what to say of an answer that never ends. */
+  /** Is called with a description of what has arrived so far, for the message about a response that never ends. */
   readonly progress?: (soFar: string) => void;
 }
 
@@ -23,9 +24,9 @@ export interface HttpRequest {
   readonly method: 'GET' | 'POST';
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** The most bytes that an answer may have; absent: as many as a line. */
+  /** The maximum size of the response in bytes. The default is `MAXIMUM_LINE`. */
   readonly most?: number;
-  /** Whether an answer that goes on, such as a stream of events, has said enough. */
+  /** Returns true once enough of an endless response, such as a stream of events, has arrived. */
   readonly isEnough?: (soFar: string) => boolean;
   /** The last byte of the body waits for this, so that several requests arrive together also on a busy machine. */
   readonly beforeLastByte?: (() => Promise<void>) | undefined;
@@ -41,7 +42,7 @@ export const post = (url: string, body: object, options: HttpOptions): Promise<H
 /** Rejects with {@link UnusableAnswer}, or with the reason why nothing came. */
 export async function exchange(
   url: string,
-  { method, headers: own = {}, body, most = MAXIMUM_LINE, isEnough, beforeLastByte }: HttpRequest,
+  { method, headers: extraHeaders = {}, body, most = MAXIMUM_LINE, isEnough, beforeLastByte }: HttpRequest,
   { signal, progress }: HttpOptions,
 ): Promise<HttpAnswer> {
   const { address, authorization } = withoutCredentials(url);
@@ -49,7 +50,7 @@ export async function exchange(
   const response = await fetch(address, {
     method,
     redirect: 'manual',
-    headers: { ...authorization, ...own, ...(heldBody && { 'content-length': String(heldBody.length) }) },
+    headers: { ...authorization, ...extraHeaders, ...(heldBody && { 'content-length': String(heldBody.length) }) },
     signal,
     ...(body === undefined ? {} : { body }),
     ...(heldBody && { body: inTwoParts(heldBody, beforeLastByte), duplex: 'half' }),
@@ -104,8 +105,8 @@ export async function respondsAt(url: string, withinMs: number): Promise<boolean
     void response.body?.cancel();
     return true;
   } catch (error) {
-    /** It may leave a GET open. A refusal may also come too late to be read, where this process has to wait. */
-    if (Object(error).name !== 'TimeoutError') return false;
+    /** A timeout proves nothing: a server may leave a GET open, and a busy harness may miss a refusal. So the port is tried instead. */
+    if (fieldsOf(error).name !== 'TimeoutError') return false;
     const { hostname, port, protocol } = address;
     return isListening({
       host: hostname.replace(/^\[|\]$/g, ''),
@@ -116,6 +117,6 @@ export async function respondsAt(url: string, withinMs: number): Promise<boolean
 
 /** Why a request came to nothing: `fetch` itself only says that it failed. */
 export function reasonOf(error: unknown): string {
-  const { message, cause } = Object(error);
-  return cause?.message || (message ?? String(error));
+  const { message, cause } = fieldsOf(error);
+  return String(fieldsOf(cause).message || (message ?? error));
 }

@@ -1,41 +1,63 @@
-/** The items in an answer to `list`, and their states. */
+/**
+ * Reads the response of a `list`, the call by which the harness finds a program's effects, such as its payments. The user's effects file
+ * says how:
+ *
+ *     list: { call: "GET /payments", each: /data, state: /status, held: [authorized], stands: [captured], gone: [voided] }
+ *
+ * The response `{ "data": [{ "status": "captured" }] }` then has one item, whose state is `stands`.
+ */
 import { excerpt } from '../../model/excerpt.ts';
 import { CouldNotRun } from './could-not-run.ts';
 import { filledText, jsonIn, leavesOf, pointedAt, type Values } from './values.ts';
 
+/** An effect is reserved (`held`), applied (`stands`), or released or reverted (`gone`). */
 export const STATES = ['held', 'stands', 'gone'] as const;
 type State = (typeof STATES)[number];
 
-/** The members of a `list` that say how its answer is read. */
-export type Listing = { readonly [Name in 'each' | 'count' | 'state']?: string | undefined } & {
-  readonly [Name in State]?: readonly unknown[] | undefined;
-};
+/** The fields of a `list` that say how its response is read. `held`, `stands` and `gone` list the program's own words for each state. */
+export type Listing = {
+  /** A JSON pointer to the items. By default they are the whole response. */
+  readonly each?: string | undefined;
+  /** For a response in plain text: a string, with placeholders, that occurs once for each item. The item is the text after it. */
+  readonly count?: string | undefined;
+  /** A JSON pointer to the state within an item. Without it, every item except null is applied. */
+  readonly state?: string | undefined;
+} & { readonly [Name in State]?: readonly unknown[] | undefined };
 
-/** Undefined for a word that the file does not list, such as "pending". */
+/** Returns the state of an item. Undefined for a word that the `list` does not name, such as "pending". */
 export function stateIn(list: Listing, item: unknown): State | undefined {
   if (list.state === undefined) return item === null ? undefined : 'stands';
   const word = pointedAt(item, list.state);
   return STATES.find((state) => list[state]?.some((each) => each === word));
 }
 
+/** The response of a `list`. */
 export interface Answered {
   readonly text: string;
+  /** The JSON that the caller has taken from the response. If the items are not in it, `text` is parsed too. */
   readonly json: unknown;
 }
 
 export class UnreadableList extends CouldNotRun {}
 
-/** Also those of other orders. */
+/** Returns all items of the response. They may belong to any order, so the caller picks those that it is looking for. */
 export function itemsIn(list: Listing, { text, json }: Answered, values: Values): readonly unknown[] {
   if (list.count !== undefined) return text.split(filledText(list.count, values)).slice(1);
   const pointer = list.each ?? '';
   const found = pointedAt(json, pointer) ?? pointedAt(jsonIn(text), pointer);
-  /** That is how Go writes an empty list. Beside anything else, null may also stand for an error. */
-  if (found === null && !leavesOf(jsonIn(text)).some(([, each]) => each !== 0)) return [];
-  if (found === undefined && text.trim() !== '' && text.trim() !== 'null')
+  if (found === null && hasOnlyZeros(jsonIn(text))) return [];
+  const isEmptyResponse = text.trim() === '' || text.trim() === 'null';
+  if (found === undefined && !isEmptyResponse)
     throw new UnreadableList(
       'adapter',
       `the answer to "list" has no JSON at "${pointer}": set "each", or "count" for text. It is: ${excerpt(text)}`,
     );
-  return Array.isArray(found) ? found : found === undefined ? [] : [found];
+  if (found === undefined) return [];
+  return Array.isArray(found) ? found : [found];
 }
+
+/**
+ * Go writes an empty list as null, as in `{ "data": null, "total": 0 }`. Beside any value other than 0, the null may stand for an error
+ * instead, as in `{ "data": null, "error": "busy" }`.
+ */
+const hasOnlyZeros = (json: unknown): boolean => leavesOf(json).every(([, value]) => value === 0);

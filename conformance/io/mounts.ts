@@ -2,7 +2,9 @@
  * A program under test may mount a folder of the user into its data folder. A bind mount has the device of what it shows,
  * so only the kernel's table of mounts tells it from an ordinary folder.
  */
+
 import { realpathSync, rmSync } from 'node:fs';
+import { fieldsOf } from './fields.ts';
 import { attempt, procFile } from './launch/tree.ts';
 
 const MOUNT_POINT_COLUMN = 4;
@@ -35,7 +37,7 @@ function remove(folder: string, tries: number): void {
   try {
     rmSync(folder, { recursive: true, force: true });
   } catch (error) {
-    if (tries === 1 || Object(error).code !== 'ENOTEMPTY') throw error;
+    if (tries === 1 || fieldsOf(error).code !== 'ENOTEMPTY') throw error;
     remove(folder, tries - 1);
   }
 }

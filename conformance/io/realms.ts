@@ -6,9 +6,11 @@ export const isError = (value: unknown): value is Error => value instanceof Erro
 export const isPromise = (value: unknown): value is Promise<unknown> =>
   value instanceof Promise || types.isPromise(value);
 
+const isOfOurRealm = (value: object): boolean => value instanceof Object;
+
 /** A clone consists of built-in objects, so the name of each constructor says which of ours it stands for. */
 function adopt(clone: unknown): void {
-  if (typeof clone !== 'object' || clone === null || Object(clone) instanceof Object) return;
+  if (typeof clone !== 'object' || clone === null || isOfOurRealm(clone)) return;
   const ours = Reflect.get(globalThis, Object.getPrototypeOf(clone).constructor.name);
   if (ours !== undefined) Object.setPrototypeOf(clone, ours.prototype);
   const members = clone instanceof Set || clone instanceof Map ? [...clone.entries()].flat() : Object.values(clone);

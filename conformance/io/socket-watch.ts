@@ -2,9 +2,11 @@
  * Sees which addresses a user's JavaScript talks to. It wraps two methods of `net.Socket`, so it misses native drivers, worker threads
  * and child processes. A report may name what was seen, and must never claim that there was nothing else.
  */
+
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { Socket } from 'node:net';
 import type { Address } from './address.ts';
+import { fieldsOf } from './fields.ts';
 import { thrownOf } from './thrown.ts';
 
 export interface Contact {
@@ -45,7 +47,7 @@ function noteDestination(socket: Socket, values: readonly unknown[]): void {
   const [first, second] = values.flat();
   const isPath = typeof first === 'string' && Number.isNaN(Number(first));
   const positional = isPath ? { path: first } : { port: first, host: second };
-  const { path, port, host } = Object(typeof first === 'object' ? first : positional);
+  const { path, port, host } = fieldsOf(typeof first === 'object' ? first : positional);
   const address = path
     ? { path: String(path) }
     : { host: typeof host === 'string' ? host : 'localhost', port: Number(port) };

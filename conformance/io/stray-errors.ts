@@ -6,8 +6,10 @@
  * of a run goes its usual way. While a suite runs, `process.emit` and `process.exit` are wrapped. This also works if a package such as
  * Sentry 7 has loaded `node:domain`.
  */
+
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { CouldNotRun, NotApplicable } from './could-not-run.ts';
+import { fieldsOf } from './fields.ts';
 import { realProcess } from './real-process.ts';
 
 type Kill = (error: unknown) => void;
@@ -71,7 +73,7 @@ function killAfterFault(error: unknown): boolean {
 
 /** A fault never excuses an assertion of the user, whether of `node:assert`, of vitest or of Jest. */
 function isFailedAssertion(error: unknown): boolean {
-  const { name, matcherResult } = Object(error);
+  const { name, matcherResult } = fieldsOf(error);
   return name === 'AssertionError' || matcherResult !== undefined;
 }
 

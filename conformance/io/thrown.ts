@@ -1,6 +1,8 @@
 /** An exception in a user's code, as data that can cross a pipe and go into a report. */
+
 import { isAbsolute, relative } from 'node:path';
 import { decoded } from '../../model/lenient.ts';
+import { fieldsOf } from './fields.ts';
 import { IS_SOURCE, packaged } from './package-files.ts';
 import { positionInSource } from './typescript/source-maps.ts';
 
@@ -31,7 +33,7 @@ function ownFrame(line: string): readonly string[] {
 
 /** An ORM puts the reason of the database into `cause`. */
 function messageOf(error: unknown, causesLeft = MAX_CAUSES): string {
-  const { message, code, cause } = Object(error);
+  const { message, code, cause } = fieldsOf(error);
   /** A connection that fails at several addresses has only a code. */
   const own = String(message || code || error)
     .replace(REQUIRE_STACK, '')
@@ -43,7 +45,7 @@ function messageOf(error: unknown, causesLeft = MAX_CAUSES): string {
 }
 
 export function thrownOf(error: unknown): Thrown {
-  const { stack = '' } = Object(error);
+  const { stack = '' } = fieldsOf(error);
   return { message: messageOf(error), stack: String(stack).split('\n').flatMap(ownFrame).slice(0, MAX_FRAMES) };
 }
 

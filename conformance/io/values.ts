@@ -1,7 +1,8 @@
-/** Placeholders in the texts of a file, and fields of JSON values. */
+/** Placeholders such as `{order}` in the strings of an effects file, and fields of JSON values. */
 import { jsonIn as parsedJson } from '../../model/lenient.ts';
 import { Digits, hasLongInteger, jsonText, parseExactly } from './exact-json.ts';
 
+/** Returns the value of a placeholder, or undefined if the name is unknown. */
 export type Values = (name: string) => unknown;
 
 /** `${NAME}` belongs to the shell. */

@@ -1,117 +1,112 @@
 /**
- * Puts values into a command as text. A value with special characters never becomes a part of the command: it is assigned to a
- * variable first, and the shell reads no syntax in what a variable holds. So a command whose quoting is misread still runs no value.
+ * Fills the placeholders of a user's shell command with values, such that the shell runs no value as code.
+ *
+ * Plain words are pasted in. Otherwise each value is assigned to a variable first, and the shell reads no syntax in what a variable
+ * holds. So this shell runs no value even if the command's quoting is misread. With `v` for `finality_value_0`:
+ *
+ * | Command               | Value | Result                             |
+ * | --------------------- | ----- | ---------------------------------- |
+ * | `pay {x}`             | `A-1` | `pay A-1`                          |
+ * | `pay {x}`             | `a;b` | `v='a;b'; pay ${v+"$v"}`           |
+ * | `pay 'to {x}'`        | `a;b` | `v='a;b'; pay 'to '${v+"$v"}''`    |
+ * | `ssh host "pay {x}"`  | `a;b` | the same, but `v` holds `'a;b'` with its quotes, for the second shell |
+ * | `echo pay {x} \| sh`  | `a;b` | refused, since the value's place in the second shell's script is unknown |
  */
 import { CouldNotRun } from '../could-not-run.ts';
-import { MARK, secondShellsIn } from './second-shells.ts';
-import { shellWord, VALUE } from './shell.ts';
+import { indexesIn, MARKER, markerOf } from './markers.ts';
+import { type Context, HERE_DOCUMENT_END, replaceMarkers } from './replace-markers.ts';
+import { secondShellsIn } from './second-shells.ts';
+import { shellWord, VALUE_PREFIX } from './shell.ts';
 
-/** Here even a plain word could become syntax: the end of a here-document, a part of a name, an escape or a descriptor. */
-const TOUCHY = /<<|(\$\w+|[\\~])\0|\0[<>]/;
-const HERE_DOCUMENT = /^<<(-?)[ \t]*((?:'[^']*'|"[^"]*"|\\.|[^\s;&|<>()`\0])+)/;
-const TOKEN = /^(\\?\0\d+\0|\\.|\$\(\(|\$\(|<<<|.)/s;
-const END = 'FINALITY_END';
-const CLOSERS: Readonly<Record<string, string>> = { '$((': '))', '$(': ')', '(': ')', '`': '`', '"': '"', "'": "'" };
-/** With one of these, a value can end a quote, start a command or name other files. */
-const SYNTAX = /[;&|<>()$`'"\\\n*?]/;
+/** In such a command even a plain word could become syntax: the end of a here-document, a part of a name, an escape or a descriptor. */
+const UNSAFE_TO_PASTE_INTO = /<<|(\$\w+|[\\~])\0|\0[<>]/;
+/** Quotes may not protect a value in a script with a here-document, backticks or arithmetic, nor after `\` or `$`, nor inside `${…}`. */
+const UNSAFE_TO_QUOTE_IN = /<<|`|\$\(\(|[\\$]\0|\$\{[^}]*\0/;
+/** With one of these characters, a value can end a quote, start a command or name other files. */
+const SHELL_SYNTAX = /[;&|<>()$`'"\\\n*?]/;
+const ONLY_A_MARKER = /^\0\d+\0$/;
 
-/** The first group of `placeholder` is its name. One that `values` does not know stays as it is. */
+const isPlainWord = (text: string): boolean => shellWord(text) === text;
+
+/** The first group of `placeholder` is its name. A placeholder that `values` does not know stays as it is. */
 export function filledCommand(command: string, placeholder: RegExp, values: (name: string) => unknown): string {
-  const texts: string[] = [];
-  const names: string[] = [];
-  /** No command has a NUL, so that marks the places of the values. */
+  const givenTexts: string[] = [];
+  const placeholders: string[] = [];
   const marked = command.replace(placeholder, (whole, name: string) => {
     const value = values(name);
     if (value === undefined) return whole;
     if (String(value).includes('\0'))
       throw new CouldNotRun('target', `${whole} has a NUL character, which no command can be given`);
-    names.push(whole);
-    return `\0${texts.push(String(value)) - 1}\0`;
+    placeholders.push(whole);
+    givenTexts.push(String(value));
+    return markerOf(givenTexts.length - 1);
   });
-  if (texts.some((text) => shellWord(text) !== text)) quoteForSecondShells(marked, texts, names);
-  if (texts.every((text) => shellWord(text) === text && !TOUCHY.test(marked)))
-    return marked.replace(MARK, (_, turn: string) => texts[Number(turn)] ?? '');
-  return (
-    texts.map((text, turn) => `${VALUE}${turn}=${shellWord(text)}; `).join('') +
-    withValues(marked, (turn, inside) => reference(turn, texts[turn] ?? '', inside), [])
-  );
+  const texts = givenTexts.every(isPlainWord) ? givenTexts : quoteForSecondShells(marked, givenTexts, placeholders);
+  const canPaste = (text: string): boolean => isPlainWord(text) && !UNSAFE_TO_PASTE_INTO.test(marked);
+  if (texts.every(canPaste)) return marked.replace(MARKER, (_, index: string) => texts[Number(index)] ?? '');
+  const assignments = texts.map((text, index) => `${VALUE_PREFIX}${index}=${shellWord(text)}; `).join('');
+  return assignments + replaceMarkers(marked, (index, context) => referenceTo(index, texts[index] ?? '', context));
 }
 
-/** No variable reaches a shell in a container or on another machine, so the text itself is quoted for its place in the script. */
-function quoteForSecondShells(marked: string, texts: string[], names: readonly string[]): void {
-  const refusal = (turn: number) =>
+/**
+ * Returns the texts, quoted for every further shell that `marked` starts. No variable reaches a shell in a container or on another
+ * machine, so the text itself must be safe at its place in that shell's script. Throws if a text cannot be made safe.
+ */
+function quoteForSecondShells(
+  marked: string,
+  texts: readonly string[],
+  placeholders: readonly string[],
+): readonly string[] {
+  const refusal = (index: number) =>
     new CouldNotRun(
       'target',
-      `the value of ${names[turn]} has syntax of the shell, and a second shell may run it: give it apart, as an argument of its own, as in sh -c 'echo "$1"' sh ${names[turn]}`,
+      `the value of ${placeholders[index]} has syntax of the shell, and a second shell may run it: give it apart, as an argument of its own, as in sh -c 'echo "$1"' sh ${placeholders[index]}`,
     );
   const { scripts, atRisk } = secondShellsIn(marked);
-  /** A value that is a whole script is meant as one, so it is not quoted. */
-  const wholeScripts = scripts.filter((script) => /^\0\d+\0$/.test(script));
-  const unsafe = [...atRisk, ...wholeScripts.map((script) => Number(script.slice(1, -1)))].find((turn) =>
-    SYNTAX.test(texts[turn] ?? ''),
-  );
+  /** A value that is a whole script, as in `sh -c {x}`, is meant to be run. It cannot be quoted, so it must have no syntax either. */
+  const wholeScripts = scripts.filter((script) => ONLY_A_MARKER.test(script));
+  const unsafe = [...atRisk, ...wholeScripts.flatMap(indexesIn)].find((index) => SHELL_SYNTAX.test(texts[index] ?? ''));
   if (unsafe !== undefined) throw refusal(unsafe);
+  let quoted = texts;
   for (const script of scripts.filter((each) => !wholeScripts.includes(each))) {
-    quoteForSecondShells(script, texts, names);
-    const quote: Writer = (turn, inside = '') => {
-      const [text = '', mark] = [texts[turn], /['"]/.test(inside) ? inside : ''];
-      if (shellWord(text) === text) return '';
-      if (/<<|`|\$\(\(|[\\$]\0|\$\{[^}]*\0/.test(script)) throw refusal(turn);
-      texts[turn] = mark + shellWord(text) + mark;
-      return '';
-    };
-    withValues(script, quote, []);
-  }
-}
-
-type Writer = (turn: number, inside: string | undefined) => string;
-
-/** `inside`: what closes the innermost construct. `${x+"$x"}` is one word both inside double quotes and outside. */
-function reference(turn: number, text: string, inside: string | undefined): string {
-  const word = `\${${VALUE}${turn}+"$${VALUE}${turn}"}`;
-  if (inside === END) return `\${${VALUE}${turn}}`;
-  if (inside !== '))') return inside === "'" ? `'${word}'` : word;
-  if (/^[-+]?\d+$/.test(text)) return text;
-  throw new CouldNotRun('target', 'a placeholder inside $((…)) got a value that is no whole number');
-}
-
-/** `open`: what closes each construct that is open. */
-function withValues(marked: string, write: Writer, open: string[]): string {
-  const documents: { readonly end: RegExp; readonly isQuoted: boolean }[] = [];
-  let [done, rest, isNewWord] = ['', marked, true];
-  const pass = (read: string, written = read) => {
-    [done, rest, isNewWord] = [done + written, rest.slice(read.length), /^([\s;&|(]|\$\()$/.test(read)];
-  };
-  while (rest !== '') {
-    const inside = open.at(-1);
-    const isCode = !["'", '"', END, '))'].includes(inside ?? '');
-    const [token = ''] = (inside === "'" ? /^(\0\d+\0|.)/s : TOKEN).exec(rest) ?? [];
-    const [document, dash, word = ''] = (isCode && HERE_DOCUMENT.exec(rest)) || [];
-    if (token.includes('\0')) {
-      const turn = Number(token.replace(/\D/g, ''));
-      pass(token, (token[0] === '\\' && !isCode ? '\\\\' : '') + write(turn, inside));
-    } else if (document !== undefined) {
-      const name = word.replace(/['"\\]/g, '').replace(/\W/g, '\\$&');
-      documents.push({ end: new RegExp(`(?<=^|\n)${dash && '\t*'}${name}(?=\n|$)|$`), isQuoted: /['"\\]/.test(word) });
-      pass(document, `<<${dash}${END}`);
-    } else if (isCode && token === '\n' && documents[0] !== undefined) {
-      const { end, isQuoted } = documents[0];
-      const { index = 0, 0: last = '' } = end.exec(rest.slice(1)) ?? {};
-      const body = rest.slice(0, index + 1);
-      /** A quoted document expands nothing, so it becomes one that is not quoted, with its own text escaped. */
-      const expanding = isQuoted ? body.replace(/[\\$`]/g, '\\$&') : body;
-      pass(body + last, withValues(expanding, write, [END]) + (last && END));
-      documents.shift();
-    } else if (isCode && token === '#' && isNewWord) pass(rest.split(inside === '`' ? /[\n`]/ : '\n', 1)[0] ?? '', '');
-    else if (isCode && isNewWord && /^case\s/.test(rest)) {
-      open.push('esac');
-      pass('case');
-    } else if (inside !== undefined && inside !== END && rest.startsWith(inside)) pass(open.pop() ?? '');
-    else {
-      const closer = CLOSERS[token];
-      if (closer !== undefined && (isCode || (inside !== "'" && /^[$`]/.test(token)))) open.push(closer);
-      pass(token);
+    /** Each shell removes one layer of quotes, and the innermost shell reads last. So its layer is put on first. */
+    quoted = quoteForSecondShells(script, quoted, placeholders);
+    for (const { index, context } of markersIn(script)) {
+      const text = quoted[index] ?? '';
+      if (isPlainWord(text)) continue;
+      if (UNSAFE_TO_QUOTE_IN.test(script)) throw refusal(index);
+      /** An open quote of the script is closed before the value, and opened again after it. */
+      const openQuote = context === "'" || context === '"' ? context : '';
+      quoted = quoted.with(index, openQuote + shellWord(text) + openQuote);
     }
   }
-  return done;
+  return quoted;
+}
+
+interface Marker {
+  readonly index: number;
+  readonly context: Context;
+}
+
+function markersIn(script: string): readonly Marker[] {
+  const markers: Marker[] = [];
+  replaceMarkers(script, (index, context) => {
+    markers.push({ index, context });
+    return '';
+  });
+  return markers;
+}
+
+/** Returns what expands to the value in this context. */
+function referenceTo(index: number, text: string, context: Context): string {
+  const variable = `${VALUE_PREFIX}${index}`;
+  if (context === HERE_DOCUMENT_END) return `\${${variable}}`;
+  if (context === '))') {
+    /** Arithmetic evaluates even what a variable holds, so only a number may go there. */
+    if (/^[-+]?\d+$/.test(text)) return text;
+    throw new CouldNotRun('target', 'a placeholder inside $((…)) got a value that is no whole number');
+  }
+  /** `${v+"$v"}` is exactly one word, both inside double quotes and outside. Single quotes are closed around it. */
+  const word = `\${${variable}+"$${variable}"}`;
+  return context === "'" ? `'${word}'` : word;
 }

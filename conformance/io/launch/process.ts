@@ -11,30 +11,35 @@ export interface Launch {
   /** As a shell reads it. */
   readonly command: string;
   /**
-   * `program`: its output is kept. `peer`: its stdout is left for the caller to read. `script`: it has no pipes, may leave a
-   * server behind when it exits with 0, and does not keep the harness from ending.
+   * | Kind      | For                         | stdout              | The shell                | Keeps the harness alive |
+   * | --------- | --------------------------- | ------------------- | ------------------------ | ----------------------- |
+   * | `program` | a program under test        | kept in `output`    | is replaced, if possible | yes                     |
+   * | `peer`    | one that speaks over stdout | read by the caller  | is replaced, if possible | yes                     |
+   * | `script`  | a start or kill command     | ignored, as stderr  | stays                    | no                      |
+   *
+   * A script may exit with 0 and leave a daemon. That is no failure for `ready`, and `kill` does not hunt for the daemon.
    */
   readonly kind: 'program' | 'peer' | 'script';
-  /** A script whose output is kept after all. What it leaves behind must end before the harness does. */
+  /** Keeps the output of a script in `output`. The script then has pipes, so what it leaves behind must end before the harness does. */
   readonly keepsOutput?: boolean;
-  /** Its stdout is an answer, so all of it is kept, up to `MAX_OUTPUT` characters. */
+  /** The command's stdout is its response, so up to `MAX_OUTPUT` characters are kept, and not just the last part. */
   readonly answers?: boolean;
   readonly cwd?: string;
   /** The environment of the harness, if absent. */
   readonly env?: NodeJS.ProcessEnv;
-  /** It is told of it as FINALITY_DATA_DIR. `killStrays` finds its processes by this folder. */
+  /** The command gets this folder as FINALITY_DATA_DIR, and runs below its supervisor if it has one. `killStrays` finds processes by it. */
   readonly dataDir?: string;
-  /** It only looks at the data folder, so it is not supervised, and outlives a cut of the power. */
+  /** The command only looks at the data folder, so it is not supervised, and outlives a power cut. */
   readonly isObserver?: boolean;
-  /** The harness runs it to read the target's state. It is supervised, since it may write too, but it must not sync for the target. */
+  /** The command reads the target's state. It is supervised, since it may write too, but its syncs must not save the target's writes. */
   readonly isQuery?: boolean;
-  /** Words before the shell that make it run elsewhere, as in a namespace. */
+  /** A wrapper for the shell, such as `nsenter` with its arguments. */
   readonly prefix?: readonly string[];
-  /** The user and group that it runs as, if the harness is root. */
+  /** The user and group that the command runs as, if the harness is root. */
   readonly user?: number | undefined;
   /** For a caller that must know the tag before the process exists. */
   readonly tag?: Tag;
-  /** Told of each piece of its output. */
+  /** Is called with each piece of the output that is kept. */
   readonly printed?: (text: string) => void;
 }
 
@@ -54,6 +59,7 @@ const CLOSING_MS = 250;
 /** What a shell exits with if it finds no such program. */
 const NOT_FOUND = 127;
 
+/** The data folder of every command that was started with one, by the tag of the command. */
 const dataDirs = new Map<Tag, string>();
 
 /** Each is called before a process with a data folder starts. */
@@ -61,42 +67,27 @@ export const START_LISTENERS = new Set<(dataDir: string, tag: Tag) => void>();
 
 export class Process {
   readonly child: ChildProcess;
-  /** Resolves when the command itself has ended. What it has started may still run. */
+  /** Resolves when the command itself has ended. What the command has started may still run. */
   readonly exited: Promise<Exit>;
   exit: Exit | undefined;
-  /** The last part of what it has printed. */
+  /** The last part of what the command has printed. */
   readonly output = { stdout: '', stderr: '' };
   private readonly launch: Launch;
   private readonly tag: Tag;
+  /** Resolves once stdout and stderr have closed. */
   private readonly closed: Promise<readonly unknown[]>;
   private killing: Promise<void> | undefined;
 
   constructor(launch: Launch) {
-    const { command, kind, cwd, env = process.env, dataDir, prefix = [], tag = newTag() } = launch;
+    const { kind, dataDir, tag = newTag() } = launch;
     this.launch = launch;
     this.tag = tag;
     if (dataDir !== undefined) {
       dataDirs.set(tag, dataDir);
       for (const listener of START_LISTENERS) listener(dataDir, tag);
     }
-    /** The shell changes the folder, because entering a namespace resets it. */
-    const entering = cwd === undefined ? '' : `cd ${shellWord(cwd)} || exit 126; `;
-    const script = `${tagging(tag)}${entering}${kind === 'script' ? command : asOneProcess(command)}`;
-    const supervision = dataDir === undefined || launch.isObserver === true ? undefined : SUPERVISIONS.get(dataDir);
-    const supervisor = supervision === undefined ? [] : [supervision.program, ...supervision.options()];
-    const [program = '', ...args] = [...prefix, ...supervisor, '/bin/sh', '-c', script];
-    const stream = kind === 'script' && launch.keepsOutput !== true ? 'ignore' : 'pipe';
-    supervision?.beforeStart();
-    const child = spawn(program, args, {
-      detached: true,
-      uid: launch.user,
-      gid: launch.user,
-      stdio: supervision === undefined ? stream : [stream, stream, stream, 'pipe'],
-      env: dataDir === undefined ? env : { ...env, FINALITY_DATA_DIR: dataDir },
-    });
+    const child = spawnShell(launch, tag);
     this.child = child;
-    /** A process that could not be started has no streams. */
-    if (child.stdio?.[3]) supervision?.attach(child.stdio[3] as Socket, launch.isQuery === true);
     if (kind === 'script') this.detach();
     /** Writing to a process that has ended fails; its end is reported by `exited`. */
     child.stdin?.on('error', () => {});
@@ -115,13 +106,13 @@ export class Process {
     });
   }
 
-  /** Asks until it serves. False if it has ended first, or if the time is over. */
+  /** Polls `isServing` until that is true. Returns false if the command has ended first, or if the time is over. */
   async ready(isServing: () => Promise<boolean>, withinMs: number): Promise<boolean> {
     const hasEnded = () => this.exit !== undefined && (this.launch.kind !== 'script' || this.exit.code !== 0);
     return (await waitUntil(async () => hasEnded() || (await isServing()), withinMs)) && !hasEnded();
   }
 
-  /** Resolves with the last line that it has printed, once it has ended. Errors usually go to stderr. */
+  /** Returns the last line of stderr, or else of stdout. Call it once the command has ended. */
   async lastLine(): Promise<string | undefined> {
     await within(this.closed, CLOSING_MS);
     return (this.output.stderr.trim() || this.output.stdout.trim()).split('\n').at(-1) || undefined;
@@ -138,9 +129,9 @@ export class Process {
   }
 
   /**
-   * Sends SIGKILL to its group at once, and resolves when its pipes are closed. A daemon that has left the group and holds
-   * no pipe lives on, as a database does when its client crashes. It acts once, since the number of the group may be
-   * another's by the second time.
+   * Sends SIGKILL to the group at once, and resolves when the pipes are closed. A daemon that has left the group lives on, as a database
+   * does when its client crashes. But if any process still holds a pipe, the whole tree is killed, unless the command is a script.
+   * Only the first call acts, since the number of the group may belong to another by the second time.
    */
   kill(): Promise<void> {
     this.killing ??= this.killGroup();
@@ -148,7 +139,7 @@ export class Process {
   }
 
   /**
-   * Like `kill`, but nothing that it has started lives on. The tree is read first, since a process without the tag is found only
+   * Like `kill`, but nothing that the command has started lives on. The tree is read first, since a process without the tag is found only
    * through its living parent. The group dies next, so that it cannot react to the death of its children. The group is never
    * stopped meanwhile: it would stay stopped for ever if the harness were killed at that moment.
    */
@@ -159,7 +150,7 @@ export class Process {
     return killing;
   }
 
-  /** From now on it reads no input, and does not keep the harness from ending. */
+  /** From now on the command gets no input, and does not keep the harness from ending. */
   detach(): void {
     const { child } = this;
     child.unref();
@@ -190,6 +181,32 @@ export class Process {
       this.launch.printed?.(text);
     });
   }
+}
+
+/** Starts `PREFIX… SUPERVISOR… /bin/sh -c SCRIPT` in a new process group. */
+function spawnShell(launch: Launch, tag: Tag): ChildProcess {
+  const { kind, env = process.env, dataDir, prefix = [], user } = launch;
+  const supervision = dataDir === undefined || launch.isObserver === true ? undefined : SUPERVISIONS.get(dataDir);
+  const supervisor = supervision === undefined ? [] : [supervision.program, ...supervision.options()];
+  const [program = '', ...args] = [...prefix, ...supervisor, '/bin/sh', '-c', shellScriptOf(launch, tag)];
+  const stream = kind === 'script' && launch.keepsOutput !== true ? 'ignore' : 'pipe';
+  supervision?.beforeStart();
+  const child = spawn(program, args, {
+    detached: true,
+    uid: user,
+    gid: user,
+    stdio: supervision === undefined ? stream : [stream, stream, stream, 'pipe'],
+    env: dataDir === undefined ? env : { ...env, FINALITY_DATA_DIR: dataDir },
+  });
+  /** The fourth pipe leads to the supervisor. A process that could not be started has no streams. */
+  if (child.stdio?.[3]) supervision?.attach(child.stdio[3] as Socket, launch.isQuery === true);
+  return child;
+}
+
+function shellScriptOf({ command, kind, cwd }: Launch, tag: Tag): string {
+  /** The shell changes the folder, because entering a namespace resets it. */
+  const changeFolder = cwd === undefined ? '' : `cd ${shellWord(cwd)} || exit 126; `;
+  return `${tagging(tag)}${changeFolder}${kind === 'script' ? command : asOneProcess(command)}`;
 }
 
 /** Runs a script to its end. One that hangs is killed, and its code is null. */

@@ -34,7 +34,7 @@ export function simpleCommandsOf(script: string): readonly SimpleCommand[] {
 class Reader {
   readonly commands: SimpleCommand[];
   private rest: string;
-  /** Those whose text begins after the end of this line. */
+  /** The here-documents whose text begins after this line. The text is added to `inputs`, whose command has been pushed by then. */
   private readonly documents: { readonly end: string; readonly inputs: string[] }[] = [];
 
   constructor(script: string, commands: SimpleCommand[]) {
@@ -97,7 +97,7 @@ class Reader {
     }
   }
 
-  /** It takes at least one character. */
+  /** Always takes at least one character, so that the reader advances. */
   private readWord(): Word {
     let [text, expands, isInQuotes] = ['', false, false];
     do {

@@ -1,6 +1,7 @@
 /** A data folder may have a supervisor, which then runs every command that is started with that folder. See `conformance/io/power/`. */
 import type { Socket } from 'node:net';
 
+/** For each start, `process.ts` calls `options` and `beforeStart`, spawns the process, and calls `attach`. */
 export interface Supervision {
   /** The program that is put before the command. */
   readonly program: string;

@@ -12,7 +12,7 @@ export type Tag = number;
 
 /** A process may start another while it is being killed. One that never stops doing so is given up on. */
 const MAX_ROUNDS = 20;
-/** So few process numbers are tried one by one, which is faster than listing all processes. */
+/** Up to this many process numbers are tried one by one, which is faster than listing all processes. */
 const FEW_PIDS = 64;
 
 export const newTag = (): Tag => 2 ** 40 + randomInt(2 ** 40);
@@ -50,6 +50,7 @@ export const signal = (pid: number, name: NodeJS.Signals): void => void attempt(
 
 /** The numbers of the processes that were started since `first`. They are given out in order, until they wrap around. */
 export function pidsFrom(first: number): readonly number[] {
+  /** The fifth field is the pid that was given out last. If that is below `first`, the numbers have wrapped around. */
   const latest = Number(procFile('loadavg').split(' ')[4]);
   if (latest >= first && latest - first < FEW_PIDS)
     return Array.from({ length: latest - first + 1 }, (_, index) => first + index).filter((pid) =>

@@ -2,10 +2,12 @@
  * Libraries that the user installs for a feature. package.json allows every version of them, since npm would otherwise refuse a project
  * that has another one for its own use. So a feature checks the version when it needs the library.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { InputProblem } from '../../../model/input.ts';
+import { fieldsOf } from '../fields.ts';
 
 /** With `+`, later major versions work too. */
 export const OPTIONAL_VERSIONS = {
@@ -80,7 +82,7 @@ export async function optionalLibrary<Library>(name: OptionalLibrary, load: () =
   const version = import.meta.url === undefined ? undefined : installedVersion(name);
   checkVersion(name, version);
   return load().catch((error: unknown) => {
-    const isAbsent = version === undefined && /MODULE_NOT_FOUND$/.test(Object(error).code);
+    const isAbsent = version === undefined && /MODULE_NOT_FOUND$/.test(String(fieldsOf(error).code));
     throw isAbsent ? lackOf(name, undefined) : error;
   });
 }

@@ -4,8 +4,10 @@
  * under its `references` that includes the module, has `experimentalDecorators`. It also holds for a file with a decorator, or with a field
  * such as `id!: number` in a subclass. The output is kept in `node_modules/.cache` until a source or a declaration changes.
  */
+
 import { relative } from 'node:path';
 import type { Jiti, JitiOptions, TransformOptions } from 'jiti';
+import { fieldsOf } from '../fields.ts';
 import { nativeRequire } from '../libraries/native.ts';
 import { type Project, projectOf } from './project.ts';
 import { ProjectCompiler } from './project-compiler.ts';
@@ -71,6 +73,6 @@ export function importTypeScript(path: string, cacheFolder: string | undefined):
   const { paths, baseUrl } = projectOf(path)?.config.compilerOptions ?? {};
   const hasAliases = (paths ?? baseUrl) !== undefined;
   return load(path, cacheFolder, hasAliases).catch((error: unknown) =>
-    !hasAliases && Object(error).code === 'MODULE_NOT_FOUND' ? load(path, cacheFolder, true) : Promise.reject(error),
+    !hasAliases && fieldsOf(error).code === 'MODULE_NOT_FOUND' ? load(path, cacheFolder, true) : Promise.reject(error),
   );
 }
