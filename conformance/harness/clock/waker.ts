@@ -21,6 +21,7 @@ export class Waker {
   wake(threads: readonly ThreadId[]): Promise<void> {
     this.child ??= this.start();
     const { stdin, stdout } = this.child;
+    /** The pair 0, 0 ends a request. The process answers each request with one byte. */
     const pairs = Int32Array.from([...threads.flatMap(({ pid, tid }) => [pid, tid]), 0, 0]);
     (stdout as Socket).ref();
     stdin?.write(new Uint8Array(pairs.buffer));
@@ -32,6 +33,7 @@ export class Waker {
     this.child?.stdin?.end();
   }
 
+  /** The shell never runs: with FINALITY_WAKER set, a constructor of the library takes over the process. */
   private start(): ChildProcess {
     const env = { LD_PRELOAD: this.library, FINALITY_WAKER: '1' };
     const child = spawn('/bin/sh', ['-c', ':'], { env, stdio: ['pipe', 'pipe', 'ignore'], detached: true });

@@ -11,10 +11,10 @@ export type Words = readonly string[];
 export interface Request {
   /** One command, or all from MULTI to EXEC. */
   readonly commands: readonly Words[];
-  /** Resolves with the first line of the answer. The program gets the answer only if it `isHeard`. */
-  send(isHeard: boolean): Promise<string>;
+  /** Resolves with the first line of the answer. The program gets the answer only if it `isDelivered`. */
+  send(isDelivered: boolean): Promise<string>;
   /** In its place, responds as a server does that has become a replica. Resolves with that line. */
-  refuse(isHeard: boolean): Promise<string>;
+  refuse(isDelivered: boolean): Promise<string>;
   /** The server is a replica for all that the program has sent so far, and so for the rest of a pipeline. */
   becomeReplica(): void;
   readonly isAtReplica: boolean;
@@ -30,24 +30,29 @@ export interface RedisPassage {
   arrived(words: Words): void;
 }
 
+/** The first character of a part is its type in RESP, the protocol of Redis. These types are followed by a length or a count. */
+const [STRING_TYPES, LIST_TYPES, MAP_TYPE, ATTRIBUTE_TYPE] = ['$=!', '*~>', '%', '|'];
+
 const typeOf = (part: Buffer): string => String.fromCharCode(part[0] ?? 0);
 const countIn = (part: Buffer): number => Number(part.toString('latin1', 1, part.indexOf(0x0a)));
 
 function sizeOfPart(bytes: Buffer): number | undefined {
   const line = bytes.indexOf(0x0a) + 1;
   if (line === 0) return undefined;
-  return '$=!'.includes(typeOf(bytes)) && countIn(bytes) >= 0 ? line + countIn(bytes) + 2 : line;
+  return STRING_TYPES.includes(typeOf(bytes)) && countIn(bytes) >= 0 ? line + countIn(bytes) + 2 : line;
 }
 
 /** Calls `take` with each part of a value as it comes: a line, or a string with its length. */
 export function onParts(socket: Socket, take: (part: Buffer, isLast: boolean) => void): void {
-  let open = 0;
+  let partsLeft = 0;
   onMessages(socket, sizeOfPart, (part) => {
     const type = typeOf(part);
-    open = Math.max(0, open - 1);
-    if ('*~>'.includes(type) && countIn(part) > 0) open += countIn(part);
-    if ('%|'.includes(type) && countIn(part) >= 0) open += 2 * countIn(part) + Number(type === '|');
-    take(part, open === 0);
+    partsLeft = Math.max(0, partsLeft - 1);
+    if (LIST_TYPES.includes(type) && countIn(part) > 0) partsLeft += countIn(part);
+    if (type === MAP_TYPE && countIn(part) >= 0) partsLeft += 2 * countIn(part);
+    /** The pairs of an attribute are followed by the value that they describe. */
+    if (type === ATTRIBUTE_TYPE && countIn(part) >= 0) partsLeft += 2 * countIn(part) + 1;
+    take(part, partsLeft === 0);
   });
 }
 
@@ -72,17 +77,17 @@ const BLOCKS = /^(B[LRZ]|XREAD|WAIT)/;
 const READ_ONLY = "READONLY You can't write against a read only replica.";
 
 export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
-  let [isResp3, isPlain] = [false, false];
+  let [isResp3, isPassThrough] = [false, false];
   let queued: Words[] | undefined;
   /** Commands are numbered as they arrive. */
   let [lastArrived, lastAtReplica] = [0, 0];
-  let awaited: { readonly isHeard: boolean; done(line: string): void } | undefined;
+  let awaited: { readonly isDelivered: boolean; done(line: string): void } | undefined;
   let [mayBlock, firstLine, parts] = [false, '', [] as Buffer[]];
   const relay = new Relay(near, far, () => mayBlock && awaited !== undefined);
-  const exchange = (bytes: Buffer, isHeard: boolean) =>
+  const exchange = (bytes: Buffer, isDelivered: boolean) =>
     new Promise<string>((done) => {
       if (far.destroyed) return done('');
-      awaited = { isHeard, done };
+      awaited = { isDelivered, done };
       relay.toServer(bytes);
     });
   far.on('close', () => awaited?.done(''));
@@ -91,23 +96,23 @@ export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
     const line = firstLine || part.toString('latin1', 0, part.indexOf('\r'));
     const isPush = line.startsWith('>');
     firstLine = isLast ? '' : line;
-    if (isPush || awaited?.isHeard !== false) relay.toProgram(part);
+    if (isPush || awaited?.isDelivered !== false) relay.toProgram(part);
     if (isPush || !isLast) return;
     awaited?.done(line);
     awaited = undefined;
   });
 
-  const refuse = async (isTransaction: boolean, isHeard: boolean) => {
+  const refuse = async (isTransaction: boolean, isDelivered: boolean) => {
     if (isTransaction) await exchange(encoded(['DISCARD']), false);
     const error = isTransaction ? `EXECABORT Transaction discarded because of: ${READ_ONLY}` : READ_ONLY;
-    if (isHeard) relay.toProgram(Buffer.from(`-${error}\r\n`));
+    if (isDelivered) relay.toProgram(Buffer.from(`-${error}\r\n`));
     return `-${error}`;
   };
   const carryOut = async (message: Buffer, words: Words, number: number) => {
     const [command = '', argument] = words;
     /** In RESP3 a subscription is answered by pushes, and the connection still takes other commands. */
-    isPlain ||= (SUBSCRIBES.test(command) && !isResp3) || STREAMS.test(`${command} ${argument}`);
-    if (isPlain || command === '' || SUBSCRIBES.test(command)) return relay.toServer(message);
+    isPassThrough ||= (SUBSCRIBES.test(command) && !isResp3) || STREAMS.test(`${command} ${argument}`);
+    if (isPassThrough || command === '' || SUBSCRIBES.test(command)) return relay.toServer(message);
     mayBlock = queued === undefined && BLOCKS.test(command);
     if (command === 'MULTI') queued ??= [];
     queued?.push(words);
@@ -118,8 +123,8 @@ export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
     else
       await deal({
         commands,
-        send: (isHeard) => exchange(message, isHeard),
-        refuse: (isHeard) => refuse(commands.length > 1, isHeard),
+        send: (isDelivered) => exchange(message, isDelivered),
+        refuse: (isDelivered) => refuse(commands.length > 1, isDelivered),
         becomeReplica() {
           lastAtReplica = lastArrived;
         },

@@ -1,5 +1,5 @@
 /**
- * Which bytes of a file are durable, and what a cut may leave of the others. Pure.
+ * Which bytes of a file are durable, and what a cut may leave of the others. No I/O.
  *
  * A cut leaves only what a usual file system can leave: each block that was overwritten is old or new, and of what was
  * appended a prefix remains. It never invents bytes, and never damages those that were synced and not written again.

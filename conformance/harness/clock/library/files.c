@@ -27,6 +27,7 @@ void shift_statx(struct statx *s) {
   }
 }
 
+/* This is the library's own `syscall` (locks.c), which shifts the times. */
 int statx(int folder, const char *path, int flags, unsigned mask, struct statx *s) {
   return syscall(SYS_statx, folder, path, flags, mask, s);
 }

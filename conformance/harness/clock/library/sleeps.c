@@ -79,6 +79,7 @@ int pselect(int count, fd_set *in, fd_set *out, fd_set *odd, const spec *limit, 
 int select(int count, fd_set *in, fd_set *out, fd_set *odd, struct timeval *limit) {
   if (!limit) return pselect(count, in, out, odd, 0, 0);
   spec length = from_timeval(*limit);
+  /* This wait only measures the time that is left, which Linux writes back into `limit`. */
   struct wait w = new_wait(RELATIVE, &length);
   int result = pselect(count, in, out, odd, &length, 0);
   *limit = as_timeval(time_left(&w));

@@ -9,7 +9,8 @@
 volatile struct shared *shared;
 static int (*fast_clock)(clockid_t, spec *);
 
-/* An allocator may read the clock before any constructor has run, when dlsym would call that allocator. */
+/* An allocator may read the clock before any constructor has run, when dlsym would call that allocator. So on x86-64 the call is
+ * made in assembly. */
 long kernel(long number, long a, long b, long c, long d, long e, long f) {
 #if defined(__x86_64__)
   register long r10 __asm__("r10") = d, r8 __asm__("r8") = e, r9 __asm__("r9") = f;

@@ -213,6 +213,7 @@ int examine(const Call *call) {
     case SYS_pwritev2: on_write_of_pieces(call, argument[3], argument[5]); break;
     case SYS_sendfile: on_write(call, argument[0], AT_OWN_POSITION, argument[3], 0); break;
     case SYS_splice: case SYS_copy_file_range: on_copy(call); break;
+    /* The filter stops only the ioctls that clone the bytes of another file. */
     case SYS_ioctl: on_write(call, argument[0], 0, 0, 0); break;
     case SYS_ftruncate: on_resize(call, argument[0], argument[1]); break;
     case SYS_fallocate: on_resize(call, argument[0], argument[2] + argument[3]); break;

@@ -1,5 +1,5 @@
-/* On a real disk a sync takes time, in which the other threads of its process go on. So a sync waits here, before the harness hears of
- * it, until they have nothing more to do. A program that starts a sync and does not wait for it then answers before that sync. */
+/* On a real disk a sync takes time, in which the other threads of its process go on. So a sync waits here until they have nothing more
+ * to do, and only then counts as done. A program that starts a sync and does not wait for it thus responds before that sync. */
 #include "supervisor.h"
 #include <dirent.h>
 #include <time.h>
