@@ -100,11 +100,15 @@ describe('PostgreSQL', () => {
 
   it.each([[undefined], [[1]]])('a statement with the values %j can be held before its commit', async (values) => {
     const counts: number[] = [];
-    const { client, link } = await connected((statement, own) =>
-      statement.send(true, async () => void counts.push(await countIn(own))),
-    );
+    let latestSend: Promise<unknown> = Promise.resolve();
+    const { client, link } = await connected((statement, own) => {
+      latestSend = statement.send(true, async () => void counts.push(await countIn(own)));
+      return latestSend;
+    });
     const { rows } = await client.query(`insert into t values (${values ? '$1' : 1}) returning a`, values);
     await expect(client.query(`insert into t values (${values ? '$1' : 1} / 0)`, values)).rejects.toThrow('by zero');
+    /** The client rejects at the error, which may come before the end of the response, and so before the second count. */
+    await latestSend;
     expect([rows, counts, await countIn(link)]).toEqual([[{ a: 1 }], [0, 1], 1]);
   });
 
