@@ -128,8 +128,8 @@ export class ConformanceRun {
   readonly shown: string;
   /** From the first call of `judge` on. */
   record: OpenRun | undefined;
-  /** See `Target.killCaveat`. */
-  killCaveat: string | undefined;
+  /** See `Target.survivesKill`. */
+  survivesKill: string | undefined;
   private readonly input: AnyTarget;
   private readonly options: ConformanceOptions;
   private readonly name: string;
@@ -191,7 +191,7 @@ export class ConformanceRun {
         const result = await untilEnded(options, seconds, (end) =>
           suite(this.suiteOptions(target, scratch, record, end)),
         );
-        this.killCaveat ??= target.killCaveat?.();
+        this.survivesKill ??= target.survivesKill?.();
         return result;
       },
     );
@@ -199,7 +199,7 @@ export class ConformanceRun {
 
   /** Without secrets, and with what is needed to repeat it. */
   described(judged: ConformanceResult): ConformanceResult {
-    const { input, options, conceal, killCaveat } = this;
+    const { input, options, conceal, survivesKill } = this;
     const flags = [targetOptionsIn(options, conceal.command), judgingOptionsIn(options)].filter(
       (each) => each !== undefined,
     );
@@ -207,8 +207,8 @@ export class ConformanceRun {
     const isAbsent = result.sink === null && hasNoProgram(this.name);
     const variable = (typeof input === 'function' && /^\w+$/.exec(input.name)?.[0]) || this.role.factory;
     /** The first line of hooks is their largest gap. */
-    const unseen = killCaveat
-      ? result.unseen.toSpliced(Number(this.role.name === 'hooks'), 0, killCaveat)
+    const unseen = survivesKill
+      ? result.unseen.toSpliced(Number(this.role.name === 'hooks'), 0, survivesKill)
       : result.unseen;
     const variables = hooksOptionsIn(options);
     const inCode = {

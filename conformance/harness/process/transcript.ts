@@ -38,17 +38,17 @@ export class Transcript {
   /** Connects to the incarnation, and records all that passes over the wire. */
   connect(incarnation: Incarnation, listener: WireListener): Wire {
     this.keepLog(() => incarnation.log());
-    const onError: WireListener['onError'] = (error) => {
+    const onError: WireListener['trouble'] = (error) => {
       this.note('!', error);
-      listener.onError(error);
+      listener.trouble(error);
     };
     const wire = incarnation.connect({
-      onMessage: (message) => {
+      message: (message) => {
         if (isTooDeep(message)) return onError(tooDeep(fieldsOf(message)));
         this.note('<', message ?? {});
-        listener.onMessage(message);
+        listener.message(message);
       },
-      onError: onError,
+      trouble: onError,
     });
     return {
       send: (message) => {

@@ -50,7 +50,7 @@ export const withServer = (target: Target, commands: HttpCommands): Target =>
  */
 export const withSharedState = <Tested extends TargetBase>(target: Tested, isolatedAs: string): Tested => ({
   ...target,
-  killCaveat: () => `state outside the instance survives a kill: use ${isolatedAs}`,
+  survivesKill: () => `state outside the instance survives a kill: use ${isolatedAs}`,
 });
 
 async function moduleTarget(

@@ -54,7 +54,7 @@ export const WIRE_CASES: readonly SinkCase[] = [
       NO_MESSAGES.map(
         (line) =>
           ({ trial }) =>
-            trial.incarnations.lines?.sendInvalidLine(line),
+            trial.incarnations.lines?.sayNoMessage(line),
       ),
     ],
     steps: named('next', is.issued(), goesOn('after a line that is no message')),

@@ -77,7 +77,7 @@ async function obey(message: ToModule): Promise<void> {
         (await exported<CreateTarget>(message.factory, 'default').catch(endAfter))(host);
       const incarnation = new ObjectIncarnation(create, message.dataDir, new MirroredDisk(message.disk));
       const forward = (rpc: unknown): void => send({ type: 'rpc', message: rpc, exception: incarnation.exception });
-      wire = incarnation.connect({ onMessage: forward, onError: () => {} });
+      wire = incarnation.connect({ message: forward, trouble: () => {} });
       return;
     }
     case 'rpc':

@@ -36,7 +36,7 @@ export function withIsolation(inProcess: Target, file: string, factory: string):
   return {
     ...inProcess,
     isolated: () => (isolation.whyNot === undefined ? isolated : undefined),
-    killCaveat: () => isolation.whyNot,
+    survivesKill: () => isolation.whyNot,
   };
 }
 
@@ -66,7 +66,7 @@ class ModuleIncarnation implements Incarnation {
     this.module.send({ type: 'create target', factory, dataDir, disk });
     void this.module.ended.then((what) => {
       if (this.listener !== undefined && !isolation.hasAnswered) isolation.whyNot = cannotRunTwice(what);
-      this.listener?.onError({ kind: 'closed', what });
+      this.listener?.trouble({ kind: 'closed', what });
     });
     return { send: (message) => this.module.send({ type: 'rpc', message }), close: () => {} };
   }
@@ -95,7 +95,7 @@ class ModuleIncarnation implements Incarnation {
     else if (message.type === 'rpc') {
       start.isolation.hasAnswered = true;
       this.exception = message.exception;
-      listener.onMessage(message.message);
+      listener.message(message.message);
     }
   }
 }

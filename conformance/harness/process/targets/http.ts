@@ -111,12 +111,12 @@ class HttpIncarnation implements Incarnation {
       /** An ordinary service answers an unknown request with JSON too, but never with the id of the request. */
       const isOtherService = message.method === 'initialize' && response !== undefined && !('id' in response);
       if (response === undefined || isOtherService) throw new UnusableAnswer(`HTTP ${status}, and ${described(text)}`);
-      if (!signal.aborted) this.listener?.onMessage(response);
+      if (!signal.aborted) this.listener?.message(response);
     } catch (error) {
       if (signal.aborted) return;
       const hasResponded = error instanceof UnusableAnswer;
       const why = hasResponded ? error.message : `${this.url} does not answer: ${reasonOf(error)}`;
-      this.listener?.onError({ kind: 'no answer', id, isThere: hasResponded, why });
+      this.listener?.trouble({ kind: 'no answer', id, isThere: hasResponded, why });
     } finally {
       this.soFar.delete(id);
     }

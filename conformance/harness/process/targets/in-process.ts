@@ -119,7 +119,7 @@ export class ObjectIncarnation implements Incarnation {
   /** Closes the wire, as an uncaught exception would end a process. */
   fail(error: unknown): void {
     const summary = error instanceof Error ? (error.stack ?? error.message).split('\n', 2).join(' ') : String(error);
-    this.listener?.onError({ kind: 'closed', what: `it threw outside of a call, which ends a process: ${summary}` });
+    this.listener?.trouble({ kind: 'closed', what: `it threw outside of a call, which ends a process: ${summary}` });
   }
 
   /** An object has no process that could exit, so it always counts as ended. */
@@ -132,7 +132,7 @@ export class ObjectIncarnation implements Incarnation {
   }
 
   private sendToHarness(message: object): void {
-    if (this.isAlive) this.listener?.onMessage(message);
+    if (this.isAlive) this.listener?.message(message);
   }
 
   private call(method: string, params: object): Promise<unknown> {

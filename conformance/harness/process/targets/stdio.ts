@@ -42,22 +42,22 @@ class ProcessIncarnation implements Incarnation {
     const lines = new LineReader({
       onLine: (text, number) => {
         try {
-          listener.onMessage(JSON.parse(text));
+          listener.message(JSON.parse(text));
         } catch {
-          listener.onError({ kind: 'not a message', line: number, quoted: excerpt(text), why: 'it is not JSON' });
+          listener.trouble({ kind: 'not a message', line: number, quoted: excerpt(text), why: 'it is not JSON' });
         }
       },
-      onBadLine: (line, quoted, why) => listener.onError({ kind: 'not a message', line, quoted, why }),
+      onBadLine: (line, quoted, why) => listener.trouble({ kind: 'not a message', line, quoted, why }),
     });
     child.stdout?.on('data', (chunk: Buffer) => lines.write(chunk));
     child.stdout?.on('end', () => {
       lines.end();
       void this.ended(EXITING_MS).then((what) =>
-        listener.onError({ kind: 'closed', what: what ?? 'it closed its stdout' }),
+        listener.trouble({ kind: 'closed', what: what ?? 'it closed its stdout' }),
       );
     });
     void exited.then(({ text }) =>
-      afterWaiting(LAST_LINES_MS, () => listener.onError({ kind: 'closed', what: `it ${text}` }), false),
+      afterWaiting(LAST_LINES_MS, () => listener.trouble({ kind: 'closed', what: `it ${text}` }), false),
     );
     let pieces: Pieces | undefined;
     const write = (line: string) => {
@@ -71,7 +71,7 @@ class ProcessIncarnation implements Incarnation {
         arriveInPieces: () => {
           pieces ??= new Pieces((bytes) => void child.stdin?.write(bytes));
         },
-        sendInvalidLine: (line) => write(`${line}\n`),
+        sayNoMessage: (line) => write(`${line}\n`),
       },
     };
   }

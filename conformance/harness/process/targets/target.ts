@@ -40,7 +40,7 @@ interface LoadedAsCode {
   /** Returns the same target with a process for each start, which is slower. Undefined once that has turned out to be impossible. */
   isolated?(): Target | undefined;
   /** Returns a caveat for the report's section "Not seen", if kills have spared state that the death of a process would destroy. */
-  killCaveat?(): string | undefined;
+  survivesKill?(): string | undefined;
   /** Returns what the target has written to `host.disk`, the map that stands in for its files. */
   diskOf?(dataDir: string): ReadonlyMap<string, unknown> | undefined;
   /** Frees the `host.disk` of this folder. Call it when the target will not be started there again. */

@@ -65,8 +65,8 @@ export class Peer {
   constructor(connect: (listener: WireListener) => Wire, listener: PeerListener) {
     this.listener = listener;
     this.wire = connect({
-      onMessage: (message) => this.receive(message),
-      onError: (error) => this.handleWireError(error),
+      message: (message) => this.receive(message),
+      trouble: (error) => this.handleWireError(error),
     });
   }
 
@@ -80,9 +80,9 @@ export class Peer {
     if (lines === undefined) return undefined;
     return {
       arriveInPieces: () => lines.arriveInPieces(),
-      sendInvalidLine: (line) => {
+      sayNoMessage: (line) => {
         this.allowedErrorsWithoutId++;
-        lines.sendInvalidLine(line);
+        lines.sayNoMessage(line);
       },
     };
   }

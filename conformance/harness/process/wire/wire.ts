@@ -8,16 +8,18 @@ export type WireError =
   /** A line of the target's output is no message. `line` counts from 1, and `quoted` is the beginning of the line. */
   | { readonly kind: 'not a message'; readonly line: number; readonly quoted: string; readonly why: string };
 
+/** Receives what comes over a wire: each `message`, and each error (`trouble`). */
 export interface WireListener {
-  onMessage(message: unknown): void;
-  onError(error: WireError): void;
+  message(message: unknown): void;
+  trouble(error: WireError): void;
 }
 
 /** The faults that a case can inject into the lines that it sends to the target. */
 export interface LineFaults {
   /** From now on every line arrives in pieces that are cut inside characters. */
   arriveInPieces(): void;
-  sendInvalidLine(line: string): void;
+  /** Sends a line that is not a valid message. */
+  sayNoMessage(line: string): void;
 }
 
 export interface Wire {

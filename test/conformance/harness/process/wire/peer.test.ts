@@ -33,7 +33,7 @@ function silentPeer() {
     peer,
     ask: (name: string, responseTimeoutMs: number) =>
       void peer.request(name, {}, responseTimeoutMs).then(({ kind }) => ends.push(`${name}: ${kind}`)),
-    answers: (id: number) => listener?.onMessage({ jsonrpc: '2.0', id, result: {} }),
+    answers: (id: number) => listener?.message({ jsonrpc: '2.0', id, result: {} }),
   };
 }
 
@@ -123,8 +123,8 @@ test('an answer is noted in the moment in which its line arrives, before a call 
   const asked = peer
     .request('sink.status', {}, 1000, () => order.push('status answered'))
     .then(() => order.push('awaited'));
-  listener?.onMessage({ jsonrpc: '2.0', id: 1, result: {} });
-  listener?.onMessage({ jsonrpc: '2.0', id: 7, method: 'log.read', params: {} });
+  listener?.message({ jsonrpc: '2.0', id: 1, result: {} });
+  listener?.message({ jsonrpc: '2.0', id: 7, method: 'log.read', params: {} });
   await asked;
   expect(order).toEqual(['status answered', 'log.read', 'awaited']);
   peer.close('the test is over');
