@@ -9,7 +9,13 @@ export function killTablePage(
   kills: Kills,
   rows: readonly { readonly mutant: string; readonly from: string }[],
 ): string {
-  const question = { judged: all.map(({ id }) => id), failed: [], open: [], hasVirtualClock: true, probe: undefined };
+  const question = {
+    judged: all.map(({ id }) => id),
+    failed: [],
+    unjudged: [],
+    hasVirtualClock: true,
+    probe: undefined,
+  };
   const coverage = summary?.(learnt.parse({}), question).coverage;
   if (coverage === undefined) throw new RangeError(`the role ${name} reports no coverage`);
   const { paths, states, transitions } = coverage;

@@ -1,13 +1,23 @@
-/** The options by which a test shows the books of hooks: their money, their service, their store, and an invariant. */
+/**
+ * The options with which a user's test tells the suite for hooks what lies behind those hooks. These types are public. For example:
+ *
+ *     { ledger: { open, balance },             // how the suite makes a test account, and reads its balance
+ *       provider: { run: 'node wallet.js' },   // the HTTP service that the hooks call
+ *       database: { kind: 'postgres', setup }, // the store of the hooks, or of that service
+ *       always: () => sumOfEntries() === 0 }   // an invariant of the books
+ *
+ * The service and each store have two URLs. The hooks get the URL of a relay, which injects faults. The functions in these options get
+ * the direct URL, in a `BooksSetting`.
+ */
 
 /** Where the books of the present case are. */
 export interface BooksSetting {
   readonly dataDir: string;
-  /** The URL of the option `database`, or of its first store, on which no faults are injected. It is empty without that option. */
+  /** The direct URL of the option `database`, or of its first store. It is empty without that option. */
   readonly databaseUrl: string;
   /** Only if the option `database` has several stores: the same for each of them, by its name. */
   readonly databaseUrls?: Readonly<Record<string, string>>;
-  /** The URL of the option `provider`, on which no faults are injected. It is absent without that option. */
+  /** The direct URL of the option `provider`. It is absent without that option. */
   readonly providerUrl?: string;
 }
 
@@ -16,7 +26,7 @@ export interface LedgerAccount extends BooksSetting {
   readonly currency: string;
 }
 
-/** In minor units, as a driver returns it. Null, which is the sum of no rows, counts as 0. */
+/** An amount in minor units, such as cents, in any form in which a database client returns it. Null, which is the sum of no rows, counts as 0. */
 export type LedgerAmount = number | bigint | string | { toFixed(): string } | null;
 
 export interface LedgerBalance {
@@ -42,8 +52,8 @@ export interface Ledger {
   open(account: LedgerAccount & { readonly funds: number }): unknown;
   balance(account: LedgerAccount): LedgerBalance | LedgerTotals | PromiseLike<LedgerBalance | LedgerTotals>;
   /**
-   * Adds `amount` to the free funds of the account, by the code with which your application does that. Such a top-up then runs while each
-   * hook is paused. It may throw after a conflict.
+   * Adds `amount` to the free funds of the account, by the code with which your application does that. The suite then pauses each hook in
+   * the middle of its work, and runs such a top-up meanwhile. It may throw after a conflict.
    */
   deposit?(topUp: LedgerAccount & { readonly amount: number }): unknown;
   /** The act that takes this amount from the account. The default is `{ amount, currency, account }`. */
@@ -51,8 +61,8 @@ export interface Ledger {
   /** The most that an account can have, such as the seats of a hall. It must be 20 or more, and the default is 1,000,000. */
   readonly maxFunds?: number | undefined;
   /**
-   * How many payments the case `hooks-many-orders` makes on one account. The default is 110. It is 0 with `yesSandbox`, and if the hooks
-   * are known to call another machine.
+   * How many payments the case `hooks-many-orders` makes on one account. The default is 110. The default is 0 if the hooks may
+   * call a real provider's sandbox: with the option `yesSandbox`, and if they are known to call another machine.
    */
   readonly pastOrders?: number | undefined;
 }
@@ -86,7 +96,7 @@ export interface StartedProvider {
 export interface HooksOptions {
   /** For hooks: how an account is opened, and how its balance is read. */
   readonly ledger?: Ledger | undefined;
-  /** For hooks: the URL of the HTTP service that they call, or its command. Their requests to `providerUrl` meet races and faults. */
+  /** For hooks: the URL of the HTTP service that they call, or its command. The requests of the hooks meet races and faults. */
   readonly provider?: string | StartedProvider | undefined;
   /** For hooks: how many processes of a module or a command run at once. Concurrent calls go to different ones. The default is 1. */
   readonly replicas?: number | undefined;
@@ -120,6 +130,7 @@ export const demandForStore = (name: string): string => `the store ${name}`;
 /** The stores of the option `database` with their names. It does not check them. */
 export function storesIn({ database }: HooksOptions): readonly (readonly [string, string | StartedDatabase])[] {
   if (database === undefined) return [];
+  // One store is a URL, or an object with `kind` or `setup`. So a named store cannot be called "kind" or "setup".
   const names = typeof database === 'object' ? Object.keys(database ?? {}) : [];
   const isOneStore = names.length === 0 || names.includes('kind') || names.includes('setup');
   return isOneStore ? [[UNNAMED, database as string | StartedDatabase]] : Object.entries(database as NamedStores);

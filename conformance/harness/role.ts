@@ -31,16 +31,17 @@ import type { Trial, TrialOptions } from './trial.ts';
 export interface CaseGroup {
   /** Such as "sinks that cannot reserve". */
   readonly targets: string;
-  /** No option suggests that the cases apply, so the whole group is one test. */
+  /** True if the cases will probably be skipped for this target. The runner then shows one skipped test in place of many. */
   readonly isOneTest?: boolean;
 }
 
 /**
  * How a role gets its target. The harness itself knows the names `stdio:COMMAND`, `http://…`, `module:FILE` and `builtin:NAME`.
+ * A name goes to `file`, then to `targetNamed`, and then to the harness. An object from a user's test goes to `targetOfValue`.
  * `Named` is the target that a name, a file or a value stands for. `Tested` is the target that a trial gets, after `withExtras`.
  */
 interface RoleTargets<Named extends TargetBase, Tested extends TargetBase> {
-  /** Reads a kind of name that only this role has, such as the URL of a store. It is asked first, and returns undefined for other names. */
+  /** Reads a kind of name that only this role has, such as the URL of a store. It returns undefined for other names. */
   targetNamed?(name: string, commands: HttpCommands): Parsed<Named> | Promise<Parsed<Named>> | undefined;
   /** For a role whose targets are described in files: `of` returns the file that a name stands for, and `jsonSchema` the schema of such files. */
   readonly file?: { of(name: string): TargetFile<Named> | undefined; jsonSchema?(): object };
@@ -66,7 +67,7 @@ interface RoleTargets<Named extends TargetBase, Tested extends TargetBase> {
 interface RoleSelection<Case, Learnt> {
   /** The cases, in the order in which they run. The others depend on what the first one finds out. */
   readonly cases: readonly Case[];
-  /** False if the case is for another profile, such as a sink that cannot reserve. A case that the user has named runs all the same. */
+  /** False if the case is for another *profile* of the specification, such as that of sinks which cannot reserve. A case that the user has named runs all the same. */
   isInProfile?(testCase: Case, learnt: Learnt): boolean;
   /** True if `--case short` has the case. Without `learnt`, true if it has the case for some target. */
   isInShortRun?(testCase: NoInfer<Case>, learnt?: NoInfer<Learnt>): boolean;
@@ -74,7 +75,11 @@ interface RoleSelection<Case, Learnt> {
   groupOf?(testCase: Case, extras: TargetExtras): CaseGroup | undefined;
 }
 
-/** `Learnt` is what the cases so far have found out about the target. It is JSON, and is stored with the result of each case. */
+/**
+ * `defineRole` infers the type parameters, so no role writes them. `Learnt` is what the cases so far have found out about the target; it is
+ * JSON, and is stored with the result of each case. `Scenario` is what the `generator` draws.
+ * `test/conformance/harness/one-case.test.ts` defines the smallest possible role.
+ */
 export interface RoleDefinition<
   Case extends CaseRow,
   RoleTrial extends Trial,
@@ -167,6 +172,7 @@ export interface Starter {
   readonly needs?: readonly string[];
   /** The command that compiles it. */
   readonly build?: string;
+  /** The name of the target, such as `stdio:"python3 FILE"`. */
   readonly run: string;
 }
 
@@ -176,7 +182,7 @@ export interface SummaryInput {
   readonly judged: readonly string[];
   readonly failed: readonly string[];
   /** Ids of the cases that apply and have no verdict. */
-  readonly open: readonly string[];
+  readonly unjudged: readonly string[];
   readonly hasVirtualClock: boolean;
   readonly probe: string | undefined;
   /** Only of a short run. */
@@ -191,7 +197,10 @@ export interface Omissions {
   readonly hasNoSearch: boolean;
 }
 
-/** The fields of a result that only the role can fill. */
+/**
+ * The fields of a result that only the role can fill. `profile` names the profile that the target was tested for, `coverage` says how much
+ * of the role's state machine the cases have walked, and `posture`, only for an agent, what its callers must do about what was seen.
+ */
 export interface Summary extends Partial<Pick<ConformanceResult, 'profile' | 'coverage' | 'posture'>> {
   readonly remarks?: readonly Remark[];
   /** What the run cannot have shown. */

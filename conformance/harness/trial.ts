@@ -20,24 +20,24 @@ export interface TrialSettings<Tested extends TargetBase = TargetBase> {
   readonly responseTimeoutMs: number;
   /** Returns a fresh, empty folder. */
   readonly dataDir: () => string;
-  /** For the role saga: the workflow that is searched, in place of the suite's. */
+  /** Only for the role `saga`: the user's own steps and compensations, which are searched in place of the suite's. */
   readonly workflow?: WorkflowDocument;
   /** A command that looks at the real system behind the target, such as its database. */
   readonly probe?: string;
-  /** Begins every id, so that a target that outlives a run never sees the same id in two runs. */
+  /** A random word for this run, so that a target that outlives a run never sees the same id in two runs. */
   readonly nonce?: string;
   /** The signed transactions of earlier trials with the same name. Signing takes most of a trial's time, so tests share this cache. */
   readonly compositeCache?: KnownComposites;
   /** It is aborted if the run must end early. Its reason is a phrase for the report. */
   readonly signal?: AbortSignal;
-  /** It is set under `--power-loss`, if the power of this target can be cut. */
+  /** The settings of `--power-loss` for the whole run. They are absent without that flag, and if the power of this target cannot be cut. */
   readonly powerLoss?: PowerLoss | undefined;
   /** Gets the messages of each trial that has failed or could not run. */
   readonly onTranscript?: (id: string, transcript: Transcript) => void;
 }
 
 export interface TrialOptions<Tested extends TargetBase = Target> extends TrialSettings<Tested> {
-  /** Begins the ids that the harness chooses in this trial, after the nonce. */
+  /** The name of the trial, which is unique in the run. It is mostly the id of the case. */
   readonly name: string;
   readonly transcript?: Transcript;
   /** The factor on all waits in real time. It is 1 by default, and more in a retry. */
@@ -49,30 +49,30 @@ export interface TrialOptions<Tested extends TargetBase = Target> extends TrialS
   /** True if an earlier trial has shown that the target has no virtual clock. */
   readonly isInRealTime?: boolean;
   /**
-   * Given to generated schedules only: `start` may take the process that the schedule before has left, and `end` may leave
-   * it. Folders of `dataDir` last until the run ends. A failure is shrunk and confirmed without it.
+   * Lets one process serve many generated schedules, to save its start. `start` may take from this slot the process that the schedule
+   * before has left, and `end` may leave a process there. A named case and a retry have no slot.
    */
   readonly reuse?: ReuseSlot;
-  /** Only under `--power-loss`. It supervises the folders of `dataDir`, and must be told of each kill. There is no `reuse` then. */
+  /** This trial's simulated power, under `--power-loss`. It must be told of each kill, and then drops what was not synced in `dataDir`. */
   readonly power?: PowerSupply | undefined;
 }
 
 /** One thing that was looked at, and whether it was as its rule says. */
 export interface Check {
-  /** Id of a clause of the draft, a rule of the contract, or a property. */
+  /** The id of a clause of the specification, a rule of the contract, or a property. */
   readonly clause: string;
   readonly ok: boolean;
   /** What the harness has observed, as a phrase for the report. */
   readonly saw: string;
-  /** Why it failed, if more is known than the rule. Advice is keyed on it. */
+  /** The diagnosis of a failure: a code with facts, by which the report looks up a cause and a fix. */
   readonly reason?: Reason | undefined;
-  /** What to change, if that is more certain than the hint of the case. */
+  /** What to change, if that is more certain than the case's usual advice, its `hint`. */
   readonly fix?: string | undefined;
   /** True if more time could make the check hold. A case is run again only if this is true of all its failed checks. */
   readonly mayBeLate?: boolean | undefined;
   /** True if the check comes from a monitor, which watches every case. Reports put it after the checks of the case itself. */
   readonly byMonitor?: boolean;
-  /** The length of the trace at the moment that the check is about. By default, that is the moment of the check. */
+  /** The length of the trace at the moment that the check is about. `AdapterTrial` fills in the moment of the check. */
   readonly after?: number | undefined;
 }
 
@@ -83,7 +83,7 @@ const MAX_REMARKS = 100;
 
 export abstract class Trial<Tested extends TargetBase = TargetBase> {
   readonly options: TrialOptions<Tested>;
-  /** Begins every id that the harness chooses. */
+  /** The nonce and the name, as in `k3f.timer-log-empty`. Every id that the harness chooses begins with it. */
   readonly name: string;
   readonly timeoutFactor: number;
   private readonly madeChecks: Check[] = [];
@@ -114,7 +114,7 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
     return this.madeChecks.splice(before).filter(({ ok }) => !ok);
   }
 
-  /** Drops the failed checks, after a control run has shown that the target is not to blame for them. */
+  /** Drops the failed checks, after a repetition without the fault has shown that the target is not to blame for them. */
   withdrawFailures(): void {
     this.madeChecks.splice(0, this.madeChecks.length, ...this.madeChecks.filter(({ ok }) => ok));
   }
@@ -150,8 +150,9 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   }
 
   /**
-   * Under `--power-loss`, a generated schedule may cut the power at any sync of the target, and calls this function to find out how.
-   * It returns a function that kills the target at once, after which the case restarts it. It returns undefined if the case cannot take a kill now.
+   * Under `--power-loss`, a generated schedule may cut the power just when the target syncs a file. A role that can restart the target
+   * at any moment assigns this function while its case runs, and the `power` calls it at each sync. The result is the function that kills
+   * the target, or undefined if the case cannot take a kill now.
    */
   interruption: () => (() => void) | undefined = () => undefined;
 

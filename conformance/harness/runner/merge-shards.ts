@@ -71,6 +71,7 @@ function restoreCases(progress: SuiteProgress, journal: Journal): void {
 function restoreSearch(role: Role, plan: TestPlan, journal: Journal): SearchResult | Missing | undefined {
   const search = searchIn(plan);
   if (search === undefined) return undefined;
+  // Every later release stores the depth of its search.
   const isOfFirstRelease = plan.depth === undefined;
   const legacyFormat = isOfFirstRelease ? role.generator?.version1 : undefined;
   return legacyFormat === undefined

@@ -20,7 +20,7 @@ export interface About {
   readonly compositeId: string;
   readonly childId?: string;
   readonly handleId?: string;
-  /** The name of the party, if several have the same role. The default is the name of the role, or of the child. */
+  /** The name of the party, if several have the same role in the protocol. The default is that role's name. A child is always called by its id. */
   readonly party?: string;
 }
 

@@ -73,7 +73,7 @@ export class ScheduleRunner {
         ? await state.lock.shared(() => runTrial(source.first, context))
         : await runCase(source, context, state);
 
-    // Later schedules need to know only whether the target works, and how far its clock has come.
+    // Later schedules need to know only whether the target works, whether they are still worth running, and how far its clock has come.
     const { clockMs, hasPassedCase, fatalReason } = facts;
     state.addFacts({ clockMs, hasPassedCase, fatalReason });
 

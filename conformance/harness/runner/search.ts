@@ -7,7 +7,7 @@
  * 4. The first failure of each rule is shrunk, and run again to confirm it (`schedule-runner.ts`).
  *
  * A batch depends only on the seed and its number, so jobs and shards can share the batches. `Driver.once` takes a piece of work from the
- * journal if it is there, and otherwise runs it and stores it.
+ * journal if it is there. Otherwise it runs the work, and stores the result if its last argument says that the result is final.
  */
 import type { FoundScheduleResult } from '../../../properties/results/result.ts';
 import { CouldNotRun, unlessEnded } from '../../io/could-not-run.ts';
@@ -40,29 +40,18 @@ interface RunningSearch extends SearchContext {
 export async function runSearch(context: SearchContext, jobs: () => number): Promise<SearchResult> {
   const { state, generator, plan, options } = context;
   const { journal, part } = options;
-  const isShard = part !== undefined;
-
   const startBlocker = await ensureTargetHasStarted(context);
-  const hasStarted = startBlocker === null;
   const driver = new Driver({ journal, part, jobs: jobs() });
-  const search: RunningSearch = { ...context, driver, runner: new ScheduleRunner(state, generator, options) };
-  const size = await driver.once(
-    JOURNAL_ENTRIES.size(),
-    async () => (hasStarted ? sizeOfSearch(context) : sizeWithoutTarget(context)),
-    () => hasStarted || isShard,
-  );
-  const tally = new Tally(size, plan.mostFailures, options.knownRules);
+  if (startBlocker !== null) return resultWithoutTarget(context, driver, startBlocker);
 
-  const corpus = hasStarted ? await replayCorpusOnce(search) : { found: [], stuck: startBlocker };
-  if (!hasStarted) {
-    tally.block(startBlocker);
-    if (storesUnjudgedWork(options)) storeFailureToStart(options, startBlocker);
-  }
+  const search: RunningSearch = { ...context, driver, runner: new ScheduleRunner(state, generator, options) };
+  const size = await driver.once(JOURNAL_ENTRIES.size(), async () => sizeOfSearch(context));
+  const corpus = await replayCorpusOnce(search);
+  const tally = new Tally(size, plan.mostFailures, options.knownRules);
   const hasSchedules = size.runs !== 0 && size.whyNot === null;
   if (hasSchedules) await runBatches(search, size, tally);
-
   const found = await driver.each(tally.failures, (failure) => shrinkOnce(search, failure));
-  return buildSearchResult(plan, { size, corpus, tally, found }, isShard);
+  return buildSearchResult(plan, { size, corpus, tally, found }, part !== undefined);
 }
 
 const isAborted = ({ signal }: SearchOptions): boolean => signal?.aborted === true;
@@ -94,17 +83,32 @@ async function ensureTargetHasStarted({ state, options }: SearchContext): Promis
   }
 }
 
-/** A merge reads the corpus and the first batch before anything else. With these entries it reports why the target did not start. */
-function storeFailureToStart({ journal }: SearchOptions, blocker: Blocker): void {
+/**
+ * Returns the result of a search that could not begin. A merge needs the size, the corpus and the first batch, or it takes the shard for
+ * unfinished. So a shard stores all three, as if the target had failed to start in schedule 0.
+ */
+async function resultWithoutTarget(context: SearchContext, driver: Driver, blocker: Blocker): Promise<SearchResult> {
+  const { plan, options } = context;
+  const isShard = options.part !== undefined;
+  const size = await driver.once(
+    JOURNAL_ENTRIES.size(),
+    async () => sizeWithoutTarget(context),
+    () => isShard,
+  );
   const corpus: CorpusResult = { found: [], stuck: blocker };
-  const firstSchedule: Outcome = {
-    run: 0,
-    verdict: { verdict: 'could not run', ...blocker },
-    faults: 0,
-    isDrawn: false,
-  };
-  journal?.keep(JOURNAL_ENTRIES.corpus().key, corpus);
-  journal?.keep(JOURNAL_ENTRIES.batch(0).key, [firstSchedule]);
+  if (storesUnjudgedWork(options)) {
+    const firstSchedule: Outcome = {
+      run: 0,
+      verdict: { verdict: 'could not run', ...blocker },
+      faults: 0,
+      isDrawn: false,
+    };
+    options.journal?.keep(JOURNAL_ENTRIES.corpus().key, corpus);
+    options.journal?.keep(JOURNAL_ENTRIES.batch(0).key, [firstSchedule]);
+  }
+  const tally = new Tally(size, plan.mostFailures);
+  tally.block(blocker);
+  return buildSearchResult(plan, { size, corpus, tally, found: [] }, isShard);
 }
 
 /** Only the first shard replays the corpus. */
@@ -122,8 +126,9 @@ async function replayCorpusOnce(search: RunningSearch): Promise<CorpusResult> {
 async function runBatches(search: RunningSearch, { runs }: SearchSize, tally: Tally): Promise<void> {
   const { generator, plan, options, driver, runner } = search;
   const batches = new Batches(generator, plan, runner);
+  // A time budget may end the search anywhere between `minRuns` and `maxRuns`. It cuts short a number that the user has given
+  // (`plan.runs`), but never the role's default. Without such a number, only the budget ends the search, and `runs` is null.
   const maxRuns = runs ?? Number.POSITIVE_INFINITY;
-  // The time budget does not cut the role's default short.
   const minRuns = plan.runs === null ? defaultRuns(search) : 0;
 
   // The second of three shards has the batches 1, 4, 7 and so on. `turn` counts the batches of this shard from 0.

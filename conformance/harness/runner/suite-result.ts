@@ -63,7 +63,7 @@ function summaryOfRole(progress: SuiteProgress, cases: readonly CaseResult[]): S
   const summary = state.role.summary?.(state.facts.learnt, {
     judged: idsWith('passed', 'failed'),
     failed: idsWith('failed'),
-    open: idsWith('could not run'),
+    unjudged: idsWith('could not run'),
     hasVirtualClock: state.facts.hasVirtualClock,
     probe: request.probe,
     omissions: asksForShortRun(request.only) ? omissionsOfShortRun(progress) : undefined,

@@ -36,12 +36,12 @@ import {
 } from './suite-progress.ts';
 import { buildSuiteResult } from './suite-result.ts';
 
-/** In real time, most of a case is waiting, so this many cases run at once by default. */
+/** In real time, most of a case is waiting, so at least this many cases run at once. */
 const REAL_TIME_JOBS = 4;
 
 export interface SuiteOptions extends SearchOptions, SuiteRequest {
   readonly probe?: string;
-  /** How many cases run at once, if the target can be started several times. The default is 1 on a virtual clock. */
+  /** How many cases run at once, if the target can be started several times. The default is 1, and in real time it is at least `REAL_TIME_JOBS`. */
   readonly jobs?: number;
   /** `left` counts the cases that have not begun, with this one. It is null for the first case, before which that is not known. */
   readonly onCaseStart?: (testCase: CaseRow, left: number | null) => void;
@@ -112,7 +112,7 @@ async function runSearchIfAsked(
   const jobs = (): number => jobsFor(options, state, generator.realTimeJobs ?? REAL_TIME_JOBS);
   const result = await runSearch({ state, generator, plan, options: { ...options, knownRules } }, jobs);
 
-  // A resumed search has cut no power, so it takes its coverage from the journal. Any other search stores its coverage there.
+  // A search that came from the journal has cut no power now, so its coverage comes from there too. Otherwise the coverage is stored.
   if (powerCoverage !== undefined) {
     const key = powerKeyOfSearch(part?.index ?? 1);
     const wasRestored = powerCoverage.recall(journal?.recalled(key));

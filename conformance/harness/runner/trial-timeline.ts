@@ -3,8 +3,11 @@
  *
  * 1. It selects the observations: those of the transaction that has violated a property, or all of them if no property was violated.
  * 2. It finds the *witnesses* of the violation, such as the commit at one service and the abort at another, which the report marks.
- * 3. It marks the observations that the role does not show as details, which a report folds away.
+ * 3. The role says which observations are steps. All others are marked as details, which a report folds away.
  * 4. It inserts the first failed check as an event. If the witnesses show the failure already, it cuts the uneventful end off instead.
+ *
+ * For example, the trace is: prepare, read of the log, timer, release, status. A check has failed after the release, and the role does not
+ * show requests for the status. The timeline is then: prepare, read of the log, timer, release, the failed check, and the status as a detail.
  *
  * A `seq` is the position of an observation in the whole trace. An *index* is a position in the timeline, which may have fewer events.
  */
@@ -67,8 +70,9 @@ export function trialTimeline(
 }
 
 /**
- * Monitors report violations in the order of the trace, so the first one is shown. A check of a whole history reports them in any order.
- * Its earliest contradiction is shown then, since the later ones are only responses that pass the result on.
+ * Monitors report violations in the order of the trace, so the first one is shown. The role `log` has no monitors: it checks all responses
+ * at the end, reports pairs that contradict each other in any order, and gives each an `otherSeq`. The earliest pair is shown then, since a
+ * log that has once changed its value goes on contradicting itself.
  */
 function violationToShow(violations: readonly Violation[]): Violation | undefined {
   const [first] = violations;
@@ -114,7 +118,7 @@ const asDetail = ({ isDetail: _, ...event }: TimelineEvent): TimelineEvent => ({
 /** Returns the failed check of a clause that was made first. The checks of properties are shown by their witnesses instead. */
 function earliestCheck(failures: readonly Check[], trace: readonly Observation[]): PlacedCheck | undefined {
   const place = ({ clause, saw, byMonitor, after: traceLength = trace.length }: Check): PlacedCheck => {
-    // A monitor checks a response before the response is recorded as a receipt. The reader should see the response first.
+    // The monitor of a sink's responses runs just before a response is recorded, as `child.receipt`. The reader should see the response first.
     const isAboutNextObservation = byMonitor === true && trace[traceLength]?.type === 'child.receipt';
     return { clause, saw, beforeSeq: isAboutNextObservation ? traceLength + 1 : traceLength };
   };
@@ -131,6 +135,7 @@ function withCheck(timeline: Timeline, { clause, saw, beforeSeq }: PlacedCheck):
   if (previous === undefined) return timeline;
   const { party } = earlier.findLast((each) => parties[each.party]?.role !== 'log') ?? previous;
   const text = saw.length > MAX_CHECK_CHARACTERS ? `a check of ${clause} fails` : withoutTrialName(saw);
+  // The check is no observation, so it borrows the number and time of the event before. `isOfAll` makes a report print the text without a party's name.
   const check: TimelineEvent = { seq: previous.seq, at: previous.at, party, kind: 'fault', text, isOfAll: true };
 
   // The `cause` of an event is an index, and the check moves all later events back by one.

@@ -1,6 +1,15 @@
 /**
- * The vocabulary of faults, and schedules of them. A fault is one row, and `executor.ts` carries it out. A role lists the
- * rows that it offers under the names of its saved schedules, and adds rows for the answers that only its protocol has.
+ * The vocabulary of faults, and schedules of them. A fault is one row of a table. Saved schedules contain the names, so those never change.
+ *
+ * | Table | The fault happens to | Who carries it out |
+ * | --- | --- | --- |
+ * | `CALL_FAULTS`, `STATEMENT_FAULTS`, `CALLEE_FAULTS` | a call that the program makes: to a provider such as Stripe, to a database, or to its own service | `executor.ts`, from the fields of the row |
+ * | `CLIENT_FAULTS`, `FLOW_FAULTS`, `DELIVERY_FAULTS`, `BUYER_FAULTS` | a request or webhook that the program gets | the client of `test effects`, by the name |
+ * | `TIME_FAULTS`, `SYNC_FAULTS` | the clock, or the power | the scheduler, or `../power/` |
+ *
+ * A role with a generator picks rows by `alias`. `test effects` tries all of `FAULT_NAMES` on a program that the user describes in an
+ * *effects file*. The comments on the rows are also its manual, so they use that file's words: an *order* is one purchase, a *key* is an
+ * idempotency key, and a request may `do` or `undo` an effect, or `prepare` a *hold* that it will `commit` or `abort`.
  */
 import * as z from 'zod';
 
@@ -12,7 +21,10 @@ export interface FaultKind {
   readonly kills?: true;
   /** How often it is drawn, relative to the others at a call; the default is 1. Give less to a fault that is slow to run. */
   readonly weight?: number;
-  /** Where pruning of the tree keeps it as the second fault, at a call that the run without faults makes too. */
+  /**
+   * `test effects` cannot try all pairs of faults. At a call that the run without faults makes too, it tries a second fault only if its row
+   * has this field: in every such pair, or only at a retry of the call that the first fault has hit.
+   */
   readonly inPairs?: 'always' | 'at a retry';
 }
 
@@ -26,7 +38,7 @@ export interface CallFault<OwnReply extends string = never> extends FaultKind {
   readonly reply: 'true' | 'cut' | 'none' | number | OwnReply;
   /** It hits the retries too, and counts as one fault. */
   readonly lasts?: true;
-  /** The tree tries it at calls that only read, too. */
+  /** `test effects` also tries it at calls that only read. */
   readonly atReads?: true;
 }
 
@@ -37,9 +49,13 @@ export interface ClientFault extends FaultKind {
 
 export const NO_FAULT: CallFault = { effect: 'now', reply: 'true', text: '' };
 
-const [kills, lasts, atReads, inPairs] = [true, true, true, 'always'] as const;
+// These let a row name a flag without its value.
+const kills = true;
+const lasts = true;
+const atReads = true;
+const inPairs = 'always';
 
-/** The faults that only some providers have. The call goes as the row says, and the provider's mock adds what the comment describes. */
+/** The faults that only some providers have. The fields of a row say only what the connection does. The provider's mock does the rest. */
 const QUIRK_FAULTS = {
   /**
    * The request takes effect and gets 500, and so does every repeat under its key. A correct program keeps the key, and
@@ -102,7 +118,7 @@ const QUIRK_FAULTS = {
 export type Quirk = keyof typeof QUIRK_FAULTS;
 export const QUIRKS = Object.keys(QUIRK_FAULTS) as readonly Quirk[];
 
-/** The tree tries these at every call, in this order: the faults that break most programs come first. */
+/** `test effects` tries these in this order, at each call that they fit. The faults that break most programs come first. */
 export const CALL_FAULTS = {
   /** The call takes effect, and the caller's process group gets SIGKILL at once. */
   'kill-after': { effect: 'now', reply: 'none', kills, inPairs, text: 'the caller was killed before the reply' },
@@ -158,7 +174,7 @@ export const CALL_FAULTS = {
   ...QUIRK_FAULTS,
 } as const satisfies Readonly<Record<string, CallFault>>;
 
-/** With those that only the walks try. */
+/** This adds the rows that only the roles with a generator use. */
 const ALL_CALL_FAULTS = {
   ...CALL_FAULTS,
   'kill-at-reply': { effect: 'now', reply: 'true', kills, text: 'the caller was killed at the reply' },
@@ -307,7 +323,7 @@ export type FaultName =
   | keyof typeof STATEMENT_FAULTS;
 
 export const CALL_FAULT_NAMES = Object.keys(CALL_FAULTS) as readonly CallFaultName[];
-/** The order is that in which `test effects` tries and reports faults. */
+/** The order is that in which `test effects` tries and reports faults. The schemas of its files list the names in this order too. */
 export const FAULT_NAMES: readonly FaultName[] = [
   ...(Object.keys(FLOW_FAULTS) as FlowFaultName[]),
   ...(Object.keys(CLIENT_FAULTS) as ClientFaultName[]).filter((name) => name !== 'kill-at-exit'),
@@ -347,6 +363,6 @@ export interface Injection<Name extends string = FaultName> {
 }
 export type FaultSchedule<Name extends string = FaultName> = readonly Injection<Name>[];
 
-/** Also identifies the schedule. */
+/** Returns a text such as "reply-lost at post#1, then kill at post#2". It is also the key of the schedule, and leaves out `ms`. */
 export const scheduleText = (schedule: FaultSchedule<string>): string =>
   schedule.length === 0 ? 'no fault' : schedule.map(({ at, fault }) => `${fault} at ${at}`).join(', then ');

@@ -1,21 +1,26 @@
 /**
- * What a role gives so that it is searched. A generated schedule is a scenario and a list of faults, both JSON. The role
- * makes a case of it, which the runner runs like a named one: `open`, `start`, `notApplicable`, `run`, `end`. Budgets,
- * jobs, shards, shrinking, confirming, saving, replay and reports belong to the runner.
+ * What a role gives so that it can be searched. The role describes scenarios as JSON, and turns a scenario into a test case. The runner does
+ * the rest: it chooses the faults, and owns budgets, shards, shrinking, saving, replay and reports.
  *
- * The runner runs each base scenario without faults, and then single faults, pairs and triples at the calls that it made. In a
- * drawn scenario it chooses the faults while the calls arrive, often several in a row, and records them for the replay.
+ * A generator for a program that pays orders could be:
  *
- * - **Verdicts** come from `trial.check` alone, as in any case. A generated case cannot know the right ending, so it lets
- *   the faults stop, waits until the target has settled, and asks the monitors. Failures with the same first clause are
- *   reported once. A case throws nothing if a fault is not injected: the injector records that.
- * - **Real time.** A check that more time could mend has `mayBeLate`, and waits are multiplied by `trial.timeoutFactor`. Such a
- *   failure counts only if it comes again with more time. Schedules run side by side if `target.severalAtOnce`.
- * - **Kills** are faults that the role offers at a call (before the effect, after it), only if `target.cannotCrash` is
- *   null. Calls that the target makes while it recovers are calls like all others, so kills during recovery, and a fault
- *   followed by a kill, need nothing more. A moment without a call is a point too: `injector.at('s1 waits', ['kill'])`.
- * - **Speed.** `trial.name` is unique in a run, so ids that begin with it never meet. See `TrialOptions.reuse` for one
- *   process that serves many schedules.
+ *     scenario:      z.strictObject({ orders: z.int().min(1).max(20) })
+ *     faults:        { 'reply-lost': alias('reply-lost'), kill: alias('kill-after') }
+ *     baseScenarios: () => [{ orders: 1 }]
+ *     draw:          (dice) => ({ orders: dice.int(1, 20) })
+ *     smaller:       ({ orders }) => (orders > 1 ? [{ orders: orders - 1 }] : [])
+ *     caseOf:        a case that submits the orders. When the program calls the provider for order 2, the simulated provider asks
+ *                    `injector.at('order-2 pay', ['reply-lost', 'kill'])`, and carries out the fault that this returns.
+ *
+ * The case must follow four rules:
+ *
+ * - **It cannot know the right ending.** So it lets the faults stop, waits until the target is idle, and leaves the verdict to the monitors.
+ *   It does not complain of a fault that was never injected, since the injector records that.
+ * - **It may run in real time.** It multiplies its waits by `trial.timeoutFactor`, and marks a check that more time could mend with
+ *   `mayBeLate`. The runner counts such a failure only if it comes again with more time.
+ * - **It offers kills as faults,** if the target can be restarted. The calls of a recovery are calls like all others, so a kill during a
+ *   recovery needs nothing more. A moment without a call can be a point too: `injector.at('order-2 waits', ['kill'])`.
+ * - **Its ids begin with `trial.name`,** which is unique in the run. One process can then serve many schedules (`reuse-slot.ts`).
  */
 import type * as z from 'zod';
 import type { ScheduleStep } from '../../../properties/results/result.ts';
@@ -30,8 +35,8 @@ import type { Injector } from './injector.ts';
  */
 export interface ScheduleGenerator<Scenario, Case, Learnt> {
   /**
-   * Reads a scenario from a saved file, so it bounds every size. A scenario says everything but the faults: shapes, how
-   * many are open at once, times, ids, amounts, and what is repeated afterwards. It is plain JSON, without the trial's name.
+   * The schema also reads saved files, so it must bound every size. A scenario says everything but the faults, such as the number of
+   * orders, their amounts and their times. It is plain JSON, without the trial's name.
    */
   readonly scenario: z.ZodType<Scenario>;
   /** The role's own faults by name, likeliest first. Saved schedules contain the names, so they are permanent. */
@@ -48,31 +53,29 @@ export interface ScheduleGenerator<Scenario, Case, Learnt> {
   readonly shrinkingMs?: number;
   /** Only of a role whose schedules release 0.1.0 has saved. */
   readonly version1?: Version1<Scenario, unknown>;
-  /** A few small scenarios, whose trees of faults get about half of the schedules. Only those that the target supports. */
+  /** A few small scenarios, which get about half of all schedules. The list has only scenarios that the target supports. */
   baseScenarios(learnt: Learnt): readonly Scenario[];
   /** An unusual scenario that the target supports. */
   draw(dice: Dice, learnt: Learnt): Scenario;
   /**
-   * Simpler scenarios, the boldest first (half of the sagas, then one less, then plain ids); none for the simplest. What
-   * remains must keep its name in the calls, so that the faults are still injected.
+   * Returns simpler scenarios, the boldest first: half of the orders, then one less. The simplest scenario has none. An order that remains
+   * must keep its name, or the fault at `order-2 pay#1` would no longer find its call.
    */
   smaller(scenario: Scenario): readonly Scenario[];
   /**
-   * Schedules of one fault that may fail like `steps`, the likeliest first. Leaving faults out does not find them if one
-   * fault only leads to the call at which the other is injected.
+   * Returns schedules of one fault that may fail like `steps`, the likeliest first. For example, a lost reply has led to a retry, and a
+   * kill at that retry has failed. Leaving either fault out passes, but a kill at the first try may fail alone.
    */
   singleFaults?(
     steps: FaultSchedule<string>,
     learnt: Learnt,
   ): readonly { scenario: Scenario; steps: FaultSchedule<string> }[];
   /**
-   * Called anew for every run. `title` says the scenario in a sentence, without the faults; the runner replaces `id`.
+   * Is called anew for every trial. The case's `title` says the scenario in a sentence, without the faults. The runner replaces its `id`.
    *
-   * The simulated parties ask `injector.at(call, faults)` once for each try of a call, with the faults that are possible there,
-   * and carry out the one that it returns. `call` is short, reads well in a report, and is the same in every run of the
-   * scenario whatever the order of arrival: "s2 charge", "s2 undo charge", never a key, an id of the trial or a time. Put
-   * the instance first and a space behind it: calls that differ only in digits count as one kind, and the search spreads
-   * over kinds. A fault that lasts is asked for once, and remembered by the role.
+   * The case calls `injector.at(call, faults)` once for each try of a call. A fault that lasts over several tries is asked for only once,
+   * and the role remembers it. The name of the call must be the same in every run of the scenario, so it has no key, no id of the trial and
+   * no time. Calls that differ only in digits, such as "order-1 pay" and "order-2 pay", are of one kind, and the search spreads over kinds.
    */
   caseOf(scenario: Scenario, injector: Injector<string>, learnt: Learnt): Case;
 }

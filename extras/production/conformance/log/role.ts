@@ -55,15 +55,15 @@ export const LOG = defineRole({
     await each.run(new LogScene(trial));
   },
   doctor: logDoctor,
-  summary(_, { judged, failed, open }) {
+  summary(_, { judged, failed, unjudged }) {
     const areJudged = (ids: readonly string[]) => ids.every((id) => judged.includes(id));
     return {
-      profile: failed.length > 0 ? 'mitigation' : areJudged(NEEDED) && open.length === 0 ? 'strict' : null,
+      profile: failed.length > 0 ? 'mitigation' : areJudged(NEEDED) && unjudged.length === 0 ? 'strict' : null,
       limitations: [
         ...(areJudged(KILLING)
           ? []
           : ['durability: the log was not killed and started again, so nothing calls it strict']),
-        ...(open.includes('settings-keep-promises')
+        ...(unjudged.includes('settings-keep-promises')
           ? ['a power failure: the settings of the store could not be read, so nothing calls it strict']
           : []),
         WITHOUT_POWER_LOSS,
