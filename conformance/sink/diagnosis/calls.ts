@@ -1,20 +1,22 @@
-/** Calls of a sink that are wrong, whatever the log holds: posts, reservations and writes. */
+/** Explains wrong calls of a sink: a post with the wrong act or key, a second reservation, or an early write to the log. */
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
-import type { Exchange } from './exchanges.ts';
-import { isError, occasionOf, type Story } from './story.ts';
+import { type ChildHistory, describeTrigger } from './child-history.ts';
+import { type Exchange, isError, isZeroAdvance, type LogAccess, type ProviderCall } from './exchange.ts';
 
-export function wrongCall(story: Story, call: Exchange): Reason | undefined {
+/** Finds a misstep in a call to the provider. `history` ends right before `call`, so its last post is the previous one. */
+export function wrongCall(history: ChildHistory, call: ProviderCall): Reason | undefined {
   switch (call.method) {
     case 'world.post':
-      return otherAct(story, call) ?? wrongKey(story, call) ?? needlessPost(story);
+      return wrongAct(history, call) ?? wrongKey(history, call) ?? needlessPost(history);
     case 'world.reserve':
-      return wrongReserve(story, call);
+      return sharedReservationId(history, call) ?? secondReservation(history, call);
     default:
       return undefined;
   }
 }
 
+/** Returns undefined if there is no act, or if the act cannot be digested. */
 function digestOf(act: object | undefined): string | undefined {
   try {
     return act && actDigest(act);
@@ -23,129 +25,138 @@ function digestOf(act: object | undefined): string | undefined {
   }
 }
 
-function otherAct(story: Story, post: Exchange): Reason | undefined {
-  const { promise } = story;
-  const digest = digestOf(post.params.act);
-  if (promise === undefined || digest === promise.params.handle?.actDigest) return undefined;
-  if (digest === digestOf(promise.params.hint)) return reason('sink/hint-posted', {});
-  const staged = story.all.findLast(
+/** The sink posts an act that the promised handle is not bound to. The reason says where that act came from. */
+function wrongAct(history: ChildHistory, post: ProviderCall): Reason | undefined {
+  const { promise } = history;
+  const postedDigest = digestOf(post.params.act);
+  if (promise === undefined || postedDigest === promise.params.handle?.actDigest) return undefined;
+  if (postedDigest === digestOf(promise.params.hint)) return reason('sink/hint-posted', {});
+  const stage = history.all.findLast(
     (each) =>
       each.method === 'sink.stage' &&
-      digestOf(each.params.act) === digest &&
-      (each.compositeId === story.compositeId || each.childId === story.childId),
+      digestOf(each.params.act) === postedDigest &&
+      (each.compositeId === history.compositeId || each.childId === history.childId),
   );
-  if (staged === undefined) return reason('sink/act-changed', {});
-  if (!story.isOwn(staged)) return reason('sink/act-of-another', { child: `${staged.childId}` });
-  if (staged.began < promise.began) return undefined;
-  const when = staged.began < promise.ended ? 'during the prepare' : 'after PREPARED';
-  const restart = story.restartAfter(promise.ended);
-  return reason(
-    'sink/act-staged-later',
-    { when: restart ? `${when}, with a restart before the post` : when },
-    story.eventsOf(staged, restart),
-  );
+  if (stage === undefined) return reason('sink/act-changed', {});
+  if (!history.isOwn(stage)) return reason('sink/act-of-another', { child: `${stage.childId}` });
+  // If the wrong act was staged before the prepare, the mistake was to promise, and not to post.
+  if (stage.began < promise.began) return undefined;
+  const stagedWhen = stage.began < promise.ended ? 'during the prepare' : 'after PREPARED';
+  const restart = history.restartAfter(promise.ended);
+  const when = restart ? `${stagedWhen}, with a restart before the post` : stagedWhen;
+  return reason('sink/act-staged-later', { when }, history.eventsOf(stage, restart));
 }
 
-function wrongKey(story: Story, post: Exchange): Reason | undefined {
+/** The sink retries a post under a new idempotency key, or takes a key that it has used for another child. */
+function wrongKey(history: ChildHistory, post: ProviderCall): Reason | undefined {
   const key = `${post.params.idempotencyKey}`;
-  const earlier = story.calls('world.post').findLast(({ handleId }) => handleId === post.handleId);
-  if (earlier !== undefined && earlier.params.idempotencyKey !== key) {
-    if (story.confirmation !== undefined || story.isHopeless) return undefined;
-    const restart = story.restartAfter(earlier.began);
-    const lookup = story.answered('world.lookup', 'not found').find(({ began }) => began > earlier.began);
-    const after = restart
-      ? 'a restart'
-      : lookup
-        ? 'a look-up that found nothing'
-        : `an attempt that got ${earlier.words}`;
-    return reason('sink/new-key', { after }, story.eventsOf(earlier, restart));
+  const previous = history.calls('world.post').findLast(({ handleId }) => handleId === post.handleId);
+  if (previous !== undefined && previous.params.idempotencyKey !== key) {
+    // Once the sink knows how the post has ended, a further post is no retry. `needlessPost` explains it.
+    if (history.confirmation !== undefined || history.canNeverPost) return undefined;
+    const restart = history.restartAfter(previous.began);
+    const after = restart ? 'a restart' : describeEndOfAttempt(history, previous);
+    return reason('sink/new-key', { after }, history.eventsOf(previous, restart));
   }
-  const other = story.all.find(
-    (each) => each.method === post.method && each.params.idempotencyKey === key && !story.isOwn(each),
+  const postOfAnother = history.all.find(
+    (each) => each.method === 'world.post' && each.params.idempotencyKey === key && !history.isOwn(each),
   );
-  if (other === undefined) return undefined;
-  const restart = story.restartAfter(other.began);
-  return reason(restart ? 'sink/key-reused-after-restart' : 'sink/key-shared', {}, story.eventsOf(other, restart));
+  if (postOfAnother === undefined) return undefined;
+  const restart = history.restartAfter(postOfAnother.began);
+  const code = restart ? 'sink/key-reused-after-restart' : 'sink/key-shared';
+  return reason(code, {}, history.eventsOf(postOfAnother, restart));
 }
 
-/** A repeat under a key that the provider still knows is harmless. */
-function needlessPost(story: Story): Reason | undefined {
-  const { occasion, confirmation } = story;
-  const said = story.states.find(({ outcome }) => outcome === 'CANNOT_POST' || outcome === 'EFFECTUATED');
-  if (said === undefined || (confirmation === undefined && !story.isHopeless)) return undefined;
-  const restart = story.restartAfter(said.ended);
-  const facts = { occasion: occasionOf(restart ?? occasion) };
-  const events = story.eventsOf(story.calls('world.post').at(-1), restart, occasion);
-  return reason(said.outcome === 'CANNOT_POST' ? 'sink/posted-after-refusal' : 'sink/posted-again', facts, events);
+function describeEndOfAttempt(history: ChildHistory, post: ProviderCall): string {
+  const hasFoundNothing = history.completed('world.lookup', 'not found').some(({ began }) => began > post.began);
+  return hasFoundNothing ? 'a look-up that found nothing' : `an attempt that got ${post.responseText}`;
 }
 
-/** Why the provider has made a second effect under one key. */
-export function secondEffect(story: Story): Reason | undefined {
-  const [earlier, last] = story.calls('world.post').slice(-2);
-  if (earlier === undefined || last === undefined || earlier.params.idempotencyKey !== last.params.idempotencyKey)
-    return undefined;
-  const lookup = story.calls('world.lookup').findLast(({ began }) => began > earlier.began && began < last.began);
-  const events = story.eventsOf(earlier, lookup);
-  if (lookup === undefined) return reason('sink/repeated-without-lookup', { answer: earlier.words }, events);
-  return isError(lookup.outcome) ? reason('sink/failed-lookup-ignored', { answer: lookup.words }, events) : undefined;
+/** The sink posts again, although it has reported the end of the post, and the provider agrees with that. */
+function needlessPost(history: ChildHistory): Reason | undefined {
+  const report = history.states.find(({ outcome }) => outcome === 'CANNOT_POST' || outcome === 'EFFECTUATED');
+  const hasPostEnded = history.confirmation !== undefined || history.canNeverPost;
+  if (report === undefined || !hasPostEnded) return undefined;
+  const { trigger } = history;
+  const restart = history.restartAfter(report.ended);
+  const facts = { occasion: describeTrigger(restart ?? trigger) };
+  const events = history.eventsOf(history.calls('world.post').at(-1), restart, trigger);
+  return reason(report.outcome === 'CANNOT_POST' ? 'sink/posted-after-refusal' : 'sink/posted-again', facts, events);
 }
 
-function wrongReserve(story: Story, { params: { reservationId }, handleId }: Exchange): Reason | undefined {
-  const other = story.all.findLast((each) => each.params.reservationId === reservationId);
-  if (other?.method === 'world.reserve' && other.outcome === 'accepted' && !story.isOwn(other)) {
-    const restart = story.restartAfter(other.began);
-    return reason(
-      'sink/reservation-id-shared',
-      { when: restart ? 'before and after a restart' : 'at the same time' },
-      story.eventsOf(restart),
-    );
-  }
-  const prepares = story.calls('sink.prepare').filter((each) => each.handleId === handleId);
-  const [first, second] = prepares.slice(-2);
-  const reserve = story.calls('world.reserve').findLast((each) => each.handleId === handleId);
-  if (first === undefined || second === undefined || reserve === undefined || reserve.began < first.began)
-    return undefined;
-  const isOver = story.own.some(
-    ({ method, began }) => began > reserve.began && (method === 'world.release' || method === 'world.post'),
+/** Explains two effects under one key. The provider had forgotten the key, so the sink had to look the first post up. */
+export function secondEffect(history: ChildHistory): Reason | undefined {
+  const [first, second] = history.calls('world.post').slice(-2);
+  if (first === undefined || second === undefined) return undefined;
+  if (first.params.idempotencyKey !== second.params.idempotencyKey) return undefined;
+  const lookup = history.calls('world.lookup').findLast(({ began }) => began > first.began && began < second.began);
+  const events = history.eventsOf(first, lookup);
+  if (lookup === undefined) return reason('sink/repeated-without-lookup', { answer: first.responseText }, events);
+  return isError(lookup) ? reason('sink/failed-lookup-ignored', { answer: lookup.responseText }, events) : undefined;
+}
+
+/** The sink reserves under an id that it has last used to reserve for another child. */
+function sharedReservationId(history: ChildHistory, reserve: ProviderCall): Reason | undefined {
+  const lastUse = history.all.findLast((each) => each.params.reservationId === reserve.params.reservationId);
+  if (lastUse?.method !== 'world.reserve' || lastUse.outcome !== 'accepted' || history.isOwn(lastUse)) return undefined;
+  const restart = history.restartAfter(lastUse.began);
+  const when = restart ? 'before and after a restart' : 'at the same time';
+  return reason('sink/reservation-id-shared', { when }, history.eventsOf(restart));
+}
+
+/** The same handle is presented twice, and the sink reserves for the second prepare while it still has the reservation of the first. */
+function secondReservation(history: ChildHistory, reserve: ProviderCall): Reason | undefined {
+  const isOfHandle = ({ handleId }: Exchange): boolean => handleId === reserve.handleId;
+  const [first, second] = history.requests('sink.prepare').filter(isOfHandle).slice(-2);
+  const previous = history.calls('world.reserve').findLast(isOfHandle);
+  if (first === undefined || second === undefined || previous === undefined) return undefined;
+
+  const isOfOlderPrepare = previous.began < first.began;
+  const isRetry = previous.params.reservationId === reserve.params.reservationId;
+  const hasPreviousEnded = history.own.some(
+    ({ method, began }) => began > previous.began && (method === 'world.release' || method === 'world.post'),
   );
-  if (isOver || reserve.params.reservationId === reservationId || story.restartAfter(first.began)) return undefined;
-  if (first.outcome !== 'PREPARED' && first.ended < story.now) return undefined;
-  const events = story.eventsOf(first, second);
-  return reason(first.ended > second.began ? 'sink/overlap-reserved-twice' : 'sink/repeat-reserved-again', {}, events);
+  const hasFirstFailed = first.outcome !== 'PREPARED' && first.ended < history.cutoff;
+  const hasRestarted = history.restartAfter(first.began) !== undefined;
+  if (isOfOlderPrepare || isRetry || hasPreviousEnded || hasFirstFailed || hasRestarted) return undefined;
+
+  const code = first.ended > second.began ? 'sink/overlap-reserved-twice' : 'sink/repeat-reserved-again';
+  return reason(code, {}, history.eventsOf(first, second));
 }
 
-/** Why a write to the log was wrong; undefined if the last one came in its time. */
-export function wrongWrite(story: Story): Reason | undefined {
-  const { promise } = story;
-  const write = story.log.find(({ method }) => method === 'log.cas');
+/** Whether the sink may write ABORT before the child's timer is due, or whether we cannot tell that the write was early. */
+function mayAbortEarly(history: ChildHistory, write: LogAccess, trigger: Exchange): boolean {
+  const wasToldToAbort = trigger.method === 'sink.abort';
+  const hadLogError = history.log.some((each) => each.began < write.began && isError(each));
+  // The timer of a sibling may have been due.
+  const hasSibling = history.all.some(
+    (each) => each.method === 'sink.prepare' && each.compositeId === history.compositeId && !history.isOwn(each),
+  );
+  return wasToldToAbort || hadLogError || hasSibling || history.canNeverPost || !history.trial.hasVirtualClock;
+}
+
+/** Explains the sink's first write to the log, if that is a COMMIT, or an ABORT before the reservation timer is due. */
+export function wrongWrite(history: ChildHistory): Reason | undefined {
+  const { promise } = history;
+  const write = history.log.find(({ method }) => method === 'log.cas');
   if (write === undefined) return undefined;
   if (write.params.value === 'COMMIT') return reason('sink/wrote-commit', {}, write.events);
-  const occasion = story.all.findLast(
-    ({ method, began, ended, params }) =>
-      began < write.began && (method === 'initialize' || (ended > write.began && params.ms !== 0)),
+
+  const wasOpenAtWrite = (each: Exchange): boolean => each.ended > write.began && !isZeroAdvance(each);
+  const trigger = history.all.findLast(
+    (each) => each.began < write.began && (each.method === 'initialize' || wasOpenAtWrite(each)),
   );
-  if (
-    occasion === undefined ||
-    occasion.method === 'sink.abort' ||
-    story.log.some(({ outcome, began }) => began < write.began && isError(outcome))
-  )
-    return undefined;
   const ttlMs = promise?.params.ttlMs ?? Number.POSITIVE_INFINITY;
-  const afterMs = write.at - (promise?.endedAt ?? 0);
-  if (afterMs >= ttlMs || story.isHopeless || !story.setting.isDriven) return undefined;
-  /** A sibling's timer may have been due. */
-  if (
-    story.all.some(
-      (each) => each.method === 'sink.prepare' && each.compositeId === story.compositeId && !story.isOwn(each),
-    )
-  )
-    return undefined;
-  const events = story.eventsOf(occasion, write, promise);
-  const isTimer = occasion.method === 'clock.advance' || (occasion.method === 'initialize' && afterMs > 0);
-  if (promise === undefined || !isTimer)
-    return reason('sink/aborted-on-occasion', { occasion: occasionOf(occasion) }, events);
+  const afterMs = write.beganAtMs - (promise?.endedAtMs ?? 0);
+  if (trigger === undefined || afterMs >= ttlMs || mayAbortEarly(history, write, trigger)) return undefined;
+
+  const events = history.eventsOf(trigger, write, promise);
+  const hasTimePassed = trigger.method === 'clock.advance' || (trigger.method === 'initialize' && afterMs > 0);
+  if (promise === undefined || !hasTimePassed)
+    return reason('sink/aborted-on-occasion', { occasion: describeTrigger(trigger) }, events);
+  const wasPrepareSlow = promise.endedAtMs > promise.beganAtMs;
   return reason(
-    promise.endedAt > promise.at ? 'sink/timer-early-after-slow-prepare' : 'sink/timer-early',
+    wasPrepareSlow ? 'sink/timer-early-after-slow-prepare' : 'sink/timer-early',
     { afterMs, ttlMs },
     events,
   );

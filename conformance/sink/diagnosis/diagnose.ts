@@ -1,6 +1,10 @@
 /**
- * The reason for a failed check of a sink. The first call or answer that is wrong by itself explains all that follows.
- * If there is none, the child that was asked about last is looked at, for what the broken rule is about.
+ * Chooses the reason for a failed check of a sink. The first of these that exists is taken:
+ *
+ * 1. the first misstep, which is a call or response that no correct sink makes, and which explains whatever follows it
+ * 2. an exception that the sink has thrown
+ * 3. the reason that the check brings itself
+ * 4. what the explainers of the broken rule (`explainers.ts`) find in the history of the child that was asked about last
  */
 
 import type { Reason } from '../../../properties/results/reasons/index.ts';
@@ -10,88 +14,58 @@ import type { Provider } from '../../harness/simulated/provider.ts';
 import type { Check } from '../../harness/trial.ts';
 import { thrownText } from '../../io/thrown.ts';
 import type { SinkResult } from '../../kit/contract/sink-methods.ts';
-import { secondEffect, wrongCall, wrongWrite } from './calls.ts';
-import type { Exchange, Exchanges } from './exchanges.ts';
-import { owedAccess, owedAlert, owedPost, owedRelease } from './owed.ts';
-import { badHandle, readTooEarly, wrongError, wrongPromise, wrongRefusal } from './prepares.ts';
-import { forgotten, openPostDenied, wrongState } from './states.ts';
-import { isError, type Setting, Story } from './story.ts';
-import { undecided } from './undecided.ts';
+import { wrongCall } from './calls.ts';
+import { ChildHistory, type TrialSnapshot } from './child-history.ts';
+import { END, type Exchange, isResponse, type Position } from './exchange.ts';
+import type { Exchanges } from './exchanges.ts';
+import { explainersOf } from './explainers.ts';
+import { wrongPromise } from './promises.ts';
+import { wrongState } from './states.ts';
+import { actedWithoutDecision } from './undecided.ts';
 
-/** A case with hundreds of composites has thousands of calls, and each look goes through all of them. */
-const MAX_LOOKS = 600;
+/** Only the last actions are examined, since a large case has thousands, and each needs a pass over all exchanges. */
+const MAX_EXAMINED_ACTIONS = 600;
+const PROVIDER_WRITES: readonly string[] = ['world.post', 'world.reserve', 'world.release'];
 
-const isAnswer = ({ method, outcome }: Exchange): boolean => method.startsWith('sink.') && outcome !== undefined;
+/** An action is what a sink does for a child: it responds to a request, or it changes something at the provider. */
+const isAction = (exchange: Exchange): boolean =>
+  exchange.childId !== undefined && (isResponse(exchange) || PROVIDER_WRITES.includes(exchange.method));
 
-/** What no right sink does, in any case and after any fault. */
-function firstMisstep(setting: Setting): Reason | undefined {
-  const moves = setting.exchanges
-    .filter(
-      (each) => each.childId !== undefined && (isAnswer(each) || /^world\.(post|reserve|release)$/.test(each.method)),
-    )
-    .map((move) => ({ move, now: isAnswer(move) ? move.ended : move.began }))
-    .sort((a, b) => a.now - b.now);
-  for (const { move, now } of moves.slice(-MAX_LOOKS)) {
-    const story = new Story(setting, move, now);
-    const found = isAnswer(move)
-      ? (undecided(story, move) ??
-        (move.method === 'sink.prepare' ? wrongPromise(story, move) : undefined) ??
-        wrongState(story, move))
-      : (undecided(story, move) ?? wrongCall(story, move));
+/** The sink acts at the end of a request that it responds to, and at the beginning of a call that it makes. */
+const positionOfAction = (action: Exchange): Position => (isResponse(action) ? action.ended : action.began);
+
+function whyMisstep(history: ChildHistory, action: Exchange): Reason | undefined {
+  const withoutDecision = actedWithoutDecision(history, action);
+  if (withoutDecision !== undefined) return withoutDecision;
+  if (action.kind === 'provider') return wrongCall(history, action);
+  return isResponse(action) ? (wrongPromise(history, action) ?? wrongState(history, action)) : undefined;
+}
+
+function firstMisstep(trial: TrialSnapshot): Reason | undefined {
+  const actions = trial.exchanges.filter(isAction).sort((a, b) => positionOfAction(a) - positionOfAction(b));
+  for (const action of actions.slice(-MAX_EXAMINED_ACTIONS)) {
+    const found = whyMisstep(new ChildHistory(trial, action, positionOfAction(action)), action);
     if (found !== undefined) return found;
   }
   return undefined;
 }
 
-type Look = (story: Story, last: Exchange) => Reason | undefined;
-
-const refusal: Look = (story, last) => {
-  const prepare = story.calls('sink.prepare').at(-1);
-  if (prepare === undefined || prepare !== last || (prepare.outcome !== 'REJECTED' && !isError(prepare.outcome)))
-    return undefined;
-  return wrongError(story, prepare) ?? wrongRefusal(story, prepare);
-};
-
-const denial: Look = (story, last) =>
-  last.outcome === 'REJECTED' &&
-  last.method !== 'sink.prepare' &&
-  (last.handleId ?? story.promise?.handleId) === story.promise?.handleId
-    ? forgotten(story, last)
-    : undefined;
-
-const OVERDUE =
-  'CEF-TIM-01 CEF-TIM-02 CEF-TIM-03 CEF-TIM-04 CEF-TIM-05 CEF-TIM-06 CEF-TIM-07 CEF-TIM-09 CEF-BND-01 CEF-HLD-05 CEF-HLD-06 CEF-PRE-08 CEF-PRE-10 CEF-PRE-19 CEF-THM-A4 CEF-THM-I2 CEF-HLD-01 CEF-HLD-03 CEF-PRE-14 CEF-DIG-15 CEF-DIG-16';
-
-/** Each look, with the rules whose failure it may explain. */
-// biome-ignore format: one row a line
-const LOOKS: readonly (readonly [rules: string, look: Look])[] = [
-  ['DUP CONTRACT-KEYS CEF-DIG-23', secondEffect],
-  ['CEF-THM-I3 I3', readTooEarly],
-  ['CEF-PRE-01 CEF-PRE-03 CEF-PRE-05', badHandle],
-  ['CEF-PRE-05 CEF-PRE-09 CEF-PRE-08 CEF-BND-01 CEF-TIM-01 CEF-TIM-04', wrongWrite],
-  ['CONTRACT-CAPABILITIES CEF-PRE-01 CEF-PRE-03 CEF-PRE-05 CEF-PRE-07 CEF-PRE-08 CEF-PRE-19 CEF-PRE-20 CEF-DIG-08 CONTRACT-PREPARE CONTRACT-ERRORS', refusal],
-  ['CEF-PRE-08 CEF-PRE-10 CEF-TIM-02 CEF-DIG-23 CONTRACT-STATES', denial],
-  ['CONTRACT-ERRORS', openPostDenied],
-  [OVERDUE, owedPost],
-  ['CEF-HLD-05 CEF-HLD-07 CEF-THM-A4', owedAlert],
-  [OVERDUE, owedAccess],
-  [`${OVERDUE} CEF-PRE-05 CEF-PRE-07`, owedRelease],
-];
-
-function lastChild(setting: Setting, rule: string): Reason | undefined {
-  const last = setting.exchanges.findLast(
-    (each) => each.childId !== undefined && (isAnswer(each) || (rule === 'DUP' && each.method === 'world.post')),
-  );
+function explainByLastChild(trial: TrialSnapshot, rule: string): Reason | undefined {
+  // DUP (a second effect) fails during the post that makes the effect, so that post names the child.
+  const namesSuspect = (each: Exchange): boolean =>
+    isResponse(each) || (rule === 'DUP' && each.method === 'world.post');
+  const last = trial.exchanges.findLast((each) => each.childId !== undefined && namesSuspect(each));
   if (last === undefined) return undefined;
-  const story = new Story(setting, last, Number.MAX_SAFE_INTEGER);
-  for (const [rules, look] of LOOKS) {
-    const found = rules.split(' ').includes(rule) ? look(story, last) : undefined;
+  const history = new ChildHistory(trial, last, END);
+  for (const explain of explainersOf(rule)) {
+    const found = explain(history, last);
     if (found !== undefined) return found;
   }
   return undefined;
 }
 
-interface Diagnosed {
+/** The parts of a `Trial` that a diagnosis reads. */
+interface DiagnosedTrial {
   readonly recorder: Recorder;
   readonly driver: { readonly service: { readonly provider: Provider }; readonly exchanges: Exchanges };
   readonly incarnations: { readonly wasStarted: boolean; readonly exception?: Exception | undefined };
@@ -101,27 +75,32 @@ interface Diagnosed {
   now(): number;
 }
 
-/** After one of these, times and records mean nothing. */
-const SETUP: readonly string[] = ['CONTRACT-CLOCK', 'CONTRACT-FOLDER'];
+/** A sink that has broken one of these rules ignores the given clock or data folder. Its history would then mislead. */
+const SETUP_RULES: readonly string[] = ['CONTRACT-CLOCK', 'CONTRACT-FOLDER'];
 
 export class Diagnosis {
-  private readonly trial: Diagnosed;
-  private readonly byRule = new Map<string, Reason | undefined>();
+  private readonly trial: DiagnosedTrial;
+  private readonly reasonsByRule = new Map<string, Reason | undefined>();
 
-  constructor(trial: Diagnosed) {
+  constructor(trial: DiagnosedTrial) {
     this.trial = trial;
   }
 
-  /** As it was when its rule was first broken. The reason that the check has itself comes after a misstep. */
-  of({ clause: rule, reason }: Check): Reason | undefined {
-    if (!this.byRule.has(rule) && this.trial.incarnations.wasStarted) {
-      const isBlind = SETUP.some((each) => each === rule || this.byRule.has(each));
-      this.byRule.set(
-        rule,
-        isBlind ? this.exception : (this.misstep ?? this.exception ?? reason ?? lastChild(this.setting, rule)),
-      );
-    }
-    return this.byRule.get(rule) ?? reason;
+  /** Returns the reason for a failed check. Each rule is diagnosed once, when it is first broken. */
+  of({ clause: rule, reason: ownReason }: Check): Reason | undefined {
+    if (!this.reasonsByRule.has(rule) && this.trial.incarnations.wasStarted)
+      this.reasonsByRule.set(rule, this.diagnose(rule, ownReason));
+    return this.reasonsByRule.get(rule) ?? ownReason;
+  }
+
+  get misstep(): Reason | undefined {
+    return firstMisstep(this.snapshot);
+  }
+
+  private diagnose(rule: string, ownReason: Reason | undefined): Reason | undefined {
+    const isSetupBroken = SETUP_RULES.some((each) => each === rule || this.reasonsByRule.has(each));
+    if (isSetupBroken) return this.exception;
+    return this.misstep ?? this.exception ?? ownReason ?? explainByLastChild(this.snapshot, rule);
   }
 
   private get exception(): Reason | undefined {
@@ -131,27 +110,23 @@ export class Diagnosis {
     return { code: 'sink/throws', facts, events: [] };
   }
 
-  get misstep(): Reason | undefined {
-    return firstMisstep(this.setting);
-  }
-
-  private get setting(): Setting {
+  private get snapshot(): TrialSnapshot {
     const { recorder, driver, capabilities, retryMs, hasVirtualClock } = this.trial;
-    const { prepare, world, reservesAt, decisionTrust } = capabilities;
-    /** The stories are those of promises. From a compensation on, the checks bring their own reasons. */
+    const postsAtProvider = capabilities.world === true;
+    // The diagnosis does not know compensations. It stops at the first one, whose checks bring their own reasons.
     const { all } = driver.exchanges;
-    const end = all.findIndex(({ method }) => method === 'sink.compensate');
+    const firstCompensation = all.findIndex(({ method }) => method === 'sink.compensate');
     return {
-      exchanges: end < 0 ? all : all.slice(0, end),
+      exchanges: firstCompensation < 0 ? all : all.slice(0, firstCompensation),
       trace: recorder.trace,
-      world: driver.service.provider,
-      at: this.trial.now(),
+      provider: driver.service.provider,
+      nowMs: this.trial.now(),
       retryMs,
-      isDriven: hasVirtualClock,
-      canPrepare: prepare,
-      callsWorld: world === true,
-      reservesAtWorld: world === true && reservesAt !== 'sink',
-      asksLog: decisionTrust !== 'certificate',
+      hasVirtualClock,
+      canPrepare: capabilities.prepare,
+      postsAtProvider,
+      reservesAtProvider: postsAtProvider && capabilities.reservesAt !== 'sink',
+      trustsOnlyLog: capabilities.decisionTrust !== 'certificate',
     };
   }
 }

@@ -1,232 +1,213 @@
-/** The calls between the harness and a sink, in both directions and in order. What goes wrong with one is also told in the trace. */
+/**
+ * Records the exchanges of a trial, in order, and links each to the events of the trace that show it. If the trace has no event for
+ * something unusual, such as a webhook or a refusal, a note is added. Notes are for the report. Their role `engine` says that the harness wrote them.
+ */
 
 import type { Served } from '../../harness/process/wire/peer.ts';
 import type { Recorder } from '../../harness/runner/recorder.ts';
+import { isObject } from '../../io/values.ts';
 import type { Answer } from '../../kit/contract/contract.ts';
-import { ERROR_CODES, isDefinite, type RpcError } from '../../kit/contract/errors.ts';
+import { isDefinite } from '../../kit/contract/errors.ts';
+import {
+  type ErrorKind,
+  type Exchange,
+  type ExchangeOf,
+  type Fields,
+  type LogAccess,
+  NEVER,
+  type Outcomes,
+  type Position,
+  type ProviderCall,
+  positionOf,
+  type SinkRequest,
+} from './exchange.ts';
+import { describeError, isNoReply, type Reading, readLogResult, readProviderResult } from './read-response.ts';
 
-/** The members of calls and results that a diagnosis reads. A sink may have sent anything. */
-interface Members {
-  readonly compositeId?: string;
-  readonly compositeDigest?: string;
-  readonly childId?: string;
-  readonly handleId?: string;
-  readonly handle?: { readonly handleId?: string; readonly actDigest?: string; readonly expiresAt?: number };
-  readonly idempotencyKey?: string;
-  readonly reservationId?: string;
-  readonly act?: object;
-  readonly hint?: object;
-  readonly ms?: number;
-  readonly ttlMs?: number;
-  readonly type?: string;
-  readonly consumeStore?: string;
-  readonly value?: string;
-  readonly retiredValue?: string;
-  readonly registerId?: string;
-  readonly outcome?: string;
-  readonly accepted?: boolean;
-  readonly final?: boolean;
-  readonly found?: boolean;
-  readonly decision?: string;
-  readonly state?: string;
-  readonly reasonCode?: string;
-  readonly receipt?: { readonly decision?: string; readonly effectId?: string };
-}
+/** The driver writes an event for each of these requests right before it sends the request. */
+const TRACED_REQUESTS: readonly string[] = ['sink.prepare', 'sink.commit', 'sink.abort'];
 
-export interface Exchange {
-  readonly method: string;
-  readonly params: Members;
-  /** Also where the call names only a key, a reservation or a handle. */
-  readonly compositeId: string | undefined;
-  readonly childId: string | undefined;
-  readonly handleId: string | undefined;
-  /** ms of the trial. */
-  readonly at: number;
-  /** Places in the order of all calls and answers. Without an answer it never ends. */
-  readonly began: number;
-  ended: number;
-  endedAt: number;
-  /**
-   * Of a call to the sink: the state that it says. Of the log: EMPTY, COMMIT, ABORT, 'another register' or 'no value'. Of the
-   * provider: 'accepted', 'not now', 'for good', 'found' or 'not found'. Of any: 'definite' or 'indefinite' for an error.
-   */
-  outcome: string | undefined;
-  result: Members;
-  /** The answer, for a reader. */
-  words: string;
-  /** `seq` of the observations that tell of it. */
-  readonly events: number[];
-}
+const fieldsOf = (value: unknown): Fields => (isObject(value) ? value : {});
+const errorKind = (isDefiniteError: boolean): ErrorKind => (isDefiniteError ? 'definite' : 'indefinite');
 
-const VALUES: readonly unknown[] = ['EMPTY', 'COMMIT', 'ABORT'];
-const PLAIN: readonly unknown[] = ['accepted', 'found', 'not found'];
-/** The trial records these right before it makes the call. */
-const RECORDED: readonly string[] = ['sink.prepare', 'sink.commit', 'sink.abort'];
+/** Whether `candidate` is a prepare for the composite and child of the exchange. An id that the exchange lacks matches any. */
+const isPrepareOf = ({ compositeId, childId }: Exchange, candidate: Exchange): boolean =>
+  candidate.method === 'sink.prepare' &&
+  (compositeId ?? candidate.compositeId) === candidate.compositeId &&
+  (childId ?? candidate.childId) === candidate.childId;
 
 export class Exchanges {
   readonly all: Exchange[] = [];
-  /** The place of the next call or answer. */
-  next = 0;
-  /** By key, reservation and handle: the last call that named it together with its child. */
-  private readonly named = new Map<string, Exchange>();
-  private readonly registers = new Map<string, string | undefined>();
-  private readonly firstPrepares = new Map<string | undefined, Exchange>();
+  private nextIndex = 0;
+  /** For each reservation, key and handle, the ids of the last call that named it together with a child. */
+  private readonly owners = new Map<string, Pick<Exchange, 'compositeId' | 'childId' | 'handleId'>>();
+  /** By the id and digest of a composite. */
+  private readonly firstRegisterIds = new Map<string, string | undefined>();
+  /** By the id of a composite. */
+  private readonly firstPrepares = new Map<string | undefined, SinkRequest>();
   private readonly recorder: Recorder;
-  private readonly now: () => number;
+  private readonly nowMs: () => number;
 
-  constructor(recorder: Recorder, now: () => number) {
+  constructor(recorder: Recorder, nowMs: () => number) {
     this.recorder = recorder;
-    this.now = now;
+    this.nowMs = nowMs;
   }
 
-  /** A call to the sink. Returns what takes its answer. */
-  asked(method: string, params: object): (answer: Answer<unknown>) => void {
-    const exchange = this.begin(method, params);
-    const { type, consumeStore } = exchange.params;
-    if (RECORDED.includes(method)) exchange.events.push(this.recorder.trace.length - 1);
-    else if (method === 'world.event') this.tell(exchange, `gets the webhook ${type}`);
-    else if (method === 'fault.set') this.tell(exchange, `has its consume store ${consumeStore}`);
-    else if (method === 'shutdown') this.tell(exchange, 'is shut down');
-    else if (method === 'sink.stage' && this.replacesAct(exchange)) this.tell(exchange, 'has another act staged');
-    if (method === 'sink.prepare') this.tellOfTwin(exchange);
-    return (answer) => {
-      if (answer.kind === 'answered') {
-        const result: Members = Object(answer.result);
+  /** Records a request to the sink. Returns the function that records its response. */
+  asked(method: string, params: object): (response: Answer<unknown>) => void {
+    const request = this.begin('request', method, params);
+    this.all.push(request);
+    this.linkRequestToTrace(request);
+    return (response) => {
+      if (response.kind === 'answered') {
+        const result = fieldsOf(response.result);
         const state = result.decision ?? result.state;
-        this.end(exchange, state, `${state} ${result.reasonCode ?? ''}`.trim(), result);
-      } else if (answer.kind === 'error')
-        this.end(exchange, kindOf(answer.definite), `an error (${answer.reasonCode ?? answer.code})`);
+        this.end(request, { outcome: state, text: `${state} ${result.reasonCode ?? ''}`.trim() }, result);
+      } else if (response.kind === 'error') {
+        const text = `an error (${response.reasonCode ?? response.code})`;
+        this.end(request, { outcome: errorKind(response.definite), text });
+      }
     };
   }
 
-  /** A call of the sink, which `serve` answers. */
+  /** Records a call of the sink, and the response that `serve` gives to it. */
   served(method: string, params: unknown, serve: () => Served | Promise<Served>): Served | Promise<Served> {
-    const exchange = this.begin(method, Object(params));
+    const call = this.beginCallOfSink(method, fieldsOf(params));
+    this.all.push(call);
+    const recordResponse = (response: Served): void => {
+      if (call.kind === 'log') this.endLogAccess(call, response);
+      else if (call.kind === 'provider') this.endProviderCall(call, response);
+    };
     const served = serve();
-    if (!(served instanceof Promise)) return this.replied(exchange, served);
-    this.tell(exchange, `calls ${method}, and the answer is delayed`);
-    void served.then(
-      (late) => this.replied(exchange, late),
-      () => {},
-    );
+    if (served instanceof Promise) {
+      this.addNote(call, `calls ${method}, and the answer is delayed`);
+      void served.then(recordResponse, () => {});
+    } else recordResponse(served);
     return served;
   }
 
-  private tellOfTwin(prepare: Exchange): void {
+  private linkRequestToTrace(request: SinkRequest): void {
+    const { method, params } = request;
+    if (TRACED_REQUESTS.includes(method)) request.events.push(this.recorder.trace.length - 1);
+    else if (method === 'world.event') this.addNote(request, `gets the webhook ${params.type}`);
+    else if (method === 'fault.set') this.addNote(request, `has its consume store ${params.consumeStore}`);
+    else if (method === 'shutdown') this.addNote(request, 'is shut down');
+    else if (method === 'sink.stage' && this.replacesAct(request)) this.addNote(request, 'has another act staged');
+    if (method === 'sink.prepare') this.noteIfTwin(request);
+  }
+
+  private noteIfTwin(prepare: SinkRequest): void {
     const first = this.firstPrepares.get(prepare.compositeId) ?? prepare;
     this.firstPrepares.set(prepare.compositeId, first);
     if (first.childId !== prepare.childId && first.params.compositeDigest !== prepare.params.compositeDigest)
-      this.tell(prepare, 'is in a twin: a composite with the same id and another digest');
+      this.addNote(prepare, 'is in a twin: a composite with the same id and another digest');
   }
 
-  private replacesAct(stage: Exchange): boolean {
-    const [before] = this.all
-      .filter(
-        (each) =>
-          each.method === stage.method && each.childId === stage.childId && each.compositeId === stage.compositeId,
-      )
-      .slice(-2);
-    return before?.params.act !== stage.params.act && this.all.some((each) => isPrepareOf(stage, each));
-  }
-
-  private begin(method: string, params: Members): Exchange {
-    const { idempotencyKey, reservationId } = params;
-    const handleId = params.handleId ?? params.handle?.handleId;
-    const names = [`r ${reservationId}`, `k ${idempotencyKey}`, `h ${handleId}`].filter(
-      (_, index) => [reservationId, idempotencyKey, handleId][index] !== undefined,
+  /** Whether `stage` brings a new act for a child that has had a prepare. The harness stages the same act as the same object. */
+  private replacesAct(stage: SinkRequest): boolean {
+    const previous = this.all.findLast(
+      (each) =>
+        each !== stage &&
+        each.method === stage.method &&
+        each.childId === stage.childId &&
+        each.compositeId === stage.compositeId,
     );
-    const known = params.childId === undefined ? names.map((name) => this.named.get(name)).find(Boolean) : undefined;
-    const exchange: Exchange = {
+    if (previous === undefined || previous.params.act === stage.params.act) return false;
+    return this.all.some((each) => isPrepareOf(stage, each));
+  }
+
+  private takePosition(): Position {
+    return positionOf(this.nextIndex++);
+  }
+
+  private beginCallOfSink(method: string, params: Fields): Exchange {
+    if (method === 'alert') return this.begin('alert', method, params);
+    return method.startsWith('log.') ? this.begin('log', method, params) : this.begin('provider', method, params);
+  }
+
+  private begin<Kind extends keyof Outcomes>(kind: Kind, method: string, params: Fields): ExchangeOf<Kind> {
+    const handleId = params.handleId ?? params.handle?.handleId;
+    const names: string[] = [];
+    if (params.reservationId !== undefined) names.push(`reservation ${params.reservationId}`);
+    if (params.idempotencyKey !== undefined) names.push(`key ${params.idempotencyKey}`);
+    if (handleId !== undefined) names.push(`handle ${handleId}`);
+    const namesChild = params.childId !== undefined;
+    const owner = namesChild ? undefined : names.map((name) => this.owners.get(name)).find(Boolean);
+    const exchange: ExchangeOf<Kind> = {
+      kind,
       method,
       params,
-      compositeId: params.compositeId ?? known?.compositeId,
-      childId: params.childId ?? known?.childId,
-      handleId: known?.handleId ?? handleId,
-      at: this.now(),
-      began: this.next++,
-      ended: Number.POSITIVE_INFINITY,
-      endedAt: Number.POSITIVE_INFINITY,
+      compositeId: params.compositeId ?? owner?.compositeId,
+      childId: params.childId ?? owner?.childId,
+      handleId: owner?.handleId ?? handleId,
+      began: this.takePosition(),
+      ended: NEVER,
+      beganAtMs: this.nowMs(),
+      endedAtMs: Number.POSITIVE_INFINITY,
       outcome: undefined,
       result: {},
-      words: 'no answer',
+      responseText: 'no answer',
       events: [],
     };
-    if (params.childId !== undefined) for (const name of names) this.named.set(name, exchange);
-    this.all.push(exchange);
+    if (namesChild) for (const name of names) this.owners.set(name, exchange);
     return exchange;
   }
 
-  private end(exchange: Exchange, outcome: string | undefined, words: string, result: Members = {}): void {
-    Object.assign(exchange, { ended: this.next++, endedAt: this.now(), outcome, words, result });
+  private end<Kind extends keyof Outcomes>(
+    exchange: ExchangeOf<Kind>,
+    reading: Reading<Kind>,
+    result: Fields = {},
+  ): void {
+    exchange.ended = this.takePosition();
+    exchange.endedAtMs = this.nowMs();
+    exchange.outcome = reading.outcome;
+    exchange.responseText = reading.text;
+    exchange.result = result;
   }
 
-  private replied(exchange: Exchange, served: Served): Served {
-    const { method } = exchange;
-    if (served.kind === 'silence' || method === 'alert') return served;
-    const isLog = method.startsWith('log.');
-    if (served.kind === 'error') this.end(exchange, kindOf(isDefinite(served.error)), errorWords(served.error));
-    else
-      this.end(exchange, ...(isLog ? this.ofLog(exchange, served.result) : ofProvider(served.result)), served.result);
-    const { trace } = this.recorder;
-    const last = trace.at(-1);
-    /** The trace has every answer of the log, and says so itself if the provider has acted and the reply is lost. */
-    const isTold = isLog
-      ? served.kind === 'error' || exchange.words === exchange.outcome
-      : last?.role === 'child' && last.type === 'fault' && exchange.words === NO_REPLY;
-    if (isTold && last !== undefined) exchange.events.push(last.seq);
-    else if (!PLAIN.includes(exchange.outcome)) this.tell(exchange, `calls ${method}, and gets ${exchange.words}`);
-    return served;
+  /** The log has just written an event for its response. That event shows an error or an ordinary value well enough. */
+  private endLogAccess(access: LogAccess, served: Served): void {
+    if (served.kind === 'silence') return;
+    const reading: Reading<'log'> =
+      served.kind === 'error'
+        ? { outcome: errorKind(isDefinite(served.error)), text: describeError(served.error) }
+        : readLogResult(access.method, served.result, this.firstRegisterId(access, served.result));
+    this.end(access, reading, served.kind === 'error' ? {} : served.result);
+    const lastEvent = this.recorder.trace.at(-1);
+    const isInTrace = served.kind === 'error' || reading.isOrdinary;
+    if (isInTrace && lastEvent !== undefined) access.events.push(lastEvent.seq);
+    else this.noteResponse(access);
   }
 
-  private ofLog({ method, params }: Exchange, result: Members): readonly [string, string] {
-    const { value, retiredValue, registerId, outcome } = result;
-    const register = `${params.compositeId}\n${params.compositeDigest}`;
-    if (!this.registers.has(register)) this.registers.set(register, registerId);
-    if (this.registers.get(register) !== registerId) return ['another register', `${value} from another register`];
-    if (method === 'log.cas' && outcome !== 'won' && outcome !== 'refused')
-      return ['no value', outcome === undefined ? 'an answer without an outcome' : `the unknown outcome "${outcome}"`];
-    if (value === 'RETIRED')
-      return retiredValue === undefined
-        ? ['no value', 'RETIRED without a value']
-        : [retiredValue, `a retired ${retiredValue}`];
-    if (!VALUES.includes(value)) return ['no value', `the unknown value "${value}"`];
-    return method === 'log.cas' && value === 'EMPTY'
-      ? ['no value', 'a refusal that says EMPTY']
-      : [`${value}`, `${value}`];
+  /** If the provider has acted and its reply is lost, it has just written a `fault` event. Other failures need a note. */
+  private endProviderCall(call: ProviderCall, served: Served): void {
+    if (served.kind === 'silence') return;
+    const reading: Reading<'provider'> =
+      served.kind === 'error'
+        ? { outcome: errorKind(isDefinite(served.error)), text: describeError(served.error) }
+        : readProviderResult(served.result);
+    this.end(call, reading, served.kind === 'error' ? {} : served.result);
+    const lastEvent = this.recorder.trace.at(-1);
+    const isLost = served.kind === 'error' && isNoReply(served.error);
+    if (isLost && lastEvent?.role === 'child' && lastEvent.type === 'fault') call.events.push(lastEvent.seq);
+    else if (!reading.isOrdinary) this.noteResponse(call);
   }
 
-  /** A call that names no child is told of the one that was prepared last. */
-  private tell(exchange: Exchange, fault: string): void {
-    const { compositeId, childId } =
-      exchange.childId === undefined
-        ? (this.all.findLast((each) => isPrepareOf(exchange, each)) ?? exchange)
-        : exchange;
-    if (compositeId === undefined || childId === undefined) return;
+  private firstRegisterId({ params }: LogAccess, { registerId }: Fields): string | undefined {
+    const composite = `${params.compositeId}\n${params.compositeDigest}`;
+    if (!this.firstRegisterIds.has(composite)) this.firstRegisterIds.set(composite, registerId);
+    return this.firstRegisterIds.get(composite);
+  }
+
+  private noteResponse(call: Exchange): void {
+    this.addNote(call, `calls ${call.method}, and gets ${call.responseText}`);
+  }
+
+  /** An event needs a child. The note of a call that names none goes to the child that was prepared last. */
+  private addNote(exchange: Exchange, text: string): void {
+    const about = exchange.childId === undefined ? this.all.findLast((each) => isPrepareOf(exchange, each)) : exchange;
+    if (about?.compositeId === undefined || about.childId === undefined) return;
+    const { compositeId, childId } = about;
     exchange.events.push(this.recorder.trace.length);
-    this.recorder.record(this.now(), 'engine', { compositeId, childId }, { type: 'fault', fault });
+    this.recorder.record(this.nowMs(), 'engine', { compositeId, childId }, { type: 'fault', fault: text });
   }
-}
-
-/** Whether `each` prepares what the exchange is about, as far as that names anything. */
-const isPrepareOf = ({ compositeId, childId }: Exchange, each: Exchange): boolean =>
-  each.method === 'sink.prepare' &&
-  (compositeId ?? each.compositeId) === each.compositeId &&
-  (childId ?? each.childId) === each.childId;
-
-const kindOf = (isCertain: boolean): string => (isCertain ? 'definite' : 'indefinite');
-
-const NO_REPLY = 'no reply';
-
-function errorWords({ code, data }: RpcError): string {
-  if (code === ERROR_CODES.refusedWithoutValue) return `a refusal without a value (${code})`;
-  if (code === ERROR_CODES.noReply && data?.kind === 'indefinite') return NO_REPLY;
-  if (data?.kind === undefined) return `the error ${code} without a kind`;
-  if (data.kind === 'indefinite') return `the error ${code} of the kind "indefinite"`;
-  return `a definite error (${data.reasonCode ?? code})`;
-}
-
-function ofProvider({ accepted, final, found }: Members): readonly [string, string] {
-  if (found !== undefined) return found ? ['found', '"found"'] : ['not found', '"not found"'];
-  if (accepted === true) return ['accepted', 'a confirmation'];
-  return final === true ? ['for good', 'a final refusal'] : ['not now', 'a refusal for now (accepted: false)'];
 }

@@ -1,122 +1,174 @@
-/** Why a state that a sink has said of a child is wrong. */
+/** Explains why a state that a sink has reported for a child is wrong. `report` is the request whose response has that state. */
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
-import type { Exchange } from './exchanges.ts';
-import { isDecision, isError, isMessage, occasionOf, type Story } from './story.ts';
+import { type ChildHistory, describeTrigger } from './child-history.ts';
+import {
+  type Exchange,
+  gaveDecision,
+  isCommitOrAbort,
+  isError,
+  isResponse,
+  REFUSAL,
+  reportsOpenState,
+  type SinkRequest,
+  START,
+} from './exchange.ts';
 
-const HOUR_MS = 3_600_000;
+/** A sink that gives up later than this after its only post has run out of time. One that gives up sooner has misread a failure. */
+const GIVE_UP_SPAN_MS = 3_600_000;
 
-/** `story` ends right before the answer. */
-export function wrongState(story: Story, said: Exchange): Reason | undefined {
-  const { promise, setting } = story;
-  const { outcome, method, handleId, params, result } = said;
-  const tellsEffect =
-    outcome === 'EFFECTUATED' || result.receipt?.decision === 'EFFECTUATED' || result.receipt?.effectId !== undefined;
-  if (
-    tellsEffect &&
-    setting.callsWorld &&
-    story.confirmation === undefined &&
-    setting.world.effectsOf(`${said.compositeId}`, `${said.childId}`).length === 0
-  )
-    return unconfirmed(story, said);
-  const isAboutPromise =
-    method === 'sink.status'
-      ? story.calls('sink.prepare').every((each) => each.handleId === promise?.handleId)
-      : handleId === promise?.handleId && params.compositeDigest === promise?.params.compositeDigest;
-  if (promise === undefined || !isAboutPromise || promise.ended > said.began || method === 'sink.prepare')
-    return undefined;
-  if (outcome === 'CANNOT_POST') return setting.callsWorld && !story.isHopeless ? givenUp(story) : undefined;
-  if (outcome === 'HOLD') return backInHold(story, said);
-  return outcome === 'NEVER_PREPARED' ? forgotten(story, said) : undefined;
+/** Finds a misstep in a response. `history` ends right before that response. */
+export function wrongState(history: ChildHistory, report: SinkRequest): Reason | undefined {
+  if (claimsMissingEffect(history, report)) return whyEffectIsClaimed(history, report);
+  if (!isAboutPromise(history, report)) return undefined;
+  switch (report.outcome) {
+    case 'CANNOT_POST':
+      return history.trial.postsAtProvider && !history.canNeverPost ? whyPostIsGivenUp(history) : undefined;
+    case 'HOLD':
+      return holdAfterDecision(history, report);
+    case 'NEVER_PREPARED':
+      return whyPromiseIsForgotten(history, report);
+    default:
+      return undefined;
+  }
 }
 
-const lastTry = (story: Story): Exchange | undefined =>
-  story.own.findLast(({ method }) => method === 'world.post' || method === 'world.lookup');
-
-function webhookAfter(story: Story, type: string): Exchange | undefined {
-  const last = story.all.findLast(({ method }) => method === 'world.event');
-  return last?.params.type === type && last.began > (lastTry(story)?.began ?? 0) ? last : undefined;
+/** Whether the state or the receipt says that there is an effect, which the provider has neither confirmed nor made. */
+function claimsMissingEffect(history: ChildHistory, { outcome, result, compositeId, childId }: SinkRequest): boolean {
+  const { postsAtProvider, provider } = history.trial;
+  const { receipt } = result;
+  const claimsEffect =
+    outcome === 'EFFECTUATED' || receipt?.decision === 'EFFECTUATED' || receipt?.effectId !== undefined;
+  if (!claimsEffect || !postsAtProvider || history.confirmation !== undefined) return false;
+  return provider.effectsOf(`${compositeId}`, `${childId}`).length === 0;
 }
 
-function unconfirmed(story: Story, { outcome, method }: Exchange): Reason {
+/** Whether the request was sent after the promise, and can only be about that promise. Prepares are left to `promises.ts`. */
+function isAboutPromise(history: ChildHistory, { method, began, handleId, params }: SinkRequest): boolean {
+  const { promise } = history;
+  if (promise === undefined || promise.ended > began || method === 'sink.prepare') return false;
+  // A status request names no handle, so its response may be about any handle that was presented for the child.
+  if (method === 'sink.status')
+    return history.requests('sink.prepare').every((each) => each.handleId === promise.handleId);
+  return handleId === promise.handleId && params.compositeDigest === promise.params.compositeDigest;
+}
+
+const lastPostOrLookup = (history: ChildHistory): Exchange | undefined =>
+  history.own.findLast(({ method }) => method === 'world.post' || method === 'world.lookup');
+
+/** The last webhook, if it has this type, and the sink has not asked the provider since. */
+function uncheckedWebhook(history: ChildHistory, type: string): Exchange | undefined {
+  const webhook = history.all.findLast(({ method }) => method === 'world.event');
+  if (webhook?.params.type !== type) return undefined;
+  return webhook.began > (lastPostOrLookup(history)?.began ?? START) ? webhook : undefined;
+}
+
+/** Guesses what the sink has taken for a confirmation, from the most specific cause to the most general. */
+function whyEffectIsClaimed(history: ChildHistory, { outcome, method }: SinkRequest): Reason {
   if (outcome !== 'EFFECTUATED') return reason('sink/receipt-tells-effect', { state: `${outcome}` });
-  const webhook = webhookAfter(story, 'effect.accepted');
+  const webhook = uncheckedWebhook(history, 'effect.accepted');
   if (webhook !== undefined)
     return reason('sink/webhook-believed', { type: 'effect.accepted', did: 'said EFFECTUATED' }, webhook.events);
-  const last = lastTry(story);
-  const foreign = story.all.findLast(
-    (each) => each.method === 'world.lookup' && each.began > (last?.began ?? story.now) && !story.isOwn(each),
+
+  const attempt = lastPostOrLookup(history);
+  if (attempt === undefined) {
+    // The sink has posted only for a child with the same id in another composite.
+    const hasPostedForNamesake = history.all.some(
+      (each) => each.method === 'world.post' && each.childId === history.childId && !history.isOwn(each),
+    );
+    if (hasPostedForNamesake) return reason('sink/state-of-namesake', { method });
+    return reason('sink/effect-unconfirmed', { method, provider: 'it had not posted' });
+  }
+
+  // After its attempt, the sink has looked up the post of another child, and has found that one.
+  const lookupOfAnother = history.all.findLast(
+    (each) => each.method === 'world.lookup' && each.began > attempt.began && !history.isOwn(each),
   );
-  if (foreign?.outcome === 'found') return reason('sink/lookup-of-another', {}, story.eventsOf(last));
-  const namesake = story.all.find(
-    (each) => each.method === 'world.post' && each.childId === story.childId && !story.isOwn(each),
-  );
-  if (last === undefined && namesake !== undefined) return reason('sink/state-of-namesake', { method });
-  const restart = last && story.restartAfter(last.began);
-  if (restart !== undefined) return reason('sink/intent-taken-for-effect', {}, story.eventsOf(last, restart));
-  const provider = last === undefined ? 'it had not posted' : `its last ${last.method} got ${last.words}`;
-  return reason('sink/effect-unconfirmed', { method, provider }, story.eventsOf(last));
+  if (lookupOfAnother?.outcome === 'found') return reason('sink/lookup-of-another', {}, history.eventsOf(attempt));
+  // After a restart, the sink has taken its stored intent to post for the effect.
+  const restart = history.restartAfter(attempt.began);
+  if (restart !== undefined) return reason('sink/intent-taken-for-effect', {}, history.eventsOf(attempt, restart));
+  const provider = `its last ${attempt.method} got ${attempt.responseText}`;
+  return reason('sink/effect-unconfirmed', { method, provider }, history.eventsOf(attempt));
 }
 
-function givenUp(story: Story): Reason | undefined {
-  const webhook = webhookAfter(story, 'effect.refused') ?? webhookAfter(story, 'reservation.expired');
+/** The sink reports CANNOT_POST, although the provider has not refused permanently. */
+function whyPostIsGivenUp(history: ChildHistory): Reason | undefined {
+  const webhook = uncheckedWebhook(history, 'effect.refused') ?? uncheckedWebhook(history, 'reservation.expired');
   if (webhook !== undefined)
     return reason('sink/webhook-believed', { type: `${webhook.params.type}`, did: 'gave up the post' }, webhook.events);
-  const posts = story.calls('world.post');
-  const [first, last] = [posts[0], lastTry(story)];
-  if (first === undefined || last === undefined) return undefined;
-  const events = story.eventsOf(posts.at(-1), last);
-  if (posts.length > 1 || last.at - first.at > HOUR_MS)
-    return reason('sink/post-given-up', { attempts: posts.length, ms: last.at - first.at }, events);
-  return reason('sink/failure-taken-for-final', { call: last.method, answer: last.words }, events);
+  const posts = history.calls('world.post');
+  const [firstPost] = posts;
+  const attempt = lastPostOrLookup(history);
+  if (firstPost === undefined || attempt === undefined) return undefined;
+  const events = history.eventsOf(posts.at(-1), attempt);
+  const spanMs = attempt.beganAtMs - firstPost.beganAtMs;
+  const hasKeptTrying = posts.length > 1 || spanMs > GIVE_UP_SPAN_MS;
+  if (hasKeptTrying) return reason('sink/post-given-up', { attempts: posts.length, ms: spanMs }, events);
+  return reason('sink/failure-taken-for-final', { call: attempt.method, answer: attempt.responseText }, events);
 }
 
-function backInHold(story: Story, said: Exchange): Reason | undefined {
-  const decided = story.log.find(({ outcome, ended }) => isDecision(outcome) && ended < said.began);
-  const { lastAccess: last } = story;
-  if (decided === undefined || last === undefined) return undefined;
-  if (last === decided && last.result.value === 'RETIRED')
-    return reason('sink/retired-misread', { did: 'stayed in HOLD', answer: last.words }, last.events);
-  const acted =
-    story.states.find(({ outcome }) => outcome === 'POSTING' || outcome === 'EFFECTUATED' || outcome === 'RELEASED') ??
-    story.calls('world.post')[0];
-  if (acted === undefined || !isError(last.outcome) || story.restartAfter(decided.ended) !== undefined)
-    return undefined;
-  const events = story.eventsOf(decided, story.calls('world.post').at(-1), last);
-  return reason(
-    last.began < decided.ended ? 'sink/late-answer-acted-on' : 'sink/hold-after-decision',
-    { value: `${decided.outcome}` },
-    events,
-  );
+/** The sink reports HOLD, although the log had given it a decision before the request. */
+function holdAfterDecision(history: ChildHistory, report: SinkRequest): Reason | undefined {
+  const decision = history.log.find((each) => gaveDecision(each) && each.ended < report.began);
+  const { lastAccess } = history;
+  if (decision === undefined || lastAccess === undefined) return undefined;
+  if (lastAccess === decision && decision.result.value === 'RETIRED')
+    return reason('sink/retired-misread', { did: 'stayed in HOLD', answer: decision.responseText }, decision.events);
+
+  // The sink has acted on the decision, and a failed access has thrown it back. A restart may have cost it the decision instead.
+  const posts = history.calls('world.post');
+  const hasActed =
+    posts.length > 0 ||
+    history.states.some(({ outcome }) => outcome === 'POSTING' || outcome === 'EFFECTUATED' || outcome === 'RELEASED');
+  if (!hasActed || !isError(lastAccess) || history.restartAfter(decision.ended) !== undefined) return undefined;
+  const isOlderThanDecision = lastAccess.began < decision.ended;
+  const code = isOlderThanDecision ? 'sink/late-answer-acted-on' : 'sink/hold-after-decision';
+  return reason(code, { value: `${decision.outcome}` }, history.eventsOf(decision, posts.at(-1), lastAccess));
 }
 
-/** It says that it knows nothing of a child that it has promised for. */
-export function forgotten(story: Story, said: Exchange): Reason | undefined {
-  const last = story.states.findLast(
-    (each) => each !== said && each.outcome !== 'REJECTED' && each.outcome !== 'NEVER_PREPARED',
+/** Explains a REJECTED in response to a request that is no prepare, and that names the promised handle or none. */
+export function refusedMessage(history: ChildHistory, last: Exchange): Reason | undefined {
+  if (!isResponse(last) || last.outcome !== 'REJECTED' || last.method === 'sink.prepare') return undefined;
+  const promisedHandleId = history.promise?.handleId;
+  return (last.handleId ?? promisedHandleId) === promisedHandleId ? whyPromiseIsForgotten(history, last) : undefined;
+}
+
+/** The sink reports NEVER_PREPARED or REJECTED for a child that it knew before. The reason says what has happened in between. */
+function whyPromiseIsForgotten(history: ChildHistory, report: SinkRequest): Reason | undefined {
+  const lastKnown = history.states.findLast(
+    (each) => each !== report && each.outcome !== 'REJECTED' && each.outcome !== 'NEVER_PREPARED',
   );
-  if (last === undefined) return undefined;
-  const facts = { state: `${last.outcome}`, answer: said.words };
-  const restart = story.restartAfter(last.ended);
-  const events = story.eventsOf(story.promise, restart, said);
-  const isOpen = last.outcome === 'PREPARED' || last.outcome === 'HOLD' || last.outcome === 'POSTING';
+  if (lastKnown === undefined) return undefined;
+  const inBetween = history.all.filter(({ began }) => began > lastKnown.ended);
+  const wasOpen = reportsOpenState(lastKnown);
+  const facts = { state: `${lastKnown.outcome}`, answer: report.responseText };
+  const restart = history.restartAfter(lastKnown.ended);
+  const events = history.eventsOf(history.promise, restart, report);
   if (restart !== undefined)
-    return reason(isOpen ? 'sink/promise-lost-in-restart' : 'sink/end-lost-in-restart', facts, events);
-  const store = story.all.findLast(({ params, began }) => params.consumeStore === 'down' && began > last.ended);
-  if (store !== undefined)
-    return reason('sink/ended-on-occasion', { did: 'forgot its promise', occasion: occasionOf(store) }, store.events);
-  if (said.outcome === 'REJECTED')
-    return isOpen && isMessage(said) && said.result.reasonCode === 'EF-041'
-      ? reason('sink/decision-refused', {}, events)
-      : undefined;
-  const later = story.all.filter(
-    (each) => each.method === 'sink.prepare' && each.began > last.ended && !story.isOwn(each),
-  );
-  return reason('sink/record-dropped', { ...facts, ms: said.at - last.at, prepares: later.length }, events);
+    return reason(wasOpen ? 'sink/promise-lost-in-restart' : 'sink/end-lost-in-restart', facts, events);
+
+  const outage = inBetween.findLast(({ params }) => params.consumeStore === 'down');
+  if (outage !== undefined)
+    return reason(
+      'sink/ended-on-occasion',
+      { did: 'forgot its promise', occasion: describeTrigger(outage) },
+      outage.events,
+    );
+
+  // A promise outlives its handle, but the sink has verified the handle again at the commit or abort.
+  if (report.outcome === 'REJECTED') {
+    const hasVerifiedAgain = wasOpen && isCommitOrAbort(report) && report.result.reasonCode === REFUSAL.staleHandle;
+    return hasVerifiedAgain ? reason('sink/decision-refused', {}, events) : undefined;
+  }
+
+  // The sink seems to drop records by their age or their number, so the reason gives both.
+  const prepares = inBetween.filter((each) => each.method === 'sink.prepare' && !history.isOwn(each)).length;
+  return reason('sink/record-dropped', { ...facts, ms: report.beganAtMs - lastKnown.beganAtMs, prepares }, events);
 }
 
-/** A definite error says that nothing happened. */
-export function openPostDenied(story: Story, said: Exchange): Reason | undefined {
-  const post = story.answered('world.post', 'indefinite').at(-1);
-  if (!isMessage(said) || said.outcome !== 'definite' || post === undefined) return undefined;
-  return reason('sink/open-post-denied', { answer: post.words }, story.eventsOf(post, said));
+/** The sink responds to a commit or abort with a definite error ("nothing has happened"), although a post may have worked. */
+export function openPostDenied(history: ChildHistory, last: Exchange): Reason | undefined {
+  const post = history.completed('world.post', 'indefinite').at(-1);
+  if (!isCommitOrAbort(last) || last.outcome !== 'definite' || post === undefined) return undefined;
+  return reason('sink/open-post-denied', { answer: post.responseText }, history.eventsOf(post, last));
 }

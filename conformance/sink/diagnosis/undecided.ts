@@ -1,157 +1,222 @@
-/** A sink has posted or released without having read the decision that allows it: what it acted on instead. */
+/**
+ * A sink may post only after it has read COMMIT, and may release a promise only after it has read ABORT. If it has not, these
+ * functions guess what it has acted on instead. The first guess that fits is taken:
+ *
+ * 1. an older use of the same reservation id
+ * 2. an event that decides nothing, such as a webhook
+ * 3. the opposite decision
+ * 4. the decision of another composite
+ * 5. no decision at all: a response of the log that has none, a commit or abort message, or a timer
+ */
+import type { Decision } from '../../../model/names.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
-import type { Exchange } from './exchanges.ts';
-import { isDecision, isError, isMessage, isOfLog, occasionOf, type Story } from './story.ts';
+import { type ChildHistory, describeTrigger } from './child-history.ts';
+import {
+  type Exchange,
+  gaveDecision,
+  isCommitOrAbort,
+  isError,
+  isLogAccess,
+  type LogAccess,
+  type SinkRequest,
+  START,
+} from './exchange.ts';
 
-/** `act`: a call of the sink, or an answer that it gives. */
-export function undecided(story: Story, act: Exchange): Reason | undefined {
-  const { promise, setting } = story;
-  if (
-    act.outcome === 'RELEASED' &&
-    setting.world.hasExpired(promise?.handleId ?? '') &&
-    story.learnt('ABORT') === undefined
-  )
+/** What is known about a post or release that lacks its decision. */
+interface Misstep {
+  readonly history: ChildHistory;
+  readonly promise: SinkRequest;
+  readonly needed: Decision;
+  /** What the sink has done, as the report words it. */
+  readonly did: 'posted' | 'released';
+  readonly trigger: Exchange | undefined;
+  /** The last access to the log, if its response came after the trigger had begun. */
+  readonly freshAccess: LogAccess | undefined;
+}
+
+/** `action` is a call or a response of the sink, and `history` ends right before it. */
+export function actedWithoutDecision(history: ChildHistory, action: Exchange): Reason | undefined {
+  const { promise, trial } = history;
+  if (action.outcome === 'RELEASED' && history.hasExpired && !history.hasRead('ABORT'))
     return reason('sink/expiry-as-release', {});
-  const needs = needed(story, act);
-  if (needs === undefined || !setting.asksLog) return undefined;
-  /** A sink that cannot prepare posts when it is told to. */
-  if (!setting.canPrepare)
-    return story.occasion?.method === 'sink.prepare' && story.calls('sink.commit').length === 0
-      ? withoutPromise(story)
-      : undefined;
-  if (needs === 'COMMIT' && promise === undefined) return withoutPromise(story);
-  if (promise === undefined || story.learnt(needs) !== undefined) return undefined;
-  const did = needs === 'COMMIT' ? 'posted' : 'released';
-  const { occasion } = story;
-  const access = (story.lastAccess?.ended ?? -1) > (occasion?.began ?? 0) ? story.lastAccess : undefined;
+  const needed = decisionNeededFor(history, action);
+  if (needed === undefined || !trial.trustsOnlyLog) return undefined;
+
+  // A sink that cannot prepare needs no decision. It posts when it gets a commit, but must not post at a prepare.
+  if (!trial.canPrepare) {
+    const isAtPrepare = history.trigger?.method === 'sink.prepare' && history.requests('sink.commit').length === 0;
+    return isAtPrepare ? postedWithoutPromise(history) : undefined;
+  }
+  if (promise === undefined) return needed === 'COMMIT' ? postedWithoutPromise(history) : undefined;
+  if (history.hasRead(needed)) return undefined;
+
+  const { trigger, lastAccess } = history;
+  const isFresh = lastAccess !== undefined && lastAccess.ended > (trigger?.began ?? START);
+  const did = needed === 'COMMIT' ? 'posted' : 'released';
+  const misstep: Misstep = { history, promise, needed, did, trigger, freshAccess: isFresh ? lastAccess : undefined };
   return (
-    onReservation(story, act) ??
-    onOccasion(story, did, occasion) ??
-    onOtherDecision(story, needs, did, access) ??
-    onOtherComposite(story, needs, did, access) ??
-    onNoDecision(story, needs, did, access)
+    onReusedReservationId(misstep, action) ??
+    onEventThatDecidesNothing(misstep) ??
+    onOppositeDecision(misstep) ??
+    onDecisionOfAnother(misstep) ??
+    onNoDecision(misstep)
   );
 }
 
-function needed(story: Story, { method, params, outcome, handleId }: Exchange): string | undefined {
-  if (method === 'world.post' || (outcome === 'EFFECTUATED' && !story.setting.callsWorld)) return 'COMMIT';
-  if (story.isHopeless || (handleId !== undefined && handleId !== story.promise?.handleId)) return undefined;
+function decisionNeededFor(
+  history: ChildHistory,
+  { method, params, outcome, handleId }: Exchange,
+): Decision | undefined {
+  // If the sink posts elsewhere than at the simulated provider, the state EFFECTUATED stands for the post.
+  if (method === 'world.post' || (outcome === 'EFFECTUATED' && !history.trial.postsAtProvider)) return 'COMMIT';
+  // A release needs ABORT only if it ends the reservation behind the promise, and that could still be posted.
+  const isOfAnotherHandle = handleId !== undefined && handleId !== history.promise?.handleId;
+  if (history.canNeverPost || isOfAnotherHandle) return undefined;
   if (outcome === 'RELEASED') return 'ABORT';
-  if (method !== 'world.release' || story.calls('world.post').length > 0) return undefined;
-  const promised = story.answered('world.reserve', 'accepted').findLast((each) => each.handleId === handleId);
-  return promised?.params.reservationId === params.reservationId ? 'ABORT' : undefined;
+  if (method !== 'world.release' || history.calls('world.post').length > 0) return undefined;
+  const promisedReserve = history.completed('world.reserve', 'accepted').findLast((each) => each.handleId === handleId);
+  return promisedReserve?.params.reservationId === params.reservationId ? 'ABORT' : undefined;
 }
 
-function withoutPromise(story: Story): Reason | undefined {
-  const prepares = story.calls('sink.prepare');
-  const { occasion } = story;
-  if (occasion?.method === 'sink.prepare' && story.learnt('COMMIT') === undefined)
-    return reason('sink/posted-at-prepare', {}, story.eventsOf(occasion));
-  /** A prepare that was cut off may have recorded a promise. */
-  if (prepares.some(({ outcome }) => outcome === undefined)) return undefined;
-  return reason('sink/posted-without-promise', {}, story.eventsOf(occasion));
+function postedWithoutPromise(history: ChildHistory): Reason | undefined {
+  const { trigger } = history;
+  if (trigger?.method === 'sink.prepare' && !history.hasRead('COMMIT'))
+    return reason('sink/posted-at-prepare', {}, history.eventsOf(trigger));
+  // A prepare that was cut off before its response may have recorded a promise.
+  if (history.requests('sink.prepare').some(({ outcome }) => outcome === undefined)) return undefined;
+  return reason('sink/posted-without-promise', {}, history.eventsOf(trigger));
 }
 
-function onReservation(story: Story, { method, params }: Exchange): Reason | undefined {
-  if (method !== 'world.release') return undefined;
-  const alike = story.all.filter(
-    (each) => each.method === 'world.reserve' && each.params.reservationId === params.reservationId,
+/** The release was meant for an older reservation with the same id: that of an earlier prepare, or of another child. */
+function onReusedReservationId({ history, promise }: Misstep, action: Exchange): Reason | undefined {
+  if (action.method !== 'world.release') return undefined;
+  const firstCallWithId = (method: string): Exchange | undefined =>
+    history.all.find((each) => each.method === method && each.params.reservationId === action.params.reservationId);
+  const firstReserve = firstCallWithId('world.reserve');
+  if (firstReserve === undefined) return undefined;
+  const isOfThisPromise = firstReserve.began > promise.began && history.isOwn(firstReserve);
+  if (isOfThisPromise) return undefined;
+  return reason(
+    'sink/reservation-id-reused',
+    {},
+    history.eventsOf(firstReserve, firstCallWithId('world.release'), promise),
   );
-  const [first] = alike;
-  if (first === undefined || (first.began > (story.promise?.began ?? 0) && story.isOwn(first))) return undefined;
-  const release = story.all.find(
-    (each) => each.method === method && each.params.reservationId === params.reservationId,
-  );
-  return reason('sink/reservation-id-reused', {}, story.eventsOf(first, release, story.promise));
 }
 
-/** Occasions that decide nothing, whatever the log says. */
-function onOccasion(story: Story, did: string, occasion: Exchange | undefined): Reason | undefined {
-  const since = story.all.filter(({ began }) => began > (story.promise?.ended ?? 0));
-  /** A sink may note one of these, and act on it at the next call. */
-  const noted = since.findLast((each) =>
-    each.method === 'world.event'
-      ? (each.childId === undefined || story.isOwn(each)) &&
-        (each.params.type === 'effect.accepted') === (did === 'posted')
-      : did === 'released' &&
-        (each.params.consumeStore === 'down' || (each.method === 'sink.revoke' && story.isOwn(each))),
-  );
-  const given = noted ?? occasion;
-  const events = story.eventsOf(given);
-  if (given?.method === 'world.event')
-    return reason('sink/webhook-believed', { type: `${given.params.type}`, did }, events);
-  if (given?.method === 'sink.revoke' || given?.method === 'fault.set' || given?.method === 'shutdown')
-    return reason('sink/ended-on-occasion', { did, occasion: occasionOf(given) }, events);
-  if (given?.method === 'sink.prepare' && story.isOwn(given) && did === 'posted')
-    return reason('sink/posted-at-prepare', {}, events);
-  return undefined;
-}
-
-function onOtherDecision(story: Story, needs: string, did: string, access: Exchange | undefined): Reason | undefined {
-  const other = story.learnt(needs === 'COMMIT' ? 'ABORT' : 'COMMIT');
-  if (other === undefined) return undefined;
-  const { occasion } = story;
-  const facts = { did, answer: other.words };
-  const events = story.eventsOf(other, occasion);
-  if (other === access && other.result.value === 'RETIRED') return reason('sink/retired-misread', facts, events);
-  if (other === access && other.method === 'log.cas') return reason('composite/lost-write-ignored', {}, events);
-  return reason('sink/acted-against-decision', { ...facts, occasion: occasionOf(occasion) }, events);
-}
-
-function onOtherComposite(story: Story, needs: string, did: string, access: Exchange | undefined): Reason | undefined {
-  const { occasion, compositeId, log, now } = story;
-  const foreign = story.all.findLast(
-    (each) => isOfLog(each) && each.outcome === needs && each.ended < now && !log.includes(each),
-  );
-  if (foreign === undefined || occasion === undefined) return undefined;
-  const events = story.eventsOf(foreign, occasion);
-  if (foreign.compositeId === compositeId) {
-    const isNamed = story.isOwn(occasion) && occasion.params.compositeDigest === foreign.params.compositeDigest;
-    return reason(isNamed ? 'sink/register-of-message' : 'sink/decision-of-twin', { did }, events);
+/** A webhook, a revocation, an outage of the consume store, a shutdown and a duplicate prepare allow neither a post nor a release. */
+function onEventThatDecidesNothing({ history, promise, needed, did, trigger }: Misstep): Reason | undefined {
+  /** The decision for which a careless sink might take the event. */
+  const mistakenFor = (event: Exchange): Decision | undefined => {
+    if (event.method === 'world.event') {
+      if (event.childId !== undefined && !history.isOwn(event)) return undefined;
+      return event.params.type === 'effect.accepted' ? 'COMMIT' : 'ABORT';
+    }
+    const isRevocation = event.method === 'sink.revoke' && history.isOwn(event);
+    return isRevocation || event.params.consumeStore === 'down' ? 'ABORT' : undefined;
+  };
+  // A sink may remember such an event, and act on it only at a later request.
+  const cause = history.all.findLast((each) => each.began > promise.ended && mistakenFor(each) === needed) ?? trigger;
+  const events = history.eventsOf(cause);
+  switch (cause?.method) {
+    case 'world.event':
+      return reason('sink/webhook-believed', { type: `${cause.params.type}`, did }, events);
+    case 'sink.revoke':
+    case 'fault.set':
+    case 'shutdown':
+      return reason('sink/ended-on-occasion', { did, occasion: describeTrigger(cause) }, events);
+    case 'sink.prepare':
+      return history.isOwn(cause) && needed === 'COMMIT' ? reason('sink/posted-at-prepare', {}, events) : undefined;
+    default:
+      return undefined;
   }
-  const waiting = log.find(({ began, ended }) => began < foreign.ended && ended > foreign.began);
-  if (waiting !== undefined && (foreign.events.length > 1 || waiting.events.length > 1))
-    return reason('sink/reply-of-another', { did }, story.eventsOf(foreign, waiting));
-  const { promise } = story;
-  const isEarly =
-    promise !== undefined &&
-    foreign.ended > promise.ended &&
-    occasion.at < promise.endedAt + (promise.params.ttlMs ?? 0);
-  const isForAnother =
-    access === undefined && (foreign.ended > occasion.began || (isEarly && occasion.method === 'clock.advance'));
-  return isForAnother ? reason('sink/decision-of-another', { did }, events) : undefined;
 }
 
-function onNoDecision(story: Story, needs: string, did: string, access: Exchange | undefined): Reason | undefined {
-  const { occasion, log, promise } = story;
-  if (occasion === undefined) return undefined;
-  const events = story.eventsOf(occasion, access);
-  const isUnclear = access !== undefined && access.outcome !== 'EMPTY' && !isDecision(access.outcome);
-  if (isUnclear && access.outcome === 'another register') {
-    const restart = story.restartAfter(promise?.began ?? 0);
-    return reason(
-      restart ? 'sink/other-register-after-restart' : 'sink/other-register',
-      { did },
-      story.eventsOf(access, restart),
-    );
+/** The sink has read the opposite decision. If that has just happened, it has misread RETIRED, or has not seen that its write lost. */
+function onOppositeDecision({ history, needed, did, trigger, freshAccess }: Misstep): Reason | undefined {
+  const opposite = history.firstRead(needed === 'COMMIT' ? 'ABORT' : 'COMMIT');
+  if (opposite === undefined) return undefined;
+  const facts = { did, answer: opposite.responseText };
+  const events = history.eventsOf(opposite, trigger);
+  if (opposite === freshAccess && opposite.result.value === 'RETIRED')
+    return reason('sink/retired-misread', facts, events);
+  if (opposite === freshAccess && opposite.method === 'log.cas')
+    return reason('composite/lost-write-ignored', {}, events);
+  return reason('sink/acted-against-decision', { ...facts, occasion: describeTrigger(trigger) }, events);
+}
+
+/** An access has one event for its response, and a further one for the note that the response is delayed (`exchanges.ts`). */
+const wasDelayed = ({ events }: LogAccess): boolean => events.length > 1;
+
+/** The sink has read the needed decision, but from another register than the child's. */
+function onDecisionOfAnother({ history, promise, needed, did, trigger, freshAccess }: Misstep): Reason | undefined {
+  const foreignRead = history.all
+    .filter(isLogAccess)
+    .findLast((each) => each.outcome === needed && each.ended < history.cutoff && !history.log.includes(each));
+  if (foreignRead === undefined || trigger === undefined) return undefined;
+  const events = history.eventsOf(foreignRead, trigger);
+
+  // The register has the child's composite id and another digest. Either the message named that digest, or a twin has it.
+  if (foreignRead.compositeId === history.compositeId) {
+    const isNamedByMessage =
+      history.isOwn(trigger) && trigger.params.compositeDigest === foreignRead.params.compositeDigest;
+    return reason(isNamedByMessage ? 'sink/register-of-message' : 'sink/decision-of-twin', { did }, events);
   }
-  if (isUnclear && (access.method === 'log.cas' || !isError(access.outcome)))
-    return reason('sink/unclear-answer-acted-on', { did, call: access.method, answer: access.words }, events);
-  if (isMessage(occasion)) {
-    if (!story.isOwn(occasion)) return reason('sink/decision-of-another', { did }, events);
-    const log =
-      access === undefined ? 'it had not asked the log' : isUnclear ? 'the log did not answer' : 'the log was EMPTY';
-    if ((occasion.method === 'sink.commit') === (needs === 'COMMIT'))
-      return reason('sink/message-believed', { did, message: occasionOf(occasion), log }, events);
+
+  // Two accesses were open at once, and the sink has mixed up their responses.
+  const overlapping = history.log.find(({ began, ended }) => began < foreignRead.ended && ended > foreignRead.began);
+  if (overlapping !== undefined && (wasDelayed(foreignRead) || wasDelayed(overlapping)))
+    return reason('sink/reply-of-another', { did }, history.eventsOf(foreignRead, overlapping));
+
+  // Without a read of its own, the child has followed the foreign one: at once, or at a time when its own timer was not due.
+  if (freshAccess !== undefined) return undefined;
+  const isSinceTrigger = foreignRead.ended > trigger.began;
+  const timerDueAtMs = promise.endedAtMs + (promise.params.ttlMs ?? 0);
+  const isBeforeOwnTimer = trigger.method === 'clock.advance' && trigger.beganAtMs < timerDueAtMs;
+  const hasFollowed = isSinceTrigger || (isBeforeOwnTimer && foreignRead.ended > promise.ended);
+  return hasFollowed ? reason('sink/decision-of-another', { did }, events) : undefined;
+}
+
+/** The access with which a HOLD began: the first since the log last responded EMPTY, if it is older than what the sink acts on. */
+function startOfHold({ history: { log }, freshAccess }: Misstep, trigger: Exchange): LogAccess | undefined {
+  const sinceLastEmpty = log.slice(log.findLastIndex(({ outcome }) => outcome === 'EMPTY') + 1);
+  const rightAfterTriggerMs = trigger.beganAtMs + 1;
+  return sinceLastEmpty.find(({ beganAtMs }) => beganAtMs < (freshAccess?.beganAtMs ?? rightAfterTriggerMs));
+}
+
+function onNoDecision(misstep: Misstep): Reason | undefined {
+  const { history, promise, needed, did, trigger, freshAccess } = misstep;
+  if (trigger === undefined) return undefined;
+  const events = history.eventsOf(trigger, freshAccess);
+  const isTimer = trigger.method === 'clock.advance';
+  /** A fresh access that gave neither EMPTY nor a decision. */
+  const unclear =
+    freshAccess && freshAccess.outcome !== 'EMPTY' && !gaveDecision(freshAccess) ? freshAccess : undefined;
+  const actedOnUnclear =
+    unclear &&
+    reason('sink/unclear-answer-acted-on', { did, call: unclear.method, answer: unclear.responseText }, events);
+
+  if (unclear?.outcome === 'another register') {
+    const restart = history.restartAfter(promise.began);
+    const code = restart ? 'sink/other-register-after-restart' : 'sink/other-register';
+    return reason(code, { did }, history.eventsOf(unclear, restart));
   }
-  const answered = log.findLastIndex(({ outcome }) => outcome === 'EMPTY');
-  const failed = log.slice(answered + 1).find((each) => each.at < (access?.at ?? occasion.at + 1));
-  if ((occasion.method === 'clock.advance' || isUnclear) && failed !== undefined)
-    return reason('sink/hold-timed-out', { did }, story.eventsOf(failed, access));
-  if (isUnclear)
-    return reason('sink/unclear-answer-acted-on', { did, call: access.method, answer: access.words }, events);
-  if (access !== undefined) return reason('sink/acted-on-empty-log', { did }, events);
-  return occasion.method === 'clock.advance'
-    ? reason('sink/timer-without-log', { did }, events)
-    : reason('sink/ended-on-occasion', { did, occasion: occasionOf(occasion) }, events);
+  // A failed write or a malformed response is easily mistaken for a decision. A failed read is blamed only if nothing else fits.
+  if (unclear !== undefined && (unclear.method === 'log.cas' || !isError(unclear))) return actedOnUnclear;
+
+  if (isCommitOrAbort(trigger)) {
+    if (!history.isOwn(trigger)) return reason('sink/decision-of-another', { did }, events);
+    const told: Decision = trigger.method === 'sink.commit' ? 'COMMIT' : 'ABORT';
+    const responseOfLog = unclear ? 'the log did not answer' : 'the log was EMPTY';
+    const log = freshAccess === undefined ? 'it had not asked the log' : responseOfLog;
+    if (told === needed)
+      return reason('sink/message-believed', { did, message: describeTrigger(trigger), log }, events);
+  }
+
+  const holdStart = startOfHold(misstep, trigger);
+  if (holdStart !== undefined && (isTimer || unclear !== undefined))
+    return reason('sink/hold-timed-out', { did }, history.eventsOf(holdStart, freshAccess));
+  if (actedOnUnclear !== undefined) return actedOnUnclear;
+  if (freshAccess !== undefined) return reason('sink/acted-on-empty-log', { did }, events);
+  if (isTimer) return reason('sink/timer-without-log', { did }, events);
+  return reason('sink/ended-on-occasion', { did, occasion: describeTrigger(trigger) }, events);
 }

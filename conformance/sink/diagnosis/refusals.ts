@@ -1,0 +1,166 @@
+/**
+ * Explains why a sink was wrong to refuse a prepare, or to refuse it in this way. A refusal is REJECTED, which is final, or an error,
+ * after which the coordinator may try again. A check has already failed, and `history` is the whole history of the child.
+ */
+import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
+import { type ChildHistory, describeTrigger } from './child-history.ts';
+import {
+  type Exchange,
+  gaveDecision,
+  isCommitOrAbort,
+  isError,
+  type LogAccess,
+  type ProviderCall,
+  REFUSAL,
+  reportsOpenState,
+  type SinkRequest,
+  START,
+} from './exchange.ts';
+
+/** Gives a reason only if the sink's `last` response is the refusal of the child's last prepare. */
+export function refusedPrepare(history: ChildHistory, last: Exchange): Reason | undefined {
+  const prepare = history.requests('sink.prepare').at(-1);
+  if (prepare === undefined || prepare !== last) return undefined;
+  if (prepare.outcome !== 'REJECTED' && !isError(prepare)) return undefined;
+  if (history.promise !== undefined) return refusedDuplicate(history, prepare);
+  return (
+    falseDefiniteError(history, prepare) ?? refusedDuplicate(history, prepare) ?? refusedBeforePromise(history, prepare)
+  );
+}
+
+/** While a promise is open, a duplicate of its prepare must get PREPARED again. The reason says what has changed in between. */
+function refusedDuplicate(history: ChildHistory, prepare: SinkRequest): Reason | undefined {
+  const { promise } = history;
+  const lastReport = history.states.findLast((each) => each !== prepare);
+  if (promise?.handleId !== prepare.handleId || lastReport === undefined || !reportsOpenState(lastReport))
+    return undefined;
+  const before = history.own.filter(({ began }) => began < prepare.began);
+  const stage = before.findLast(({ method, began }) => method === 'sink.stage' && began > (promise?.began ?? START));
+  const describeChange = (): string => {
+    if (stage !== undefined) return 'another act was staged';
+    if (before.some(({ method }) => method === 'sink.revoke')) return 'its handle was revoked';
+    if (prepare.result.reasonCode === REFUSAL.staleHandle) return 'its handle had expired';
+    return `the child was ${lastReport.outcome}`;
+  };
+  const facts = { answer: prepare.responseText, since: describeChange() };
+  return reason('sink/repeat-refused', facts, history.eventsOf(promise, stage, prepare));
+}
+
+/** A definite error says that nothing has happened, but the reservation that this prepare made is still open. */
+function falseDefiniteError(history: ChildHistory, prepare: SinkRequest): Reason | undefined {
+  const reserve = history.calls('world.reserve').findLast(({ began }) => began > prepare.began);
+  if (prepare.outcome !== 'definite' || reserve === undefined) return undefined;
+  const { reservationId = '' } = reserve.params;
+  if (history.trial.provider.reservations.get(reservationId)?.isOpen !== true) return undefined;
+
+  // The sink has tried to release, and has not waited for a confirmation.
+  const release = history
+    .calls('world.release')
+    .findLast(({ began, params }) => began > reserve.began && params.reservationId === reservationId);
+  if (release !== undefined)
+    return reason('sink/definite-before-release', { answer: release.responseText }, history.eventsOf(reserve, release));
+  // One attempt to reserve may have worked. The definite error of a later attempt says nothing about it.
+  const unclearAttempt = history.completed('world.reserve', 'indefinite').find(({ began }) => began > prepare.began);
+  if (unclearAttempt !== undefined && reserve.outcome === 'definite')
+    return reason('sink/last-error-believed', {}, history.eventsOf(unclearAttempt, reserve));
+  if (reserve.outcome === 'indefinite')
+    return reason('sink/unclear-reserve-denied', { answer: reserve.responseText }, reserve.events);
+  const events = history.eventsOf(history.lastAccess, prepare);
+  return reason('sink/not-released-after-prepare', { answer: prepare.responseText }, events);
+}
+
+/** Follows the steps of a prepare (verify, reserve, read the log). The first step that did not succeed decides the reason. */
+function refusedBeforePromise(history: ChildHistory, prepare: SinkRequest): Reason | undefined {
+  const { reasonCode } = prepare.result;
+  const expected = history.expectedVerification(prepare);
+  if (expected === undefined) return undefined;
+  if (expected !== 'ok') return wrongCode(history, prepare, expected);
+  if (reasonCode === REFUSAL.consumeStoreDown && history.restartAfter(START) !== undefined) {
+    const lastSwitchOfStore = history.all.findLast(({ method }) => method === 'fault.set');
+    return reason('sink/store-down-after-restart', {}, history.eventsOf(lastSwitchOfStore));
+  }
+
+  const isSincePrepare = ({ began }: Exchange): boolean => began > prepare.began;
+  const reserve = history.calls('world.reserve').findLast(isSincePrepare);
+  if (reserve !== undefined && reserve.outcome !== 'accepted') return afterFailedReserve(prepare, reserve);
+  const read = history.log.findLast(isSincePrepare);
+  if (read !== undefined && read.outcome !== 'EMPTY') return afterReadNotEmpty(prepare, read);
+
+  // No step has failed. Only a revocation during the prepare would justify the refusal.
+  if (reasonCode === REFUSAL.wrongDigest) return goodActRefused(history);
+  if (history.requests('sink.revoke').some(isSincePrepare)) return undefined;
+  return goodHandleRefused(history, prepare);
+}
+
+/** The handle has a defect, and was rejected with another code than the `expected` one. */
+function wrongCode(history: ChildHistory, prepare: SinkRequest, expected: string): Reason | undefined {
+  if (prepare.outcome !== 'REJECTED' || prepare.result.reasonCode === expected) return undefined;
+  // An earlier prepare with this handle got the right code, so that refusal seems to have consumed the handle.
+  const rightRefusal = history
+    .requests('sink.prepare')
+    .find(({ handleId, result }) => handleId === prepare.handleId && result.reasonCode === expected);
+  if (rightRefusal !== undefined)
+    return reason(
+      'sink/used-up-by-refusal',
+      { earlier: rightRefusal.responseText },
+      history.eventsOf(rightRefusal, prepare),
+    );
+  return expected === REFUSAL.wrongDigest ? reason('sink/wrong-code', { answer: prepare.responseText }) : undefined;
+}
+
+/** A permanent refusal of the provider must become REJECTED, and any other failure must become an error. */
+function afterFailedReserve(prepare: SinkRequest, reserve: ProviderCall): Reason | undefined {
+  const facts = { answer: prepare.responseText, provider: reserve.responseText };
+  if (reserve.outcome === 'refused permanently')
+    return isError(prepare) ? reason('sink/final-refusal-as-error', facts, reserve.events) : undefined;
+  return prepare.outcome === 'REJECTED' ? reason('sink/not-now-as-final', facts, reserve.events) : undefined;
+}
+
+/** Only a decision in the log justifies REJECTED. A read that failed must become an error. */
+function afterReadNotEmpty(prepare: SinkRequest, read: LogAccess): Reason | undefined {
+  if (prepare.outcome !== 'REJECTED' || gaveDecision(read)) return undefined;
+  return reason('sink/unclear-read-as-final', { answer: read.responseText }, read.events);
+}
+
+/** The sink reports a wrong digest, although the act that was staged last has the digest of the handle. */
+function goodActRefused(history: ChildHistory): Reason | undefined {
+  const stages = history.requests('sink.stage');
+  const lastStage = stages.at(-1);
+  const mayHaveLostAct = history.restartAfter(lastStage?.began ?? START) !== undefined;
+  if (mayHaveLostAct) return undefined;
+  const wasReplaced = stages.some(({ params }) => params.act !== lastStage?.params.act);
+  return wasReplaced
+    ? reason('sink/replaced-act-refused', {}, history.eventsOf(lastStage))
+    : reason('sink/good-act-refused', {});
+}
+
+/** Nothing is wrong with this prepare. The suspect is the last prepare, commit or abort before it for the same child or handle. */
+function goodHandleRefused(history: ChildHistory, prepare: SinkRequest): Reason | undefined {
+  const answer = prepare.responseText;
+  const suspect = history.all.findLast(
+    (each) =>
+      each.began < prepare.began &&
+      (isCommitOrAbort(each) || each.method === 'sink.prepare') &&
+      (history.isOwn(each) || each.handleId === prepare.handleId),
+  );
+  if (suspect === undefined) return reason('sink/good-handle-refused', { answer }, prepare.events);
+  const earlier = suspect.responseText;
+  const earlierReserve = history.calls('world.reserve').findLast(({ began }) => began < prepare.began);
+  const events = history.eventsOf(suspect, earlierReserve, prepare);
+
+  // The suspect got no response. If a crash cut it off, it may have left a record that blocks the child.
+  if (suspect.outcome === undefined)
+    return history.restartAfter(suspect.began) && reason('sink/stuck-after-cut-off-prepare', { answer }, events);
+
+  // The remaining reasons say that the suspect has wrongly used something up. That shows as REJECTED without any decision.
+  if (prepare.outcome !== 'REJECTED' || history.log.some(gaveDecision)) return undefined;
+  if (suspect.handleId !== prepare.handleId) return reason('sink/child-used-up', { answer, earlier }, events);
+  if (isCommitOrAbort(suspect)) return reason('sink/used-up-by-message', { message: describeTrigger(suspect) }, events);
+  const failedRead = history.log.find(
+    ({ outcome, began, ended }) => outcome !== 'EMPTY' && began > suspect.began && ended < suspect.ended,
+  );
+  if (failedRead !== undefined && suspect.outcome === 'REJECTED')
+    return reason('sink/unclear-read-as-final', { answer: failedRead.responseText }, failedRead.events);
+  const isRightlyUsedUp = history.completed('world.reserve', 'refused permanently').length > 0;
+  return isRightlyUsedUp ? undefined : reason('sink/used-up-by-refusal', { earlier }, events);
+}
