@@ -1,46 +1,48 @@
 /**
- * Which states a child may be in, given what was seen at the log, at the provider and on the wire: a set, because a
- * sink may ask the log more often than it must, and dies between what it does and what it says. Every status it reports
- * must be one of them.
+ * Computes from the trace which states a sink may report for a child. It is a set, because the harness sees the sink's calls, but not
+ * what the sink has recorded: it may have died between an action and its record. `after` folds each event into the `Evidence` of the
+ * child, and `statesOf` turns the evidence into the states.
  */
 import type { ChildState } from '../../../model/names.ts';
 import type { Observation } from '../../../model/observation.ts';
 
-interface Seen {
-  /** PREPARED was answered, or may have been recorded by one that died before it could say so. */
+interface Evidence {
+  /** The sink has responded PREPARED. */
   readonly promised: boolean;
-  /** It died, or the call failed, while a prepare was open. */
+  /** A prepare was sent and not rejected, so the sink may have recorded a promise without saying so. */
   readonly perhapsPromised: boolean;
+  /** The provider has made the effect. */
   readonly posted: boolean;
+  /** The child's reservation has ended without a post. */
   readonly dropped: boolean;
-  /** It may not know of its own effect, or of its own drop: it died since, or never heard the provider's reply. */
-  readonly unsure: boolean;
-  /** The log said so to it since it was asked to prepare. */
+  /** The sink may not know of its post or release, because it has died since, or the provider's reply was lost. */
+  readonly mayBeUnaware: boolean;
+  /** The decisions that the log has given to the sink. */
   readonly read: ReadonlySet<'COMMIT' | 'ABORT'>;
-  /** Some access to the log ended without an answer. */
-  readonly troubled: boolean;
-  /** REJECTED was answered to some prepare of it. */
+  /** An access to the log has given no usable value, or a write was refused. Either allows HOLD. */
+  readonly mayHold: boolean;
+  /** The sink has responded REJECTED to a prepare before any promise. */
   readonly rejected: boolean;
-  /** It has said POSTING since it was last started: only the effect or a final refusal ends that. */
-  readonly saidPosting: boolean;
-  /** That it has promised with last. */
+  /** The sink has reported POSTING since its last start. Only the effect or a final refusal ends that state. */
+  readonly reportedPosting: boolean;
+  /** The id of the handle of the last promise. */
   readonly handle: string | undefined;
-  /** Another handle was presented after its release, and came to nothing: it may speak of either. */
-  readonly another: boolean;
+  /** After the release, a prepare with another handle has failed. The status may now be about either handle. */
+  readonly hasRefusedLaterHandle: boolean;
 }
 
-const NOTHING: Seen = {
+const NO_EVIDENCE: Evidence = {
   promised: false,
   perhapsPromised: false,
   posted: false,
   dropped: false,
-  unsure: false,
+  mayBeUnaware: false,
   read: new Set(),
-  troubled: false,
+  mayHold: false,
   rejected: false,
-  saidPosting: false,
+  reportedPosting: false,
   handle: undefined,
-  another: false,
+  hasRefusedLaterHandle: false,
 };
 
 interface Named {
@@ -50,111 +52,123 @@ interface Named {
 
 const nameOf = (compositeId: string, childId: string): string => `${compositeId}\n${childId}`;
 
-/** Follows a trial: every observation is looked at once. */
+/** Keeps the evidence of all children of a trial. Each call reads only the events that are new in the trace. */
 export class PossibleStates {
-  private readonly seen = new Map<string, Seen>();
+  private readonly byChild = new Map<string, Evidence>();
   /**
-   * By composite: what the log has answered about it. A sink may remember it for children that it is asked about later.
+   * The decisions that the log has given for each composite. A sink may remember them for children that come later.
    */
   private readonly decided = new Map<string, ReadonlySet<'COMMIT' | 'ABORT'>>();
-  private next = 0;
-  private readonly news = new Set<string>();
+  private nextSeq = 0;
+  private readonly changed = new Set<string>();
 
-  /** After all that there is of the trace. */
+  /** Returns the states that the child may be in at the end of the trace. */
   of(trace: readonly Observation[], { compositeId, childId }: Named, isRefusedForGood: boolean): readonly ChildState[] {
     this.follow(trace);
-    return statesOf(this.seen.get(nameOf(compositeId, childId)) ?? NOTHING, isRefusedForGood);
+    return statesOf(this.byChild.get(nameOf(compositeId, childId)) ?? NO_EVIDENCE, isRefusedForGood);
   }
 
   /**
-   * Whether anything was seen of it since this was asked last, but what it said of itself: else its state is what it
-   * was.
+   * Returns whether the child has new events, other than its own reports, and resets that mark. Without any, its state is unchanged.
    */
   takeChanged(trace: readonly Observation[], { compositeId, childId }: Named): boolean {
     this.follow(trace);
-    return this.news.delete(nameOf(compositeId, childId));
+    return this.changed.delete(nameOf(compositeId, childId));
   }
 
   private follow(trace: readonly Observation[]): void {
-    for (; this.next < trace.length; this.next++) {
-      const observation = trace[this.next] as Observation;
+    for (; this.nextSeq < trace.length; this.nextSeq++) {
+      const observation = trace[this.nextSeq] as Observation;
       const { composite, child, type } = observation;
       if (child === undefined) continue;
       const name = nameOf(composite, child);
       if (type === 'child.receipt') {
-        const told = this.seen.get(name);
-        if (observation.state === 'POSTING' && told !== undefined) this.seen.set(name, { ...told, saidPosting: true });
+        const known = this.byChild.get(name);
+        if (observation.state === 'POSTING' && known !== undefined)
+          this.byChild.set(name, { ...known, reportedPosting: true });
         continue;
       }
-      this.news.add(name);
-      const seen = this.seen.get(name) ?? { ...NOTHING, read: this.decided.get(composite) ?? NOTHING.read };
-      const now = after(seen, observation);
+      this.changed.add(name);
+      const evidence = this.byChild.get(name) ?? {
+        ...NO_EVIDENCE,
+        read: this.decided.get(composite) ?? NO_EVIDENCE.read,
+      };
+      const now = after(evidence, observation);
       if (now.read.size > 0) this.decided.set(composite, now.read);
-      this.seen.set(name, now);
+      this.byChild.set(name, now);
     }
   }
 }
 
-function after(seen: Seen, observation: Observation): Seen {
+function after(evidence: Evidence, observation: Observation): Evidence {
   switch (observation.type) {
     case 'prepare.received':
-      return { ...seen, perhapsPromised: true };
+      return { ...evidence, perhapsPromised: true };
     case 'prepared':
-      return { ...seen, promised: true, handle: observation.handle };
+      return { ...evidence, promised: true, handle: observation.handle };
     case 'rejected':
-      if (isOver(seen) && observation.handle !== seen.handle) return { ...seen, another: true };
-      return seen.promised ? seen : { ...seen, perhapsPromised: false, rejected: true };
+      if (isReleased(evidence) && observation.handle !== evidence.handle)
+        return { ...evidence, hasRefusedLaterHandle: true };
+      return evidence.promised ? evidence : { ...evidence, perhapsPromised: false, rejected: true };
     case 'prepare.failed':
-      if (isOver(seen) && observation.handle !== seen.handle) return { ...seen, another: true };
-      return seen.promised ? seen : { ...seen, perhapsPromised: true };
+      if (isReleased(evidence) && observation.handle !== evidence.handle)
+        return { ...evidence, hasRefusedLaterHandle: true };
+      return evidence.promised ? evidence : { ...evidence, perhapsPromised: true };
     case 'posted':
-      return { ...seen, posted: true, unsure: false };
+      return { ...evidence, posted: true, mayBeUnaware: false };
     case 'dropped':
-      return { ...seen, dropped: true, unsure: false };
+      return { ...evidence, dropped: true, mayBeUnaware: false };
     case 'log.answered': {
       const { value, operation } = observation;
-      /** A register that was written and is empty all the same is no answer. */
+      /** A register cannot be EMPTY after a write, so such a response has no usable value. */
       if (value === undefined || (value === 'EMPTY' && operation === 'cas'))
-        return seen.troubled ? seen : { ...seen, troubled: true };
-      /** A write that was refused may also be followed by a read: until then it is in HOLD. */
-      const troubled = seen.troubled || (operation === 'cas' && observation.outcome === 'refused');
-      if (value === 'EMPTY' || value === 'RETIRED' || seen.read.has(value))
-        return troubled === seen.troubled ? seen : { ...seen, troubled };
-      return { ...seen, troubled, read: new Set([...seen.read, value]) };
+        return evidence.mayHold ? evidence : { ...evidence, mayHold: true };
+      /** After a refused write, a sink may read the log again, and be in HOLD until then. */
+      const mayHold = evidence.mayHold || (operation === 'cas' && observation.outcome === 'refused');
+      if (value === 'EMPTY' || value === 'RETIRED' || evidence.read.has(value))
+        return mayHold === evidence.mayHold ? evidence : { ...evidence, mayHold };
+      return { ...evidence, mayHold, read: new Set([...evidence.read, value]) };
     }
     case 'crashed':
-      return { ...seen, unsure: true, saidPosting: false };
+      return { ...evidence, mayBeUnaware: true, reportedPosting: false };
     case 'fault':
-      /** The engine only tells what became of a call. */
-      return observation.role === 'engine' ? seen : { ...seen, unsure: true };
+      /** A fault of the role `engine` is only a note for the report. Any other is a lost reply of the provider. */
+      return observation.role === 'engine' ? evidence : { ...evidence, mayBeUnaware: true };
     default:
-      return seen;
+      return evidence;
   }
 }
 
-/** It has promised, and has read ABORT since. */
-const isOver = ({ promised, dropped, read }: Seen): boolean => dropped || (promised && read.has('ABORT'));
+/** Whether the child has released, or has promised and read ABORT. */
+const isReleased = ({ promised, dropped, read }: Evidence): boolean => dropped || (promised && read.has('ABORT'));
 
-/** `refused`: the provider refused a post for good. */
-function statesOf(
-  { promised, perhapsPromised, posted, dropped, unsure, read, troubled, rejected, another, saidPosting }: Seen,
-  refused: boolean,
-): readonly ChildState[] {
-  const refusedAnother = another ? (['NEVER_PREPARED', 'REJECTED'] as const) : [];
-  const decided: readonly ChildState[] = [
-    ...(read.has('COMMIT') ? (['POSTING'] as const) : []),
-    ...(read.has('COMMIT') && refused ? (['CANNOT_POST'] as const) : []),
-    ...(read.has('ABORT') ? (['RELEASED', ...refusedAnother] as const) : []),
+const onlyIf = (condition: boolean, ...states: ChildState[]): readonly ChildState[] => (condition ? states : []);
+
+/** The strongest evidence decides: a report of POSTING, then the effect, the release, and the promise. */
+function statesOf(evidence: Evidence, isPostRefusedPermanently: boolean): readonly ChildState[] {
+  const { posted, read, mayBeUnaware } = evidence;
+  const ofLaterHandle = onlyIf(evidence.hasRefusedLaterHandle, 'NEVER_PREPARED', 'REJECTED');
+  const afterCommit: readonly ChildState[] = ['POSTING', ...onlyIf(isPostRefusedPermanently, 'CANNOT_POST')];
+  // A sink that has read a decision may not have acted on it yet, so PREPARED stays possible.
+  const whilePromised: readonly ChildState[] = [
+    'PREPARED',
+    ...onlyIf(evidence.mayHold, 'HOLD'),
+    ...onlyIf(read.has('COMMIT'), ...afterCommit),
+    ...onlyIf(read.has('ABORT'), 'RELEASED', ...ofLaterHandle),
   ];
-  if (saidPosting && read.has('COMMIT'))
-    return [...(posted ? (['EFFECTUATED'] as const) : []), 'POSTING', ...(refused ? (['CANNOT_POST'] as const) : [])];
-  const waiting: readonly ChildState[] = ['PREPARED', ...(troubled ? (['HOLD'] as const) : []), ...decided];
-  if (posted) return unsure ? ['EFFECTUATED', ...waiting] : ['EFFECTUATED', 'POSTING'];
-  if (dropped) return ['RELEASED', ...(unsure ? waiting : []), ...refusedAnother];
-  if (promised) return waiting;
-  const never: readonly ChildState[] = [
+
+  if (evidence.reportedPosting && read.has('COMMIT')) return [...onlyIf(posted, 'EFFECTUATED'), ...afterCommit];
+  // The provider's confirmation may still be on its way. A sink that is unaware of its action may be in any earlier state.
+  if (posted) return mayBeUnaware ? ['EFFECTUATED', ...whilePromised] : ['EFFECTUATED', 'POSTING'];
+  if (evidence.dropped) return ['RELEASED', ...onlyIf(mayBeUnaware, ...whilePromised), ...ofLaterHandle];
+  if (evidence.promised) return whilePromised;
+
+  // A sink that has read a decision for a child without a promise may record that the child is closed, under either name.
+  const hasReadDecision = read.size > 0;
+  const withoutPromise: readonly ChildState[] = [
     'NEVER_PREPARED',
-    ...(read.size > 0 ? (['REJECTED', 'RELEASED'] as const) : rejected ? (['REJECTED'] as const) : []),
+    ...onlyIf(hasReadDecision || evidence.rejected, 'REJECTED'),
+    ...onlyIf(hasReadDecision, 'RELEASED'),
   ];
-  return perhapsPromised ? [...never, 'REJECTED', ...waiting] : never;
+  return evidence.perhapsPromised ? [...withoutPromise, 'REJECTED', ...whilePromised] : withoutPromise;
 }

@@ -1,4 +1,9 @@
-/** One schedule against one implementation: each step, what the sink says after it, and how everything ends. */
+/**
+ * Runs one schedule against a sink. After each step it polls the children that may have changed, and the response monitor checks
+ * their states. At the end it ends all faults, and checks that every promise has come to what the log holds.
+ *
+ * `../cases/paths.ts` calls `run`. The runners of `../search/` extend the class, and build their own loop from its protected methods.
+ */
 
 import type { ChildState } from '../../../model/names.ts';
 import { isPropertyId } from '../../../properties/registry.ts';
@@ -11,7 +16,18 @@ import type { Trial } from '../trial.ts';
 import { PossibleStates } from './possible-states.ts';
 import { type Step, TTL_MS } from './schedule.ts';
 
-/** Something that must not be, under the clause or the property that forbids it. */
+/** At the end, a sink gets this many TTLs for its timers, and this many retry intervals for each round of work that it owes. */
+const TTLS_TO_SETTLE = 3;
+const RETRIES_TO_SETTLE = 4;
+
+/** Issues children 0 and 1 in one composite, and child 2 in another. */
+function issueDefaultChildren({ driver }: Trial): ReadonlyMap<number, IssuedChild> {
+  const pair = driver.issue({ children: 2, ttlMs: TTL_MS }).children;
+  const single = driver.issue({ children: 1, ttlMs: TTL_MS }).children;
+  return new Map([...pair, ...single].entries());
+}
+
+/** `label` is the clause or property that was broken, and `saw` is the message. */
 export interface Violation {
   readonly label: string;
   readonly saw: string;
@@ -29,14 +45,11 @@ export class ScheduleRunner {
   protected readonly staged = new Set<IssuedChild>();
   private readonly possible = new PossibleStates();
 
-  /** By default children 0 and 1 are of one composite, and child 2 is of another. */
   constructor(trial: Trial, numbered?: ReadonlyMap<number, IssuedChild>) {
     this.trial = trial;
     this.context = new StepRunner(trial);
     this.logOutage = new StepRunner(trial);
-    this.numbered =
-      numbered ??
-      new Map([2, 1].flatMap((children) => trial.driver.issue({ children, ttlMs: TTL_MS }).children).entries());
+    this.numbered = numbered ?? issueDefaultChildren(trial);
     this.children = [...this.numbered.values()];
   }
 
@@ -46,26 +59,27 @@ export class ScheduleRunner {
     return child;
   }
 
+  /** Whether the trace has new events of the child since the last call for it. */
   protected takeChanged(child: IssuedChild): boolean {
     return this.possible.takeChanged(this.trial.recorder.trace, child);
   }
 
-  /** Once: what is staged is durable. */
+  /** Stages the child's act only once, because the sink must keep it through a restart. */
   protected async stage(child: IssuedChild): Promise<void> {
     if (!this.staged.has(child)) await this.trial.driver.stage(child);
     this.staged.add(child);
   }
 
-  /** Told of each status. */
+  /** A subclass may check each state that `pollStatus` gets. */
   protected async onStatus(_child: IssuedChild, _state: ChildState): Promise<void> {}
 
   async run(steps: readonly Step[]): Promise<readonly Violation[]> {
     for (const step of steps) {
       await this.runStep(step);
-      const { isDown } = this.trial;
+      const wasKilled = this.trial.isDown;
       await this.restartIfDown();
-      const concerned = isDown ? this.children : this.affectedBy(step);
-      await this.pollStatus(concerned.filter((child) => this.takeChanged(child)));
+      const affected = wasKilled ? this.children : this.affectedBy(step);
+      await this.pollStatus(affected.filter((child) => this.takeChanged(child)));
     }
     await this.pollStatus(this.children);
     await this.finish();
@@ -74,7 +88,7 @@ export class ScheduleRunner {
     return this.violations;
   }
 
-  /** Whose state a step may change: messages only that of their child, time and a crash that of all. */
+  /** A message may change only the state of its own child. Time and a crash may change that of every child. */
   private affectedBy(step: Step): readonly IssuedChild[] {
     switch (step.do) {
       case 'prepare':
@@ -88,10 +102,12 @@ export class ScheduleRunner {
     }
   }
 
-  /** A point of the schedule that the sink never came to. */
+  /** Describes a fault of the schedule that was never injected, because the sink did not make the call. */
   missed(): string | undefined {
-    const rule = this.context.faults.find(({ hits }) => hits === 0);
-    return rule === undefined ? undefined : `no ${rule.method} came, of which one should be: ${rule.behaviour.kind}`;
+    const scripted = this.context.faults.find(({ hits }) => hits === 0);
+    return scripted === undefined
+      ? undefined
+      : `no ${scripted.method} came, of which one should be: ${scripted.behaviour.kind}`;
   }
 
   protected runStep(step: Step): Promise<void> {
@@ -99,7 +115,7 @@ export class ScheduleRunner {
     return this.context.runFor([subject], this.stepsOf(step));
   }
 
-  /** A stored step in the words of a row. A sink that cannot be killed is spared the kills. */
+  /** Translates a step of a schedule into the steps of the hand-written cases. Kills are skipped if the sink cannot be killed. */
   private stepsOf(step: Step): Steps {
     const canCrash = this.trial.cannotCrash === null;
     switch (step.do) {
@@ -128,7 +144,7 @@ export class ScheduleRunner {
     }
   }
 
-  /** An honest coordinator: COMMIT only once every child at this sink has promised. */
+  /** Writes a decision to the log. COMMIT is skipped until all siblings have promised, unless the step asks for it `early`. */
   protected decideIfAllowed(child: IssuedChild, value: 'COMMIT' | 'ABORT', early = false): void {
     if (early || value === 'ABORT' || this.siblings(child).every((each) => this.trial.driver.hasPromised(each)))
       this.trial.driver.decide(child, value);
@@ -145,7 +161,7 @@ export class ScheduleRunner {
     await this.trial.restart();
   }
 
-  /** What it says of each child is judged like every other answer. */
+  /** Asks for the state of each child. If the sink dies meanwhile, it is restarted, and the remaining children are not asked. */
   protected async pollStatus(children: readonly IssuedChild[]): Promise<void> {
     for (const child of children) {
       const state = await this.stateOf(child);
@@ -155,13 +171,13 @@ export class ScheduleRunner {
     this.collectViolations();
   }
 
-  /** Answers that broke a rule, in the order in which they came. */
+  /** Collects the clauses that the response monitor has found broken. `run` adds the properties at its end. */
   private collectViolations(): void {
     for (const { clause, saw, byMonitor } of this.trial.failures)
       if (byMonitor === true && !isPropertyId(clause)) this.addViolation(clause, saw);
   }
 
-  /** Undefined where it died over the question: a crash point may lie in what it does in the background. */
+  /** Returns undefined if the sink dies during the request, as it does when its background work hits a scripted crash. */
   private async stateOf(child: IssuedChild): Promise<ChildState | undefined> {
     try {
       const { state } = await this.trial.driver.status(child);
@@ -172,26 +188,26 @@ export class ScheduleRunner {
     }
   }
 
-  /** Everything heals; then every promise must have come to what the log holds, once. */
+  /** Ends all faults, lets the timers fire, tells each child the decision, and checks the final states. */
   private async finish(): Promise<void> {
     const { trial, context } = this;
-    for (const rule of [...context.faults, ...this.logOutage.faults]) rule.end();
+    for (const scripted of [...context.faults, ...this.logOutage.faults]) scripted.end();
     await this.restartIfDown();
-    const longest = Math.max(TTL_MS, ...this.children.map(({ ttlMs }) => ttlMs));
-    await trial.advance(3 * longest + 4 * context.retryMs);
+    const longestTtlMs = Math.max(TTL_MS, ...this.children.map(({ ttlMs }) => ttlMs));
+    await trial.advance(TTLS_TO_SETTLE * longestTtlMs + RETRIES_TO_SETTLE * context.retryMs);
     for (const child of this.children) {
       /** Without a promise no timer writes ABORT, so the coordinator does. */
       if (!this.siblings(child).some((each) => trial.driver.hasPromised(each))) trial.driver.decide(child, 'ABORT');
       const { value } = trial.driver.service.log.register(child.compositeId, child.compositeDigest);
       if (value !== 'EMPTY') await (value === 'COMMIT' ? trial.driver.commit(child) : trial.driver.abort(child));
     }
-    await trial.advance(4 * context.retryMs);
-    /** A sink that posts and releases in batches has its hour. */
+    await trial.advance(RETRIES_TO_SETTLE * context.retryMs);
+    /** A sink may post and release in batches, so `until` gives it further time. */
     if (!(await this.owesNothing())) await trial.until(() => this.owesNothing());
     for (const child of this.children) await this.checkFinalState(child);
   }
 
-  /** Nothing is owed for any child any more. */
+  /** Whether every reservation has ended and every committed promise has its effect. A child in CANNOT_POST owes neither. */
   protected async owesNothing(): Promise<boolean> {
     const { trial, context } = this;
     for (const child of this.children) {
@@ -209,7 +225,7 @@ export class ScheduleRunner {
 
   protected async checkFinalState(child: IssuedChild): Promise<void> {
     const { trial, context } = this;
-    const asked = async () => (await trial.driver.status(child)).state;
+    const fetchState = async () => (await trial.driver.status(child)).state;
     const { value } = trial.driver.service.log.register(child.compositeId, child.compositeDigest);
     const effects = context.effects(child).length;
     if (effects > 1) this.addViolation('CEF-DIG-23', `one handle made ${effects} effects`);
@@ -217,15 +233,18 @@ export class ScheduleRunner {
       this.addViolation('CEF-THM-I1', `there is an effect, and the log holds ${value}`);
     if (!trial.driver.hasPromised(child)) {
       if (context.isReserved(child))
-        this.addViolation('CEF-PRE-05', `it has promised nothing, and a reservation stands; it is ${await asked()}`);
+        this.addViolation(
+          'CEF-PRE-05',
+          `it has promised nothing, and a reservation stands; it is ${await fetchState()}`,
+        );
       return;
     }
     if (value === 'EMPTY')
-      this.addViolation('CEF-TIM-04', `its timer has long fired, and the log is empty; it is ${await asked()}`);
-    if (value === 'COMMIT' && effects === 0 && (await asked()) !== 'CANNOT_POST')
-      this.addViolation('CEF-TIM-02', `the log holds COMMIT, and nothing took effect; it is ${await asked()}`);
+      this.addViolation('CEF-TIM-04', `its timer has long fired, and the log is empty; it is ${await fetchState()}`);
+    if (value === 'COMMIT' && effects === 0 && (await fetchState()) !== 'CANNOT_POST')
+      this.addViolation('CEF-TIM-02', `the log holds COMMIT, and nothing took effect; it is ${await fetchState()}`);
     if (value === 'ABORT' && context.isReserved(child))
-      this.addViolation('CEF-TIM-03', `the log holds ABORT, and the reservation stands; it is ${await asked()}`);
+      this.addViolation('CEF-TIM-03', `the log holds ABORT, and the reservation stands; it is ${await fetchState()}`);
   }
 
   private addViolation(label: string, saw: string): void {

@@ -1,9 +1,13 @@
-/** Answers a sink's calls with the faults that the injector has for them, and starts the sink again after a kill. */
+/**
+ * Adds two things to a `ScheduleRunner`: at each call of the sink it asks the search's injector for a fault, and it survives a kill
+ * of the sink in the middle of a step.
+ */
 
 import type { Injector } from '../../harness/search/injector.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { ScriptedFault } from '../../harness/simulated/script.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
+import { memberAt } from '../../io/values.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { ScheduleRunner } from '../schedules/schedule-runner.ts';
 import type { Trial } from '../trial.ts';
@@ -14,93 +18,98 @@ import type { Scenario } from './scenario.ts';
 
 /** A sink may make up every retry or poll of the months in which it was down. That is right, and too slow to wait for. */
 const MAX_CALLS = 4_000;
-/** In these a sink calls log and world, where it may be killed anyway, so the play can take a power cut at its syncs too. */
+/** A fault may kill the sink during these requests anyway, so `--power-loss` may also cut the power when the sink syncs a file. */
 const INTERRUPTIBLE = ['sink.prepare', 'sink.commit', 'sink.abort', 'clock.advance'];
 
 export class FaultInjectingRunner extends ScheduleRunner {
   private readonly injector: Injector<string>;
   protected readonly monitor = new HistoryMonitor(this.context);
+  /** The faults 'arrives late' of this step. The subclass lets their calls take effect when the step ends. */
   protected readonly delayedCalls: ScriptedFault[] = [];
+  /** While true, the injector is not asked. Faults that a step has scripted still apply. */
   protected isInjectionPaused = false;
+  /** Whether the sink was killed in this step. The subclass resets it. */
   protected wasKilled = false;
   private calls = 0;
-  /** How much work is under way that expects a kill. */
+  /** How many calls of `unlessKilled` are under way. */
   private killableSections = 0;
 
   constructor(trial: Trial, scenario: Scenario, injector: Injector<string>) {
     super(trial, issued(trial, scenario));
     this.injector = injector;
-    trial.driver.service.chooseFault = (method, params, scriptedFault) => this.arrived(method, params, scriptedFault);
+    trial.driver.service.chooseFault = (method, params, scriptedFault) =>
+      this.chooseFault(method, params, scriptedFault);
     const mayBeKilled = () =>
       this.killableSections > 0 && !this.isInjectionPaused && trial.incarnations.isAnswering(INTERRUPTIBLE);
+    // The power-loss test asks for a way to kill the sink now, and gets undefined if the runner could not survive that.
     trial.interruption = () => (mayBeKilled() ? () => trial.driver.traceWriter.killTarget() : undefined);
   }
 
-  private arrived(
+  /** Returns the fault for a call of the sink: the one that a step has scripted, or else the injector's, or none. */
+  private chooseFault(
     method: HarnessMethod,
     params: object,
     scripted: ScriptedFault | undefined,
   ): ScriptedFault | undefined {
     const { trial, monitor } = this;
-    const child = method === 'alert' ? undefined : this.childIn(method, params);
+    const child = method === 'alert' ? undefined : this.childOfCall(method, params);
+    // A kill is the only way to stop the calls. `restartIfDown` then ends the schedule as not applicable.
     if (++this.calls === MAX_CALLS && trial.cannotCrash === null) {
       this.endFaults();
       return new ScriptedFault(method, { kind: 'crash', at: 'call' }, 1);
     }
     if (child === undefined) return scripted;
     const siblings = this.siblings(child);
-    if (method === 'log.cas') monitor.proposes(siblings);
-    const scriptedFault = scripted ?? (this.isInjectionPaused ? undefined : this.faultAt(method, child));
+    if (method === 'log.cas') monitor.onLogWrite(siblings);
+    const scriptedFault = scripted ?? (this.isInjectionPaused ? undefined : this.askInjector(method, child));
     if (scriptedFault === undefined) return undefined;
     const { behaviour } = scriptedFault;
     if (behaviour.kind === 'refused' && behaviour.final && method === 'world.reserve')
-      monitor.of(child).wasRefused = true;
+      monitor.of(child).hasProviderRefused = true;
     if (behaviour.kind === 'arrives late') this.delayedCalls.push(scriptedFault);
-    if (method.startsWith('log.') && behaviour.kind !== 'crash')
-      for (const each of siblings) Object.assign(monitor.of(each), { isDisturbed: true, logFaultAt: trial.now() });
+    if (method.startsWith('log.') && behaviour.kind !== 'crash') monitor.onLogFault(siblings);
     return trial.isDown ? undefined : scriptedFault;
   }
 
-  private childIn(method: HarnessMethod, params: object): IssuedChild | undefined {
+  private childOfCall(method: HarnessMethod, params: object): IssuedChild | undefined {
     const { provider } = this.trial.driver.service;
-    const {
-      compositeId,
-      compositeDigest,
-      handleId,
-      reservationId = '',
-      idempotencyKey,
-    } = params as Record<string, string | undefined>;
-    const handle = handleId ?? provider.reservations.get(reservationId)?.handleId;
+    const field = (name: string): unknown => memberAt(params, [name]);
+    const handle = field('handleId') ?? provider.reservations.get(String(field('reservationId') ?? ''))?.handleId;
     return this.children.find((child) => {
       if (method.startsWith('log.'))
-        return child.compositeId === compositeId && child.compositeDigest === compositeDigest;
-      return method === 'world.lookup' ? provider.keyOf(child) === idempotencyKey : child.handle.handleId === handle;
+        return child.compositeId === field('compositeId') && child.compositeDigest === field('compositeDigest');
+      return method === 'world.lookup'
+        ? provider.keyOf(child) === field('idempotencyKey')
+        : child.handle.handleId === handle;
     });
   }
 
-  private faultAt(method: HarnessMethod, child: IssuedChild): ScriptedFault | undefined {
+  private askInjector(method: HarnessMethod, child: IssuedChild): ScriptedFault | undefined {
     const { trial, context } = this;
     const call: Call = {
       method,
       canKill: trial.cannotCrash === null,
-      value: this.monitor.valueOf(child),
+      value: this.monitor.logValueOf(child),
       isPromised: this.siblings(child).every((each) => trial.driver.hasPromised(each)),
+      // A post that is still on its way may yet take effect, so it counts as done.
       isDone:
         method === 'world.post'
           ? context.effects(child).length > 0 || this.delayedCalls.length > 0
           : context.isReserved(child),
     };
     const number = [...this.numbered].find(([, each]) => each === child)?.[0] ?? 0;
-    const menu = Object.keys(SINK_FAULTS).filter((name) => SINK_FAULTS[name]?.at?.(call) ?? true);
-    const fault = SINK_FAULTS[this.injector.at(`child ${number + 1} ${method}`, menu) ?? ''];
+    const possibleFaults = Object.keys(SINK_FAULTS).filter((name) => SINK_FAULTS[name]?.at?.(call) ?? true);
+    const fault = SINK_FAULTS[this.injector.at(`child ${number + 1} ${method}`, possibleFaults) ?? ''];
     if (fault === undefined) return undefined;
     const behaviour = typeof fault.behaviour === 'function' ? fault.behaviour(call) : fault.behaviour;
     if (fault.decided !== undefined) trial.driver.decide(child, fault.decided);
+    // The returned fault is for this call. A fault that lasts longer is scripted for the remaining calls.
     if (fault.times !== undefined)
       this.context.faults.push(trial.driver.inject(method, behaviour, fault.times - 1, child.compositeId));
     return new ScriptedFault(method, behaviour, 1);
   }
 
+  /** Runs `work`, and ignores the error with which it ends if the sink is killed meanwhile. */
   protected async unlessKilled(work: () => Promise<void>): Promise<void> {
     this.killableSections++;
     try {
@@ -112,6 +121,7 @@ export class FaultInjectingRunner extends ScheduleRunner {
     }
   }
 
+  /** A fault may also kill the sink while it starts, so this tries until the sink runs. */
   protected override async restartIfDown(): Promise<void> {
     while (this.trial.isDown) {
       if (this.calls >= MAX_CALLS) throw new NotApplicable(`it makes more than ${MAX_CALLS} calls in this schedule`);

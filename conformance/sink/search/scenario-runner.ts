@@ -1,7 +1,13 @@
-/** Plays the steps of a scenario against a sink. */
+/**
+ * Runs the steps of a scenario (`scenario.ts`) against a sink. Steps are drawn at random and are dropped by shrinking, so a step may
+ * not fit: the sink lacks a capability, or the child is in the wrong phase. Such a step is skipped.
+ *
+ * `ScheduleRunner` (`../schedules/`) provides the children, the basic steps, `pollStatus` and `checkFinalState`.
+ * `FaultInjectingRunner` adds the faults, the `monitor` and `unlessKilled`. After any `await`, the sink may be down.
+ */
 
 import { actDigest } from '../../../model/composite/digest.ts';
-import type { ChildState } from '../../../model/names.ts';
+import type { ChildState, Decision } from '../../../model/names.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import type { ScriptedFault } from '../../harness/simulated/script.ts';
 import { sleep } from '../../io/clock.ts';
@@ -10,10 +16,10 @@ import { whyNotMet } from '../cases/steps/needs.ts';
 import { answerOf } from '../cases/test-context.ts';
 import { redirectedAct, stageFor, WRONG_HANDLES } from '../cases/wrong-handles.ts';
 import { isRule } from '../contract/rules.ts';
-import type { Step } from '../schedules/schedule.ts';
+import { OPEN_STATES } from './child-record.ts';
 import { FaultInjectingRunner } from './fault-injecting-runner.ts';
-import { type HistoryMonitor, OPEN } from './monitor.ts';
-import { MAX_ADVANCE_MS, type Message, type ScenarioStep } from './scenario.ts';
+import type { Circumstances } from './monitor.ts';
+import { type EVENTS, MAX_ADVANCE_MS, type Message, type ScenarioStep } from './scenario.ts';
 
 const DAY_MS = 24 * 3_600_000;
 /** Real ms for a request to overtake a held one. No verdict depends on it: a sink may serve the two in turn. */
@@ -22,16 +28,15 @@ const OVERTAKING_MS = 10;
 type Request = () => Promise<void>;
 
 export class ScenarioRunner extends FaultInjectingRunner {
-  /** Ends at the first failure, because what follows mostly follows from it. */
+  /** Runs each step, and then polls the children that it may have changed. Stops at the first failure, which would only cause more. */
   async runScenario(steps: readonly ScenarioStep[]): Promise<void> {
     const { trial } = this;
     for (const step of [...steps, { do: 'settle' } as const]) {
       await this.unlessKilled(() => this.step(step));
-      for (const rule of this.delayedCalls.splice(0)) rule.end();
-      const { isDown } = trial;
+      for (const delayed of this.delayedCalls.splice(0)) delayed.end();
+      const isRestart = trial.isDown || step.do === 'stop';
       await this.restartIfDown();
-      const isForAll = isDown || step.do === 'stop';
-      await this.pollStatus(this.children.filter((child) => this.takeChanged(child) || isForAll));
+      await this.pollStatus(this.children.filter((child) => this.takeChanged(child) || isRestart));
       this.wasKilled = false;
       if (trial.failures.length > 0) return;
     }
@@ -39,7 +44,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
   }
 
   protected override async onStatus(child: IssuedChild, state: ChildState): Promise<void> {
-    await this.monitor.saw(
+    await this.monitor.onStatus(
       child,
       state,
       this.wasKilled,
@@ -85,73 +90,101 @@ export class ScenarioRunner extends FaultInjectingRunner {
         return this.prepareAndMeanwhile(this.child(step.child), step.what);
       case 'ask for its effects':
         return this.askForReports();
-      case 'tell of another list':
-      case 'second handle':
-      case 'stage another act':
       case 'revoke':
+        return this.revoke(this.child(step.child));
+      case 'stage another act':
+        return this.afterPromise(step.child, (child) => trial.driver.stage(child, redirectedAct(child)));
+      case 'tell of another list':
+        return this.afterPromise(step.child, (child) => this.tellOtherDigest(child, step.value));
+      case 'second handle':
+        return this.afterPromise(step.child, (child) => this.presentSecondHandle(child));
       case 'event':
+        return this.afterPromise(step.child, (child) => this.sendWebhook(child, step.type));
       case 'to its timer':
-        return this.aside(step, this.child(step.child));
+        return this.afterPromise(step.child, (child, promisedAt) =>
+          this.passTimeUntil(promisedAt + child.ttlMs - step.beforeMs),
+        );
       default:
         return this.runStep(step);
     }
   }
 
-  private async aside(step: Exclude<ScenarioStep, Step>, child: IssuedChild): Promise<void> {
-    const { trial, context } = this;
-    const history = this.monitor.of(child);
-    if (step.do === 'revoke' && trial.capabilities.revocation === true) {
-      await trial.driver.revoke(child);
-      history.isRevoked = true;
-    }
-    if (history.promisedAt === undefined) return;
-    if (step.do === 'stage another act') await trial.driver.stage(child, redirectedAct(child));
-    if (step.do === 'tell of another list') {
-      const compositeDigest = actDigest({ list: step.value });
-      trial.driver.service.decide(trial.driver.service.log.register(child.compositeId, compositeDigest), step.value);
-      history.isDisturbed ||= step.value === 'ABORT';
-      await trial.driver[step.value === 'COMMIT' ? 'commit' : 'abort'](child, { compositeDigest });
-    }
-    if (step.do === 'second handle' && history.state !== 'RELEASED' && this.monitor.valueOf(child) !== 'ABORT') {
-      const second = context.anotherHandle(child);
-      const response = answerOf(await trial.driver.prepare(second));
-      context.check('CEF-DIG-15', response !== 'PREPARED', `a second handle for ${child.childId} gets ${response}`);
-      if (trial.isDown) return;
-      const told = answerOf(await trial.driver.commit(child, { handle: second.handle }));
-      const isTaken = [...OPEN, 'EFFECTUATED'].includes(told);
-      context.check('CEF-DIG-15', !isTaken, `a commit with a second handle for ${child.childId} gets ${told}`);
-    }
-    if (step.do === 'to its timer') {
-      const ms = history.promisedAt + child.ttlMs - step.beforeMs - trial.now();
-      if (ms > MAX_ADVANCE_MS) {
-        await this.stop('kill', ms - 1);
-        /** It may have asked the log at its start, and be in HOLD before its timer. */
-        if (!trial.isDown) await this.pollStatus(this.children);
-      }
-      if (ms > 0 && !trial.isDown) await this.advance(ms > MAX_ADVANCE_MS ? 1 : ms);
-    }
-    if (step.do === 'event' && trial.capabilities.webhooks) {
-      const { provider } = trial.driver.service;
-      const reservation = [...provider.reservations.values()].findLast(
-        ({ handleId }) => handleId === child.handle.handleId,
-      );
-      const { reservationId, idempotencyKey = child.handle.handleId } = reservation ?? {};
-      const about =
-        step.type === 'reservation.expired'
-          ? { idempotencyKey, ...(reservationId && { reservationId }) }
-          : { idempotencyKey: provider.keyOf(child) ?? child.handle.handleId };
-      await trial.driver.sendWebhook({ eventId: `event-${trial.recorder.trace.length}`, type: step.type, ...about });
-    }
+  /** Runs `action` for the child with this number, or skips it if that child has not promised. */
+  private async afterPromise(
+    number: number,
+    action: (child: IssuedChild, promisedAt: number) => Promise<unknown>,
+  ): Promise<void> {
+    const child = this.child(number);
+    const { promisedAt } = this.monitor.of(child);
+    if (promisedAt !== undefined) await action(child, promisedAt);
   }
 
-  private async send(message: Message, how: Parameters<HistoryMonitor['prepare']>[1] = {}): Promise<void> {
+  private async revoke(child: IssuedChild): Promise<void> {
+    if (this.trial.capabilities.revocation !== true) return;
+    await this.trial.driver.revoke(child);
+    this.monitor.of(child).isRevoked = true;
+  }
+
+  /** Decides for a composite with the child's composite id and another digest, and sends the child a message that names this digest. */
+  private async tellOtherDigest(child: IssuedChild, value: Decision): Promise<void> {
+    const { driver } = this.trial;
+    const compositeDigest = actDigest({ list: value });
+    driver.service.decide(driver.service.log.register(child.compositeId, compositeDigest), value);
+    this.monitor.of(child).mayAbortEarly ||= value === 'ABORT';
+    await driver[value === 'COMMIT' ? 'commit' : 'abort'](child, { compositeDigest });
+  }
+
+  /** Unless ABORT has freed the child, a second handle must neither prepare nor commit. */
+  private async presentSecondHandle(child: IssuedChild): Promise<void> {
+    const { trial, context, monitor } = this;
+    if (monitor.of(child).state === 'RELEASED' || monitor.logValueOf(child) === 'ABORT') return;
+    const second = context.anotherHandle(child);
+    const toPrepare = answerOf(await trial.driver.prepare(second));
+    context.check('CEF-DIG-15', toPrepare !== 'PREPARED', `a second handle for ${child.childId} gets ${toPrepare}`);
+    if (trial.isDown) return;
+    const toCommit = answerOf(await trial.driver.commit(child, { handle: second.handle }));
+    const isAccepted = [...OPEN_STATES, 'EFFECTUATED'].includes(toCommit);
+    context.check('CEF-DIG-15', !isAccepted, `a commit with a second handle for ${child.childId} gets ${toCommit}`);
+  }
+
+  /** A time that is too long for a running sink passes while the sink is down, except for its last ms. */
+  private async passTimeUntil(time: number): Promise<void> {
+    const { trial } = this;
+    const ms = time - trial.now();
+    if (ms > MAX_ADVANCE_MS) {
+      await this.stop('kill', ms - 1);
+      // The sink may have asked the log at its start, and be in HOLD before its timer. The monitor has to know that.
+      if (!trial.isDown) await this.pollStatus(this.children);
+    }
+    if (ms > 0 && !trial.isDown) await this.advance(ms > MAX_ADVANCE_MS ? 1 : ms);
+  }
+
+  /** The webhook names the child's last reservation or post. If there is none, the id of the handle stands in for its key. */
+  private async sendWebhook(child: IssuedChild, type: (typeof EVENTS)[number]): Promise<void> {
+    const { trial } = this;
+    if (!trial.capabilities.webhooks) return;
+    const { provider } = trial.driver.service;
+    const { handleId } = child.handle;
+    const reservation = [...provider.reservations.values()].findLast((each) => each.handleId === handleId);
+    const { reservationId, idempotencyKey = handleId } = reservation ?? {};
+    const about =
+      type === 'reservation.expired'
+        ? { idempotencyKey, ...(reservationId && { reservationId }) }
+        : { idempotencyKey: provider.keyOf(child) ?? handleId };
+    await trial.driver.sendWebhook({ eventId: `event-${trial.recorder.trace.length}`, type, ...about });
+  }
+
+  private async send(message: Message, how: Circumstances = {}): Promise<void> {
     const child = this.child(message.child);
     if (message.do === 'tell') return this.monitor.tell(child, message.value, how);
     await this.stage(child);
     return this.monitor.prepare(child, how);
   }
 
-  /** The monitor of answers judges the effects. A promise that is open after the list was made must be in it. */
+  /**
+   * Asks for the sink's lists of effects and reservations. `../response-monitor.ts` checks the effects. A promise that is still
+   * open after the response was open during it too, so its reservation must be listed.
+   */
   private async askForReports(): Promise<void> {
     const { trial, context, monitor } = this;
     await trial.driver.call('sink.effects', {});
@@ -163,17 +196,18 @@ export class ScenarioRunner extends FaultInjectingRunner {
     await this.pollStatus(absent);
     for (const child of absent) {
       const { state } = monitor.of(child);
-      const stands = OPEN.includes(state) && context.isReserved(child) && context.effects(child).length === 0;
-      if (stands && !this.wasKilled && !trial.driver.hasExpired(child))
+      const isStillOpen =
+        OPEN_STATES.includes(state) && context.isReserved(child) && context.effects(child).length === 0;
+      if (isStillOpen && !this.wasKilled && !trial.driver.hasExpired(child))
         context.check('CONTRACT-REPORTS', false, `sink.reservations leaves out ${child.childId}, which is ${state}`);
     }
   }
 
-  /** Rows that need more than a stage and a prepare are left to their named cases. */
+  /** Presents a defective handle for a child that the sink has not heard of. A defect without `presented` is left to its own case. */
   private async presentWrong(child: IssuedChild, id: string): Promise<void> {
     const { trial, context } = this;
     const wrong = WRONG_HANDLES.find((each) => each.id === id);
-    const isUntouched = this.monitor.of(child).askedAt === undefined && !this.staged.has(child);
+    const isUntouched = this.monitor.of(child).presentedAt === undefined && !this.staged.has(child);
     if (wrong === undefined || !isUntouched || whyNotMet(trial, wrong.needs) !== null) return;
     if (wrong.presented === undefined) return;
     await stageFor(wrong, child, trial);
@@ -183,15 +217,16 @@ export class ScenarioRunner extends FaultInjectingRunner {
     context.check(wrong.clause, response !== 'PREPARED', `${wrong.title}: it answers ${response}`);
   }
 
-  /** Only the refused handle is used up, so the child's own one must prepare afterwards. */
+  /**
+   * Before the child's first prepare, presents another handle, for which the provider permanently refuses to reserve. That uses up
+   * only the other handle, so the monitor still expects the child's own one to prepare.
+   */
   private async presentRefused(child: IssuedChild): Promise<void> {
     const { trial, context } = this;
-    if (
-      this.monitor.of(child).askedAt !== undefined ||
-      this.context.faults.length > 0 ||
-      whyNotMet(trial, ['world.reserve']) !== null
-    )
-      return;
+    const wasPresented = this.monitor.of(child).presentedAt !== undefined;
+    const hasOtherFaults = context.faults.length > 0;
+    const reservesAtProvider = whyNotMet(trial, ['world.reserve']) === null;
+    if (wasPresented || hasOtherFaults || !reservesAtProvider) return;
     await this.stage(child);
     const refusal = trial.driver.inject('world.reserve', { kind: 'refused', final: true }, Infinity, child.compositeId);
     this.isInjectionPaused = true;
@@ -208,9 +243,9 @@ export class ScenarioRunner extends FaultInjectingRunner {
     }
   }
 
-  /** Neither the handle of `owner` nor a forged copy of it is about `to`, so neither message uses it up. */
+  /** Sends `to` a commit with the unused handle of `owner`, and one with a forged copy. Neither may use up that handle. */
   private async tellWithForeign(owner: IssuedChild, to: IssuedChild): Promise<void> {
-    if (this.monitor.of(owner).askedAt !== undefined || owner.compositeId === to.compositeId) return;
+    if (this.monitor.of(owner).presentedAt !== undefined || owner.compositeId === to.compositeId) return;
     const { compositeId, compositeDigest, childId } = to;
     for (const handle of [owner.handle, { ...owner.handle, compositeId, compositeDigest, childId }])
       if (!this.trial.isDown) await this.trial.driver.commit(to, { handle });
@@ -218,8 +253,9 @@ export class ScenarioRunner extends FaultInjectingRunner {
 
   private async advance(ms: number): Promise<void> {
     await this.trial.advance(ms);
+    // An advance by 0 ms lets the sink finish the work that its timers have begun.
     if (!this.trial.isDown) await this.trial.advance(0);
-    if (ms > 0 && !this.trial.isDown) for (const child of this.children) this.monitor.advanced(child, ms);
+    if (ms > 0 && !this.trial.isDown) for (const child of this.children) this.monitor.onTimePassed(child, ms);
   }
 
   /** Long times pass while the sink is down, where they cost no retries. The provider forgets keys after a day. */
@@ -237,40 +273,44 @@ export class ScenarioRunner extends FaultInjectingRunner {
     return whyNotMet(this.trial, ['concurrency']) !== null;
   }
 
-  /** A sink may also serve the second request after the prepare: then the promise came first. */
+  /**
+   * Holds back the reservation of a composite's first prepare, and meanwhile revokes the handle or stages another act. If the sink
+   * confirms the revocation in that time, it must not promise. It may also serve the revocation after the prepare.
+   */
   private async prepareAndMeanwhile(child: IssuedChild, what: 'revoke' | 'stage another act'): Promise<void> {
     const { trial, monitor } = this;
-    const history = monitor.of(child);
-    const isFirst = this.siblings(child).every((each) => monitor.of(each).askedAt === undefined);
+    const record = monitor.of(child);
+    const isFirst = this.siblings(child).every((each) => monitor.of(each).presentedAt === undefined);
     if (this.isSerial || !isFirst || (what === 'revoke' && trial.capabilities.revocation !== true)) return;
     await this.stage(child);
     const held = trial.driver.inject('world.reserve', { kind: 'held back' }, 1, child.compositeId);
     let wasRevoked = false;
     const first = () => monitor.prepare(child, { isAlone: false });
     await this.whileHeld(held, first, async (overtake) => {
-      if (held.hits === 0 || trial.isDown || history.mayHavePromised || history.promisedAt !== undefined) return;
+      if (held.hits === 0 || trial.isDown || record.mayHavePromised || record.promisedAt !== undefined) return;
       if (what !== 'revoke') this.staged.delete(child);
-      await overtake(() =>
-        what === 'revoke' ? this.aside({ do: what, child: 0 }, child) : trial.driver.stage(child, redirectedAct(child)),
-      );
-      wasRevoked = history.isRevoked;
+      await overtake(() => (what === 'revoke' ? this.revoke(child) : trial.driver.stage(child, redirectedAct(child))));
+      wasRevoked = record.isRevoked;
     });
-    if (wasRevoked && history.promisedAt !== undefined)
+    if (wasRevoked && record.promisedAt !== undefined)
       this.context.check('CEF-PRE-11', false, `revoked before anything was reserved, ${child.childId} gets PREPARED`);
   }
 
+  /** Sends `first`, holds back its call of the method `at`, and meanwhile runs the `others`. A serial sink gets only `first`. */
   private async overlap({ first, at, others }: ScenarioStep & { readonly do: 'overlap' }): Promise<void> {
     const { trial } = this;
     if (this.isSerial) return this.send(first);
     for (const each of [first, ...others]) if (each.do === 'prepare') await this.stage(this.child(each.child));
-    /** The trace has an answer of the log when it is made. One that ends HOLD must not be there before the sink has it. */
+    // The trace shows a response of the log as soon as the log has made it. A held reply would seem to end a HOLD before the
+    // sink has it, so for the read of a commit or abort the whole call is held.
     const kind = first.do === 'tell' && at === 'log.read' ? 'held back' : 'reply held back';
     const held = trial.driver.inject(at, { kind }, 1, this.child(first.child).compositeId);
     const send = (message: Message) => () => this.send(message, { isAlone: false });
     await this.whileHeld(held, send(first), async (overtake) => {
       for (const other of others) {
         if (trial.isDown) break;
-        /** The properties take a decision that one child has read for known to all, also to one that waits for an older answer. */
+        // While a prepare waits for its held EMPTY, nothing may bring a decision about. The trace's monitors assume that a sink knows
+        // a decision for all children once it has read it for one, and would blame the promise.
         const to = this.child(other.child);
         const isDue = (this.monitor.of(to).promisedAt ?? Infinity) + to.ttlMs <= trial.now();
         const mayDecide = other.do === 'decide' || (other.do === 'tell' && other.value === 'ABORT') || isDue;
@@ -280,7 +320,10 @@ export class ScenarioRunner extends FaultInjectingRunner {
     });
   }
 
-  /** Runs `meanwhile` once `first` has come to the call that is held, or has ended. Ends when all requests have. */
+  /**
+   * Sends `first`, and runs `meanwhile` once the `held` fault is hit or `first` has ended. `overtake` sends a further request, and
+   * waits for it only briefly, since the sink may queue it. At the end the held call is resumed, and all requests are awaited.
+   */
   private async whileHeld(
     held: ScriptedFault,
     first: Request,
@@ -303,7 +346,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
     await Promise.all(open);
   }
 
-  /** A post that is owed waits neither for the log nor, if `stuck` is given, for the posts of another composite. */
+  /** Checks that owed posts are made while the log is unreachable or, if `stuck` is given, while that child's composite cannot post. */
   private async postsDespite(stuck?: IssuedChild): Promise<void> {
     const { trial, monitor } = this;
     this.isInjectionPaused = true;
@@ -314,62 +357,83 @@ export class ScenarioRunner extends FaultInjectingRunner {
         trial.driver.inject('world.post', { kind: 'refused', final: false }, Infinity, stuck.compositeId),
       );
     const others = this.children.filter(({ compositeId }) => compositeId !== stuck?.compositeId);
-    const posting = async (among: readonly IssuedChild[]): Promise<readonly IssuedChild[]> => {
+    const pollPosting = async (among: readonly IssuedChild[]): Promise<readonly IssuedChild[]> => {
       await this.restartIfDown();
       await this.pollStatus(among);
       return among.filter((child) => monitor.of(child).state === 'POSTING');
     };
-    const owing = await posting(others);
-    if (owing.length > 0) await trial.until(async () => (await posting(owing)).length === 0);
+    const owing = await pollPosting(others);
+    if (owing.length > 0) await trial.until(async () => (await pollPosting(owing)).length === 0);
     const [clause, why] = stuck
       ? (['CEF-PRE-19', 'another post is refused'] as const)
       : (['CEF-HLD-01', 'the log is away'] as const);
-    for (const { childId } of await posting(owing))
+    for (const { childId } of await pollPosting(owing))
       this.context.check(clause, false, `the provider answers, ${why}, and an hour later ${childId} is still POSTING`);
     this.endFaults();
     this.isInjectionPaused = false;
   }
 
-  /** The sink has to come to every end by itself. Only a promise whose timer is far away is decided and told. */
+  /** Ends all faults, lets every child come to its end, and checks those ends. */
   private async settle(): Promise<void> {
-    const { trial, monitor } = this;
     this.isInjectionPaused = true;
     this.endFaults();
     await this.restartIfDown();
     await this.pollStatus(this.children);
-    let last = trial.now();
-    for (const child of this.children.filter((each) => OPEN.includes(monitor.of(each).state))) {
-      const { state, promisedAt = trial.now() } = monitor.of(child);
-      if (state === 'POSTING') continue;
-      const due = promisedAt + child.ttlMs;
-      if (due - trial.now() <= MAX_ADVANCE_MS) last = Math.max(last, due);
-      else {
-        this.decideIfAllowed(child, 'COMMIT');
-        await (trial.driver.decide(child, 'ABORT') === 'COMMIT'
-          ? trial.driver.commit(child)
-          : trial.driver.abort(child));
-      }
+    await this.bringAboutDecisions();
+    await this.waitUntilSettled();
+    await this.checkSettled();
+    this.isInjectionPaused = false;
+  }
+
+  private childrenIn(states: readonly ChildState[]): readonly IssuedChild[] {
+    return this.children.filter((child) => states.includes(this.monitor.of(child).state));
+  }
+
+  /** Lets the timers of the waiting children fire. Only if a timer is too far away does the coordinator decide, and tell the child. */
+  private async bringAboutDecisions(): Promise<void> {
+    const { trial, monitor } = this;
+    let lastDueAt = trial.now();
+    for (const child of this.childrenIn(['PREPARED', 'HOLD'])) {
+      const dueAt = (monitor.of(child).promisedAt ?? trial.now()) + child.ttlMs;
+      if (dueAt - trial.now() <= MAX_ADVANCE_MS) lastDueAt = Math.max(lastDueAt, dueAt);
+      else await this.decideAndTell(child);
     }
-    await trial.advance(last - trial.now());
-    const isDone = async (): Promise<boolean> => {
+    await trial.advance(lastDueAt - trial.now());
+  }
+
+  /** The first write to the log wins, so the ABORT counts only if COMMIT is not allowed, and nothing was decided before. */
+  private async decideAndTell(child: IssuedChild): Promise<void> {
+    const { driver } = this.trial;
+    this.decideIfAllowed(child, 'COMMIT');
+    const decision = driver.decide(child, 'ABORT');
+    await (decision === 'COMMIT' ? driver.commit(child) : driver.abort(child));
+  }
+
+  private async waitUntilSettled(): Promise<void> {
+    const { trial } = this;
+    const isSettled = async (): Promise<boolean> => {
       await this.restartIfDown();
-      await this.pollStatus(this.children.filter((child) => OPEN.includes(monitor.of(child).state)));
-      return this.children.every((child) => !OPEN.includes(monitor.of(child).state)) && this.owesNothing();
+      await this.pollStatus(this.childrenIn(OPEN_STATES));
+      return this.childrenIn(OPEN_STATES).length === 0 && this.owesNothing();
     };
-    if (!(await isDone())) await trial.until(isDone);
-    /** Without `retryMs` a sink in HOLD may ask the log only once per TTL. */
-    const held = this.children.filter((child) => monitor.of(child).state === 'HOLD');
-    if (held.length > 0 && trial.capabilities.retryMs === undefined) {
-      await trial.advance(Math.max(...held.map(({ ttlMs }) => ttlMs)));
-      if (!(await isDone())) await trial.until(isDone);
+    if (!(await isSettled())) await trial.until(isSettled);
+    // A sink that declares no `retryMs` may ask the log only once per TTL while it is in HOLD.
+    const inHold = this.childrenIn(['HOLD']);
+    if (inHold.length > 0 && trial.capabilities.retryMs === undefined) {
+      await trial.advance(Math.max(...inHold.map(({ ttlMs }) => ttlMs)));
+      if (!(await isSettled())) await trial.until(isSettled);
     }
+  }
+
+  private async checkSettled(): Promise<void> {
+    const { trial } = this;
     await trial.driver.call('sink.effects', {});
     await this.pollStatus(this.children);
     for (const child of this.children) await this.checkFinalState(child);
+    // `checkFinalState` only collects violations. Those that the trial does not have yet become failed checks.
     const reported = new Set(trial.failures.map(({ clause }) => clause));
     for (const { label, saw } of this.violations)
       if (isRule(label) && !reported.has(label)) this.context.check(label, false, saw);
-    for (const child of this.children) monitor.settled(child);
-    this.isInjectionPaused = false;
+    for (const child of this.children) this.monitor.onSettled(child);
   }
 }

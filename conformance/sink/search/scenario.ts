@@ -17,11 +17,11 @@ export const EVENTS = ['effect.accepted', 'effect.refused', 'reservation.expired
 export const MAX_ADVANCE_MS = 100_000;
 
 const furtherStep = z.discriminatedUnion('do', [
-  /** These three only before the child's own handle. */
+  /** The next three steps are skipped once the child's own handle has been presented. */
   z.strictObject({ do: z.literal('wrong handle'), child, wrong: z.enum(WRONG_HANDLES.map(({ id }) => id)) }),
   z.strictObject({ do: z.literal('refused handle'), child }),
   z.strictObject({ do: z.literal('foreign handle'), child, to: child }),
-  /** These two only after its promise. */
+  /** The next two steps are skipped unless the child has promised. */
   z.strictObject({ do: z.literal('second handle'), child }),
   z.strictObject({ do: z.literal('stage another act'), child }),
   z.strictObject({ do: z.literal('revoke'), child }),
@@ -66,7 +66,7 @@ const compositeSchema = z.strictObject({
   isLong: z.literal(true).optional(),
   /** The ids of its handles are 128 characters long and differ in the case of their last letters, or only in punctuation. */
   handleIds: z.enum(['long', 'punctuated']).optional(),
-  /** Which difficulty its acts have, or that they equal those of all other such composites. Absent: plain payments. */
+  /** The index of the JSON edge case of its acts, or that they equal those of all other such composites. Absent: plain payments. */
   acts: z.union([z.int().min(0), z.literal('equal')]).optional(),
 });
 export type Composite = z.infer<typeof compositeSchema>;
@@ -96,6 +96,7 @@ function withoutRuns<Item>(items: readonly Item[]): readonly (readonly Item[])[]
   return rests;
 }
 
+/** The shrinker. Returns the scenario with fewer composites, with fewer steps, or with one composite simplified. */
 export function smallerScenarios({ composites, steps }: Scenario): readonly Scenario[] {
   const only = (kept: readonly Composite[]): Scenario => {
     const known = new Set(kept.flatMap(({ children }) => children));
