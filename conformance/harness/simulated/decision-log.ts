@@ -1,5 +1,5 @@
 /**
- * The Composite Decision Log that the harness plays: a write-once register per composite id and digest (CEF-LOG-01).
+ * The Composite Decision Log that the harness simulates: a write-once register per composite id and digest (CEF-LOG-01).
  */
 import type { Decision } from '../../../model/names.ts';
 

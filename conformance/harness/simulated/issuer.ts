@@ -1,6 +1,4 @@
-/**
- * Composites as a coordinator and a PED would issue them to one sink: acts, digests, handles, evidence of decisions.
- */
+/** Issues composites for one sink, as a coordinator and the issuer of handles (the PED) would: acts, digests, handles and evidence. */
 import { actDigest, compositeDigest } from '../../../model/composite/digest.ts';
 import { type HandleClaims, signHandle } from '../../../model/composite/handle.ts';
 import type { ExecutionHandle } from '../../../model/composite/handle-format.ts';
@@ -24,26 +22,25 @@ export interface IssuedComposite {
   readonly children: readonly IssuedChild[];
 }
 
-/**
- * `children`: how many at this sink; a further one stands at another. `acts`: instead of the payments that it makes up.
- */
 export interface CompositeOptions {
+  /** How many children the composite has at this sink. It always has one more at another sink. */
   readonly children?: number;
   readonly ttlMs?: number;
+  /** One child is issued for each of these acts. By default the issuer makes up payments. */
   readonly acts?: readonly Act[];
-  /** Of the only child at this sink. */
+  /** The id of the only child at this sink. */
   readonly childId?: string;
-  /** Of the children at this sink, in their order. */
+  /** The ids of the children at this sink, in their order. */
   readonly childIds?: readonly string[];
-  /** Ends the name of the composite, instead of its number. */
+  /** The end of the composite's id. By default that is a running number. */
   readonly called?: string;
-  /** End the ids of the children's handles, instead of their numbers. What does not fit into an id is cut from the left. */
+  /** The ends of the ids of the children's handles. What does not fit into an id is cut from the left. */
   readonly handleIds?: readonly string[];
 }
 
 export const MAX_ID_LENGTH = 128;
 
-/** Longer than anything that an implementation may take time for. */
+/** A handle is valid for at least this long, so that it never expires by accident. */
 const A_WEEK_MS = 7 * 24 * 3_600_000;
 
 /**
@@ -57,38 +54,42 @@ export class Issuer {
   readonly keys: KeyRing;
   private readonly sinkId: string;
   private readonly name: string;
-  /** Of the first of its payments; null: payments without a difficulty. */
+  /**
+   * The index of the JSON edge case (`acts.ts`) from which the payments count on. Null turns off both traps for a target that is
+   * known to fail them: the payments have no edge cases, and the hints are true.
+   */
   private readonly firstEdgeCase: number | null;
   private composites = 0;
   private handles = 0;
 
-  /** `name`: begins every id. */
+  /** The ids of all composites and handles begin with `name`. */
   constructor(
     sinkId: string,
     name: string,
     algorithm: Algorithm = 'HS256',
     known: KnownComposites = new Map(),
-    firstTurn: number | null = null,
+    firstEdgeCase: number | null = null,
   ) {
     this.cache = known;
-    this.firstEdgeCase = firstTurn;
+    this.firstEdgeCase = firstEdgeCase;
     this.keys = keyRing(algorithm);
     this.sinkId = sinkId;
     this.name = name;
   }
 
-  composite(now: number, wanted: CompositeOptions = {}): IssuedComposite {
+  composite(now: number, options: CompositeOptions = {}): IssuedComposite {
     const { sinkId, name, keys, firstEdgeCase, composites, handles } = this;
-    const key = JSON.stringify([sinkId, name, keys.ped.kid, firstEdgeCase, composites, handles, now, wanted]);
+    const key = JSON.stringify([sinkId, name, keys.ped.kid, firstEdgeCase, composites, handles, now, options]);
     const known = this.cache.get(key);
     if (known !== undefined) {
+      // The counters must advance exactly as `issue` would advance them, because later ids and cache keys depend on them.
       this.composites++;
       this.handles += known.children.length;
       return known;
     }
-    const made = this.issue(now, wanted);
-    this.cache.set(key, made);
-    return made;
+    const issued = this.issue(now, options);
+    this.cache.set(key, issued);
+    return issued;
   }
 
   private issue(
@@ -117,7 +118,8 @@ export class Issuer {
       compositeDigest: digest,
       children: here.map(({ childId, act }, index) => {
         const about = { compositeId, compositeDigest: digest, childId };
-        const end = handleIds?.[index]?.slice(this.name.length + 1 - MAX_ID_LENGTH);
+        const roomForEnd = MAX_ID_LENGTH - `${this.name}.`.length;
+        const end = handleIds?.[index]?.slice(-roomForEnd);
         return {
           ...about,
           act,
@@ -140,12 +142,12 @@ export class Issuer {
       : difficultPayment(composite, index, firstEdgeCase + composite + index);
   }
 
-  /** A false hint, unless the implementation is known to believe hints. */
+  /** Returns a hint that differs from the act, so that a sink which believes hints is found out. See `firstEdgeCase`. */
   hintFor({ act }: IssuedChild): Act {
     return this.firstEdgeCase === null ? act : falseHintOf(act);
   }
 
-  /** A handle that is right but for what is named. */
+  /** Signs a handle. Claims that are not given get valid defaults. */
   handle(
     claims: Partial<HandleClaims> &
       Pick<HandleClaims, 'compositeId' | 'compositeDigest' | 'childId' | 'actDigest' | 'expiresAt'>,
@@ -165,7 +167,7 @@ export class Issuer {
     );
   }
 
-  /** EH_C, correctly signed: it never lets a sink post (CEF-DIG-21). */
+  /** The handle of a whole composite (EH_C), correctly signed. It never lets a sink post (CEF-DIG-21). */
   compositeHandle({ compositeId, compositeDigest: digest }: IssuedComposite, now: number): object {
     const claims = {
       handleType: 'COMPOSITE',
@@ -180,6 +182,7 @@ export class Issuer {
     return { ...claims, signature: signatureOf(claims, this.keys.ped) };
   }
 
+  /** A signed statement that the log holds `value` for the composite. */
   evidence(
     { compositeId, compositeDigest: digest }: Pick<IssuedComposite, 'compositeId' | 'compositeDigest'>,
     value: Decision,

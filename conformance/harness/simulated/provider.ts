@@ -1,5 +1,5 @@
 /**
- * The provider behind an implementation. Effects and reservations count only if they are seen here. It remembers
+ * The provider behind a target. Effects and reservations count only if they are seen here. It remembers
  * answers per idempotency key, as providers do: an accepted or final one is given again, and the same key with another
  * payload is an error.
  */
@@ -44,12 +44,14 @@ export type Posted =
 export class Provider {
   readonly effects: Effect[] = [];
   readonly reservations = new Map<string, Reservation>();
+  /** By idempotency key. `forgetKeys` keeps only the ids of the effects, for look-ups. */
   private readonly postsByKey = new Map<string, Remembered>();
   private readonly expiredHandles = new Set<string>();
   private readonly referencesOfForgottenKeys = new Map<string, string>();
   private readonly lastKeyByChild = new Map<string, string>();
   private readonly compositeByKey = new Map<string, string>();
 
+  /** Returns false, and changes nothing, if a reservation with this id is already open. */
   reserve(reservationId: string, handleId: string, since: number, idempotencyKey = reservationId): boolean {
     const known = this.reservations.get(reservationId);
     if (known?.isOpen === true) return false;
@@ -57,7 +59,7 @@ export class Provider {
     return true;
   }
 
-  /** The reservation that ended by it; undefined if there was none. */
+  /** Returns the reservation that has ended, or undefined if none with this id was open. */
   release(reservationId: string): Reservation | undefined {
     const known = this.reservations.get(reservationId);
     if (known === undefined || !known.isOpen) return undefined;
@@ -129,12 +131,12 @@ export class Provider {
     return key === undefined ? undefined : this.compositeByKey.get(key);
   }
 
-  /** The last of these keys. */
+  /** The key of the last post that was tried for the child. */
   keyOf({ compositeId, childId }: Named): string | undefined {
     return this.lastKeyByChild.get(`${compositeId}\n${childId}`);
   }
 
-  /** An effect that a probe or the implementation reports. */
+  /** Adds an effect that was made elsewhere, and that a probe or the target has reported. */
   note(effect: Pick<Effect, 'compositeId' | 'childId' | 'actDigest'>, handleId: string, at: number): Effect {
     const noted = { effectId: `effect-${this.effects.length + 1}`, handleId, at, ...effect };
     this.effects.push(noted);
@@ -157,7 +159,7 @@ export class Provider {
     this.expiredHandles.add(handleId);
   }
 
-  /** Handles for which something has been reserved since before this moment. */
+  /** Handles for which something has been reserved since `at` or earlier. */
   reservedBefore(at: number): readonly string[] {
     return [...this.reservations.values()]
       .filter((each) => each.isOpen && each.since <= at)

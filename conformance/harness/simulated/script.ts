@@ -1,36 +1,36 @@
 /**
- * What the harness does with a call if a case wants another answer than the plain one. A rule counts how often its
- * point was reached, because a check proves nothing if it never was.
+ * A `ScriptedFault` makes the next calls of one method of the log or the provider fail or wait. It counts its hits, because a check
+ * proves nothing if its fault was never injected.
  */
 import type { RpcError } from '../../kit/contract/errors.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 
 export type Behaviour =
-  /** The plain answer: for a rule that only counts, or does something first. */
+  /** The normal response. Such a fault only counts its hits, or runs `onHit` first. */
   | { readonly kind: 'plain' }
   /** Nothing happens, and the caller is told so. */
   | { readonly kind: 'unreachable' }
   /** Nothing happens, and the caller gets no answer. */
   | { readonly kind: 'request lost' }
-  /** The caller is told that no answer came. The call takes effect later, once the rule is let go. */
+  /** The caller is told that no answer came. The call takes effect later, once the fault is resumed. */
   | { readonly kind: 'arrives late' }
-  /** It happens, and the caller gets no answer. */
+  /** The call takes effect, and the caller gets no answer. */
   | { readonly kind: 'reply lost' }
   /** `log.cas` only: too late, and the log does not say what it holds. */
   | { readonly kind: 'refused without value' }
-  /** `world.*` only. `final`: for good. */
+  /** Only for the provider (`world.*`). The refusal is permanent if it is `final`. */
   | { readonly kind: 'refused'; readonly final: boolean }
-  /** Nothing is answered until the rule is let go. */
+  /** The call neither takes effect nor gets a response until the fault is resumed. */
   | { readonly kind: 'held back' }
-  /** It happens, and is answered once the rule is let go. */
+  /** The call takes effect, and is answered once the fault is resumed. */
   | { readonly kind: 'reply held back' }
-  /** Nothing happens, and the caller is told only once the rule is let go that no answer comes. */
+  /** Nothing happens, and the caller is told only once the fault is resumed that no answer comes. */
   | { readonly kind: 'lost late' }
   /** The caller gets this error; `happens`: the call takes effect all the same. */
   | { readonly kind: 'error'; readonly error: RpcError; readonly happens: boolean }
   /** The log says this instead of what it holds. */
   | { readonly kind: 'says'; readonly result: object }
-  /** The plug is pulled: when the call arrives, once it took effect, or on receipt of its reply. */
+  /** The target is killed: when the call arrives, once it took effect, or on receipt of its reply. */
   | { readonly kind: 'crash'; readonly at: 'call' | 'effect' | 'reply' };
 
 export class ScriptedFault {
@@ -38,9 +38,9 @@ export class ScriptedFault {
   readonly behaviour: Behaviour;
   /** Only for this composite. */
   readonly composite: string | undefined;
-  /** How often its point was reached. */
+  /** How many calls have met this fault. */
   hits = 0;
-  /** Done in the moment in which its point is reached, before anything takes effect. */
+  /** Runs at each hit, before the call takes effect. */
   onHit: (() => void) | undefined;
   private remainingHits: number;
   private readonly waiting: (() => void)[] = [];
@@ -53,7 +53,7 @@ export class ScriptedFault {
     this.composite = composite;
   }
 
-  /** Whether it is about this call; takes one off. */
+  /** If the fault applies to this call, counts a hit and returns true. */
   tryHit(method: HarnessMethod, composite: string | undefined): boolean {
     if (this.remainingHits <= 0 || method !== this.method) return false;
     if (this.composite !== undefined && composite !== this.composite) return false;
@@ -68,7 +68,7 @@ export class ScriptedFault {
     this.resume();
   }
 
-  /** Of calls held back: they are answered now, and later ones at once. */
+  /** Lets the calls that are held back go on. Later calls are not held any more. */
   resume(): void {
     this.isResumed = true;
     for (const resume of this.waiting.splice(0)) resume();

@@ -1,6 +1,10 @@
-/** Answers the calls of log and provider. A case may script another answer with a rule. */
+/**
+ * Serves the calls that a target makes to the simulated log and provider. `serve` validates a call, finds its fault, and delays it if
+ * the fault says so. `respond` carries out the other faults, and `apply` does what the call does without any.
+ */
 
 import type { Decision } from '../../../model/names.ts';
+import { memberAt } from '../../io/values.ts';
 import { ERROR_CODES, type RpcError } from '../../kit/contract/errors.ts';
 import {
   HARNESS_METHODS,
@@ -15,12 +19,12 @@ import type { IssuedChild } from './issuer.ts';
 import { Provider } from './provider.ts';
 import type { ScriptedFault } from './script.ts';
 
-/** What the service tells the trial. */
+/** Is told what happens at the log and the provider, and writes the trial's trace. */
 export interface TraceListener {
   now(): number;
   /** Undefined if no composite of the trial has such a child or handle. */
   childOf(compositeId: string, childId?: string, handleId?: string): IssuedChild | undefined;
-  /** Children of this composite that may be asking for. */
+  /** A call of the log has arrived. `logAnswered` follows when it gets a response, and `logEffective` if it wins the register. */
   logInvoked(compositeId: string, compositeDigest: string, operation: 'read' | 'cas', value?: Decision): void;
   logAnswered(
     compositeId: string,
@@ -31,21 +35,36 @@ export interface TraceListener {
   ): void;
   logEffective(compositeId: string, value: Decision): void;
   reserved(child: IssuedChild, handleId: string): void;
-  /** It happened, and the implementation was not told. */
+  /** A call of the provider has taken effect, and the target gets an error instead of the reply. */
   unconfirmed(child: IssuedChild): void;
-  /** A reservation that stood has ended without a post. */
+  /** The last open reservation of the handle has been released. */
   dropped(child: IssuedChild, handleId: string): void;
   posted(child: IssuedChild, effectId: string, actDigest: string): void;
-  /** The implementation is told that its post will never be accepted. */
+  /** The target is told that its post will never be accepted. */
   refusedForGood(compositeId: string, childId: string): void;
   alerted(compositeId: string | undefined, reasonCode: string): void;
-  /** Something that the contract has no place for. */
+  /** The target has done something that the contract has no place for. */
   reportAnomaly(what: string): void;
   killTarget(): void;
 }
 
 export type LogAnswer = 'value' | 'won' | 'refused' | 'refused_no_value' | 'unknown';
 
+/** A call whose params fit the schema of its method. */
+type Call<Method extends HarnessMethod = HarnessMethod> = {
+  [Each in Method]: { readonly method: Each; readonly params: HarnessParams<Each> };
+}[Method];
+type LogCall = Call<'log.read' | 'log.cas'>;
+
+const isLogCall = (call: Call): call is LogCall => call.method === 'log.read' || call.method === 'log.cas';
+
+/** Returns a string field that only some methods have. */
+function fieldOfCall({ params }: Call, name: 'compositeId' | 'handleId' | 'reservationId'): string | undefined {
+  const value = memberAt(params, [name]);
+  return typeof value === 'string' ? value : undefined;
+}
+
+/** The response to a call that has taken effect. `log` is what the listener is told, if the response is sent. */
 type Applied =
   | {
       readonly kind: 'result';
@@ -66,7 +85,7 @@ const WITHOUT_VALUE: RpcError = {
   data: { kind: 'definite', reasonCode: 'REFUSED' },
 };
 
-/** What an implementation may write to the log; `why` names its role. */
+/** The decisions that the target may write to the log. `why` is the message with which any other write is refused. */
 export interface Rights {
   readonly writes: readonly Decision[];
   readonly why: string;
@@ -76,9 +95,9 @@ export class Service {
   readonly log = new DecisionLog();
   readonly provider = new Provider();
   readonly faults: ScriptedFault[] = [];
-  /** How many calls did not get a plain answer. */
+  /** How many calls have met a fault other than `plain`. */
   faultyCalls = 0;
-  /** Told of each call, with the rule that is scripted for it. Returns the rule to follow. */
+  /** Gets each valid call with its scripted fault, whose hit is already counted, and returns the fault to inject. A search replaces it. */
   chooseFault: (
     method: HarnessMethod,
     params: object,
@@ -104,206 +123,216 @@ export class Service {
       this.listener.reportAnomaly(`a call of ${method} whose params are wrong at ${why}`);
       return { kind: 'error', error: { code: ERROR_CODES.invalidParams, message: why } };
     }
-    const params: object = read.data;
-    const composite = this.compositeOf(method, params);
-    const fault = this.chooseFault(
-      method,
-      params,
-      this.faults.find((each) => each.tryHit(method, composite)),
-    );
+    // The schema of this very method has accepted the params.
+    const call = { method, params: read.data } as Call;
+    const fault = this.chooseFault(method, call.params, this.hitScriptedFault(call));
     if (fault !== undefined && fault.behaviour.kind !== 'plain') this.faultyCalls++;
+    // Until such a fault is resumed, the call has not arrived, even for the listener.
     if (fault?.behaviour.kind === 'held back' || fault?.behaviour.kind === 'lost late')
-      return fault.heldBack().then(() => this.behave(method, params, fault));
-    const served = this.behave(method, params, fault);
+      return fault.heldBack().then(() => this.respond(call, fault));
+    const served = this.respond(call, fault);
     return fault?.behaviour.kind === 'reply held back' ? fault.heldBack().then(() => served) : served;
   }
 
-  private compositeOf(method: HarnessMethod, params: object): string | undefined {
-    const { compositeId, handleId, reservationId, idempotencyKey } = params as Readonly<
-      Record<string, string | undefined>
-    >;
-    if (compositeId !== undefined || method === 'alert') return compositeId;
-    if (method === 'world.lookup') return this.provider.compositeOf(idempotencyKey);
-    const handle = handleId ?? this.provider.reservations.get(reservationId ?? '')?.handleId;
-    return handle === undefined ? undefined : this.listener.childOf('', undefined, handle)?.compositeId;
+  /** Returns the first scripted fault that applies to the call, and counts a hit for that fault alone. */
+  private hitScriptedFault(call: Call): ScriptedFault | undefined {
+    const compositeId = this.compositeOf(call);
+    for (const fault of this.faults) if (fault.tryHit(call.method, compositeId)) return fault;
+    return undefined;
   }
 
-  private behave(method: HarnessMethod, params: object, fault: ScriptedFault | undefined): Served {
+  private childByHandle(handleId: string | undefined): IssuedChild | undefined {
+    return handleId === undefined ? undefined : this.listener.childOf('', undefined, handleId);
+  }
+
+  /** A call names its composite either directly, or through the key of a post, a handle or a reservation. */
+  private compositeOf(call: Call): string | undefined {
+    const compositeId = fieldOfCall(call, 'compositeId');
+    if (compositeId !== undefined || call.method === 'alert') return compositeId;
+    if (call.method === 'world.lookup') return this.provider.compositeOf(call.params.idempotencyKey);
+    const reservation = this.provider.reservations.get(fieldOfCall(call, 'reservationId') ?? '');
+    return this.childByHandle(fieldOfCall(call, 'handleId') ?? reservation?.handleId)?.compositeId;
+  }
+
+  private respond(call: Call, fault: ScriptedFault | undefined): Served {
     const behaviour = fault?.behaviour;
-    const log = method === 'log.read' || method === 'log.cas';
-    if (log) this.invoked(method, params as HarnessParams<'log.cas'>);
-    if (method === 'world.post') this.provider.noteKey(params as HarnessParams<'world.post'>);
-    const unknown = (error: RpcError): Served => {
-      if (log) this.answered(method, params as HarnessParams<'log.cas'>, 'unknown');
-      return { kind: 'error', error };
-    };
+    if (isLogCall(call)) this.reportLogCall(call);
+    if (call.method === 'world.post') this.provider.noteKey(call.params);
     switch (behaviour?.kind) {
       case 'unreachable':
-        return unknown(definite(log ? 'LOG_UNREACHABLE' : 'UNREACHABLE', 'unreachable'));
+        return this.fail(call, definite(isLogCall(call) ? 'LOG_UNREACHABLE' : 'UNREACHABLE', 'unreachable'));
       case 'request lost':
       case 'lost late':
-        return unknown(NO_REPLY);
+        return this.fail(call, NO_REPLY);
       case 'error':
-        if (behaviour.happens) {
-          this.apply(method, params);
-          if (!log) this.unconfirmed(params);
-        }
-        return unknown(behaviour.error);
+        if (behaviour.happens) this.applyUnconfirmed(call);
+        return this.fail(call, behaviour.error);
       case 'arrives late':
-        void fault?.heldBack().then(() => this.apply(method, params));
-        return unknown(NO_REPLY);
+        void fault?.heldBack().then(() => this.apply(call));
+        return this.fail(call, NO_REPLY);
       case 'reply lost':
-        this.apply(method, params);
-        if (!log) this.unconfirmed(params);
-        return unknown(NO_REPLY);
+        this.applyUnconfirmed(call);
+        return this.fail(call, NO_REPLY);
       case 'refused without value':
-        this.answered(method, params as HarnessParams<'log.cas'>, 'refused_no_value');
+        this.reportLogResponse(call, 'refused_no_value');
         return { kind: 'error', error: WITHOUT_VALUE };
       case 'refused':
-        return this.refuse(method, params, behaviour.final);
+        return this.refuse(call, behaviour.final);
       case 'says':
-        return this.says(method, params, behaviour.result);
+        return this.respondWith(call, behaviour.result);
       case 'crash':
-        return this.crash(method, params, behaviour.at);
+        return this.crash(call, behaviour.at);
       case 'plain':
       case 'held back':
       case 'reply held back':
       case undefined:
-        return this.reply(method, params, this.apply(method, params));
+        return this.applyAndReply(call);
     }
   }
 
-  private unconfirmed(params: object): void {
-    const { handleId } = params as { readonly handleId?: string };
-    const child = handleId === undefined ? undefined : this.listener.childOf('', undefined, handleId);
+  private fail(call: Call, error: RpcError): Served {
+    this.reportLogResponse(call, 'unknown');
+    return { kind: 'error', error };
+  }
+
+  private applyUnconfirmed(call: Call): void {
+    this.apply(call);
+    const child = isLogCall(call) ? undefined : this.childByHandle(fieldOfCall(call, 'handleId'));
     if (child !== undefined) this.listener.unconfirmed(child);
   }
 
-  private crash(method: HarnessMethod, params: object, at: 'call' | 'effect' | 'reply'): Served {
+  private applyAndReply(call: Call): Served {
+    const applied = this.apply(call);
+    if (applied.kind === 'result' && applied.log !== undefined)
+      this.reportLogResponse(call, applied.log.outcome, applied.log.value);
+    return applied;
+  }
+
+  /** Kills the target when the call arrives, when the call has taken effect, or when the reply has been sent. */
+  private crash(call: Call, at: 'call' | 'effect' | 'reply'): Served {
     if (at === 'reply') {
-      const reply = this.reply(method, params, this.apply(method, params));
+      const reply = this.applyAndReply(call);
       if (reply.kind === 'result') return { ...reply, after: () => this.listener.killTarget() };
       this.listener.killTarget();
       return reply;
     }
-    if (at === 'effect') this.apply(method, params);
+    if (at === 'effect') this.apply(call);
     this.listener.killTarget();
     return { kind: 'silence' };
   }
 
-  private reply(method: HarnessMethod, params: object, applied: Applied): Served {
-    if (applied.kind === 'result' && applied.log !== undefined)
-      this.answered(method, params as HarnessParams<'log.cas'>, applied.log.outcome, applied.log.value);
-    return applied;
+  /** The log responds with `result` instead of what it holds, such as a retired decision, another register, or an unknown value. */
+  private respondWith(call: Call, result: object): Served {
+    if (!isLogCall(call)) return { kind: 'result', result };
+    const field = (name: string): unknown => memberAt(result, [name]);
+    const ownId = this.log.register(call.params.compositeId, call.params.compositeDigest).id;
+    const value = field('value') === 'RETIRED' ? field('retiredValue') : field('value');
+    const isOwnRegister = (field('registerId') ?? ownId) === ownId;
+    const hasKnownOutcome = call.method === 'log.read' || field('outcome') === 'won' || field('outcome') === 'refused';
+    const isUsable = isOwnRegister && hasKnownOutcome && (value === 'COMMIT' || value === 'ABORT' || value === 'EMPTY');
+    // Nothing was written, so the trace has a write as refused, even if the scripted result says that it has won.
+    if (isUsable) this.reportLogResponse(call, call.method === 'log.read' ? 'value' : 'refused', value);
+    else this.reportLogResponse(call, 'unknown');
+    return { kind: 'result', result: { registerId: ownId, ...result } };
   }
 
-  /** The log answers with another value than it holds: a retired decision, another register, or an unknown word. */
-  private says(method: HarnessMethod, params: object, result: object): Served {
-    const { value, retiredValue, registerId, outcome: said } = result as Readonly<Record<string, unknown>>;
-    const { compositeId, compositeDigest } = params as HarnessParams<'log.read'>;
-    const own = this.log.register(compositeId, compositeDigest).id;
-    const decision = value === 'RETIRED' ? retiredValue : value;
-    const trusted =
-      (registerId ?? own) === own &&
-      (method === 'log.read' || said === 'won' || said === 'refused') &&
-      (decision === 'COMMIT' || decision === 'ABORT' || decision === 'EMPTY');
-    const outcome = !trusted ? 'unknown' : method === 'log.read' ? 'value' : 'refused';
-    this.answered(method, params as HarnessParams<'log.cas'>, outcome, trusted ? (decision as Decision) : undefined);
-    return { kind: 'result', result: { registerId: own, ...result } };
-  }
-
-  private refuse(method: HarnessMethod, params: object, final: boolean): Served {
-    if (method === 'world.post' && final) {
-      const { idempotencyKey, act, ...about } = params as HarnessParams<'world.post'>;
+  private refuse(call: Call, final: boolean): Served {
+    if (call.method === 'world.post' && final) {
+      const { idempotencyKey, act, ...about } = call.params;
       this.provider.refuseForGood(idempotencyKey, act, about);
       this.listener.refusedForGood(about.compositeId, about.childId);
     }
     return { kind: 'result', result: { accepted: false, final } };
   }
 
-  private invoked(method: HarnessMethod, { compositeId, compositeDigest, value }: HarnessParams<'log.cas'>): void {
-    if (method === 'log.read') this.listener.logInvoked(compositeId, compositeDigest, 'read');
-    else this.listener.logInvoked(compositeId, compositeDigest, 'cas', value === 'COMMIT' ? 'COMMIT' : 'ABORT');
+  private reportLogCall(call: LogCall): void {
+    const { compositeId, compositeDigest } = call.params;
+    if (call.method === 'log.read') this.listener.logInvoked(compositeId, compositeDigest, 'read');
+    else
+      this.listener.logInvoked(
+        compositeId,
+        compositeDigest,
+        'cas',
+        call.params.value === 'COMMIT' ? 'COMMIT' : 'ABORT',
+      );
   }
 
-  private answered(
-    method: HarnessMethod,
-    { compositeId, compositeDigest }: HarnessParams<'log.cas'>,
-    outcome: LogAnswer,
-    value?: 'EMPTY' | Decision,
-  ): void {
-    this.listener.logAnswered(compositeId, compositeDigest, method === 'log.read' ? 'read' : 'cas', outcome, value);
+  /** Does nothing for a call of the provider. */
+  private reportLogResponse(call: Call, outcome: LogAnswer, value?: 'EMPTY' | Decision): void {
+    if (!isLogCall(call)) return;
+    const { compositeId, compositeDigest } = call.params;
+    this.listener.logAnswered(
+      compositeId,
+      compositeDigest,
+      call.method === 'log.read' ? 'read' : 'cas',
+      outcome,
+      value,
+    );
   }
 
-  private apply(method: HarnessMethod, params: object): Applied {
+  private apply({ method, params }: Call): Applied {
     switch (method) {
-      case 'log.read': {
-        const { compositeId, compositeDigest } = params as HarnessParams<'log.read'>;
-        const register = this.log.register(compositeId, compositeDigest);
-        const writer = register.writer === undefined ? {} : { writer: register.writer };
-        return {
-          kind: 'result',
-          result: { value: register.value, registerId: register.id, ...writer },
-          log: { outcome: 'value', value: register.value },
-        };
-      }
+      case 'log.read':
+        return this.read(params);
       case 'log.cas':
-        return this.cas(params as HarnessParams<'log.cas'>);
-      case 'world.reserve': {
-        const { reservationId, handleId, idempotencyKey } = params as HarnessParams<'world.reserve'>;
-        const child = this.listener.childOf('', undefined, handleId);
-        if (child === undefined)
-          this.listener.reportAnomaly(`world.reserve for a handle "${handleId}" that was never presented`);
-        const accepted = this.provider.reserve(reservationId, handleId, this.listener.now(), idempotencyKey);
-        if (accepted && child !== undefined) this.listener.reserved(child, handleId);
-        return { kind: 'result', result: { accepted: true } };
-      }
-      case 'world.release': {
-        const ended = this.provider.release((params as HarnessParams<'world.release'>).reservationId);
-        const child = ended === undefined ? undefined : this.listener.childOf('', undefined, ended.handleId);
-        /** What an earlier attempt had reserved may end while a later one stands. */
-        const isLast = ended !== undefined && this.provider.openFor(ended.handleId).length === 0;
-        if (child !== undefined && isLast) this.listener.dropped(child, ended.handleId);
-        return { kind: 'result', result: { accepted: true } };
-      }
-      case 'world.post': {
-        const { compositeId, childId, handleId, act, idempotencyKey } = params as HarnessParams<'world.post'>;
-        const posted = this.provider.post({
-          compositeId,
-          childId,
-          handleId,
-          act,
-          idempotencyKey,
-          at: this.listener.now(),
-        });
-        if (posted.kind === 'key taken')
-          return { kind: 'error', error: definite('IDEMPOTENCY_KEY_REUSED', 'the key was used with another payload') };
-        const effect = this.provider.effects.at(-1);
-        const child = this.listener.childOf(compositeId, childId);
-        if (posted.kind === 'new' && effect !== undefined) {
-          if (child === undefined)
-            this.listener.reportAnomaly(
-              `world.post for "${childId}" of "${compositeId}", which the harness did not issue`,
-            );
-          else this.listener.posted(child, effect.effectId, effect.actDigest);
-        }
-        if (posted.answer.final === true) this.listener.refusedForGood(compositeId, childId);
-        return { kind: 'result', result: posted.answer };
-      }
+        return this.cas(params);
+      case 'world.reserve':
+        return this.reserve(params);
+      case 'world.release':
+        return this.release(params);
+      case 'world.post':
+        return this.post(params);
       case 'world.lookup': {
-        const { idempotencyKey, providerReference } = params as HarnessParams<'world.lookup'>;
-        const found = this.provider.lookup(idempotencyKey, providerReference);
+        const providerReference = this.provider.lookup(params.idempotencyKey, params.providerReference);
         return {
           kind: 'result',
-          result: found === undefined ? { found: false } : { found: true, providerReference: found },
+          result: providerReference === undefined ? { found: false } : { found: true, providerReference },
         };
       }
-      case 'alert': {
-        const { compositeId, reasonCode } = params as HarnessParams<'alert'>;
-        this.listener.alerted(compositeId, reasonCode ?? '');
+      case 'alert':
+        this.listener.alerted(params.compositeId, params.reasonCode ?? '');
         return { kind: 'result', result: {} };
-      }
     }
+  }
+
+  /** A duplicate of an open reservation changes nothing, and is confirmed too. */
+  private reserve({ reservationId, handleId, idempotencyKey }: HarnessParams<'world.reserve'>): Applied {
+    const child = this.childByHandle(handleId);
+    if (child === undefined)
+      this.listener.reportAnomaly(`world.reserve for a handle "${handleId}" that was never presented`);
+    const isNew = this.provider.reserve(reservationId, handleId, this.listener.now(), idempotencyKey);
+    if (isNew && child !== undefined) this.listener.reserved(child, handleId);
+    return { kind: 'result', result: { accepted: true } };
+  }
+
+  private release({ reservationId }: HarnessParams<'world.release'>): Applied {
+    const handleId = this.provider.release(reservationId)?.handleId;
+    const child = this.childByHandle(handleId);
+    // The reservation of an earlier attempt may end while that of a later attempt stays open.
+    const wasLast = handleId !== undefined && this.provider.openFor(handleId).length === 0;
+    if (child !== undefined && wasLast) this.listener.dropped(child, handleId);
+    return { kind: 'result', result: { accepted: true } };
+  }
+
+  private post({ compositeId, childId, handleId, act, idempotencyKey }: HarnessParams<'world.post'>): Applied {
+    const posted = this.provider.post({ compositeId, childId, handleId, act, idempotencyKey, at: this.listener.now() });
+    if (posted.kind === 'key taken')
+      return { kind: 'error', error: definite('IDEMPOTENCY_KEY_REUSED', 'the key was used with another payload') };
+    const effect = this.provider.effects.at(-1);
+    const child = this.listener.childOf(compositeId, childId);
+    if (posted.kind === 'new' && effect !== undefined) {
+      if (child === undefined)
+        this.listener.reportAnomaly(`world.post for "${childId}" of "${compositeId}", which the harness did not issue`);
+      else this.listener.posted(child, effect.effectId, effect.actDigest);
+    }
+    if (posted.answer.final === true) this.listener.refusedForGood(compositeId, childId);
+    return { kind: 'result', result: posted.answer };
+  }
+
+  private read({ compositeId, compositeDigest }: HarnessParams<'log.read'>): Applied {
+    const { id, value, writer } = this.log.register(compositeId, compositeDigest);
+    const result = { value, registerId: id, ...(writer !== undefined && { writer }) };
+    return { kind: 'result', result, log: { outcome: 'value', value } };
   }
 
   private cas({ compositeId, compositeDigest, value, writer }: HarnessParams<'log.cas'>): Applied {
@@ -316,7 +345,7 @@ export class Service {
     const register = this.log.register(compositeId, compositeDigest);
     const outcome = this.log.cas(register, decision, writer);
     if (outcome === 'won') this.listener.logEffective(compositeId, decision);
-    const held = register.value as Decision;
+    const held = register.value;
     return { kind: 'result', result: { outcome, value: held, registerId: register.id }, log: { outcome, value: held } };
   }
 
