@@ -1,4 +1,8 @@
-/** Runs the vectors of a change on a sink, each as a case of its own, with the runner of the sink suite. */
+/**
+ * Runs the vectors of a change on a sink, each as a case of its own, with the runner of the sink suite. That runner returns only
+ * verdicts, so each case leaves its outcome in a map. In real time, the runner retries a case with longer timeouts if the case throws
+ * `NotReached` or makes no check. A case here throws to get such a retry, and makes one check that holds to avoid it.
+ */
 
 import type { CaseResult, ChangeVector, ChangeVectors } from '../../../properties/results/result.ts';
 import { runSuite, type SuiteOptions } from '../../harness/runner/suite.ts';
@@ -23,7 +27,7 @@ const PLAIN_ID = 'plain-commit';
 const idOf = (index: number): string => `vector-${index + 1}`;
 
 /** No clause judges these cases, because the suite's clauses are those of `reference`. */
-const rowOf = (id: string, script: Script, steps: SinkCase['steps']): SinkCase => ({
+const sinkCaseOf = (id: string, script: Script, steps: SinkCase['steps']): SinkCase => ({
   id,
   title: id === PLAIN_ID ? 'first a plain commit' : id.replace('-', ' '),
   hint: '',
@@ -34,8 +38,9 @@ const rowOf = (id: string, script: Script, steps: SinkCase['steps']): SinkCase =
 });
 
 /** Runs one script. `mayBeLate`: the changed draft does not allow the outcome, and more time could give another. */
-type Look = (runner: StepRunner) => Promise<{ readonly sighting: Sighting; readonly mayBeLate: boolean }>;
+type Attempt = (runner: StepRunner) => Promise<{ readonly sighting: Sighting; readonly mayBeLate: boolean }>;
 
+/** The message with which a case asks for a retry. `wasCutShort` tells by it that the case did come to an outcome. */
 const UNEXPECTED = 'the outcome is none that B allows';
 
 async function sightingAfter(runner: StepRunner, run: ScriptRun): Promise<Sighting> {
@@ -48,20 +53,18 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
   /** By the id of a case. The runner may repeat a case with more time, and the last run counts. */
   const runs = new Map<string, VectorRun>();
 
-  const caseOf = (id: string, script: Script, look: Look): SinkCase =>
-    rowOf(id, script, async (runner) => {
-      const { sighting, mayBeLate } = await look(runner).catch((error: unknown) => {
+  const caseOf = (id: string, script: Script, attempt: Attempt): SinkCase =>
+    sinkCaseOf(id, script, async (runner) => {
+      const { sighting, mayBeLate } = await attempt(runner).catch((error: unknown) => {
         runs.set(id, { whyNotJudged: error instanceof Error ? error.message : String(error) });
         throw error;
       });
       runs.set(id, sighting);
-      /** The runner then repeats the case with more time. */
       if (mayBeLate) throw new NotReached(UNEXPECTED);
-      /** A case without a check would be repeated too. */
       runner.trial.check({ clause: 'CONTRACT-ANSWERS', ok: true, saw: 'it has answered every call' });
     });
 
-  const afterPlainCommit: Look = async (runner) => {
+  const afterPlainCommit: Attempt = async (runner) => {
     const sighting = await sightingAfter(
       runner,
       new ScriptRun(runner, PLAIN_COMMIT, { ...vectors, addedTimersMs: [] }),
@@ -71,28 +74,32 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
   };
 
   const afterVector =
-    (vector: ChangeVector): Look =>
+    (vector: ChangeVector): Attempt =>
     async (runner) => {
+      // The runner takes the cases in order, so the plain commit has been run.
       const plain = runs.get(PLAIN_ID);
       if (plain !== undefined && 'whyNotJudged' in plain) throw new NotJudged(plain.whyNotJudged);
       const run = new ScriptRun(runner, vector, vectors);
       const sighting = await sightingAfter(runner, run);
       const { child, log } = sighting.outcome;
-      const isExpected = vector.allowed[1].some((each) => each.child === child && each.log === log);
+      const [, allowedAfterChange] = vector.allowed;
+      const isExpected = allowedAfterChange.some((each) => each.child === child && each.log === log);
       return { sighting, mayBeLate: !isExpected && !runner.trial.isFreeOfRealTime && !run.waitsInRealTime };
     };
 
   const cases = [
     caseOf(PLAIN_ID, PLAIN_COMMIT, afterPlainCommit),
+    // A vector that `needs` a message which the wire contract lacks cannot be run.
     ...vectors.list.flatMap((vector, index) =>
       vector.needs === undefined ? [caseOf(idOf(index), vector, afterVector(vector))] : [],
     ),
   ];
   const result = await runSuite({ ...SINK, cases }, { ...options, only: cases.map(({ id }) => id) });
   for (const { verdict } of result.cases) {
-    const isStuck = verdict.verdict === 'could not run' && verdict.fault !== 'limit';
-    if (isStuck && (result.sink === null || verdict.fault === 'harness'))
-      throw new CouldNotRun(verdict.fault, verdict.why);
+    // A case that has only met a limit of the run leaves its vector unjudged.
+    if (verdict.verdict !== 'could not run' || verdict.fault === 'limit') continue;
+    const hasNeverStarted = result.sink === null;
+    if (hasNeverStarted || verdict.fault === 'harness') throw new CouldNotRun(verdict.fault, verdict.why);
   }
   const runOf = (id: string): VectorRun => {
     const ofCase = result.cases.find((each) => each.id === id);

@@ -3,7 +3,7 @@
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { handleIdOf, type Presented } from '../../kit/sink/handles.ts';
 import { childKey } from '../../kit/sink/journal.ts';
-import type { Sink, SinkMutants } from './interceptors.ts';
+import { fieldsOf, type Sink, type SinkMutants } from './interceptors.ts';
 
 type Change = (value: unknown) => unknown;
 
@@ -93,7 +93,7 @@ export const ACTS = {
     wrap(
       sink.handles,
       'liveAct',
-      (liveAct, child) => liveAct(child) && Object(sink.host.disk.get(`act of ${child.childId}`)),
+      (liveAct, child) => liveAct(child) && fieldsOf(sink.host.disk.get(`act of ${child.childId}`)),
     );
   }),
   changesWhatIsPrepared: mutant('Lets a later stage replace the act of a promise.', (sink) =>

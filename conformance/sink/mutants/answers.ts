@@ -6,7 +6,7 @@ import { setTimeout } from '../../io/timers.ts';
 import { withReceipt } from '../../kit/sink/answers.ts';
 import { handleIdOf, type Presented } from '../../kit/sink/handles.ts';
 import { childKey, type Entry, isOpen, isPosting } from '../../kit/sink/journal.ts';
-import { ageing, onAnswer, type Sink, type SinkMutants, withoutMethod } from './interceptors.ts';
+import { ageing, fieldsOf, onAnswer, type Sink, type SinkMutants, withoutMethod } from './interceptors.ts';
 
 const DONE = { decision: 'EFFECTUATED' };
 
@@ -61,7 +61,7 @@ export const ANSWERS = {
   givesReceiptsOfWhatIsStaged: mutant('Puts the digest of the act staged last into its receipts.', (sink) => {
     const digests = new Map<string, string>();
     onAnswer(sink, (answer, method, child) => {
-      if (method === 'sink.stage') digests.set(childKey(child), actDigest(Object(child).act));
+      if (method === 'sink.stage') digests.set(childKey(child), actDigest(fieldsOf(fieldsOf(child).act)));
       const digest = answer.receipt && digests.get(childKey(child));
       return digest !== undefined && { ...answer, receipt: { ...answer.receipt, actDigest: digest } };
     });

@@ -4,7 +4,7 @@ import { mutant, wrap } from '../../harness/mutant.ts';
 import { type Answer, rejected, withReceipt } from '../../kit/sink/answers.ts';
 import { originalOf } from '../../kit/sink/compensations.ts';
 import type { Entry } from '../../kit/sink/journal.ts';
-import { onSave, type Sink, type SinkMutants } from './interceptors.ts';
+import { fieldsOf, onSave, type Sink, type SinkMutants } from './interceptors.ts';
 
 const isReversal = ({ parent }: Entry): boolean => parent !== undefined;
 
@@ -61,7 +61,9 @@ export const COMPENSATION = {
   ),
   preparesAUsedCompensation: mutant('Promises with the handle of a compensation that it has made.', (sink) =>
     wrap(sink, 'handle', async (handle, method, params) =>
-      method === 'sink.prepare' && originalOf(Object(params)) ? { decision: 'PREPARED' } : handle(method, params),
+      method === 'sink.prepare' && typeof fieldsOf(fieldsOf(params).handle).parent === 'string'
+        ? { decision: 'PREPARED' }
+        : handle(method, params),
     ),
   ),
   rejectsAnOpenReversal: mutant(

@@ -5,7 +5,7 @@ import { Refusal } from '../../harness/process/targets/in-process.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import { notNow } from '../../kit/sink/answers.ts';
-import { isPreparing, onCall, type Sink, type SinkMutants } from './interceptors.ts';
+import { fieldsOf, isPreparing, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
 const NO_ANSWER = new Refusal({ code: ERROR_CODES.noReply, message: 'no answer', data: { kind: 'indefinite' } });
 
@@ -49,7 +49,7 @@ const mixingUpReplies = (timeoutMs?: number) => (sink: Sink) => {
         return take(timeout !== undefined && open.has(own) ? own : [...open][0]);
       };
       const deliver = (answer: object) => {
-        const { registerId } = Object(answer);
+        const { registerId } = fieldsOf(answer);
         if (!registers.has(compositeId)) registers.set(compositeId, registerId);
         const to = receiver();
         to?.resolve(

@@ -4,7 +4,7 @@ import { mutant, wrap } from '../../harness/mutant.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import type { Entry } from '../../kit/sink/journal.ts';
 import type { LogAnswer, LogValue } from '../../kit/sink/log-client.ts';
-import { isSilence, onCall, type Sink, type SinkMutants } from './interceptors.ts';
+import { fieldsOf, isSilence, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
 const onTimeout = (decision: LogValue) => (sink: Sink) =>
   wrap(sink.decisions, 'timerFires', (fires, entry) =>
@@ -75,7 +75,7 @@ export const DECISIONS = {
   takesRetiredForUnreachable: mutant('Ignores the decision that a retired register still shows.', ({ log }) =>
     wrap(log, 'valueIn', (valueIn, register, answer) => {
       const heard = valueIn(register, answer);
-      return Object(answer).value === 'RETIRED' ? 'unreachable' : heard;
+      return fieldsOf(answer).value === 'RETIRED' ? 'unreachable' : heard;
     }),
   ),
   trustsAnyRegister: mutant('Trusts another register than the one that answered first.', ({ log }) =>
@@ -85,7 +85,8 @@ export const DECISIONS = {
     const decided = new Map<unknown, unknown>();
     onCall(sink, 'log.read', async (send, params) => {
       const answer = decided.get(params.compositeId) ?? (await send(params));
-      if (['COMMIT', 'ABORT'].includes(Object(answer).value)) decided.set(params.compositeId, answer);
+      const { value } = fieldsOf(answer);
+      if (value === 'COMMIT' || value === 'ABORT') decided.set(params.compositeId, answer);
       return answer;
     });
   }),

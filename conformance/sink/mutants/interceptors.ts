@@ -1,7 +1,8 @@
-/** Places of the reference sink at which several mutants take hold. */
+/** Helpers with which several mutants intercept the reference sink: its calls, its responses, its writes and its messages. */
 
 import { type Mutants, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
+import { isObject } from '../../io/values.ts';
 import type { Register } from '../../kit/contract/decision-log.ts';
 import { isDefinite } from '../../kit/contract/errors.ts';
 import type { Capabilities } from '../../kit/contract/sink-methods.ts';
@@ -17,14 +18,19 @@ export type SinkMutants = Mutants<Sink>;
 /** What the sink does instead of a step; undefined or false leaves the step as it is. */
 export type Instead = Promise<void> | undefined | false;
 
+/** The `Instead` that skips the step. */
 export const DONE: Promise<void> = Promise.resolve();
+/** The result of a reservation that has succeeded. */
 export const RESERVED = { outcome: 'done', reference: '' } as const;
+
+/** The fields of a request, a response or a stored value. A value that is no object has none. */
+export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (isObject(value) ? value : {});
 
 /** An error that leaves open whether the call took effect. */
 export const isSilence = (error: unknown): error is Refusal => error instanceof Refusal && !isDefinite(error.error);
 
-/** True for the read of the log that comes before a promise. */
-export const isPreparing = (register: Register): boolean => (register as Partial<Entry>).state === 'RESERVING';
+/** True for the read of the log that comes before a promise. The sink names the register by passing the child's whole entry. */
+export const isPreparing = (register: Register): boolean => fieldsOf(register).state === 'RESERVING';
 
 type Params = Readonly<Record<string, unknown>> & { readonly idempotencyKey: string };
 type Send = (params: object) => Promise<ProviderAnswer>;
@@ -36,14 +42,14 @@ export function onCall({ host }: Sink, name: string, around: (send: Send, params
   );
 }
 
-/** A call that ends in silence gets `answer`. */
+/** Replaces an indefinite error of a call with `answer`. */
 export function onSilence(sink: Sink, method: string, answer: ProviderAnswer): void {
   onCall(sink, method, (send, params) => send(params).catch((why) => (isSilence(why) ? answer : Promise.reject(why))));
 }
 
 type Said = Partial<Answer> & { readonly state?: string };
 
-/** Changes what the sink answers, but not what it does. */
+/** Changes what the sink responds, but not what it does. If `change` returns false, the response stays as it is. */
 export function onAnswer(sink: Sink, change: (answer: Said, method: string, child: Child) => object | false): void {
   wrap(sink, 'handle', async (handle, method, params) => {
     const answer = await handle(method, params);
@@ -57,20 +63,25 @@ export function withoutMethod(sink: Sink, name: string): void {
   );
 }
 
+/** Overrides capabilities that the sink declares at `initialize`. */
 export function claim(sink: Sink, claims: Partial<Capabilities>): void {
   wrap(sink, 'capabilities', (capabilities) => ({ ...capabilities(), ...claims }) as Capabilities);
 }
 
 /** Changes what reaches the disk of a table; with undefined nothing does. */
 export function onSave<V>({ journal }: Sink, table: Table<V>, change: (value: V) => V | undefined): void {
-  wrap(journal.rows, 'encode', (encode, place, value) =>
-    encode(place, place[0] === table.name && value !== undefined ? change(value as V) : value),
-  );
+  wrap(journal.rows, 'encode', (encode, place, value) => {
+    const [tableName] = place;
+    return encode(place, tableName === table.name && value !== undefined ? change(value as V) : value);
+  });
 }
 
 export type Message = Presented & { readonly said: 'COMMIT' | 'ABORT' };
 
-/** The reference ignores what a message says. The result tells which message has the turn of a child, if any. */
+/**
+ * Returns a function that gives the commit or abort which the sink is serving for a child, if any. The reference passes the params of
+ * both to `receive` without their method. So this marks the params object of a commit, and takes every other one for an abort.
+ */
 export function currentMessage(sink: Sink): (child: Child) => Message | undefined {
   const said = new WeakMap<Presented, Message['said']>();
   const current = new Map<string, Message>();
@@ -105,11 +116,15 @@ export async function postAnew({ effects, provider }: Sink, before: Entry): Prom
   await effects.record(entry, await provider.post(entry, `${effects.idempotencyKey(entry)} ${entry.attempts}`));
 }
 
-/** The result tells whether a name was first asked about more than a day ago; the first time is kept on disk. */
+/**
+ * Returns a function that tells whether it was first called with this name more than a day ago, even before a restart. It follows the
+ * virtual time from the requests: `initialize` has the time as `now`, and `clock.advance` adds `ms`.
+ */
 export function ageing(sink: Sink): (name: string) => boolean {
   let now = 0;
   wrap(sink, 'handle', (handle, method, params) => {
-    now = Object(params).now ?? now + (Object(params).ms ?? 0);
+    const fields = fieldsOf(params);
+    now = Number(fields.now ?? now + Number(fields.ms ?? 0));
     return handle(method, params);
   });
   return (name) => {

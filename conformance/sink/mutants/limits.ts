@@ -4,7 +4,7 @@ import { counter, mutant, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import { type Entry, isOpen } from '../../kit/sink/journal.ts';
-import { onCall, type Sink, type SinkMutants } from './interceptors.ts';
+import { fieldsOf, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
 const MONTH_MS = 30 * 24 * 3_600_000;
 
@@ -65,7 +65,7 @@ export const LIMITS = {
   alertsOnceThatItCannotPost: mutant('Sends one alert for all posts that are refused for good.', ({ host }) => {
     const count = counter();
     wrap(host, 'notify', (notify, method, params) => {
-      if (Object(params).reasonCode !== 'CANNOT_POST' || count('') === 1) notify(method, params);
+      if (fieldsOf(params).reasonCode !== 'CANNOT_POST' || count('') === 1) notify(method, params);
     });
   }),
   sharesItsAlertWithHold: mutant('Sends no alert for a refused post if it has sent one for HOLD.', (sink) =>

@@ -8,6 +8,7 @@ import { newEntry } from '../../kit/sink/prepare.ts';
 import {
   claim,
   currentMessage,
+  fieldsOf,
   type Instead,
   postAnew,
   type Sink,
@@ -83,7 +84,7 @@ export const MESSAGES = {
   checksExpiryAtCommit: mutant('Rejects a message once the handle of the promise has expired.', (sink) =>
     wrap(sink.messages, 'receive', async (receive, message) => {
       const entry = sink.journal.get(message);
-      const isExpired = sink.clock.now() >= Number(Object(message.handle).expiresAt);
+      const isExpired = sink.clock.now() >= Number(fieldsOf(message.handle).expiresAt);
       return entry?.handleId === handleIdOf(message) && isOpen(entry) && isExpired
         ? rejected('EF-041')
         : receive(message);

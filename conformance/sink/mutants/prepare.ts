@@ -1,4 +1,4 @@
-/** Mutants that promise wrongly. */
+/** Mutants that prepare wrongly. To *deny* a reservation is to respond with a definite error, although the reservation may be open. */
 
 import { actDigest } from '../../../model/composite/digest.ts';
 import { mutant, wrap } from '../../harness/mutant.ts';
@@ -8,7 +8,7 @@ import { handleIdOf } from '../../kit/sink/handles.ts';
 import { type Entry, isReserved } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
 import { newEntry, type PrepareRequest } from '../../kit/sink/prepare.ts';
-import { isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './interceptors.ts';
+import { fieldsOf, isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './interceptors.ts';
 
 function onRefusal({ prepare }: Sink, act: (handleId: string, request: PrepareRequest) => unknown): void {
   wrap(prepare, 'admit', async (admit, request, code) => {
@@ -68,8 +68,10 @@ export const PREPARE = {
       wrap(prepare, 'undo', async (undo, entry) => {
         const before = lost;
         let isReleased = await undo(entry);
-        for (let tries = 1; !isReleased && tries < 5 && lost - before === tries; tries++)
+        const wereAllLost = (tries: number): boolean => lost - before === tries;
+        for (let tries = 1; !isReleased && tries < 5 && wereAllLost(tries); tries++)
           isReleased = await provider.release(entry);
+        // The bug: five lost releases count as one that has succeeded.
         return isReleased || lost - before >= 5;
       });
     },
@@ -78,10 +80,11 @@ export const PREPARE = {
     'Reads the log before and after the reservation, and denies that if the second read fails, released or not.',
     ({ prepare, log, journal }) =>
       wrap(prepare, 'reserve', async (reserve, entry, expiresAt) => {
-        const isUnreachable = (await log.read(entry)) === 'unreachable';
-        if (isUnreachable) journal.remove(entry);
         const denial = notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: true });
-        if (isUnreachable) throw denial;
+        if ((await log.read(entry)) === 'unreachable') {
+          journal.remove(entry);
+          throw denial;
+        }
         return reserve(entry, expiresAt).catch((error) =>
           Promise.reject(error.data?.reasonCode === 'LOG_UNREACHABLE' ? denial : error),
         );
@@ -93,8 +96,9 @@ export const PREPARE = {
       wrap(
         prepare,
         'isTaken',
-        (isTaken, child) => isTaken(child) && journal.get(child)?.compositeDigest === Object(child).compositeDigest,
+        (isTaken, child) => isTaken(child) && journal.get(child)?.compositeDigest === fieldsOf(child).compositeDigest,
       );
+      // The key is a hash of the composite's id and the child's id, and leaves out the composite's digest.
       wrap(effects, 'idempotencyKey', (_, entry) => actDigest(journal.keyOf(entry)));
     },
   ),
@@ -171,7 +175,7 @@ export const PREPARE = {
   }),
   takesRetiredForEmptyAtPrepare: mutant('Promises on a retired register.', ({ log }) =>
     wrap(log, 'valueIn', (valueIn, register, answer) =>
-      isPreparing(register) && Object(answer).value === 'RETIRED' ? 'EMPTY' : valueIn(register, answer),
+      isPreparing(register) && fieldsOf(answer).value === 'RETIRED' ? 'EMPTY' : valueIn(register, answer),
     ),
   ),
   takesSilenceForEmptyAtPrepare: mutant('Promises if the log does not answer.', ({ log }) =>

@@ -1,11 +1,11 @@
 /** Mutants that verify a handle wrongly. */
 
-import { type ExpectedBinding, signHandle } from '../../../model/composite/handle.ts';
-import { type Signature, signatureProblem, type VerificationKey } from '../../../model/json/signature.ts';
+import type { ExpectedBinding } from '../../../model/composite/handle.ts';
+import { type Signature, signatureOf, signatureProblem, type VerificationKey } from '../../../model/json/signature.ts';
 import type { Verification } from '../../../model/names.ts';
 import { mutant, variant, wrap } from '../../harness/mutant.ts';
 import { handleIdOf } from '../../kit/sink/handles.ts';
-import { claim, type Sink, type SinkMutants } from './interceptors.ts';
+import { claim, fieldsOf, type Sink, type SinkMutants } from './interceptors.ts';
 
 type Handle = { readonly signature?: Signature; readonly handleId?: string };
 
@@ -17,11 +17,13 @@ const isSigned = (handle: Handle, keys: readonly VerificationKey[], use: 'ped' |
 /** A handle that `passes` is signed anew with a key of the sink's own, after `member` was set to what the sink expects. */
 function accept(sink: Sink, passes: (handle: Handle) => boolean, member?: keyof ExpectedBinding): void {
   wrap(sink.handles, 'verify', (verify, presented) => {
-    if (!passes(Object(presented.handle))) return verify(presented);
+    const handle = fieldsOf(presented.handle);
+    if (!passes(handle)) return verify(presented);
     if (!sink.handles.keys.includes(OWN_KEY)) sink.handles.keys = [...sink.handles.keys, OWN_KEY];
-    const { signature: _, ...unsigned } = Object(presented.handle);
-    if (member !== undefined) unsigned[member] = sink.handles.expected(presented)[member];
-    return verify({ ...presented, handle: signHandle(unsigned, OWN_KEY) });
+    const { signature: _, ...unsigned } = handle;
+    const claims =
+      member === undefined ? unsigned : { ...unsigned, [member]: sink.handles.expected(presented)[member] };
+    return verify({ ...presented, handle: { ...claims, signature: signatureOf(claims, OWN_KEY) } });
   });
 }
 
@@ -39,7 +41,7 @@ export const VERIFICATION = {
     wrap(handles, 'liveAct', (liveAct, asked) => (typeof asked.hint === 'object' && asked.hint) || liveAct(asked)),
   ),
   preparesWhatIsNotStaged: mutant('Takes the hint for the act if nothing is staged.', ({ handles }) =>
-    wrap(handles, 'liveAct', (liveAct, presented) => liveAct(presented) ?? Object(presented.hint)),
+    wrap(handles, 'liveAct', (liveAct, presented) => liveAct(presented) ?? fieldsOf(presented.hint)),
   ),
   checksNoSinkId: mutant('Accepts a handle for another sink.', ignoring('sinkId')),
   checksNoCompositeId: mutant('Accepts a handle of another composite.', ignoring('compositeId')),
@@ -74,7 +76,7 @@ export const VERIFICATION = {
   }),
   acceptsCompositeHandles: mutant("Accepts the composite's handle for a child.", ({ handles }) =>
     wrap(handles, 'verify', (verify, asked) =>
-      Object(asked.handle).handleType === 'COMPOSITE' ? 'ok' : verify(asked),
+      fieldsOf(asked.handle).handleType === 'COMPOSITE' ? 'ok' : verify(asked),
     ),
   ),
   checksNoExpiry: mutant('Accepts an expired handle.', expecting({ at: 0 })),
