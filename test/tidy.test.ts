@@ -405,6 +405,22 @@ const RULES: readonly Rule[] = [
     ],
   },
   {
+    name: 'the suites and the record of a run narrow unknown data by a schema or a type guard',
+    because: '`Object(x)` has the type `any`, which the linter does not see',
+    offences: ({ path, text }) =>
+      /^(conformance\/(harness|sink|kit|io)|runs\/store)\//.test(path)
+        ? (code(text).match(/(?<![\w$.])Object\(/g) ?? [])
+        : [],
+    offenders: [
+      file('conformance/kit/a.ts', 'const id = Object(handle).id;'),
+      file('runs/store/a.ts', 'const { code } = new Object(error);'),
+    ],
+    fine: [
+      file('conformance/io/a.ts', 'const names = isObject(value) ? Object.keys(value) : [];'),
+      file('conformance/sink/a.ts', 'const schema = z.strictObject({}); // not Object(x)'),
+    ],
+  },
+  {
     name: 'every clause that a source names exists',
     because: 'a comment that cites a clause is only as good as the clause',
     offences: ({ path, text }) =>
