@@ -1,7 +1,6 @@
 /**
- * The acts that a coordinator has carried out when a case does not name one: payments, each with one more member that a
- * framework, a database or the provider's client is known to change on the way. Characters that an editor could change
- * stand as escapes.
+ * The acts that are issued if a case names none. Each is a payment with further fields that a framework, a database or the provider's
+ * client is known to change on the way. Characters that an editor could change are written as escapes.
  */
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Test keys. They are public and prove nothing outside a test. There is one ring per algorithm; the implementation says
+ * Test keys. They are public and prove nothing outside a test. There is one ring per algorithm; the target says
  * which it verifies.
  */
 import { createPrivateKey } from 'node:crypto';
@@ -12,9 +12,10 @@ import {
 } from '../../../model/json/signature.ts';
 
 export interface KeyRing {
+  /** The keys that sign handles, and the log's evidence of a decision. */
   readonly ped: SigningKey;
   readonly log: SigningKey;
-  /** It is never announced. */
+  /** A key that the target is never told of, for signatures that it must refuse. */
   readonly stranger: SigningKey;
 }
 

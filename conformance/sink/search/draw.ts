@@ -64,7 +64,7 @@ function drawStop(dice: Dice): ScenarioStep {
   return { do: 'stop', how: dice.chance(0.15) ? 'shutdown' : 'kill', forMs };
 }
 
-/** Something that may happen at any time. `time`: how much more often than usual it lets time pass. */
+/** An *aside* is a step that may come at any point of a life. `time` multiplies the weights of the steps that let time pass. */
 function drawAside(dice: Dice, child: number, time = 1): ScenarioStep {
   const steps: readonly (readonly [weight: number, () => ScenarioStep])[] = [
     [5, () => drawMessage(dice, child)],
@@ -123,6 +123,7 @@ function drawLife(dice: Dice, { children }: Composite, all: readonly number[]): 
         value === 'COMMIT' ? 'world.post' : 'world.release',
       ]),
     );
+  // A late prepare: the decision and its messages come first.
   if (children.length === 1 && dice.chance(0.08)) {
     const between = dice.one<readonly ScenarioStep[]>([[], [{ do: 'log away' }], [drawStop(dice), { do: 'log away' }]]);
     return [{ do: 'decide', child: first, value, early: true }, ...tells, ...between, ...prepares, { do: 'log back' }];
@@ -159,6 +160,7 @@ export function drawScenario(dice: Dice): Scenario {
     if ('child' in step) begun.push(step.child);
     while (dice.chance(asides)) aside();
   }
+  // An outage begins at a random step, and lasts through a few more asides.
   if (dice.chance(0.55)) {
     steps.splice(dice.int(0, steps.length), 0, drawOutage(dice));
     for (let count = dice.int(1, 5); count > 0; count--) aside();
@@ -167,6 +169,7 @@ export function drawScenario(dice: Dice): Scenario {
   for (let count = dice.int(0, 3); count > 0; count--) aside();
   if (!isMany && dice.chance(0.2))
     steps.push(dice.one<ScenarioStep>([{ do: 'post without the log' }, { do: 'post beside', child: dice.one(all) }]));
+  // Most scenarios go on after all children have ended, to see whether the sink remembers those ends.
   if (dice.chance(0.3)) return { composites, steps };
   steps.push({ do: 'settle' }, ...Array.from({ length: dice.one([0, 1, 1, 2]) }, () => drawStop(dice)));
   for (const child of dice.shuffled(all).slice(0, 4))
