@@ -39,6 +39,13 @@ export type SubjectKind = (typeof SUBJECT_KINDS)[number];
 
 export type PresetName = (typeof PRESET_NAMES)[number];
 
+/**
+ * `finality test sink hooks:FILE` can use the routes of an existing API as the hooks that reserve, pay and release. Each payment is then
+ * described by an *act*, a JSON object such as `{ amount: 900 }`. A route is written with sample values (*literals*), and `bind` says
+ * which of them the act replaces:
+ *
+ *     do: { call: POST /payments, body: { cents: 100, mode: card }, bind: { /body/cents: act.amount, /body/mode: constant } }
+ */
 const bind = z
   .record(z.string(), matching(/^(constant|act(\.[^.]+)+)$/, 'This is no source', 'Write "act.FIELD" or "constant".'))
   .optional()
@@ -224,7 +231,8 @@ export const server = {
   env: environment.optional().describe('Environment variables for the server.'),
 };
 
-const signs = z.array(z.union([z.int().min(0).max(255), z.string().min(1)])).optional();
+/** Exit codes, and strings to look for on stdout. */
+const exitMatchers = z.array(z.union([z.int().min(0).max(255), z.string().min(1)])).optional();
 
 export const effectsFileSchema = z.strictObject({
   $schema: z.string().optional().describe('The address of this schema, for an editor. The harness ignores it.'),
@@ -277,8 +285,20 @@ export const effectsFileSchema = z.strictObject({
     .optional()
     .describe('A list of the environment variables that the program inherits, such as `[HOME]`.'),
   allow,
+  // What a script claims when it exits:
+  // - `done`: the job has succeeded.
+  // - `failed`: the job has failed, and has left no effect.
+  // - `ended`: the job is over, and the script does not say how it went.
+  // - `escalated`: the job was handed to a person.
+  // - `unknown`: the script cannot tell, and is to be run again.
   outcome: z
-    .strictObject({ done: signs, failed: signs, ended: signs, escalated: signs, unknown: signs })
+    .strictObject({
+      done: exitMatchers,
+      failed: exitMatchers,
+      ended: exitMatchers,
+      escalated: exitMatchers,
+      unknown: exitMatchers,
+    })
     .optional()
     .describe('Which exit codes, or strings on stdout, claim `done`, `failed`, `ended`, `escalated` and `unknown`.'),
   key: key.optional().describe('Where the harness puts the idempotency key of its own requests.'),
@@ -332,6 +352,7 @@ export const effectsFileSchema = z.strictObject({
         .max(100_000)
         .optional()
         .describe('How many calls the program may make. The default is 500.'),
+      // In an outage every attempt of a call fails. Under `down` it gets 503, and under `deaf` it takes effect and gets no response.
       outageTries: z
         .int()
         .min(1)
@@ -350,12 +371,14 @@ export const effectsFileSchema = z.strictObject({
         .max(3_600_000)
         .optional()
         .describe('The delay of the fault `reply-slow`. The default is 2000.'),
+      // Under `late`, the connection breaks, and the request still reaches the provider afterwards.
       lateMs: z
         .int()
         .min(0)
         .max(3_600_000)
         .optional()
         .describe("The delay of the fault `late`. By default the request arrives after the program's last exit."),
+      // Under `time-passes`, a message is delayed while the clock advances, so that leases and timeouts run out.
       holdMs: z
         .int()
         .min(1_000)

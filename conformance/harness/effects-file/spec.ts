@@ -133,7 +133,7 @@ export interface InstalledService extends WrittenInstalledService {
   readonly place: readonly string[];
 }
 
-/** What all versions of the file have in common. Its `services` are only the mocks. */
+/** A file of any version in one shape: the fields of version 3, and the `client` of version 2. Its `services` are only the mocks. */
 export interface CoreFile extends Omit<SystemFile, 'version' | 'services'>, Pick<EffectsFile, 'client'> {
   readonly version: EffectsFile['version'] | SystemFile['version'];
   readonly services?: Readonly<Record<string, Omit<Service, 'name' | 'effects'>>> | undefined;

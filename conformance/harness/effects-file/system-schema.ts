@@ -52,10 +52,12 @@ const ownService = z.strictObject({
   cwd: text.optional().describe("The folder in which it runs. The default is the file's `cwd`."),
   env: server.env.describe('Its environment variables, beside those of the whole file.'),
   replicas: z.int().min(1).max(MAX_REPLICAS).optional().describe('How many instances of it run. Two are enough.'),
+  // The suite for hooks kills the service to show that a reservation or a payment survives a crash.
   kills: z
     .boolean()
     .optional()
     .describe('Only for the service that hooks call: with `true`, it is killed at its writes and between two calls.'),
+  // A gateway only forwards requests to the other services, and has no state that a kill could put to the test.
   faults: z
     .boolean()
     .optional()
@@ -129,6 +131,17 @@ const ledgerQuery = z.strictObject({
   sql: sql.describe('A statement for the database, in place of `run`. Its first row is its result.'),
 });
 
+/**
+ * With `ledger`, the suite for hooks checks the money itself: it opens an account, pays from it through the user's hooks, and compares
+ * the balance with what the hooks have responded.
+ *
+ *     ledger:
+ *       open: { sql: "INSERT INTO accounts VALUES ('{account}', {funds})" }
+ *       balance: { sql: "SELECT available AS free FROM accounts WHERE name = '{account}'" }
+ *
+ * Funds are `free`, `held` by a reservation, or `paid`. An *act* is the JSON that describes one payment to the hooks. `pastOrders` is for
+ * the test case `hooks-many-orders`, which gives one account a long history.
+ */
 const ledger = z.strictObject({
   open: ledgerQuery.describe(
     'Makes the account `{account}` with `{funds}` in `{currency}`. If its result has a field `id`, that names the account from then on.',
@@ -139,7 +152,7 @@ const ledger = z.strictObject({
   deposit: ledgerQuery
     .optional()
     .describe(
-      'Adds `{amount}` to the free funds of `{account}`, as your application does. It runs while each hook is held.',
+      'Adds `{amount}` to the free funds of `{account}`, as your application does. It runs while each hook is paused.',
     ),
   act: z
     .record(z.string(), z.unknown())

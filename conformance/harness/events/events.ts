@@ -137,7 +137,7 @@ export interface Exposure {
 }
 
 interface Recorded {
-  /** When it was recorded. Such times serve only to order the events. A note that a report adds at the end has none. */
+  /** When it was recorded. Such times serve only to order the events, so only compare them. A note that a report adds at the end has none. */
   at?: number;
   /** What the program's clock showed then, in ms since 1970. */
   clockMs?: number;
@@ -149,7 +149,8 @@ interface Recorded {
  * A request of the client, a webhook, or a call or statement of the program. It is recorded when the harness lets it through.
  * The fields that are not `readonly` are filled in as it is carried out and gets its response.
  *
- * There are five sorts of call. Each has the fields of `CallBase`, and those of its own interface:
+ * There are five sorts of call. They share one type, because most checks read all calls alike. A call sets the fields of `CallBase` and
+ * those of its own sort. It leaves the others undefined, and `isReplay` false.
  *
  * | Sort                                    | Told by              | Its fields                                              |
  * | --------------------------------------- | -------------------- | ------------------------------------------------------- |
@@ -244,17 +245,27 @@ interface MessageFields {
   readonly hasDeadLetterRoute?: boolean;
 }
 
+/**
+ * The harness cannot parse an unknown protocol, so it sorts the messages at such a port by their bytes:
+ * - `order`: the program sends the id of an order.
+ * - `shared`: the program sends another id of this run.
+ * - `push`: the server sends the id of an order unasked.
+ * - `sequel`: the program sends its next message after one with the order's id.
+ * - `size`: any other message, which is known only by its size.
+ */
+export type ExchangeKind = 'order' | 'shared' | 'push' | 'sequel' | 'size';
+
 interface PortFields {
   /** What the bytes have to do with the order. */
   readonly exchange?: ExchangeKind;
 }
 
 interface ProgramRequestFields {
-  /** What differs from the usual request of its order. */
+  /** Set if the client repeats an order's request with a change: under another idempotency `key`, or with another `payload`. */
   readonly variation?: 'key' | 'payload' | undefined;
   /** Of a webhook, such as `payment_intent.succeeded`. */
   readonly eventType?: string;
-  /** Of a webhook: the effect that it is about, and whether it only announces a hold, which says nothing of a later commit. */
+  /** Of a webhook: what it announces. `{ effect: 'pay', isOfHold: true }` says that `pay` is on hold, and nothing of a later commit. */
   readonly news?: { readonly effect: string; readonly isOfHold: boolean };
   status?: number;
   /** Like `reply`, without an id or a body. */
@@ -264,13 +275,14 @@ interface ProgramRequestFields {
   /**
    * Set if the effects file has no matcher for this response, so that only its status says that it is a success. A report uses this to
    * suggest a matcher. It has an entry for each part of the response: the key is a digest of that part, and the value a matcher for it.
+   * A *matcher* is a pattern in the effects file that tells what a response means, for example by the value of its field `status`.
    */
   shape?: Readonly<Record<string, object>>;
   /** What the customer is shown: the body and the Location of a response that is done or pending. Reports never print it. */
   shown?: string;
   /** Set if the body of an error mentions an idempotency key or a signature, which the request has likely lacked. */
   demands?: 'key' | 'signature' | undefined;
-  /** A report must show this response. */
+  /** A report must print this response, although it usually leaves out that of a success. */
   readonly isQuoted?: boolean;
 }
 
@@ -281,7 +293,7 @@ export interface LateEvent extends Recorded {
   readonly changes: readonly Change[];
 }
 
-/** Everything that is no call. Code reads the fields, and never the text. */
+/** An event that involves no call, such as "the program is killed". Code reads the fields, and never the text. */
 export interface NoteEvent extends Recorded {
   readonly type: 'note';
   readonly kind: 'crash' | 'restart' | 'other';
@@ -293,11 +305,11 @@ export interface NoteEvent extends Recorded {
   readonly retold?: string;
   /** A provider lets a hold or a page expire. */
   readonly isExpiry?: true;
-  /** The client injects a fault of its own here. */
+  /** The note tells of a fault that belongs to no call of the program, such as a request that the client sends too early. */
   readonly isInjection?: true;
-  /** It says that the harness has waited in vain for the program to make what is missing. */
+  /** The note says that the harness has given up waiting for a missing effect. */
   readonly isEndOfWait?: true;
-  /** It tells what the program's books had in the end. */
+  /** The note tells what the program's books had at the end of the run. */
   readonly isBookReading?: true;
   /** The job that begins here. */
   readonly job?: string;
@@ -341,16 +353,7 @@ export const isUnclear = ({ outcome }: CallEvent): boolean => outcome === 'unkno
 export const requestsFor = (order: string | null, events: readonly Event[]): readonly CallEvent[] =>
   callsIn(events).filter(({ from, subject }) => from === CLIENT && subject === order);
 
-/**
- * The harness cannot parse an unknown protocol, so it sorts the messages at such a port by their bytes:
- * - `order`: the program sends the id of an order.
- * - `shared`: the program sends another id of this run.
- * - `push`: the server sends the id of an order unasked.
- * - `sequel`: the program sends its next message after one with the order's id.
- * - `size`: any other message, which is known only by its size.
- */
-export type ExchangeKind = 'order' | 'shared' | 'push' | 'sequel' | 'size';
-
+/** A stretch of a run, between two times such as those of `Recorded.at`. */
 export interface Span {
   readonly from: number;
   readonly to: number;

@@ -81,7 +81,8 @@ export class Backend {
     const hasSucceeded = trueResult.reply.status < 300 && trueResult.failure === undefined;
     const result = hasSucceeded && fault === 'error-stored' ? this.withInternalError(call, trueResult) : trueResult;
 
-    // Successes and refusals are stored. After another error, such as a wrong amount, the key can be used again.
+    // Successes and refusals are stored, and so is the 500 that `error-stored` has put in the place of a success.
+    // After any other error, such as a wrong amount, the key can be used again.
     const isRefusal = fault === 'refused' || (this.dialect.storesErrors === true && result.failure === 'wrong_state');
     if (key !== null && (hasSucceeded || isRefusal)) this.storedByKey.set(key, { call, result, at: this.ledger.now() });
     if (fault === 'key-forgotten') this.storedByKey.clear();

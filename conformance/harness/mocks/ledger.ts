@@ -3,6 +3,8 @@
  * - it emits a `LedgerEvent`, from which `webhooks.ts` makes the provider's webhooks;
  * - it returns a `Change` if the move counts as an effect. The harness checks the program by these changes.
  * The ledger does not ask whether a move is allowed. `obstacles.ts` does that.
+ *
+ * A resource has three amounts: `money` was asked for, `taken` is held or was captured, and `leftOf` is `taken` less the refunds.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { wallTime } from '../../io/clock.ts';
@@ -48,7 +50,7 @@ export class Ledger {
     return `${prefix}_${this.nonce}_${++this.idCount}`;
   }
 
-  /** Returns the resources of one effect, without what partial captures have left of holds. */
+  /** Returns the resources of one effect. The rest of a partial capture is among them only if it has become a duplicate. */
   of({ effect }: Pick<Call, 'effect'>): readonly Resource[] {
     return this.resources.filter((resource) => resource.effect === effect.name && !isRest(resource));
   }
@@ -86,11 +88,17 @@ export class Ledger {
     return to !== 'created' && isEffect ? [changeOf(resource, to, { amount })] : [];
   }
 
-  /** Applies a hold. If the provider `keepsRest`, what is not captured stays on hold, as a resource of its own. */
+  /**
+   * Applies a hold. If the provider `keepsRest`, what is not captured stays on hold, as a resource of its own. After a hold of 9, a
+   * capture of 4 leaves a *rest* of 5. A further capture takes from that rest:
+   * - With other fields, such as the amount 5, it is another part of the same payment.
+   * - With the same fields, it is the first capture sent again. The customer has paid 4 twice, so the rest `isDuplicate`: a second effect.
+   */
   capture(resource: Resource, call: Call, amount: number | undefined, keepsRest: boolean): readonly Change[] {
     const restAmount = amount === undefined ? 0 : sumOf([leftOf(resource) ?? amount, -amount]);
     // This is set before the move, whose change must say whether the resource is a mere rest or a second effect.
-    resource.isDuplicate = isDeepStrictEqual(resource.restOf?.capture.fields, call.fields);
+    const previousCapture = resource.restOf?.capture;
+    resource.isDuplicate = isDeepStrictEqual(previousCapture?.fields, call.fields);
     const changes = this.move(resource, 'applied', amount);
     if (!keepsRest || restAmount <= 0) return changes;
     const rest: Resource = {
@@ -120,8 +128,8 @@ export class Ledger {
   /** Completes an accepted refund. The resource is reverted, unless a part of its amount is left. */
   payOut(resource: Resource, refund: Refund): readonly Change[] {
     const from = resource.state;
-    const isPart = isLive(resource) && (leftOf(resource) ?? 0) > 0;
-    const to = isPart && from !== 'created' ? from : 'reverted';
+    const isPart = (from === 'held' || from === 'applied') && (leftOf(resource) ?? 0) > 0;
+    const to = isPart ? from : 'reverted';
     refund.state = 'succeeded';
     resource.state = to;
     this.emit({ kind: resource.wasApplied ? 'undone' : 'aborted', resource, call: refund.call });
@@ -173,6 +181,7 @@ function eventKindOf(from: ResourceState, to: ResourceState): LedgerEvent['kind'
 const isCounted = ({ call }: Resource, state: ResourceState): boolean =>
   state === 'applied' || (state === 'held' && call.effect.harmlessHold !== true);
 
+/** Whether the resource is only a further part of a hold, and so no effect of its own. */
 const isRest = ({ restOf, isDuplicate }: Resource): boolean => restOf !== undefined && isDuplicate !== true;
 
 function changeOf(resource: Resource, to: Exclude<ResourceState, 'created'>, money: Money): Change {

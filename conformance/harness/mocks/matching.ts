@@ -1,6 +1,6 @@
 /**
- * Finds the resources that a request is about. An effects file does not say where a request has its resource's id, so the
- * mock has to guess. The file may name one field as `same`, such as `metadata.order`: requests with equal values in that field
+ * Finds the resources that a request is about. Unless a route says where the id of the resource is (`:id` or `by`), the
+ * mock has to guess. The effects file may name one field as `same`, such as `metadata.order`: requests with equal values in that field
  * are for the same order.
  */
 import { asText, fieldOf, leavesOf } from '../../io/values.ts';
@@ -21,7 +21,7 @@ export const valuesIn = (fields: unknown): readonly string[] => leavesOf(fields)
 
 /**
  * Returns the resource that a request is about. The first rule that applies decides:
- * 1. `POST /payments/pay_1/capture` has the id in its path.
+ * 1. `POST /payments/pay_1/capture` has the id where its route says, here in the path.
  * 2. `POST /refunds { "payment": "pay_1" }` has the id in some field.
  * 3. `POST /refunds { "order": "A" }` has no id, and means the latest resource of that order, preferably a live one.
  */

@@ -80,7 +80,7 @@ export class Mock {
     return this.render(call.route.reply, defaultReply, call, resource);
   }
 
-  // One method for each verb:
+  // The methods that carry out the verbs:
 
   private list(call: Call): CallResult {
     const reply = this.dialect.list(call, this.ledger);

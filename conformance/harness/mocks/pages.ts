@@ -112,7 +112,7 @@ export class Pages {
     return this.pages.some((page) => page.isPutOff && isUnpaid(page));
   }
 
-  /** Whether a step has made a page for an order of which no page was ever paid. */
+  /** Whether a step has made a page for an order whose pages all still wait for the customer. */
   get isUnpaidAfterStep(): boolean {
     return this.pages.some((page) => this.isOfStep(page) && this.pagesOfSameOrder(page).every(isUnpaid));
   }

@@ -1,6 +1,7 @@
 /**
  * A *quirk* is a fault that only some providers have. This file says at which calls each quirk can be injected. What a quirk then
- * does is in `mock.ts`, `backend.ts` and `aftermath.ts`.
+ * does is described in `../search/faults.ts`. Most are carried out by `mock.ts`, `backend.ts` and `aftermath.ts`, and those of an agent
+ * also by `presets/a2a.ts`. `falls-silent` drops calls before they reach the mock.
  */
 import { type FaultName, QUIRKS, type Quirk } from '../../harness/search/faults.ts';
 import { allowed, isCreating, type Spec } from '../effects-file/spec.ts';

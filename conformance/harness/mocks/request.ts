@@ -100,7 +100,13 @@ export function parametersOf(
   return Object.fromEntries(parameters);
 }
 
-/** Of several routes that fit, the one with a condition wins, then the one with the fewest segments that fit anything. */
+/** More than the parameters of any path can add to a rank. */
+const CONDITION_BONUS = 100;
+
+/**
+ * Of several routes that fit, the one with the lowest rank wins. A condition (`when`) counts most. After that, each parameter adds 1 to
+ * the rank, and a segment that has nothing but parameters adds 1 more. So `/pay_:id` wins over `/:id`.
+ */
 export function callOf({ effects }: Service, request: Request): Call | undefined {
   const fitting = effects.flatMap((effect) =>
     effect.routes.flatMap((route) => {
@@ -111,7 +117,7 @@ export function callOf({ effects }: Service, request: Request): Call | undefined
       );
       if (parameters === undefined || !isMet) return [];
       const open = route.path.split(/[/?]/).filter((each) => each !== '' && each.replace(PARAMETER, '') === '');
-      const rank = open.length + Object.keys(parameters).length - (route.when === undefined ? 0 : 100);
+      const rank = open.length + Object.keys(parameters).length - (route.when === undefined ? 0 : CONDITION_BONUS);
       const id = route.by === undefined ? parameters.id : (asText(fieldOf(fields, route.by)) ?? '');
       return [{ rank, call: { request, effect, route, fields, id } }];
     }),

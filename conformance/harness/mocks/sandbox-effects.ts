@@ -122,7 +122,7 @@ export class SandboxEffects {
     throw new CouldNotRun('adapter', `the upstream's answer to ${routeText(call.route)} ${problem}`);
   }
 
-  /** If not, as for sending a mail, each success is a new effect, and the ledger makes up an id. */
+  /** Whether the response must have an id. Where none is needed, as for sending a mail, each success is a new effect with a made-up id. */
   private needsSandboxId({ effect, route }: Call): boolean {
     const mayDeduplicate = this.service.key !== undefined || effect.unique !== undefined;
     const fileSaysWhereIdIs = route.id !== undefined || route.idPattern !== undefined;

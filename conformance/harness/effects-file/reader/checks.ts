@@ -219,6 +219,7 @@ function checkEffect(effect: Effect, spec: Spec, problem: Problem): void {
     );
   for (const route of routes) {
     const place = [...here, route.verb];
+    // The message names the two usual ways. `run` and `sql` are the local ways, which only a list has.
     const ways = [route.call, route.tool, route.run, route.sql].filter((way) => way !== undefined);
     problem(ways.length !== 1, place, 'It needs exactly one of "call" and "tool".', 'Keep one; a list may have "run".');
     problem(isLocal(route) && at !== undefined, place, 'The harness counts this effect.', 'Remove "run" or "sql".');

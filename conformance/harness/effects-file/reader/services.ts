@@ -5,7 +5,9 @@
  *     db:     { kind: postgres }                       has `kind`: an *installed* store or broker, which the harness starts
  *     stripe: { preset: stripe, env: STRIPE_URL }      any other: a provider, which the harness mocks
  *
- * The first of `ownServices` is the *front*: the script that the harness runs, or the server to which it sends its requests.
+ * A service without `run` whose other fields are those of an own service counts as one too, so that the checks can ask for its command.
+ *
+ * The *front* is the script that the harness runs, or else the first own service that takes requests.
  */
 
 import { PROGRAM } from '../../events/events.ts';

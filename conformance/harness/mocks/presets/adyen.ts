@@ -1,7 +1,7 @@
 /**
  * The preset for Adyen's Checkout API. Routes, fields, states and the signature are from @adyen/api-library 32.3.0
- * and Adyen's OpenAPI files (Checkout v72, Webhooks v1). A capture, cancel or refund is always answered "received", and
- * only a webhook tells how it ended.
+ * and Adyen's OpenAPI files (Checkout v72, Webhooks v1). A capture, cancel or refund that passes the first checks gets the
+ * response "received", and only a webhook tells how it ended.
  */
 import { isoTime } from '../../../io/clock.ts';
 import { asText, fieldOf, leavesOf, withField } from '../../../io/values.ts';

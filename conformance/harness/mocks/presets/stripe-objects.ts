@@ -18,6 +18,10 @@ export const isTrue = (value: unknown): boolean => asText(value)?.toLowerCase() 
 export const itemsOf = (value: unknown): readonly unknown[] => (isObject(value) ? Object.values(value) : []);
 export const wasCreatedAt = ({ call }: Resource, path: string): boolean => call.route.path === path;
 
+/**
+ * Whether a card was ever tried for the payment: it is or was held or applied, or the attempt is pending or was declined. Stripe makes
+ * the charge at that moment. A released hold is recognized by the amount that it has `taken`.
+ */
 const hasTried = (resource: Resource): boolean =>
   resource.wasApplied ||
   resource.taken !== undefined ||
@@ -25,7 +29,7 @@ const hasTried = (resource: Resource): boolean =>
   resource.substate === 'failed' ||
   resource.substate === 'pending';
 
-/** A session has an intent only once the customer has tried to pay, and a bare charge has none. */
+/** A session has an intent only once the customer has tried to pay, and a payment made at /v1/charges has none. */
 export const hasIntent = (resource: Resource): boolean =>
   wasCreatedAt(resource, SESSIONS) ? hasTried(resource) : !wasCreatedAt(resource, CHARGES);
 export const hasCharge = hasTried;
@@ -41,27 +45,38 @@ const INTEGERS =
   /^((\w+_)?(amount|count)|(start|end)_date|expires_(at|after_\w+)|(max|min)imum(_length)?|payments_per_period|quantity|unit_cost)$/;
 const BOOLEANS = /^(enabled|optional|allow_promotion_codes|off_session|capture|(request|require)_\w+)$/;
 
-/** A form has only texts, and an object the types of the specification. An empty text unsets a member. */
+/**
+ * Converts the strings of a request's form to the JSON types of Stripe's responses, by the name of each field. The form
+ * `amount=900&capture=true&description=&tags[0]=a` becomes `{ amount: 900, capture: true, description: null, tags: ['a'] }`.
+ * `metadata` stays as it is, and `line_items` is dropped, because Stripe does not repeat it.
+ */
 function typed(value: unknown, name = ''): unknown {
   if (name === 'metadata') return isObject(value) ? value : {};
   if (isObject(value)) {
     if (name !== '' && Object.hasOwn(value, '0')) return itemsOf(value).map((each) => typed(each));
-    const members = Object.entries(value).filter(([member]) => member !== 'line_items');
-    return Object.fromEntries(members.map(([member, each]) => [member, typed(each, member)]));
+    const fields = Object.entries(value).filter(([field]) => field !== 'line_items');
+    return Object.fromEntries(fields.map(([field, each]) => [field, typed(each, field)]));
   }
   if (INTEGERS.test(name) && /^-?\d+$/.test(String(value))) return Number(value);
   if (BOOLEANS.test(name) && /^(true|false)$/i.test(String(value))) return isTrue(value);
   return value === '' ? null : value;
 }
 
-/** What every object repeats of the requests. A session passes on only its `payment_intent_data`. */
-function common(resource: Resource, isSession = false): StripeObject {
-  const own = wasCreatedAt(resource, SESSIONS) && !isSession ? resource.fields.payment_intent_data : resource.fields;
-  const { confirm: _, expand: __, payment_intent_data: ___, ...fields } = isObject(own) ? own : {};
+/** Fields of a request that tell Stripe what to do, and appear in no object. */
+const INSTRUCTIONS = ['confirm', 'expand', 'payment_intent_data'];
+
+/** The fields that every object has: those that the program has `sent` for it, and a few of the payment. */
+function commonFields(resource: Resource, sent: unknown): StripeObject {
+  const entries = Object.entries(isObject(sent) ? sent : {});
+  const fields = Object.fromEntries(entries.filter(([name]) => !INSTRUCTIONS.includes(name)));
   const { customer = null } = resource.fields;
   const currency = resource.money.currency?.toLowerCase();
   return { metadata: {}, ...(typed(fields) as object), customer, currency, created: resource.created, livemode: false };
 }
+
+/** What the program has sent for the intent and its charge. The request for a session has that under `payment_intent_data`. */
+const sentForPayment = (resource: Resource): unknown =>
+  wasCreatedAt(resource, SESSIONS) ? resource.fields.payment_intent_data : resource.fields;
 
 /** An intent that was refunded has still succeeded. */
 function statusOf({ state, wasApplied, substate }: Resource): string {
@@ -77,7 +92,7 @@ export function intent(resource: Resource): StripeObject {
   const [status, id] = [statusOf(resource), aliasOf(resource, 'pi')];
   return {
     capture_method: 'automatic',
-    ...common(resource),
+    ...commonFields(resource, sentForPayment(resource)),
     id,
     object: 'payment_intent',
     status,
@@ -93,12 +108,15 @@ export function intent(resource: Resource): StripeObject {
   };
 }
 
-/** A hold that is canceled or has expired is not refunded. */
+/**
+ * A hold that is canceled or has expired does not show as refunded. The exception is one made at /v1/charges, which the program releases
+ * by a refund.
+ */
 export function charge(resource: Resource): StripeObject {
   const isRefundable = resource.wasApplied || (wasCreatedAt(resource, CHARGES) && resource.substate !== 'expired');
   const status = resource.state !== 'created' ? 'succeeded' : resource.substate === 'failed' ? 'failed' : 'pending';
   return {
-    ...common(resource),
+    ...commonFields(resource, sentForPayment(resource)),
     id: aliasOf(resource, 'ch'),
     object: 'charge',
     status,
@@ -146,7 +164,7 @@ export function session(resource: Resource): StripeObject {
     mode: 'payment',
     client_reference_id: null,
     expires_at: resource.pageEnd,
-    ...common(resource, true),
+    ...commonFields(resource, resource.fields),
     id,
     object: 'checkout.session',
     status,
@@ -159,7 +177,7 @@ export function session(resource: Resource): StripeObject {
   };
 }
 
-/** What the file makes an effect of its own, such as a refund or a transfer. */
+/** Renders an object that is no payment, such as a refund or a transfer that the effects file counts as an effect of its own. */
 export function otherObject({ effect }: Call, resource: Resource): StripeObject {
   const { state, substate, fields } = resource;
   const open = substate === 'action' ? 'requires_action' : substate;

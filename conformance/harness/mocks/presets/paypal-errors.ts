@@ -1,0 +1,49 @@
+/** PayPal's error responses. Each has an `issue`, which is PayPal's name for what is wrong. */
+import type { Failure } from '../../events/events.ts';
+import { isOtherCurrency } from '../../events/money.ts';
+import type { Call, Reply } from '../request.ts';
+import type { Resource } from '../resource.ts';
+import { hasAuthorizeIntent, moneyOf, ORDERS } from './paypal-objects.ts';
+
+/** Whether the request captures an order whose intent is AUTHORIZE, or authorizes one whose intent is CAPTURE. */
+export const isAgainstIntent = ({ route }: Call, resource: Resource): boolean =>
+  route.path === `${ORDERS}/:id/${hasAuthorizeIntent(resource) ? 'capture' : 'authorize'}`;
+
+/** Returns PayPal's name (`issue`) for a request that the payment's state does not allow. */
+function stateIssue(call: Call, resource: Resource | undefined): string {
+  const { verb } = call.route;
+  if (resource !== undefined && isAgainstIntent(call, resource)) return 'ACTION_DOES_NOT_MATCH_INTENT';
+  if (verb === 'undo') return resource?.wasApplied === true ? 'CAPTURE_FULLY_REFUNDED' : 'PENDING_CAPTURE';
+  if (verb === 'abort') return resource?.wasApplied === true ? 'PREVIOUSLY_CAPTURED' : 'PREVIOUSLY_VOIDED';
+  if (verb !== 'commit')
+    return resource && hasAuthorizeIntent(resource) ? 'ORDER_ALREADY_AUTHORIZED' : 'ORDER_ALREADY_CAPTURED';
+  if (resource?.substate === 'expired') return 'AUTHORIZATION_EXPIRED';
+  if (resource?.state === 'created' && resource.substate === 'failed') return 'AUTHORIZATION_DENIED';
+  return resource?.state === 'reverted' && !resource.wasApplied
+    ? 'AUTHORIZATION_VOIDED'
+    : 'AUTHORIZATION_ALREADY_CAPTURED';
+}
+
+function issueOf(kind: Failure, call: Call, resource: Resource | undefined): string {
+  const { verb, path } = call.route;
+  if (kind === 'wrong_state') return stateIssue(call, resource);
+  if (kind === 'declined')
+    return verb === 'commit' || path.endsWith('/authorize') ? 'TRANSACTION_REFUSED' : 'INSTRUMENT_DECLINED';
+  if (isOtherCurrency(moneyOf(call.fields), resource?.money ?? {}))
+    return verb === 'undo' ? 'REFUND_CAPTURE_CURRENCY_MISMATCH' : 'AUTH_CAPTURE_CURRENCY_MISMATCH';
+  return verb === 'undo' ? 'REFUND_AMOUNT_EXCEEDED' : 'MAX_CAPTURE_AMOUNT_EXCEEDED';
+}
+
+const ERRORS: Readonly<Partial<Record<Failure, readonly [issue: string, status?: number, name?: string]>>> = {
+  not_found: ['INVALID_RESOURCE_ID', 404, 'RESOURCE_NOT_FOUND'],
+  already_exists: ['DUPLICATE_INVOICE_ID'],
+  key_reused: ['DUPLICATE_REQUEST_ID'],
+  key_in_use: ['PREVIOUS_REQUEST_IN_PROGRESS', 409, 'RESOURCE_CONFLICT'],
+  internal: ['INTERNAL_SERVICE_ERROR', 500, 'INTERNAL_SERVER_ERROR'],
+};
+
+export function failure(kind: Failure, call: Call, resource?: Resource): Reply {
+  const [issue, status = 422, name = 'UNPROCESSABLE_ENTITY'] = ERRORS[kind] ?? [issueOf(kind, call, resource)];
+  const message = issue.toLowerCase().replaceAll('_', ' ');
+  return { status, json: { name, message, debug_id: '0', details: [{ issue, description: message }] } };
+}
