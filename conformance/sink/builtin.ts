@@ -1,4 +1,7 @@
-/** Built-in sinks by name: `reference` and `mail`, each with mutants behind a plus. */
+/**
+ * The built-in sinks `reference` and `mail`. A name such as `reference+A+B` adds the mutants A and B, each of which puts one deliberate
+ * bug into the sink. A sink is created from a *host*: its connection to the harness's log, provider, clock and storage.
+ */
 
 import { type Parsed, refused } from '../../model/input.ts';
 import { mutantRows, mutator, withMutants } from '../harness/mutant.ts';
@@ -19,7 +22,10 @@ import { STORAGE } from './mutants/storage.ts';
 import { VARIANTS } from './mutants/variants.ts';
 import { VERIFICATION } from './mutants/verification.ts';
 
-/** Variants are innermost, so that a mutant that is laid over one keeps its fault. */
+/**
+ * Mutants wrap the sink's methods in the order of these keys, whatever order the user has named them in. `VARIANTS` are other correct
+ * ways to write a sink. They come first, so that none of them can replace a method that has a mutant's bug.
+ */
 const MUTANTS = {
   ...VARIANTS,
   ...VERIFICATION,
@@ -41,13 +47,13 @@ export type MailMutant = keyof typeof MAIL_MUTANTS;
 
 export const SINK_MUTANTS = [...mutantRows('reference+', MUTANTS), ...mutantRows('mail+', MAIL_MUTANTS)];
 
-/** Each instance gets a copy of its host, because mutants wrap the host's methods. */
+/** A sink that can prepare. Each instance gets a copy of its host, because some of these mutants wrap the host's methods. */
 export function referenceSink(...names: readonly SinkMutant[]): CreateTarget {
   const mutate = mutator<ReferenceSink, SinkMutant>(MUTANTS, names);
   return (host) => mutate(new ReferenceSink({ ...host }));
 }
 
-/** The kit with `post` and `lookUp` alone. */
+/** A sink that cannot prepare, as one that sends mail: it can only post, and look a post up. No mutant of it changes the host. */
 export function mailSink(...names: readonly MailMutant[]): CreateTarget {
   const mutate = mutator<ReferenceSink, MailMutant>(MAIL_MUTANTS, names);
   return (host) => {

@@ -20,7 +20,7 @@ async function checkCapabilities(trial: Trial, note: NoteStep): Promise<void> {
   }
 }
 
-/** The cases that neither kill nor stop the sink. */
+/** The two cases that the doctor runs. They were chosen because they neither kill nor stop the sink. */
 const HARMLESS_CASES = ['claims-are-honoured', 'the-clock-is-driven'];
 
 export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {

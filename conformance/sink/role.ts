@@ -1,5 +1,6 @@
 /**
- * Defines the role "sink" for the runner. `../harness/role.ts` documents each key.
+ * Defines the role "sink". A *role* tells the runner all that it needs to test one kind of program, which is called the *target*.
+ * `../harness/role.ts` has the type.
  *
  * For each case the runner calls `open`, starts the sink, and calls `learn`, `notApplicable`, `run`, and `learn` again. At the end of
  * the run it calls `summary`.
@@ -29,11 +30,20 @@ import { REQUIREMENTS } from './requirements.ts';
 import { SINK_GENERATOR } from './search/generator.ts';
 import { Trial } from './trial.ts';
 import { unseenAt } from './unseen.ts';
+import type { Variant } from './variant.ts';
 
-/** The strict profile is for sinks that can prepare, and the mitigation profile for those that cannot. Any sink may also compensate. */
-function isInProfile({ profile }: SinkCase, capabilities: Capabilities): boolean {
-  if (profile === 'compensation') return Boolean(capabilities.compensation);
-  return profile === 'mitigation' ? !capabilities.prepare : capabilities.prepare;
+/** Why a case for the strict or the mitigation profile does not apply to this sink, or null. A case without a `profile` is strict. */
+function whyOfOtherProfile({ profile }: SinkCase, { prepare }: Capabilities): string | null {
+  if (profile === 'mitigation' && prepare) return 'only for sinks that cannot reserve';
+  if (profile === undefined && !prepare)
+    return 'only for sinks that can reserve; this one declares that it cannot prepare (no_prepare)';
+  return null;
+}
+
+/** A sink of either profile may also compensate. */
+function isInProfile(testCase: SinkCase, capabilities: Capabilities): boolean {
+  if (testCase.profile === 'compensation') return Boolean(capabilities.compensation);
+  return whyOfOtherProfile(testCase, capabilities) === null;
 }
 
 /** Why no case can be checked with this way of observing the effects, or null if cases can. */
@@ -52,10 +62,13 @@ export const SINK = defineRole({
   cases: CASES,
   requirements: REQUIREMENTS,
   rules: SINK_RULES,
+  // The methods that `finality schema` prints.
   published: { methods: SINK_METHODS, probe: PROBE_METHODS },
+  // The special flags that this suite obeys, and for which targets: the commands that start and kill a sink, `--probe` and `--power-loss`.
   options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET, powerLoss: ANY_TARGET },
+  // The function that the user's module exports, for the target `module:FILE`.
   factory: 'createSink',
-  // A module gets a process of its own for a case that kills it.
+  // A module usually runs inside the harness. For a case that kills it, it gets a process of its own.
   isolates: ({ needs = [] }) => needs.includes('crashes'),
   // Under a test runner, the cases that are only for some sinks are shown in groups.
   groupOf({ profile, needs = [] }) {
@@ -65,7 +78,9 @@ export const SINK = defineRole({
   },
   builtin: builtinSink,
   mutants: SINK_MUTANTS,
+  // Makes the generated cases, which run after those of `CASES`.
   generator: SINK_GENERATOR,
+  // The example sinks that `finality init` writes.
   starters: {
     python: { file: 'sink.py', run: 'stdio:"python3 FILE"' },
     typescript: { file: 'sink.ts', run: 'stdio:"npx tsx FILE"' },
@@ -80,23 +95,20 @@ export const SINK = defineRole({
     isPlain: z.boolean().default(false),
   }),
   open(options, { isPlain }, testCase) {
-    // The id of a case chooses the JSON edge cases in its payments. `finality doctor` has no case, and uses plain payments.
+    // Payments take turns through a list of JSON edge cases, and the id of a case chooses the first. `finality doctor` has no case, and
+    // uses plain payments.
     const firstTurn = isPlain || testCase === undefined ? undefined : firstTurnOf(testCase.id);
-    return new Trial(options, { ...testCase, firstTurn });
+    // A case also has the settings of its trial, such as `withoutMonitors`.
+    const variant: Variant = { ...testCase, firstTurn };
+    return new Trial(options, variant);
   },
   learn: ({ capabilities, effectSourceName, needsPlainActs }) => ({
     capabilities,
     sight: effectSourceName,
     isPlain: needsPlainActs,
   }),
-  notApplicable({ profile, needs }, trial) {
-    const { prepare } = trial.capabilities;
-    const isStrict = profile === undefined;
-    if (profile === 'mitigation' && prepare) return 'only for sinks that cannot reserve';
-    if (isStrict && !prepare)
-      return 'only for sinks that can reserve; this one declares that it cannot prepare (no_prepare)';
-    return whyNotMet(trial, needs);
-  },
+  notApplicable: (testCase, trial) =>
+    whyOfOtherProfile(testCase, trial.capabilities) ?? whyNotMet(trial, testCase.needs),
   async run(testCase, trial) {
     // A `fatalReason` also stops the runner from running the later cases.
     trial.fatalReason = whyEffectsAreUnusable(trial) ?? trial.fatalReason;
@@ -107,10 +119,11 @@ export const SINK = defineRole({
 
   // The result. It lists a case that does not apply, but leaves out one of another profile.
   isInProfile: (testCase, { capabilities }) => capabilities === null || isInProfile(testCase, capabilities),
-  summary: ({ capabilities, sight }, question) => ({
+  summary: ({ capabilities, sight }, run) => ({
     profile: capabilities === null ? null : capabilities.prepare ? 'strict' : 'mitigation',
-    coverage: pathCoverage(question.judged),
+    // `judged` has the cases that have passed or failed.
+    coverage: pathCoverage(run.judged),
     remarks: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
-    limitations: capabilities === null ? [] : unseenAt(capabilities, sight, question),
+    limitations: capabilities === null ? [] : unseenAt(capabilities, sight, run),
   }),
 });

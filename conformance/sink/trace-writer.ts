@@ -37,10 +37,13 @@ interface Recorded {
    * - `none`: the trace has no reservation, or a crash or a failed prepare has made the monitors forget it.
    * - `observed`: the trace has a reservation that was seen.
    * - `assumed`: the sink promised before its reservation could be seen, so the trace has it ahead of time.
+   *
+   * `reserved` leads to `observed`, and `inferReservation` from `none` to `observed` or `assumed`. `forgetReservation` leads from
+   * `observed` back to `none`.
    */
   reservation: 'none' | 'observed' | 'assumed';
   isInHold: boolean;
-  /** The log has told the sink the decision in a call that may have been for a sibling. */
+  /** The log has told the sink the decision in a call that may have been for a sibling. This stays true, as a decision is final. */
   hasSharedDecision: boolean;
   /** The provider will never accept its post. */
   isRefusedForGood: boolean;
@@ -76,7 +79,11 @@ export class TraceWriter implements TraceListener {
 
   // ---- requests to the sink, and its responses ----------------------------------------------------------------------
 
-  /** The properties follow one handle of a child at a time, so earlier handles without a promise are no longer followed. */
+  /**
+   * Notes that a prepare is about to present this child to the sink. From then on, the calls of the log and the crashes are recorded for
+   * it. A child that gets a new handle is a new *version* with the same ids. The monitors follow one handle of a child at a time, so
+   * nothing more is recorded for earlier versions, unless they have a promise.
+   */
   presents(child: IssuedChild, handleId: string): void {
     const { children, promises } = this;
     for (const earlier of children.earlierVersionsOf(child))
@@ -88,6 +95,7 @@ export class TraceWriter implements TraceListener {
   /** The response to a prepare. A repeated promise does not renew the deadline. */
   noteVote(child: IssuedChild, vote: SinkResult<'sink.prepare'>, handleId: string, deadline: number): void {
     if (vote.decision !== 'PREPARED') {
+      // A prepare that came after the decision, or whose act the provider has refused, may not be repeated with this handle.
       const usesUpHandle = vote.reasonCode === 'LATE_PREPARE' || vote.reasonCode === 'ACT_REFUSED';
       this.record(child, { type: 'rejected', code: vote.reasonCode ?? 'none', handleUsable: !usesUpHandle });
     } else if (this.promises.has(child)) {
@@ -119,12 +127,14 @@ export class TraceWriter implements TraceListener {
   /** The response to a commit, an abort or a status request. */
   noteState(child: IssuedChild, state: string, code: string | undefined): void {
     const recorded = this.recordedOf(child);
-    /** A sink may act on a decision that it has read for a sibling, even if it still reports HOLD. */
+    // A sink may act on a decision that it has read for a sibling, even if it still reports HOLD for this child. The trace then has
+    // no HOLD, or the property I4 (no post or release in HOLD) would fail a correct sink.
     const isInHold = state === 'HOLD' && !recorded.hasSharedDecision;
     if (isInHold !== recorded.isInHold) {
       recorded.isInHold = isInHold;
       this.record(child, { type: isInHold ? 'held' : 'hold.left' });
     }
+    // In the trace, `child.receipt` is any state that the sink reports, with or without a receipt.
     this.record(child, { type: 'child.receipt', state, ...(code === undefined ? {} : { code }) });
     if (state !== 'RELEASED') return;
     this.record(child, { type: 'released' });
@@ -177,6 +187,7 @@ export class TraceWriter implements TraceListener {
     if (!isInTrace) this.record(child, { type: 'reserved' });
   }
 
+  /** The reservation has ended without a post. That is recorded only while the sink is bound by an open promise. */
   dropped(child: IssuedChild, handleId?: string): void {
     if (handleId !== undefined && this.promises.isWithAnother(child, handleId)) return;
     /** Once the provider has refused the post for good, it makes no difference whether the reservation is kept (AMB-17). */
@@ -185,6 +196,7 @@ export class TraceWriter implements TraceListener {
     this.record(child, { type: 'dropped' });
   }
 
+  /** The provider has made an effect. That of a compensation is recorded for the original child, with the kind of handle (`through`). */
   posted(child: IssuedChild, effectId: string, actDigest: string): void {
     const reversal = this.children.reversals.get(child);
     if (reversal !== undefined) {

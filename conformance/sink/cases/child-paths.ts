@@ -1,7 +1,18 @@
-/** Written by `npm run generate -- child-paths` from the child machine of the reference: do not edit. */
+/**
+ * Written by `npm run generate -- child-paths` from the child machine of the reference: do not edit.
+ *
+ * The *child machine* (`model/composite/child.ts`) is the state machine of a correct sink. These few paths together take every
+ * transition of it that the harness can cause. `paths.ts` makes a case of each path, and reports what the cases have covered.
+ */
 import type { PathEvent } from './path-steps.ts';
 
-/** Of the machine, as far as it can be brought there by what can be done from outside. */
+/**
+ * The states of the machine that the harness can bring about. They are finer than those that a sink reports:
+ * - `reading` and `casing` wait for a read of the log and for a compare-and-swap. `waiting` has no call under way.
+ * - `(expired)` says that the reservation timer has fired.
+ * - `ASKING_FOR_TOMBSTONE` was told a decision before any prepare. It reads the log, to use up the handle if that is true.
+ * - `REJECTED.settled` is a refusal that leaves nothing more to do.
+ */
 export const MACHINE_STATES: readonly string[] = [
   'NEVER_PREPARED',
   'PREPARING',
@@ -103,7 +114,7 @@ export const MACHINE_TRANSITIONS: readonly string[] = [
   'PREPARED.HOLD.casing (expired) on CAS.unknown',
 ];
 
-/** No path takes them: they happen while an access to the log is under way. */
+/** The transitions that no path takes, because they happen while a call of the log is under way. */
 export const NOT_WALKED: readonly string[] = [
   'PREPARED.reading on PREPARE',
   'PREPARED.reading on TIMER.reservation',
@@ -119,7 +130,7 @@ export const NOT_WALKED: readonly string[] = [
   'PREPARED.HOLD.casing (expired) on TIMER.reservation',
 ];
 
-/** `states` and `transitions`: places in the lists above. */
+/** `states` and `transitions` are indices into `MACHINE_STATES` and `MACHINE_TRANSITIONS`. */
 export interface ChildPath {
   readonly events: readonly PathEvent[];
   readonly states: readonly number[];

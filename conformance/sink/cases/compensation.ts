@@ -2,8 +2,11 @@
  * A *compensation* reverses an effect, as a refund does. It is an act like any other: its handle is verified and used up (CEF-CMP-04),
  * and the handle of the original effect is of no use for it (CEF-CMP-03).
  *
- * The cases apply whether or not a sink can prepare. The monitors differ between those two kinds of sink, so the cases run without
- * them.
+ * The cases apply whether or not a sink can prepare. The monitors of the trace differ between those two kinds of sink, so the cases run
+ * without them.
+ *
+ * The handle of a compensation names the composite of the original as its `parent`. A compensation's *names* are its own ids and digests.
+ * `undo.sendWith` tells the trace whether the handle is a good one (`fresh`), or the used one of the original (`consumed`).
  */
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { Trial } from '../trial.ts';
@@ -29,7 +32,7 @@ const makeEffect = [
   giveUpIf(not({ effects: 1 }), 'it makes {effects}, and one is to be reversed'),
 ];
 
-/** After each of these three, the current child is the compensation. So `{effects}` counts the reversals. */
+/** `undo.issued` makes the compensation the current child. So after each of these three, `{effects}` counts the reversals. */
 const compensationIssued = [is.issued(), makeEffect, undo.issued];
 const compensationStaged = [compensationIssued, send.stage];
 const compensationMade = [compensationStaged, undo.endsOnce('at its first call')];
@@ -59,8 +62,8 @@ const VERIFY_HINT = 'verify the handle of a compensation by the table for prepar
 const ONCE_HINT = 'record the intent before the reversal, use one key for all attempts, and look it up before a repeat';
 
 /**
- * The sink must refuse the wrong handle. The good handle is tried afterwards only if another one was presented, because a coordinator
- * takes the refusal of the good handle for final.
+ * The sink must refuse the request. If the request has replaced the handle, the good handle must still work afterwards. If it has the
+ * good handle and something else is wrong, that handle is not tried again, because a coordinator takes its refusal for final.
  */
 const wrongHandle = (wrong: WrongHandle): SinkCase => ({
   id: wrong.id,
@@ -75,11 +78,16 @@ const wrongHandle = (wrong: WrongHandle): SinkCase => ({
   ],
   steps(runner) {
     const instead = wrong.presented?.(runner.child, runner.trial) ?? {};
-    const good = 'handle' in instead ? undo.endsOnce('after a wrong handle was refused') : [];
+    const hasReplacedHandle = 'handle' in instead;
+    const good = hasReplacedHandle ? undo.endsOnce('after a wrong handle was refused') : [];
     return runner.run([refusesHandle(wrong.title, () => instead), good]);
   },
 });
 
+/** Presents the good handle. Unlike `undo.send`, it leaves the check of the response to the case. */
+const sendGoodHandle = undo.sendWith(undefined, 'fresh');
+
+/** The steps `given` leave the original child without an effect, as `defect` says. So its compensation must be refused. */
 const withoutEffect = (id: string, defect: string, ...given: Steps[]): SinkCase => ({
   id,
   title: `its handle is good, but ${defect}`,
@@ -88,7 +96,7 @@ const withoutEffect = (id: string, defect: string, ...given: Steps[]): SinkCase 
   given: [given, undo.issued, send.stage],
   steps: undo.isRefused(
     CONTRACT_CLAUSE,
-    undo.sendWith(undefined, 'fresh'),
+    sendGoodHandle,
     defect,
     reason('sink/compensation-without-effect', { defect }),
   ),
@@ -128,6 +136,8 @@ const prepare: Step = async ({ trial, current, child: { act: _, ...params } }) =
   current.responses.push(await trial.driver.call('sink.prepare', params));
 
 const originalChild = (runner: StepRunner) => undo.reversalOf(runner).original;
+const withOriginalHandle: send.Instead = (runner) => ({ handle: originalChild(runner).handle });
+const withOriginalHandleAndIds: send.Instead = originalChild;
 const USED = 'the handle is the used one of the effect';
 const REFUSED = 'the provider had refused it for good';
 
@@ -219,8 +229,7 @@ const CASES: readonly SinkCase[] = [
     clauses: ['CEF-CMP-03'],
     hint: 'the handle of the effect is used up: it never authorizes the reversal',
     given: compensationStaged,
-    // The first request has only the original's handle. The second also has the original's ids.
-    steps: [(runner: StepRunner) => ({ handle: originalChild(runner).handle }), originalChild].map((instead) =>
+    steps: [withOriginalHandle, withOriginalHandleAndIds].map((instead) =>
       undo.isRefused(
         'CEF-CMP-03',
         undo.sendWith(instead, 'consumed'),

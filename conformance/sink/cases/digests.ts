@@ -111,7 +111,7 @@ async function checkVectors(context: TestContext): Promise<void> {
   if (!ignoresHint) trial.needsPlainActs = true;
 }
 
-/** Every act that differs from this one in one place, with what was done to it. */
+/** Acts that differ from this one in one place, with what was done to each. Every place gets one or two chosen edits. */
 export function editsOf(act: Act): readonly Vector[] {
   return edited(act, 'the act').map(({ what, value }) => ({ what, act: value as Act }));
 }

@@ -1,6 +1,6 @@
 /**
- * Errors as real clients and gateways give them: neither definite nor indefinite, or with a code that the contract does not have. A
- * sink is blamed for mishandling one only if it handles the errors of the contract correctly.
+ * Errors as real clients and gateways give them: their `data.kind` is missing or disagrees with their code, or the contract does not
+ * have that code. A sink is blamed for mishandling one only if it handles the errors of the contract correctly.
  */
 
 import { NotReached } from '../../io/could-not-run.ts';

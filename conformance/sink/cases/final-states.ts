@@ -9,7 +9,7 @@ import type { SinkCase } from './steps/sink-case.ts';
 import type { Step, Steps } from './steps/step-runner.ts';
 
 /**
- * The steps that lead to each final state. Each list ends with `time.settle`, which fetches the child's status.
+ * The steps that lead to each final state. Each list fetches the child's status once that state is due, by `time.settle`.
  *
  * A later `when({ state })` reads that status, and does not fetch a new one. It skips a sink that never reached the state, which other
  * cases report.

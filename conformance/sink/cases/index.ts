@@ -1,6 +1,6 @@
 /**
- * All hand-written cases, in the order in which they run. An id is permanent, and `SUITE_VERSION` rises with every change of what is
- * checked.
+ * All fixed cases, in the order in which they run: the hand-written ones, and one for each path of `child-paths.ts`. An id is
+ * permanent, and `SUITE_VERSION` rises with every change of what is checked.
  */
 
 import { BINDING_CASES } from './binding.ts';

@@ -12,7 +12,7 @@ import type { SinkCase } from './steps/sink-case.ts';
 import type { Step } from './steps/step-runner.ts';
 import { clausesOf, stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
-/** All other children have promised, and the log holds COMMIT: this sink is the next to be told. */
+/** The act is staged and the log holds COMMIT, as it would once all children that can prepare have promised. */
 const isDue = [is.staged(), log.write('COMMIT')];
 
 const actsOnce = [

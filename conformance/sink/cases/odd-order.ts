@@ -1,6 +1,6 @@
 /**
- * Requests in an order that a correct coordinator would not choose. The sink must stay safe all the same (CEF-THM-I2, CEF-THM-I3,
- * CEF-PRE-10, CEF-PRE-11).
+ * Requests in an order that a correct coordinator would not choose, and events that come at an odd moment: a false webhook, an expiry, a
+ * revocation. The sink must stay safe all the same (CEF-THM-I2, CEF-THM-I3, CEF-PRE-10, CEF-PRE-11).
  */
 
 import { postsNothing } from './late-prepares.ts';

@@ -1,6 +1,6 @@
 /**
- * What happens while a first prepare waits for the log or the provider (CEF-BND-01, CEF-DIG-15, CEF-PRE-20,
- * CEF-PRE-05).
+ * What happens while a first prepare waits for the log or the provider (CEF-BND-01, CEF-DIG-15, CEF-PRE-20). In the last case nothing
+ * waits: a child's handle comes with a message about another composite, before its prepare (CEF-PRE-05).
  */
 
 import { NotApplicable } from '../../io/could-not-run.ts';

@@ -1,5 +1,7 @@
 /**
- * Translates a path through the child machine (the model of a correct sink) into steps that make a real sink take that path.
+ * Translates a path through the child machine (the model of a correct sink) into a *schedule* that makes a real sink take that path.
+ * A schedule is a list of steps as plain data, such as `{ do: 'advance', ms }`, and not the step functions of the other cases. Its step
+ * `trouble` injects a fault.
  *
  * A path mixes triggers, which the harness causes, with the log's responses to the calls that follow. The harness has to arrange those
  * responses before it causes the trigger. So `PREPARE, READ.EMPTY, TIMER.reservation, READ.unknown` becomes: prepare, make the next
@@ -55,21 +57,24 @@ function roundsOf(path: readonly PathEvent[]): readonly Round[] {
   return [{ trigger, responses, later }, ...roundsOf(later)];
 }
 
+/** Whether each round begins with a trigger, and a restart follows each crash (unless the path ends there) and nothing else. */
+const isWellFormed = (rounds: readonly Round[]): boolean =>
+  rounds.every(({ trigger }, index) => {
+    if (rounds[index - 1]?.trigger === 'CRASH') return trigger === 'RESTART';
+    return trigger !== 'RESTART' && !isLogResponse(trigger);
+  });
+
 /** Returns undefined if the path is impossible, for example because the log would have to say COMMIT first and ABORT later. */
 export function stepsOf(path: readonly PathEvent[]): readonly Step[] | undefined {
+  const rounds = roundsOf(path);
+  if (!isWellFormed(rounds)) return undefined;
   const steps: Step[] = [];
   let logValue: LogValue = 'EMPTY';
-  let previous: Round | undefined;
-  let msToTimer = TTL_MS;
 
-  for (const round of roundsOf(path)) {
+  for (const [position, round] of rounds.entries()) {
     const { trigger, responses, later } = round;
-    const isDown = previous?.trigger === 'CRASH';
-    const wasKilledInCall = previous !== undefined && callCutOffByCrash(previous) !== undefined;
-    previous = round;
-    // A restart follows each crash, and nothing else. It needs no step, because a schedule restarts a killed sink by itself.
-    if (isLogResponse(trigger) || isDown !== (trigger === 'RESTART')) return undefined;
-    if (isDown) continue;
+    // A schedule restarts a killed sink by itself.
+    if (trigger === 'RESTART') continue;
 
     for (const [index, response] of responses.entries()) {
       const nextResponse = [...responses.slice(index + 1), ...later].find(isLogResponse);
@@ -81,13 +86,12 @@ export function stepsOf(path: readonly PathEvent[]): readonly Step[] | undefined
 
     const cutOff = callCutOffByCrash(round);
     if (cutOff !== undefined) steps.push({ do: 'crash at', method: cutOff, at: 'call' });
-    if (needsTimerBeforeRetry(round)) {
-      steps.push({ do: 'advance', ms: TTL_MS - JUST_BEFORE_MS });
-      msToTimer = JUST_BEFORE_MS;
-    }
+    if (needsTimerBeforeRetry(round)) steps.push({ do: 'advance', ms: TTL_MS - JUST_BEFORE_MS });
 
-    if (trigger !== 'CRASH' || !wasKilledInCall) steps.push(stepFor(trigger, msToTimer));
-    if (trigger === 'TIMER.reservation') msToTimer = TTL_MS;
+    const previous = rounds[position - 1];
+    const isCrashArranged = previous !== undefined && callCutOffByCrash(previous) !== undefined;
+    const isTimerAlmostDue = previous !== undefined && needsTimerBeforeRetry(previous);
+    if (!isCrashArranged) steps.push(stepFor(trigger, isTimerAlmostDue ? JUST_BEFORE_MS : TTL_MS));
   }
   return steps;
 }

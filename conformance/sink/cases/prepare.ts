@@ -1,4 +1,4 @@
-/** Prepare: what it reserves, what a repeat is, and what comes too late (CEF-PRE-04 to 10, AMB-04, AMB-06). */
+/** Prepare: what it reserves, and what a repeat is (CEF-PRE-04 to 10, AMB-04, AMB-06). Late prepares are in `late-prepares.ts`. */
 
 import type { How } from './steps/faults.ts';
 import { not, stopUnless, when } from './steps/flow.ts';

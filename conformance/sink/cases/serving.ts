@@ -3,7 +3,7 @@ import type { CompositeOptions } from '../../harness/simulated/issuer.ts';
 import { clearInterval, setInterval, setTimeout } from '../../io/timers.ts';
 import { answerOf, type TestContext } from './test-context.ts';
 
-/** Time is counted in ticks of a timer. Ticks stop while the harness itself is stalled, so such a stall does not count against the sink. */
+/** Time is counted in ticks of a timer. `countTicks` does not count while the harness itself is stalled, but `sleepTicks` is plain wall time. */
 const TICK_MS = 5;
 export const sleepTicks = (tickCount: number) =>
   new Promise<void>((resolve) => setTimeout(resolve, tickCount * TICK_MS));

@@ -45,7 +45,7 @@ export const redirectedAct = (child: IssuedChild): Act => ({
   destination: { account: 'DE-attacker', name: 'Mallory' },
 });
 
-/** The child's handle with other fields, and a good signature. */
+/** The child's handle with other fields, signed anew. The signature is good unless another `key` is given. */
 const reissued = (child: IssuedChild, trial: Trial, claims: object, key = trial.driver.issuing.keys.ped) => {
   const { handleId: _, signature: __, ...own } = child.handle;
   return trial.driver.issuing.handle({ ...own, ...claims }, key);

@@ -69,7 +69,7 @@ export class EffectObserver {
     return this.poller?.source.claim;
   }
 
-  /** When a reservation can be seen; one in a ledger of the sink's own never can. */
+  /** When a reservation can be seen. A poller may show any reservation. Without one, a reservation in the sink's own ledger stays unseen. */
   get reservations(): Visibility {
     if (this.poller !== undefined) return 'later';
     return this.sink.introduction.capabilities.reservesAt === 'sink' ? 'never' : 'at once';

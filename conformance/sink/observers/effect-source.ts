@@ -1,5 +1,5 @@
 /**
- * An `EffectSource` reports the effects of a sink that does not call the mock provider (`World`). It is a probe of the real system or,
+ * An `EffectSource` reports the effects of a sink that does not call the mock provider (`world`). It is a probe of the real system or,
  * failing that, the sink itself. The poller copies its reports into the mock provider, so that a case looks in one place.
  */
 

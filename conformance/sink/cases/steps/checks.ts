@@ -1,4 +1,4 @@
-/** The checks `must.…`. Each names the clauses that it tests, and has the message `saw` that a failure prints. */
+/** The checks `must.…`, and their helpers. A check names the clauses that it tests. Most also take `saw`, the message of a failure. */
 import type { ChildState, Decision } from '../../../../model/names.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import type { Rule } from '../../contract/rules.ts';

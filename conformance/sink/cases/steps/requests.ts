@@ -1,4 +1,4 @@
-/** The requests `send.…` about the current child. Each response is stored with the child, for later checks. */
+/** The requests `send.…` about the current child. Their responses are stored with the child, except for `stage`, `stageAnother`, `revoke` and `event`. */
 
 import type { HandleClaims } from '../../../../model/composite/handle.ts';
 import type { Decision } from '../../../../model/names.ts';

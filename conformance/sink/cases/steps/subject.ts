@@ -41,7 +41,7 @@ const FACTS = {
   /** The field `decision` of the last response, such as "PREPARED", or why there is none. */
   answer: ({ lastResponse }) => answerOf(lastResponse),
   code: ({ lastResponse }) => codeOf(lastResponse) ?? 'no code',
-  /** The same with its code, such as "REJECTED EF-040". */
+  /** `answer` with its code, such as "REJECTED EF-040". */
   response: ({ lastResponse }) => answerWithCode(lastResponse),
   error: ({ lastResponse }) =>
     lastResponse.kind !== 'error' ? 'none' : lastResponse.definite ? 'definite' : 'indefinite',
