@@ -1,9 +1,15 @@
-/** Compares a record with the code as it is now, so that the gate can tell whether the record is out of date. */
+/**
+ * Compares a record with the code as it is now, so that the gate can tell whether the record is out of date.
+ *
+ * The header of a record *names* the files that the run has tested, each with a digest. Two comparisons are made:
+ * - the named files, by their digests. Their paths are relative to the folder of the run.
+ * - all other files, by git. Their paths are relative to the repository's root, from which `header.folder` leads to the folder of the run.
+ */
 import { hostname } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import type { GivenRun, NamedRecord, Since } from '../../reports/index.ts';
 import type { Code } from '../../reports/run/identity.ts';
-import { comparedPaths, since } from '../fingerprints/asked-files.ts';
+import { comparedPaths, since as compareNamedFiles } from '../fingerprints/asked-files.ts';
 import { isOfAnotherOwner, unfetchedSubmodules } from '../fingerprints/git-obstacles.ts';
 import { isTracked, repositoryRoot } from '../fingerprints/repository.ts';
 import { isBelow } from '../fingerprints/target-files.ts';
@@ -20,6 +26,7 @@ const wasMadeHere = (path: string): boolean =>
   runsKept().some((kept) => resolve(kept) === resolve(path)) && envelopeOf(path)?.host === hostname();
 
 export class CodeComparison {
+  /** The root of the repository in which the gate runs. */
   private readonly root = repositoryRoot();
   /** By the root of a repository, so that git looks at each only once. */
   private readonly presentCode = new Map<string, Code | undefined>();
@@ -27,13 +34,14 @@ export class CodeComparison {
   /**
    * A file that the record names and that is missing now is only `absent`: it may be a build that another machine has,
    * or that the job has cleaned up. It counts as removed, and so as `changed`, in two cases:
-   * - The run was made here, and outside of a CI job or without git.
-   * - Git shows the file as changed since the run, and the run was made here or had the file as it was committed.
+   * - The run was made here, and outside of a CI job or without git. The file was here, and no job has cleaned up, so the user has deleted it.
+   * - Git shows the file as changed since the run, and the run was made here or had the file as it was committed. An example
+   *   is a source file that a later commit deletes. A file that was uncommitted on another machine has never been here.
    */
   changesSince(run: NamedRecord): Changes {
     const { path, record } = run;
     const { job, code, folder = '' } = record.header;
-    const { changed, absent, otherRelease } = since(path, record);
+    const { changed: changedNamed, absent, otherRelease } = compareNamedFiles(path, record);
     const repository = this.inRepository(run);
     const isFromHere = wasMadeHere(path);
     const isRemoved = (file: string): boolean => {
@@ -43,11 +51,11 @@ export class CodeComparison {
       return repository?.changed.includes(fromRoot) === true && (isFromHere || wasCommitted);
     };
     return {
-      changed: [...changed, ...absent.filter(isRemoved)],
+      changed: [...changedNamed, ...absent.filter(isRemoved)],
       absent: absent.filter((file) => !isRemoved(file)),
       repository,
       isRefusedByGit: repository === undefined && this.root !== undefined && isOfAnotherOwner(this.root),
-      unfetchedSubmodule: this.unfetchedAmong(changed.map((file) => join(folder, file))),
+      unfetchedSubmodule: this.unfetchedAmong(changedNamed.map((file) => join(folder, file))),
       otherRelease,
     };
   }
@@ -66,12 +74,15 @@ export class CodeComparison {
   /**
    * What git shows as changed since the run. Undefined if there is no repository, or the record has no state of the
    * code.
+   * - `changed` has the files that differ, other than the named ones.
+   * - `namesTrackedFile` says whether git tracks any file of the tested program, so that the state of the repository identifies it.
+   * - `digestOfChanged` is a digest of what the files in `changed` held during the run.
    */
   private inRepository({ path, record }: NamedRecord): Since['repository'] {
     const { header } = record;
     /** A record below the gate's folder may be of a submodule. One from elsewhere must be of the gate's own code. */
-    const around = repositoryRoot(dirname(resolve(path)));
-    const root = isBelow(relative('', path)) ? around : (repositoryRoot() ?? around);
+    const rootAroundRecord = repositoryRoot(dirname(resolve(path)));
+    const root = isBelow(relative('', path)) ? rootAroundRecord : (repositoryRoot() ?? rootAroundRecord);
     if (root === undefined || header.code === undefined) return undefined;
     if (!this.presentCode.has(root)) this.presentCode.set(root, codeAt(root));
     const now = this.presentCode.get(root);

@@ -5,14 +5,15 @@
  *
  * A shard of a simulation stores blocks of runs, each with lists of counters. A counter's position says which property
  * it counts. That order depends on the release, and for the oldest records on their format (`migratedFrom`, "events
- * 3").
+ * 3"). If a release counted `T1 I1` and today's order is `T1 NoSplit I1`, its list `[2, 5]` becomes `[2, 0, 5]`. The three lists count
+ * the runs that have violated a property, that have put it to the test (`exercised`), and that could not judge it (`unjudged`).
+ *
+ * `earlier-cases.ts` does the same job for the shards of a test suite.
  */
-import type { Role } from '../../conformance/harness/role.ts';
-import { caseKey } from '../../conformance/harness/runner/case-record.ts';
 import { isObject } from '../../conformance/io/values.ts';
 import type { Parsed } from '../../model/input.ts';
 import type { Property } from '../../properties/property.ts';
-import type { RunHeader, RunRecord, RunUnit } from '../../reports/index.ts';
+import type { RunHeader, RunUnit } from '../../reports/index.ts';
 import { isLess } from '../../reports/policy/policy.ts';
 import { blockKey, blockValue, readBlock } from '../../sims/run/campaign/block-journal.ts';
 import type { FailingRun } from '../../sims/run/campaign/block-result.ts';
@@ -27,7 +28,7 @@ import { readAnyPlan } from '../kinds/engines.ts';
 import { notice } from '../notices.ts';
 import { VERSION } from '../version.ts';
 
-/** The properties in the order in which the blocks of a release count them. A protocol counts its own. */
+/** For each kind of simulated system, the ids of its properties in the order in which the blocks of a release count them. */
 type Counted = Readonly<Partial<Record<SystemKind['name'], string>>>;
 
 const COUNTED_IN_EVENTS_3: Counted = {
@@ -90,16 +91,23 @@ interface Campaign extends ReadPlan {
   readonly units: readonly RunUnit[];
 }
 
+/** The ids of the properties in the order of the record's counters, or undefined if no order is listed for this kind of system. */
+function counterOrderOf({ release, migratedFrom }: RunHeader, kind: SystemKind['name']): readonly string[] | undefined {
+  const counted = migratedFrom === 3 ? COUNTED_IN_EVENTS_3 : countedBy(release);
+  return counted?.[kind]?.split(/\s+/);
+}
+
 /** The same campaign with its counters in today's order. Properties that came later are not judged. */
-export function migratedCampaign({ release, migratedFrom }: RunHeader, campaign: Campaign): Campaign {
-  if (release === VERSION) return campaign;
+export function migratedCampaign(header: RunHeader, campaign: Campaign): Campaign {
+  if (header.release === VERSION) return campaign;
   const { plan, system } = campaign;
   const ids = system.properties.map(({ id }) => id);
-  const counted = (migratedFrom === 3 ? COUNTED_IN_EVENTS_3 : countedBy(release))?.[plan.kind]?.split(/\s+/) ?? ids;
+  // A user's own protocol brings its properties with it, so their order does not depend on the release.
+  const counted = counterOrderOf(header, plan.kind) ?? ids;
   const reordered = (counts: readonly number[]): readonly number[] => ids.map((id) => counts[counted.indexOf(id)] ?? 0);
   const stored = new Map(campaign.units.map(({ key, value }) => [key, value]));
   const notReproduced = new Set<string>();
-  /** Replays the recorded choices. If they no longer violate the property, the violation counts without a counterexample. */
+  /** Replays the recorded random choices (`tape`). If they no longer violate the property, the violation counts without a counterexample. */
   const reproduces = ({ run, property, tape }: FailingRun): boolean => {
     const { violations } = runWithChoices(system, plan.act, scenarioOf(plan, run), tape);
     const isViolated = violations.some((each) => each.property === property);
@@ -108,6 +116,7 @@ export function migratedCampaign({ release, migratedFrom }: RunHeader, campaign:
   };
   const units = blocksOf(plan).flatMap((part): readonly RunUnit[] => {
     const key = blockKey({ draft: plan.draft, ...part });
+    // The blocks of a campaign are stored with a hash of each run, and a block is read only in the form in which it was stored.
     const block = readBlock(stored.get(key), { ...part, wantHashes: true });
     if (block === undefined) return [];
     const value = blockValue({
@@ -126,19 +135,4 @@ export function migratedCampaign({ release, migratedFrom }: RunHeader, campaign:
   const isLeftOut = (property: Property): boolean => !counted.includes(property.id) || system.isLeftOut(property);
   /** The system has methods on its prototype, which a spread would lose. */
   return { plan, system: Object.assign(Object.create(system), { isLeftOut }), units };
-}
-
-/**
- * Narrows a role's test suite to the cases that the shards of an earlier release have run, so that newer cases do not
- * count as missing. That needs each shard to hold as many of today's cases as its record announces under `cases`.
- * Otherwise all cases stay, and the result shows the missing ones.
- */
-export function roleOfParts(role: Role, suite: string, parts: readonly RunRecord[]): Role {
-  if (parts.every(({ header }) => header.release === VERSION)) return role;
-  const casesIn = ({ units }: RunRecord) => role.cases.filter(({ id }) => units.some(({ key }) => key === caseKey(id)));
-  const areShardsComplete = parts.every((part) =>
-    part.about.some(({ name, value }) => name === 'cases' && value === casesIn(part).length),
-  );
-  const ranCases = new Set(parts.flatMap(casesIn));
-  return { ...role, suite, cases: areShardsComplete ? role.cases.filter((each) => ranCases.has(each)) : role.cases };
 }

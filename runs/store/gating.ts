@@ -1,15 +1,17 @@
 /**
  * Decides whether a test fails its CI job by itself, or exits with 0 because `finality gate` follows. Commands and
- * suites in test runners both ask here. There are three modes:
+ * suites in test runners both ask here. There are three modes, of which the second has an exception:
  *
  * | Mode | A failed test |
  * | --- | --- |
  * | No gate follows | keeps its verdict |
  * | A gate follows, and the test has its policy or baseline | passes if these accept it, and is refused otherwise |
+ * | The same, in the Action, and only a baseline in the test's own folder accepts it | is left to a later gate with that baseline |
  * | A gate follows, and the test has neither file | passes once its record is pending, unless it could not run |
  *
  * In the second mode, the files may also refuse a test that has passed. A record that is refused or left to the gate is
- * *deposited*: copied to where the gate or our GitHub Action looks for it.
+ * *deposited*: copied to where the gate or our GitHub Action looks for it. In the second mode that is the Action's folder
+ * of *verdicts* (`verdicts.ts`), and in the third the gate's *pending* records (`pending.ts`).
  */
 import { randomUUID } from 'node:crypto';
 import { realpathSync } from 'node:fs';
@@ -26,7 +28,11 @@ import {
   runLines,
 } from '../../reports/index.ts';
 import type { PolicyEntry } from '../../reports/policy/policy.ts';
-import { objectionsToPart, objectionsToRun, type Terms } from '../../reports/policy/single-run.ts';
+import {
+  objectionsToPart as objectionsToChecks,
+  objectionsToRun,
+  type Terms,
+} from '../../reports/policy/single-run.ts';
 import { InputError } from '../input-error.ts';
 import { jsonFrom } from '../inputs/documents.ts';
 import { notice } from '../notices.ts';
@@ -97,10 +103,11 @@ export class Gating {
     const objectionsUnder = (given: Terms): readonly string[] =>
       failedTest === undefined && run.record !== undefined
         ? objectionsToRun(run.record, given)
-        : objectionsToPart(run.header, failedTest ?? [], given);
+        : objectionsToChecks(run.header, failedTest ?? [], given);
     const [objection] = objectionsUnder(terms);
     if (objection === undefined) return hasFailed ? { kind: 'accepted by the baseline' } : KEEPS_ITS_VERDICT;
-    /** A later command in the Action may gate this service with its own baseline. The Action fails unless that gate says yes. */
+    // In a monorepo, the policy may lie at the root while the test runs in `shop/`, whose own baseline accepts the failure. A later
+    // command in the Action may run a gate with that baseline. The deposited record fails the Action unless such a gate accepts it.
     const mayHaveOwnGate =
       isInAction() &&
       !isInWorkingFolder(files.policy) &&
@@ -141,7 +148,7 @@ function termsFrom({ policy, baseline }: GateFiles): Terms | InputError {
 }
 
 /**
- * The policy's demands that apply to this test. One that names no folder may mean another program with the same
+ * The runs that the policy demands (its `evidence`), as far as they apply to this test. One that names no folder may mean another program with the same
  * command, so it applies only if the policy lies in the working folder.
  */
 const evidenceForThisFolder = (policy: string): readonly PolicyEntry[] =>

@@ -1,6 +1,7 @@
 /**
- * What a run does with the records of earlier runs. A record that may show a failure is never lost, so that a retry cannot
- * hide the failure from the gate. A record is removed only if it stands for missing work that a later run has done:
+ * What a run does with the records of earlier runs. The record of a failed or killed run is kept, so that a retry cannot
+ * hide a failure from the gate. A record is removed only if it stands for missing work that a later run has done. That goes for an
+ * interrupted run too, whatever its finished units show:
  *
  * | The earlier record | is removed once |
  * | --- | --- |

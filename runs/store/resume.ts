@@ -21,7 +21,7 @@ export interface KilledRun {
   readonly lastDigest: string;
 }
 
-/** Returns the killed run to go on with. If the run must begin anew, it prints why and returns undefined. */
+/** Returns the killed run to go on with. It returns undefined if that run has finished nothing, or, with a notice of why, cannot be resumed. */
 export function prepareResume(header: RunHeader, events: string | undefined): KilledRun | undefined {
   const path = events ?? recordsOfSamePlan(header).findLast(isUnfinished);
   if (path === undefined || !existsSync(path)) {

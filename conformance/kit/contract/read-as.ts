@@ -33,7 +33,10 @@ function withoutNulls(value: unknown): unknown {
   );
 }
 
-/** Whether a value is certainly what the schema wants, and would come out of it as it went in. */
+/**
+ * Whether a value is what the schema wants, and would come out of it as it went in. A refinement (`.refine`) of a boolean, an enum, an
+ * optional or a union is not looked at, so the contract must have none.
+ */
 function fastCheckOf(schema: z.core.$ZodType): FastCheck {
   const known = fastChecks.get(schema);
   if (known !== undefined) return known;

@@ -130,7 +130,7 @@ function mergeIntoAct(term: Term, sources: Sources, path: Path): unknown {
   throw clash(path);
 }
 
-/** `{ metadata: { order } }` is the field `metadata[order]`. A value that is null or empty has no field. */
+/** `{ metadata: { order } }` is the field `metadata[order]`. Null, an empty object and an empty list have no field. */
 function fieldsOf(value: unknown, name: string): readonly string[] {
   if (!isObject(value)) return value === null ? [] : [[name, String(value)].map(encodeURIComponent).join('=')];
   return Object.entries(value).flatMap(([key, inner]) => {

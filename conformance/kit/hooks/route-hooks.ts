@@ -29,8 +29,7 @@ export function byRoutes(binding: Binding, baseUrl: () => Promise<string>): Tran
   return async (hook, given, signal) => {
     const key = keyOf(given);
     const call = { ...given, acceptedAs: accepted.get(key) ?? given.acceptedAs };
-    const routes = new Routes(binding, await baseUrl(), call, signal);
-    routes.acceptedAs = call.reservationReference || call.acceptedAs;
+    const routes = new Routes(binding, await baseUrl(), call, signal, call.reservationReference || call.acceptedAs);
     routes.onAccepted = (id) => accepted.set(key, id);
     const response = await callHook(routes, hook).catch((error: Error): HookResponse => {
       /** The message of this error quotes the API's response, which may have acts and secrets. */

@@ -17,11 +17,21 @@ export class Routes {
   readonly binding: Binding;
   /** The route that begins the effect: `do` or `prepare`. */
   readonly first: BoundRoute;
-  /** The value of `{id}` in the next request, or empty while it is unknown. `sendFirst` and `readStates` update it. */
+  /**
+   * The value of `{id}` in the next request, or empty while it is unknown. Once it is known, `items` prefers the route `read` to `list`.
+   *
+   * | Set by | To |
+   * | --- | --- |
+   * | the constructor | the order's key if `isIdOurs`, and otherwise the id that an earlier hook has returned |
+   * | `sendFirst` | the id in the response, if none was known or the API has chosen a new one for a `do` |
+   * | `readStates` | the id of the last item that is not gone |
+   */
   id: string;
   /**
-   * Undefined unless the API is known to have accepted the first route, with a 2xx or 303. Then it is the id of that
-   * request, or empty if the response had none. A list never changes it.
+   * What is known of the first route. A list never changes it.
+   * - undefined: the API is not known to have accepted it.
+   * - empty: the API has accepted it, with a 2xx or 303, and has given no id.
+   * - otherwise: the id under which the API has accepted it.
    */
   acceptedAs: string | undefined;
   onAccepted: (id: string) => void = () => {};
@@ -33,7 +43,8 @@ export class Routes {
   /** The ids of the items that `readStates` has read last. */
   private listedIds: readonly (string | undefined)[] = [];
 
-  constructor(binding: Binding, base: string, call: HookCall, signal: AbortSignal) {
+  constructor(binding: Binding, base: string, call: HookCall, signal: AbortSignal, acceptedAs?: string) {
+    this.acceptedAs = acceptedAs;
     this.binding = binding;
     this.base = base.replace(/\/$/, '');
     this.call = call;
@@ -48,8 +59,8 @@ export class Routes {
     const { acceptedAs } = this;
     if (acceptedAs === undefined) return false;
     const canCompareIds = acceptedAs !== '' && !this.isIdOurs;
-    const isAnotherItem = (id: string | undefined) => canCompareIds && Boolean(id) && id !== acceptedAs;
-    return this.listedIds.every(isAnotherItem);
+    const mayBeTheAccepted = (id: string | undefined) => !canCompareIds || !id || id === acceptedAs;
+    return !this.listedIds.some(mayBeTheAccepted);
   }
 
   /** Why one of the routes could not carry the act, or undefined if all can. It builds each request, and sends none. */
@@ -92,11 +103,13 @@ export class Routes {
     return reply;
   }
 
-  /** Reads the state of each item of the order. The last item that is not gone gives `id` its value. */
+  /** Reads the state of each item of the order: `held`, `stands` (paid), `gone` (released or refunded), or words about an unknown one. */
   async readStates(): Promise<readonly string[]> {
     const { listing, idAt } = this.binding;
     const items = await this.items();
-    this.listedIds = items.map((item) => asText(fieldOf(item, idAt.split('/').at(-1) ?? '')));
+    // `idAt` points into a whole response, as `/payment/id` does. An item is taken to have that field at its top.
+    const idField = idAt.split('/').at(-1) ?? '';
+    this.listedIds = items.map((item) => asText(fieldOf(item, idField)));
     return items.map((item, index) => {
       const state = stateIn(listing, item) ?? `"${pointedAt(item, listing.state ?? '')}", which the file does not name`;
       if (state !== 'gone') this.id = this.listedIds[index] ?? this.id;

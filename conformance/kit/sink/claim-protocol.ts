@@ -33,7 +33,7 @@ export interface ClaimPorts {
   save(claim: Claim): Promise<void>;
 }
 
-/** Whether this journal has the claim. If ticket 0 is free, the log is new, whatever the journal has saved. */
+/** Whether this journal has the claim. If ticket 0 is free, the log is new, so a saved claim counts only as a sign of an earlier attempt. */
 export async function winsClaim(ports: ClaimPorts, saved: Claim, isFirstTicketFree: boolean): Promise<boolean> {
   if (isFirstTicketFree) {
     await ports.save({ phase: 'begun' });

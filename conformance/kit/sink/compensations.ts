@@ -2,7 +2,7 @@
  * `sink.compensate`: a new act, such as a refund, that reverses an effect of this sink (CEF-CMP-04). It is verified
  * like any act, and then posted like one, by the hook `reverse`. An effect is reversed at most once (AMB-33).
  *
- * Two entries take part. The compensation has one of its own. The *original* child has the entry called `effect` here,
+ * Two entries take part. The compensation has one of its own. The other is that of the *original* child,
  * whose field `reversedBy` locks the effect for one compensation.
  */
 import { type Answer, CONSUME_STORE_DOWN, INVALID_HANDLE, notNow, rejected, withReceipt } from './answers.ts';
@@ -24,7 +24,7 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
     const { journal, effects } = this.sink;
     const [original, known] = [originalOf(message), journal.get(message)];
     if (original === undefined) return rejected(INVALID_HANDLE);
-    /** Once it has begun, it is known by its handle's id, so no expiry, staged act or retired key can deny it. */
+    // A compensation that has begun is recognized by its handle's id. It is not verified again, since the handle may have expired.
     const isAnother = known?.handleId !== handleIdOf(message) || known.parent !== original.compositeId;
     if (known !== undefined && isAnother) return rejected(INVALID_HANDLE);
     return journal.using(original, async () => {
@@ -35,52 +35,56 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
   }
 
   /**
-   * Only the journal knows that two compensations are of one effect. If it may have lost the first, the provider can
-   * say no more than whether this very compensation was made. If it was, admitting it is safe: a suspect journal looks
-   * up before it posts, and so finds the reversal again. If not, another one may have been made, and the compensation
-   * is in doubt.
+   * Only the journal knows that two compensations are of one effect. A *suspect* journal may have lost the first of them,
+   * so the provider is asked whether this very compensation was made:
+   * - If it was, admitting it is safe. A suspect journal looks up before it posts, and so finds the reversal again.
+   * - If not, another one may have been made. The compensation is then *in doubt*: an operator is alerted, and the caller gets an error.
    */
   private async begin(message: Presented, original: Child): Promise<Answer> {
     const { journal, handles, effects, losses } = this.sink;
-    const effect = journal.get(original);
-    const seemsUnreversed = effect?.state === 'EFFECTUATED' && effect.reversedBy === undefined;
-    if (seemsUnreversed && losses.mayHaveLostReversalOf(effect) && handles.verify(message) === 'ok') {
-      const earlier = await effects.findEarlier(this.reversalOf(message, effect));
-      if (earlier?.kind !== 'accepted') return losses.throwReversalInDoubt(message, effect);
+    const originalEntry = journal.get(original);
+    const seemsUnreversed = originalEntry?.state === 'EFFECTUATED' && originalEntry.reversedBy === undefined;
+    if (seemsUnreversed && losses.mayHaveLostReversalOf(originalEntry) && handles.verify(message) === 'ok') {
+      const earlier = await effects.findEarlier(this.reversalOf(message, originalEntry));
+      if (earlier?.kind !== 'accepted') return losses.throwReversalInDoubt(message, originalEntry);
     }
     return this.admit(message, original);
   }
 
   /**
-   * Checks the handle, then the effect, and then posts. REJECTED is final, so whatever may pass or is in doubt is
-   * thrown before the rejection that it could be mistaken for. Nothing is awaited between reading the effect and
-   * locking it, so two compensations cannot both pass.
+   * Checks the handle and the effect, and then posts. REJECTED is final, so each temporary error or doubt comes before
+   * the rejection that it could be mistaken for. Nothing is awaited between reading the original's entry and locking
+   * it, so only one of two compensations is admitted.
    */
   async admit(message: Presented, original: Child): Promise<Answer> {
     const { journal, handles, effects, losses } = this.sink;
-    const [code, handleId, effect] = [handles.verify(message), handleIdOf(message), journal.get(original)];
+    const [code, handleId, originalEntry] = [handles.verify(message), handleIdOf(message), journal.get(original)];
+    // 1. The sink must be able to tell whether the handle is good.
     if (code === CONSUME_STORE_DOWN) throw notNow(code, 'the consume store is down', { isDefinite: true });
-    const wouldReject = code !== 'ok' || effect === undefined;
+    const wouldReject = code !== 'ok' || originalEntry === undefined;
     if (losses.areSuspected && wouldReject && handles.isGenuine(message)) return losses.throwInDoubt(message);
+    // 2. The handle must be good, unused, and not taken by another child.
     if (code !== 'ok') return rejected(code);
     if (journal.consumed.has(handleId)) return rejected(INVALID_HANDLE);
     const ownsHandle = journal.claim(handleId, message);
     if (!ownsHandle) return rejected(INVALID_HANDLE);
-    if (effect !== undefined && isPosting(effect))
+    // 3. The original must have a confirmed effect, which nothing has reversed.
+    if (originalEntry !== undefined && isPosting(originalEntry))
       throw notNow('NOT_NOW', 'the effect is not confirmed yet', { isDefinite: true });
-    if (effect?.state !== 'EFFECTUATED' || effect.reversedBy !== undefined) {
+    if (originalEntry?.state !== 'EFFECTUATED' || originalEntry.reversedBy !== undefined) {
       journal.consume(handleId);
-      return rejected(effect?.reversedBy === undefined ? 'NO_EFFECT' : 'ALREADY_REVERSED');
+      return rejected(originalEntry?.reversedBy === undefined ? 'NO_EFFECT' : 'ALREADY_REVERSED');
     }
-    journal.put({ ...effect, reversedBy: handleId });
-    await effects.post(this.reversalOf(message, effect));
+    // 4. Lock the effect, and reverse it.
+    journal.put({ ...originalEntry, reversedBy: handleId });
+    await effects.post(this.reversalOf(message, originalEntry));
     return this.answer(message, original);
   }
 
-  private reversalOf(message: Presented, effect: Entry): Entry {
+  private reversalOf(message: Presented, originalEntry: Entry): Entry {
     const { handles, effects } = this.sink;
-    const { compositeId: parent, effectId, reservationId: parentReservationId } = effect;
-    const parentKey = effects.idempotencyKey(effect);
+    const { compositeId: parent, effectId, reservationId: parentReservationId } = originalEntry;
+    const parentKey = effects.idempotencyKey(originalEntry);
     const reversed = { parent, parentKey, parentReference: effectId ?? '', parentReservationId };
     /** A compensation promises nothing and reserves nothing. */
     const [ttlMs, reservationId, holdMs] = [0, '', 0];
@@ -103,9 +107,9 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
   /** A coordinator tries another compensation only after REJECTED, so the lock is kept until that response. */
   private unlockEffect(original: Child, compensation: Entry): void {
     const { journal } = this.sink;
-    const effect = journal.get(original);
-    if (effect === undefined) return;
-    const { reversedBy, ...unlocked } = effect;
+    const originalEntry = journal.get(original);
+    if (originalEntry === undefined) return;
+    const { reversedBy, ...unlocked } = originalEntry;
     if (reversedBy === compensation.handleId) journal.put(unlocked);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The vendor's part of a sink: four functions on its provider. A hook that throws, takes too long, or gives an answer
- * that is not its own has answered `unknown`. Any hook may be called again with the same key, also at the same time.
+ * The vendor's part of a sink: four functions on its provider, and optionally `reverse`. A hook that throws, takes too long, or gives an
+ * answer that is not its own has answered `unknown`. Any hook may be called again with the same key, also at the same time.
  */
 
 export type AnyAct = Readonly<Record<string, unknown>>;

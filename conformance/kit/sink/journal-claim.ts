@@ -16,8 +16,10 @@ import type { Outside } from './options.ts';
 import { Part } from './part.ts';
 
 /**
- * Whose the claim is. `begin` sets `unknown`, which changes once, to `own` or `foreign`, when the log has answered.
- * `not needed`: `begin` was never called, as under test, where the log knows only the composites of its case.
+ * Whose the claim is:
+ * - `not needed`: `begin` was never called, as under test, where the log knows only the composites of its case.
+ * - `unknown`: `begin` has set this, and the log has not answered yet. See also `isRefusedByLog`.
+ * - `own`, `foreign`: the log has answered. That is final.
  */
 type Standing = 'not needed' | 'unknown' | 'own' | 'foreign';
 
@@ -50,6 +52,11 @@ export class JournalClaim extends Part<{
     return this.standing === 'own' || this.standing === 'not needed';
   }
 
+  /** Whether the log serves composites, but not the claim. `require` finds that out, and a later check may end it. */
+  private get isRefusedByLog(): boolean {
+    return this.standing === 'unknown' && this.unchecked > 0;
+  }
+
   /** Begins the check at a start. It never rejects: a journal that fails stops the sink by itself. */
   begin(): Promise<void> {
     this.standing = 'unknown';
@@ -64,8 +71,7 @@ export class JournalClaim extends Part<{
    */
   async require(composite: Register): Promise<void> {
     const { log, outside } = this.sink;
-    const doesLogRefuseClaim = this.standing === 'unknown' && this.unchecked > 0;
-    if (doesLogRefuseClaim) return this.letThrough();
+    if (this.isRefusedByLog) return this.letThrough();
     await this.updateStanding();
     if (this.standing === 'unknown') {
       if ((await log.read(composite)) === 'unreachable')
@@ -114,6 +120,7 @@ export class JournalClaim extends Part<{
 
   private async check(): Promise<Standing> {
     const { journal, log, losses, outside } = this.sink;
+    // The claim is kept in a series of registers, the *tickets* of `claim-protocol.ts`. The first also tells the log's identity.
     const firstTicket = await log.readAnyRegister(claimRegisterOf(outside.sinkId));
     /** No sink writes COMMIT, so such a log does not keep this register. */
     if (firstTicket === undefined || firstTicket.value === 'COMMIT') return 'unknown';
@@ -123,7 +130,8 @@ export class JournalClaim extends Part<{
     try {
       if (!losses.areSuspected)
         return (await winsClaim(ports, journal.claimIn(identity), value === 'EMPTY')) ? 'own' : 'foreign';
-      /** A suspect journal may have lost its own record of the claim, and would then be shut out for ever. */
+      // The journal is suspect: it may have lost records, as after a restore from a backup. Its record of the claim may be among
+      // them, and it would then be shut out for ever.
       await takeOver(ports);
       return 'own';
     } catch (error) {
@@ -133,8 +141,8 @@ export class JournalClaim extends Part<{
   }
 
   /**
-   * A log that is given as an object may have had the empty identity at first. Once it names itself, the claim that the
-   * journal keeps under the empty identity moves to that name.
+   * The user may pass the log as an object in code, in place of a URL. Such a log may give an empty `registerId` at first,
+   * and a real one later. The claim that the journal keeps under the empty identity then moves to the real one.
    */
   private adoptClaimOfUnnamedLog(identity: string): void {
     const { journal, outside } = this.sink;

@@ -27,7 +27,7 @@ const QUICK_SHARE = 0.1;
 export class LogClient extends Part<{ readonly outside: Outside; readonly journal: Journal; readonly clock: Clock }> {
   private readonly slots = new Slots(MAX_OPEN_CALLS);
   private answers = 0;
-  /** Whether the last call has brought no answer that could be used. */
+  /** Whether the last call about a composite has brought no answer that could be used. */
   hasFailed = false;
 
   async read(register: Register): Promise<LogValue> {

@@ -46,14 +46,15 @@ export class Messages extends Part<Ports & { readonly decisions: Decisions; read
   /**
    * Responds to a commit or abort for a child that has no entry. The first rule that applies counts:
    *
-   * 1. The handle is forged or consumed: REJECTED.
-   * 2. The log holds COMMIT, which proves a promise: the journal has lost it, so the child is in doubt.
+   * 1. The handle is forged, or it is consumed and the journal is not suspect: REJECTED.
+   * 2. The log holds COMMIT, that proves a promise (`commitProvesPromise`), and the child was asked for one: the journal has lost
+   *    the promise, so the child is in doubt.
    * 3. The journal is suspect and the log is unreachable: an indefinite error, since the log may hold COMMIT.
    * 4. The log has decided: the handle is consumed, so that its prepare can only come too late (AMB-06).
    * 5. Otherwise: NEVER_PREPARED.
    *
    * If a suspect journal may have lost the promise, an operator is also alerted in 3 to 5, since a reservation may be
-   * left.
+   * left. It cannot have lost one if the provider has refused the reservation, so rule 3 has two branches.
    */
   async withoutPromise(message: Presented): Promise<Answer> {
     const { journal, handles, log, losses } = this.sink;

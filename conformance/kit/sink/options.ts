@@ -53,7 +53,7 @@ export interface Alert {
 export interface SinkOptions {
   /** The name that handles are issued for. */
   readonly sinkId: string;
-  /** Your hooks, under the names of a module's hooks. `lookUp` and the fields of `HookCall` work too. */
+  /** Your hooks, as `Hooks` and `HookCall` describe them. The entry for production also takes the other spelling of `hook-names.ts`. */
   readonly hooks: Hooks;
   /** What `openJournal` returns, or a `JournalStore` of your own. */
   readonly journal: JournalStore;

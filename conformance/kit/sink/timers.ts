@@ -1,6 +1,6 @@
 /**
- * Runs the work on a child, and afterwards sets the child's one timer. The timer is due at the earliest of: the
- * deadline of the promise, the next retry at the log or the provider, and the next retry of an owed release. All these
+ * Runs the work on a child, and afterwards sets the child's one timer. The timer is due at the entry's next retry at the
+ * log or the provider, or without one at the deadline of the promise. The retry of an owed release may make it due earlier. All these
  * times are read from the journal, so a crash loses no timer and restarts none.
  *
  * On a real clock, `arm` sets a timer of the clock. On a virtual clock nothing is armed, and `advanceTo` fires what is
