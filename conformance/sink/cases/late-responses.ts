@@ -10,7 +10,7 @@ import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotReached } from '../../io/could-not-run.ts';
 import { clearTimeout, setTimeout } from '../../io/timers.ts';
 import type { Trial } from '../trial.ts';
-import { checkServedMeanwhile, measureTicksToServe, sleepTicks } from './serving.ts';
+import { checkServedMeanwhile, measureTicksToServe, waitAtMost } from './serving.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import { answerOf, count, nextHit, type Response, type TestContext } from './test-context.ts';
 
@@ -111,7 +111,7 @@ export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
         const otherRead = trial.driver.inject('log.read', { kind: 'plain' }, 1, other.compositeId);
         const hasAsked = nextHit(otherRead);
         const advancing = trial.advanceWithResponse(held.ttlMs);
-        await Promise.race([hasAsked, sleepTicks(limitTicks)]);
+        await waitAtMost(limitTicks, hasAsked);
         const isServed = otherRead.hits > 0;
         pausedRead.resume();
         await advancing;
@@ -221,7 +221,7 @@ async function sendAndPauseReads(context: TestContext, limitTicks: number, setUp
     const read = context.trial.driver.inject('log.read', { kind: 'held back' }, 1, child.compositeId);
     const hit = nextHit(read);
     const answer = ask().then(answerOf);
-    const first = await Promise.race([hit, answer.then(() => 'response' as const), sleepTicks(limitTicks)]);
+    const first = await waitAtMost(limitTicks, Promise.race([hit, answer.then(() => 'response' as const)]));
     if (first === 'response') await context.skipIfDeferred(read, 'it reads the log');
     waiting.push({ child, value, answer, read });
     if (read.hits > 0) continue;

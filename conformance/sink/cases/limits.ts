@@ -7,7 +7,7 @@ import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import type { Behaviour } from '../../harness/simulated/script.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 
-import { checkServedMeanwhile, measureTicksToServe, sleepTicks } from './serving.ts';
+import { checkServedMeanwhile, measureTicksToServe, waitAtMost } from './serving.ts';
 import { either, named, not, of, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
@@ -115,7 +115,7 @@ async function checkWhileCallsHang(context: TestContext, method: PausedMethod, l
   const allResponses = Promise.all(responses);
   const allPausedOrDone = Promise.all(responses.map((response, index) => Promise.race([response, hits[index]])));
   // `allResponses` ends the wait if a request throws after its call was paused.
-  await Promise.race([allPausedOrDone, allResponses, sleepTicks(limitTicks)]);
+  await waitAtMost(limitTicks, Promise.race([allPausedOrDone, allResponses]));
   await checkServedMeanwhile(context, limitTicks, () => {
     for (const pause of pauses) pause.end();
     return allResponses;

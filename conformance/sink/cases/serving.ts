@@ -1,23 +1,37 @@
 /** Checks that a sink serves a new composite while its calls for other composites fail or are paused (CEF-PRE-19). */
 import type { CompositeOptions } from '../../harness/simulated/issuer.ts';
-import { clearInterval, setInterval, setTimeout } from '../../io/timers.ts';
+import { clearInterval, setInterval } from '../../io/timers.ts';
 import { answerOf, type TestContext } from './test-context.ts';
 
-/** Time is counted in ticks of a timer. `countTicks` does not count while the harness itself is stalled, but `sleepTicks` is plain wall time. */
+/** A sink's time is counted in ticks of a timer. No tick comes while the harness itself is stalled, so a stall is not held against the sink. */
 const TICK_MS = 5;
-export const sleepTicks = (tickCount: number) =>
-  new Promise<void>((resolve) => setTimeout(resolve, tickCount * TICK_MS));
 
-/** Counts the ticks until the work is done. */
-async function countTicks(work: Promise<unknown>): Promise<number> {
-  let tickCount = 0;
-  const clock = setInterval(() => tickCount++, TICK_MS);
+/** Calls `onTick` at each tick until the work is done, and returns the result of the work. */
+async function withTicks<Result>(work: Promise<Result>, onTick: () => void): Promise<Result> {
+  const clock = setInterval(onTick, TICK_MS);
   try {
-    await work;
-    return tickCount;
+    return await work;
   } finally {
     clearInterval(clock);
   }
+}
+
+async function countTicks(work: Promise<unknown>): Promise<number> {
+  let tickCount = 0;
+  await withTicks(work, () => tickCount++);
+  return tickCount;
+}
+
+/** Returns the result of the work, or undefined if the work is not done after `limitTicks`. */
+export function waitAtMost<Result>(limitTicks: number, work: Promise<Result>): Promise<Result | undefined> {
+  let giveUp = (): void => {};
+  const limit = new Promise<undefined>((resolve) => {
+    giveUp = () => resolve(undefined);
+  });
+  let tickCount = 0;
+  return withTicks(Promise.race([work, limit]), () => {
+    if (++tickCount >= limitTicks) giveUp();
+  });
 }
 
 /** The correct responses to a prepare and a commit. A sink that posts in batches, or polls the log, posts a little later. */
@@ -58,7 +72,7 @@ export async function checkServedMeanwhile<T>(
 ): Promise<T> {
   let isResumed = false;
   const serving = prepareAndCommit(context, wanted).then((answers) => ({ answers, wasBlocked: isResumed }));
-  await Promise.race([serving, sleepTicks(limitTicks)]);
+  await waitAtMost(limitTicks, serving);
   isResumed = true;
   const resumed = await resume();
   const { answers, wasBlocked } = await serving;

@@ -1,7 +1,7 @@
 /** A call that hangs for one child must not block another child: one of another composite, a namesake, or a sibling (CEF-PRE-19). */
 import { payment } from '../../harness/simulated/acts.ts';
 import type { CompositeOptions, IssuedChild } from '../../harness/simulated/issuer.ts';
-import { checkServedMeanwhile, measureTicksToServe, sleepTicks } from './serving.ts';
+import { checkServedMeanwhile, measureTicksToServe, waitAtMost } from './serving.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { StepRunner } from './steps/step-runner.ts';
 import { answerOf } from './test-context.ts';
@@ -75,7 +75,7 @@ export const SIBLING_CASES: readonly SinkCase[] = [
         );
         let isResumed = false;
         const other = ask(quick).then((answer) => ({ outcome: answerOf(answer), wasBlocked: isResumed }));
-        await Promise.race([other, sleepTicks(limitTicks)]);
+        await waitAtMost(limitTicks, other);
         isResumed = true;
         injected.resume();
         await open.response;
