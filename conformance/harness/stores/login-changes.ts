@@ -1,6 +1,10 @@
 /**
- * Which statements change a login that the user's server already had. Each function returns the reach of such a statement, such as
- * `the login app, which was there before`, or undefined if the statement is allowed. The patterns match the form of `SqlCode`.
+ * Which statements change a login that the user's server already had. Each `reachOf…` returns the reach of such a statement, such as
+ * `the login app, which was there before`, or undefined if the statement is allowed. The patterns match the form of `SqlCode`, in
+ * which commas have spaces around them, and `§N` stands for the quoted name or string number N:
+ *
+ *   text   DROP USER 'Bob'@'%',ann
+ *   code   drop user §0@§1 , ann
  */
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';
 import { firstFound, nameIn, type SqlCode } from './sql-code.ts';
@@ -30,6 +34,7 @@ export function reachOfLogins(list: string, statement: ScopedStatement): string 
   return firstFound(firstWords, (word) => {
     const name = nameIn(statement, word);
     const isIdentifier = /^(§\d+|[a-z_][\w$]*)$/.test(word);
+    /** In a string that is run as SQL, `%s` or `%I` stands for a part that is filled in later: `format('drop role %I', name)`. */
     const isComputed = name === '' || name.includes('%');
     if (!isIdentifier || isComputed || LOGIN_KEYWORD.test(name)) return `logins that exist (${printable(name) || '?'})`;
     const spellings = [name, name.slice(0, MAX_NAME_LENGTH)];
@@ -64,9 +69,8 @@ export interface Grant {
 
 /** Also reads a `revoke`. Undefined if the code has neither form. */
 export function parseGrant(code: string): Grant | undefined {
-  const match = /^(?:grant (.*?) to|revoke (.*?) from) (.*)/.exec(code);
-  /** Only one of the first two groups has matched, and the filter drops the other. */
-  const [, rights, grantees = ''] = match?.filter(Boolean) ?? [];
+  const [, granted, revoked, grantees = ''] = /^(?:grant (.*?) to|revoke (.*?) from) (.*)/.exec(code) ?? [];
+  const rights = granted ?? revoked;
   return rights === undefined ? undefined : { rights, grantees };
 }
 
@@ -82,7 +86,12 @@ function areRightsInCopy(statement: ScopedStatement, rights: string): boolean {
   const [, object] = /(?:^| )on (?:(?:table|function|procedure) )?(\S+)/.exec(rights) ?? [];
   if (object === undefined) return false;
   const [beforeDot = '', afterDot] = object.split('.');
+  /**
+   * In PostgreSQL a statement can name only objects of its own database, apart from tablespaces, parameters and databases.
+   * `on database shop` passes here, because `trespass.ts` checks the name of the database.
+   */
   if (statement.kind === 'postgres') return !/^(tablespace|parameter)$/.test(beforeDot);
+  /** `grant proxy on ann to bob` lets bob act as ann, so its object is a login. */
   if (rights.startsWith('proxy ')) return false;
   /** In MySQL the object is `table` or `database.table`, and a grant may write the database `a_b` as `a\_b`. */
   return afterDot === undefined || nameIn(statement, beforeDot).replaceAll('\\', '') === statement.copy;

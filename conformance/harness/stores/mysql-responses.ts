@@ -52,7 +52,10 @@ export class ResponseReader {
   private hasRow = false;
   /** The response has a result set, and no row. */
   private isEmpty = false;
-  /** The first row is one of `BLANK_ROWS`. */
+  /**
+   * The only row that was read is one of `BLANK_ROWS`. Each definition and each row sets this anew. `begin` does not, so a response
+   * with neither keeps the value of the one before it.
+   */
   private isBlank = false;
   private firstRowDigest: string | undefined;
 

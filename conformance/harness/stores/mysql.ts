@@ -1,4 +1,4 @@
-/** MariaDB, and the protocol of MySQL. */
+/** The engine for MariaDB, and for the protocol of MySQL. `Engine` in engine.ts says what each of its fields is for. */
 import { writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { join } from 'node:path';
@@ -22,7 +22,10 @@ const PATIENCE = [
   '--max-connections=400',
 ];
 
-/** With one thread, a purge never keeps its tables locked while it waits for a thread that has yet to start. */
+/**
+ * The purge is InnoDB's removal of old versions of rows, in the background. With one thread, it never keeps its tables locked while it
+ * waits for a thread that has yet to start.
+ */
 const ONE_PURGE_THREAD = '--innodb-purge-threads=1';
 
 /** An anonymous login at localhost would outrank one for any host. */
@@ -45,6 +48,26 @@ const CENSUS = [
       from ${schema}.global_variables where lower(variable_name) not like 'gtid%'`,
   ),
 ];
+
+/**
+ * The logins with a right on the whole server (`USAGE` means none), or on a database or a table that is not the harness's.
+ * A grantee is written `'ann'@'%'`, and the first line cuts `ann` out of it.
+ */
+const LOGINS_IN_USE = `select substring_index(substr(grantee, 2), '''@', 1) as name from (
+    select grantee, '' as db from information_schema.user_privileges where privilege_type <> 'USAGE'
+    union select grantee, table_schema from information_schema.schema_privileges
+    union select grantee, table_schema from information_schema.table_privileges) rights where db not like 'finality%'`;
+
+/** The codes of the errors for a missing right, by what was denied. */
+const DENIALS = {
+  database: '1044',
+  login: '1045',
+  table: '1142',
+  column: '1143',
+  administration: '1227',
+  routine: '1370',
+  creationUnderBinaryLog: '1419',
+};
 
 /** `XA RECOVER` lists the branches of the whole server, which may be the user's. Only those count that the program has used. */
 async function preparedAmong(link: Link, tried: readonly string[]): Promise<readonly string[]> {
@@ -112,29 +135,31 @@ export const MYSQL: Engine = {
   askForTls,
   databases: "select schema_name as name from information_schema.schemata where schema_name <> 'information_schema'",
   logins: 'select user as name from mysql.user',
-  loginsInUse: `select substring_index(substr(grantee, 2), '''@', 1) as name from (
-    select grantee, '' as db from information_schema.user_privileges where privilege_type <> 'USAGE'
-    union select grantee, table_schema from information_schema.schema_privileges
-    union select grantee, table_schema from information_schema.table_privileges) rights where db not like 'finality%'`,
+  loginsInUse: LOGINS_IN_USE,
   loginsOfSetups: `select user as name from mysql.db where db = '${SETUP_MARK}'`,
   async markAsOfSetup(admin, user) {
-    for (const { host } of await admin.rows(
-      `select host as host from mysql.user where user = '${MYSQL.escaped(user)}'`,
-    ))
-      await admin.rows(`grant show view on ${SETUP_MARK}.* to ${quoted(user)}${host === '' ? '' : `@${quoted(host)}`}`);
+    const accounts = await admin.rows(`select host as host from mysql.user where user = '${MYSQL.escaped(user)}'`);
+    for (const { host } of accounts) {
+      /** A role has no host. */
+      const grantee = host === '' ? quoted(user) : `${quoted(user)}@${quoted(host)}`;
+      await admin.rows(`grant show view on ${SETUP_MARK}.* to ${grantee}`);
+    }
   },
   census: CENSUS,
+  /** A claim is a named lock, which ends with its connection. A connection to a database with the prefix counts as one too. */
   claim: (prefix) => `select get_lock('${prefix}', 0)`,
   claims: (prefix) => `select 1 from information_schema.processlist
     where is_used_lock('${prefix}') or db like '${prefix}%'`,
   async addLogin(admin, { user, password }) {
+    /** The pattern for all names that begin with `USER_`. In a grant, a bare `_` would match any character. */
+    const ownDatabases = quoted(`${user}_%`.replaceAll('_', '\\_'));
     for (const login of loginsOf(user)) {
       await admin.rows(`create user ${login} identified by '${password}'`);
-      await admin.rows(`grant all on ${quoted(`${user}_%`.replaceAll('_', '\\_'))}.* to ${login}`);
+      await admin.rows(`grant all on ${ownDatabases}.* to ${login}`);
     }
   },
   dropLogin: async (admin, user) => void (await admin.rows(`drop user if exists ${loginsOf(user)}`)),
-  denials: ['1044', '1045', '1142', '1143', '1227', '1370', '1419'],
+  denials: Object.values(DENIALS),
   creation: (name) => `create database ${name}`,
   async copy(_, template, name, account) {
     const link = await MYSQL.connect(account, template);
@@ -163,7 +188,7 @@ export const MYSQL: Engine = {
   async checksums(link) {
     const tables = await MYSQL.tables(link);
     const rows = tables.length === 0 ? [] : await link.rows(`checksum table ${tables}`);
-    return new Map(tables.map((table, turn) => [table, String(rows[turn]?.Checksum)]));
+    return new Map(tables.map((table, index) => [table, String(rows[index]?.Checksum)]));
   },
   copyRows,
   unguarded: [UNCHECKED, 'set innodb_lock_wait_timeout = 1, lock_wait_timeout = 1'],
@@ -183,11 +208,15 @@ export const MYSQL: Engine = {
     const [{ Status = '' } = {}] = await admin.rows('show engine innodb status');
     return new RegExp(`TRX HAS BEEN WAITING.*\\n.*\`${name}\``).test(String(Status));
   },
-  /** Without the right PROCESS, a wait for a row looks like work. So it is told by its length, counted in responses of the server. */
+  /**
+   * Without the right PROCESS, a wait for a row looks like work. So this query finds every busy connection, and one that is busy at
+   * `looksUntilBlocked` polls in a row counts as blocked.
+   */
   waitingAmong: (ids) => `select id from information_schema.processlist where id in (${ids}) and command <> 'Sleep'`,
   looksUntilBlocked: 10,
   async awaitTurn(link) {
     const lock = "select get_lock(concat('composite-finality ', crc32(coalesce(database(), ''))), 60) as got";
+    /** `get_lock` gives 0 after its 60 seconds, and is then asked again. */
     for (let got = 0; got !== 1; ) got = Number((await link.rows(lock))[0]?.got);
   },
   escaped: (text) => text.replaceAll('\\', '\\\\').replaceAll("'", "''"),

@@ -76,6 +76,7 @@ async function cancelAfterStatement(far: Socket, request: Buffer): Promise<void>
   const key = request.toString('hex', UNTYPED_HEADER_BYTES);
   if (keysWithUnsentStatement.has(key)) {
     while (keysWithUnsentStatement.has(key)) await pause(CANCEL_POLL_MS);
+    /** The statement has only just been sent, on another connection. This gives the server time to begin it. */
     await pause(CANCEL_POLL_MS);
   }
   far.write(request);
@@ -125,6 +126,55 @@ interface PendingResponse {
   resolve(summary: StatementResponse): void;
 }
 
+/**
+ * The data of `COPY … FROM STDIN`, on its way to the server. A COPY goes through these steps:
+ *
+ *   1. The program sends the statement. It may send data right behind it, which waits in `early`.
+ *   2. The server asks for the data: `begin`. The early data is sent, and further data is sent as it comes.
+ *   3. The program sends CopyDone or CopyFail, or the server sends an error: `needsData` becomes false.
+ *   4. The response to the statement ends: `isRunning` becomes false.
+ */
+class CopyData {
+  isRunning = false;
+  needsData = false;
+  private readonly early = new Set<Buffer>();
+  /** A function, because the relay is made later, and may ask for `isAwaitingProgram` at once. */
+  private readonly relay: () => Relay;
+
+  constructor(relay: () => Relay) {
+    this.relay = relay;
+  }
+
+  /** The server waits for data that the program has not sent yet. */
+  get isAwaitingProgram(): boolean {
+    return this.needsData && this.early.size === 0;
+  }
+
+  /** Early data behind the end of this COPY belongs to a later one, and stays. */
+  begin(): void {
+    this.isRunning = true;
+    this.needsData = true;
+    for (const message of this.early) if (this.needsData) this.send(message);
+  }
+
+  /** The data of a running COPY overtakes the queue of batches, since the batch of the COPY waits for it. */
+  take(message: Buffer): void {
+    if (this.needsData) {
+      this.send(message);
+      return;
+    }
+    this.early.add(message);
+    /** If the server never asks, as when the COPY fails, the message is sent at its place in the queue. */
+    this.relay().inTurn(0, () => this.early.has(message) && this.send(message));
+  }
+
+  private send(message: Buffer): void {
+    this.early.delete(message);
+    if (typeOf(message) !== CLIENT.copyData) this.needsData = false;
+    this.relay().toServer(message);
+  }
+}
+
 export function passPostgres(passage: Passage): void {
   new PostgresProxy(passage).start();
 }
@@ -145,16 +195,11 @@ class PostgresProxy {
   private collected: Buffer[] = [];
   private collectedText: string | undefined;
   private pending: PendingResponse | undefined;
-  /** True from the server's request for the data of a COPY until the end of the response. */
-  private isCopying = false;
-  /** True from the same request until the end of the data, or an error. */
-  private needsCopyData = false;
-  /** The data of a COPY that the program has sent before the server asked for it. */
-  private readonly earlyCopyData = new Set<Buffer>();
+  private readonly copy = new CopyData(() => this.relay);
 
   constructor(passage: Passage) {
     this.passage = passage;
-    this.relay = new Relay(passage.near, passage.far, () => this.needsCopyData && this.earlyCopyData.size === 0);
+    this.relay = new Relay(passage.near, passage.far, () => this.copy.isAwaitingProgram);
   }
 
   start(): void {
@@ -173,9 +218,9 @@ class PostgresProxy {
 
   private onServerMessage(message: Buffer): void {
     const type = typeOf(message);
-    if (type === SERVER.copyIn) this.beginCopy();
+    if (type === SERVER.copyIn) this.copy.begin();
     if (type === SERVER.error) {
-      this.needsCopyData = false;
+      this.copy.needsData = false;
       this.isSkipping = true;
       this.passage.guard?.failed(errorCodeOf(message), errorMessageOf(message));
     }
@@ -208,20 +253,7 @@ class PostgresProxy {
     if (!isLast) return;
     pending.resolve(pending.summary);
     this.pending = undefined;
-    this.isCopying = false;
-  }
-
-  /** Early data behind the end of this COPY belongs to a later one, and stays. */
-  private beginCopy(): void {
-    this.isCopying = true;
-    this.needsCopyData = true;
-    for (const message of this.earlyCopyData) if (this.needsCopyData) this.sendCopyMessage(message);
-  }
-
-  private sendCopyMessage(message: Buffer): void {
-    this.earlyCopyData.delete(message);
-    this.needsCopyData &&= typeOf(message) === CLIENT.copyData;
-    this.relay.toServer(message);
+    this.copy.isRunning = false;
   }
 
   private onStartup(message: Buffer): void {
@@ -236,19 +268,13 @@ class PostgresProxy {
     else far.write(rewriteStartup(message, this.passage));
   }
 
-  /** The messages of a running COPY pass the queue of batches, since the batch of the COPY waits for them. */
   private onProgramMessage(message: Buffer): void {
-    const { relay, earlyCopyData } = this;
     const type = typeOf(message);
-    /** The server ignores a Sync during a COPY, so the program sends another one after the data. */
-    const isSyncOfCopy = type === CLIENT.sync && this.isCopying && this.pending?.endsWithReady === true;
-    if (isSyncOfCopy) relay.toServer(message);
-    else if (!isCopyMessage(type)) this.collect(type, message);
-    else if (this.needsCopyData) this.sendCopyMessage(message);
-    else {
-      earlyCopyData.add(message);
-      relay.inTurn(0, () => earlyCopyData.has(message) && this.sendCopyMessage(message));
-    }
+    /** The server ignores a Sync during a COPY, so the program sends another one after the data. That one overtakes the queue too. */
+    const isSyncOfCopy = type === CLIENT.sync && this.copy.isRunning && this.pending?.endsWithReady === true;
+    if (isSyncOfCopy) this.relay.toServer(message);
+    else if (isCopyMessage(type)) this.copy.take(message);
+    else this.collect(type, message);
   }
 
   private collect(type: string, message: Buffer): void {
@@ -329,7 +355,9 @@ class PostgresProxy {
         this.relay.toProgram(SHUTDOWN);
         this.passage.far.destroy();
       },
+      /** In place of the statement, the server raises the error that it gives when two transactions conflict. */
       conflict: async (isCommit) => {
+        /** A commit that fails ends its transaction. The error alone would leave the transaction open, in the aborted state. */
         if (isCommit) await this.exchange({ messages: [execution('ROLLBACK')], ending: FLUSH }, DELIVER.notifications);
         const ending = isInPipeline ? FLUSH : SYNC;
         await this.exchange({ messages: [execution(RAISE_CONFLICT)], ending }, DELIVER.outcome);
@@ -338,6 +366,7 @@ class PostgresProxy {
   }
 
   /**
+   * Executes the statement, awaits `beforeCommit`, and only then lets the server commit.
    * Only for a statement outside a transaction, whose batch ends with a Sync or is a Query. The Sync commits, so it is held
    * back. A Query would commit by itself, so it is put between BEGIN and COMMIT.
    */

@@ -1,4 +1,4 @@
-/** PostgreSQL, from version 13. */
+/** The engine for PostgreSQL, from version 13. `Engine` in engine.ts says what each of its fields is for. */
 import { readdirSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { dirname, extname, join } from 'node:path';
@@ -45,31 +45,60 @@ const CENSUS = [
   `select 'the replication slot ' || slot_name as name from pg_replication_slots where not temporary`,
 ];
 
-/** The statements that repeat the settings which `where` selects, for what the expression `target` names. No literal can hold a list. */
-const settings = (target: string, where: string): string => `
+/**
+ * The superusers, the harness's own login, and the members of each role that a database of somebody else depends on. `pg_shdepend`
+ * has a row for each role (`refobjid`) that owns or has a right on something in a database (`dbid`), or on a database itself (`objid`).
+ */
+const LOGINS_IN_USE = `select rolname as name from pg_roles r where rolsuper or rolname = session_user or exists (
+    select from (select distinct refobjid from pg_shdepend join pg_database d on d.oid in (dbid, objid) where datname !~ '^finality_') used
+    where pg_has_role(r.oid, refobjid, 'member'))`;
+
+/**
+ * A query whose rows are statements, for `runEach`. They repeat the stored settings that `where` selects, for the role or database that
+ * the SQL expression `target` names. In `format`, `%I` quotes a name, `%L` quotes a value, and `%1$I` is the first argument again.
+ *
+ *   alter database "copy" set work_mem to '8MB'
+ *   select set_config('search_path', 'a, b', true); alter database "copy" set search_path from current
+ *
+ * The second form is for a setting that holds a list, since `to 'a, b'` would make a list of one item.
+ */
+const settingStatements = (target: string, where: string): string => `
   select case when name ~ '^(search_path|temp_tablespaces|.*_preload_libraries)$'
     then format('select set_config(%L, %L, true); alter %s set %1$I from current', name, value, ${target})
     else format('alter %s set %I to %L', ${target}, name, value) end as sql
   from pg_db_role_setting, unnest(setconfig) setting, split_part(setting, '=', 1) name, substr(setting, length(name) + 2) value
   where ${where}`;
 
-/** The queries for the statements that make a copy. A template hands on only what is inside it. */
+/**
+ * The queries whose rows are the statements that make a copy. A template hands on only what is inside it, so its owner, its comment,
+ * the rights on it and its settings are repeated.
+ */
 function copying(template: string, copy: string): readonly string[] {
   const name = `"${copy}"`;
-  const row = `(select * from pg_database where datname = '${template}') d`;
-  const role = `case when setrole <> 0 then format('role %s in ', setrole::regrole) end`;
-  return [
-    `select unnest(array[
+  const templateRow = `(select * from pg_database where datname = '${template}') d`;
+  /**
+   * create database "copy" template "template" owner ann connection limit -1
+   * comment on database "copy" is 'the shop'           (NULL if the template has no comment)
+   * revoke all on database "copy" from public, ann     (NULL if the template has the default rights)
+   */
+  const creation = `select unnest(array[
       format('create database ${name} template "${template}" owner %s connection limit %s', datdba::regrole, datconnlimit),
       'comment on database ${name} is ' || quote_literal(shobj_description(oid, 'pg_database')),
       case when datacl is not null then format('revoke all on database ${name} from public, %s', datdba::regrole) end
-    ]) as sql from ${row}`,
-    `select format('grant %s on database ${name} to %s %s', privilege_type, coalesce(nullif(grantee, 0)::regrole::text, 'public'),
-      case when is_grantable then 'with grant option' end) as sql from ${row}, aclexplode(datacl)`,
-    settings(`concat(${role}, 'database ${name}')`, `setdatabase = (select oid from ${row})`),
-  ];
+    ]) as sql from ${templateRow}`;
+  /** One row for each right, such as `grant CONNECT on database "copy" to bob`. The grantee 0 is `public`. */
+  const grants = `select format('grant %s on database ${name} to %s %s', privilege_type, coalesce(nullif(grantee, 0)::regrole::text, 'public'),
+      case when is_grantable then 'with grant option' end) as sql from ${templateRow}, aclexplode(datacl)`;
+  /** A setting holds for `database "copy"`, or only for `role bob in database "copy"`. */
+  const role = `case when setrole <> 0 then format('role %s in ', setrole::regrole) end`;
+  const settings = settingStatements(
+    `concat(${role}, 'database ${name}')`,
+    `setdatabase = (select oid from ${templateRow})`,
+  );
+  return [creation, grants, settings];
 }
 
+/** Runs the query, and then the statement in the column `sql` of each of its rows, unless that is NULL. */
 async function runEach(admin: Link, query: string): Promise<void> {
   for (const { sql } of await admin.rows(query)) if (sql !== null) await admin.rows(String(sql));
 }
@@ -113,9 +142,7 @@ export const POSTGRES: Engine = {
   askForTls,
   databases: 'select datname as name from pg_database',
   logins: 'select rolname as name from pg_roles',
-  loginsInUse: `select rolname as name from pg_roles r where rolsuper or rolname = session_user or exists (
-    select from (select distinct refobjid from pg_shdepend join pg_database d on d.oid in (dbid, objid) where datname !~ '^finality_') used
-    where pg_has_role(r.oid, refobjid, 'member'))`,
+  loginsInUse: LOGINS_IN_USE,
   loginsOfSetups: `select rolname as name from pg_roles where shobj_description(oid, 'pg_authid') = '${SETUP_MARK}'`,
   markAsOfSetup: (admin, user) =>
     runEach(
@@ -134,9 +161,13 @@ export const POSTGRES: Engine = {
       admin,
       `select 'alter role ${user} bypassrls' as sql from pg_roles where rolname = session_user and (rolsuper or rolbypassrls)`,
     );
-    await runEach(admin, settings(`'role ${user}'`, 'setdatabase = 0 and pg_get_userbyid(setrole) = session_user'));
+    await runEach(
+      admin,
+      settingStatements(`'role ${user}'`, 'setdatabase = 0 and pg_get_userbyid(setrole) = session_user'),
+    );
   },
   dropLogin: async (admin, user) => void (await admin.rows(`drop role if exists ${user}`)),
+  /** This code is `insufficient_privilege`. */
   denials: ['42501'],
   creation: (name, owner) => `create database ${name} owner ${owner ?? 'default'}`,
   async copy(admin, template, name) {
@@ -147,9 +178,9 @@ export const POSTGRES: Engine = {
   rollbackOf: (xid) => `rollback prepared ${xid}`,
   async checksums(link) {
     const tables = await POSTGRES.tables(link);
-    const sums = tables.map((table, turn) => `select ${turn}, sum(hashtextextended((t.*)::text, 0)) from ${table} t`);
+    const sums = tables.map((table, index) => `select ${index}, sum(hashtextextended((t.*)::text, 0)) from ${table} t`);
     const rows = await link.rows(tables.length === 0 ? '' : `${sums.join(' union all ')} order by 1`);
-    return new Map(tables.map((table, turn) => [table, String(rows[turn]?.sum)]));
+    return new Map(tables.map((table, index) => [table, String(rows[index]?.sum)]));
   },
   async copyRows(link, from, to) {
     const [{ stored } = {}] = await link.rows(`select string_agg(quote_ident(attname), ', ') as stored from pg_attribute
@@ -169,6 +200,7 @@ export const POSTGRES: Engine = {
     return (await admin.rows(waiting)).length > 0;
   },
   waitingAmong: (ids) => `select pid from unnest(array[${ids}]) pid where cardinality(pg_blocking_pids(pid)) > 0`,
+  /** The server says exactly who waits for a lock, so one poll is enough. */
   looksUntilBlocked: 1,
   async awaitTurn(link) {
     await link.rows('set statement_timeout = 0; set lock_timeout = 0');

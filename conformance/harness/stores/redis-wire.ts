@@ -17,6 +17,7 @@ export interface Request {
   refuse(isDelivered: boolean): Promise<string>;
   /** The server is a replica for all that the program has sent so far, and so for the rest of a pipeline. */
   becomeReplica(): void;
+  /** The request had arrived before a call of `becomeReplica`. If it writes, the caller should `refuse` it. */
   readonly isAtReplica: boolean;
   /** Sends a command of the harness on this connection, and so to the same numbered database. */
   ask(words: Words): Promise<string>;
@@ -50,7 +51,7 @@ export function onParts(socket: Socket, take: (part: Buffer, isLast: boolean) =>
     partsLeft = Math.max(0, partsLeft - 1);
     if (LIST_TYPES.includes(type) && countIn(part) > 0) partsLeft += countIn(part);
     if (type === MAP_TYPE && countIn(part) >= 0) partsLeft += 2 * countIn(part);
-    /** The pairs of an attribute are followed by the value that they describe. */
+    /** An attribute is a map of remarks on a value. Its pairs are followed by that value. */
     if (type === ATTRIBUTE_TYPE && countIn(part) >= 0) partsLeft += 2 * countIn(part) + 1;
     take(part, partsLeft === 0);
   });
@@ -71,74 +72,125 @@ export const encoded = (words: Words): Buffer =>
 const SUBSCRIBES = /^[PS]?(UN)?SUBSCRIBE$/;
 /** After these, answers and commands do not come in pairs. */
 const STREAMS = /^(MONITOR|CLIENT REPLY)\b/i;
-/** Such a command must not take an item for a program that has left. */
+/** Commands that may wait in the server, such as BLPOP. */
 const BLOCKS = /^(B[LRZ]|XREAD|WAIT)/;
 
 const READ_ONLY = "READONLY You can't write against a read only replica.";
 
-export function passRedis({ near, far, deal, arrived }: RedisPassage): void {
-  let [isResp3, isPassThrough] = [false, false];
-  let queued: Words[] | undefined;
-  /** Commands are numbered as they arrive. */
-  let [lastArrived, lastAtReplica] = [0, 0];
-  let awaited: { readonly isDelivered: boolean; done(line: string): void } | undefined;
-  let [mayBlock, firstLine, parts] = [false, '', [] as Buffer[]];
-  const relay = new Relay(near, far, () => mayBlock && awaited !== undefined);
-  const exchange = (bytes: Buffer, isDelivered: boolean) =>
-    new Promise<string>((done) => {
-      if (far.destroyed) return done('');
-      awaited = { isDelivered, done };
-      relay.toServer(bytes);
-    });
-  far.on('close', () => awaited?.done(''));
+const ENDS_TRANSACTION = /^(EXEC|DISCARD|RESET)$/;
 
-  onParts(far, (part, isLast) => {
-    const line = firstLine || part.toString('latin1', 0, part.indexOf('\r'));
+export function passRedis(passage: RedisPassage): void {
+  new RedisProxy(passage).start();
+}
+
+/** The answer that the server owes. */
+interface PendingAnswer {
+  readonly isDelivered: boolean;
+  /** Takes the first line of the answer, or an empty text if the connection has closed. */
+  resolve(line: string): void;
+}
+
+class RedisProxy {
+  private readonly passage: RedisPassage;
+  private readonly relay: Relay;
+  /** The server has answered the last HELLO with a map, which only RESP3 has. */
+  private isResp3 = false;
+  /** Once answers and commands no longer come in pairs, all further commands pass unread. */
+  private isPassThrough = false;
+  /** The commands of the open transaction, from its MULTI on. */
+  private transaction: Words[] | undefined;
+  /** Commands are numbered from 1 as they arrive. Those up to `lastAtReplica` meet a replica. */
+  private lastArrived = 0;
+  private lastAtReplica = 0;
+  private pending: PendingAnswer | undefined;
+  /** The latest command is one of `BLOCKS`, outside a transaction. */
+  private mayBlock = false;
+  /** The first line of the value that the server is sending. Empty between two values. */
+  private firstLine = '';
+  /** The parts so far of the command that the program is sending. */
+  private commandParts: Buffer[] = [];
+
+  constructor(passage: RedisPassage) {
+    this.passage = passage;
+    /** A blocked command must not take an item for a program that has left, so the relay then ends the server's socket at once. */
+    const isBlocked = () => this.mayBlock && this.pending !== undefined;
+    this.relay = new Relay(passage.near, passage.far, isBlocked);
+  }
+
+  start(): void {
+    const { near, far } = this.passage;
+    far.on('close', () => this.pending?.resolve(''));
+    onParts(far, (part, isLast) => this.onServerPart(part, isLast));
+    onParts(near, (part, isLast) => this.onProgramPart(part, isLast));
+  }
+
+  private onServerPart(part: Buffer, isLast: boolean): void {
+    const line = this.firstLine || part.toString('latin1', 0, part.indexOf('\r'));
+    /** A push is a value of RESP3 that answers no command, such as a message on a channel. The program always gets it. */
     const isPush = line.startsWith('>');
-    firstLine = isLast ? '' : line;
-    if (isPush || awaited?.isDelivered !== false) relay.toProgram(part);
+    this.firstLine = isLast ? '' : line;
+    if (isPush || this.pending?.isDelivered !== false) this.relay.toProgram(part);
     if (isPush || !isLast) return;
-    awaited?.done(line);
-    awaited = undefined;
-  });
+    this.pending?.resolve(line);
+    this.pending = undefined;
+  }
 
-  const refuse = async (isTransaction: boolean, isDelivered: boolean) => {
-    if (isTransaction) await exchange(encoded(['DISCARD']), false);
-    const error = isTransaction ? `EXECABORT Transaction discarded because of: ${READ_ONLY}` : READ_ONLY;
-    if (isDelivered) relay.toProgram(Buffer.from(`-${error}\r\n`));
-    return `-${error}`;
-  };
-  const carryOut = async (message: Buffer, words: Words, number: number) => {
+  private onProgramPart(part: Buffer, isLast: boolean): void {
+    this.commandParts.push(part);
+    if (!isLast) return;
+    const message = Buffer.concat(this.commandParts);
+    const words = wordsIn(this.commandParts);
+    this.commandParts = [];
+    this.passage.arrived(words);
+    const number = ++this.lastArrived;
+    this.relay.inTurn(message.length, () => this.dispatch(message, words, number));
+  }
+
+  /** The next command waits until this resolves. */
+  private async dispatch(message: Buffer, words: Words, number: number): Promise<void> {
     const [command = '', argument] = words;
     /** In RESP3 a subscription is answered by pushes, and the connection still takes other commands. */
-    isPassThrough ||= (SUBSCRIBES.test(command) && !isResp3) || STREAMS.test(`${command} ${argument}`);
-    if (isPassThrough || command === '' || SUBSCRIBES.test(command)) return relay.toServer(message);
-    mayBlock = queued === undefined && BLOCKS.test(command);
-    if (command === 'MULTI') queued ??= [];
-    queued?.push(words);
-    const commands = queued ?? [words];
-    if (/^(EXEC|DISCARD|RESET)$/.test(command)) queued = undefined;
-    if (command === 'HELLO') isResp3 = (await exchange(message, true)).startsWith('%');
-    else if (queued !== undefined || (commands.length > 1 && command !== 'EXEC')) await exchange(message, true);
-    else
-      await deal({
-        commands,
-        send: (isDelivered) => exchange(message, isDelivered),
-        refuse: (isDelivered) => refuse(commands.length > 1, isDelivered),
-        becomeReplica() {
-          lastAtReplica = lastArrived;
-        },
-        isAtReplica: number <= lastAtReplica,
-        ask: (own) => exchange(encoded(own), false),
-      });
-  };
-  onParts(near, (part, isLast) => {
-    parts.push(part);
-    if (!isLast) return;
-    const [message, words] = [Buffer.concat(parts), wordsIn(parts)];
-    parts = [];
-    arrived(words);
-    const number = ++lastArrived;
-    relay.inTurn(message.length, () => carryOut(message, words, number));
-  });
+    this.isPassThrough ||= (SUBSCRIBES.test(command) && !this.isResp3) || STREAMS.test(`${command} ${argument}`);
+    if (this.isPassThrough || command === '' || SUBSCRIBES.test(command)) return this.relay.toServer(message);
+    this.mayBlock = this.transaction === undefined && BLOCKS.test(command);
+    if (command === 'MULTI') this.transaction ??= [];
+    this.transaction?.push(words);
+    const commands = this.transaction ?? [words];
+    if (ENDS_TRANSACTION.test(command)) this.transaction = undefined;
+    const isOnlyQueued = this.transaction !== undefined;
+    const abandonsTransaction = !isOnlyQueued && commands.length > 1 && command !== 'EXEC';
+    if (command === 'HELLO') this.isResp3 = (await this.exchange(message, true)).startsWith(MAP_TYPE);
+    else if (isOnlyQueued || abandonsTransaction) await this.exchange(message, true);
+    else await this.passage.deal(this.requestOf(message, commands, number));
+  }
+
+  /** `message` is the last of the `commands`, and the only one that the server has not got yet. */
+  private requestOf(message: Buffer, commands: readonly Words[], number: number): Request {
+    return {
+      commands,
+      send: (isDelivered) => this.exchange(message, isDelivered),
+      refuse: (isDelivered) => this.refuse(commands.length > 1, isDelivered),
+      becomeReplica: () => {
+        this.lastAtReplica = this.lastArrived;
+      },
+      isAtReplica: number <= this.lastAtReplica,
+      ask: (words) => this.exchange(encoded(words), false),
+    };
+  }
+
+  private async refuse(isTransaction: boolean, isDelivered: boolean): Promise<string> {
+    if (isTransaction) await this.exchange(encoded(['DISCARD']), false);
+    const error = isTransaction ? `EXECABORT Transaction discarded because of: ${READ_ONLY}` : READ_ONLY;
+    if (isDelivered) this.relay.toProgram(Buffer.from(`-${error}\r\n`));
+    return `-${error}`;
+  }
+
+  /** Sends one command, and resolves at the end of its answer, with the first line. */
+  private exchange(bytes: Buffer, isDelivered: boolean): Promise<string> {
+    return new Promise((resolve) => {
+      if (this.passage.far.destroyed) return resolve('');
+      this.pending = { isDelivered, resolve };
+      this.relay.toServer(bytes);
+    });
+  }
 }

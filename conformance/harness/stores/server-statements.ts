@@ -1,6 +1,11 @@
 /**
  * Finds the statements that change the whole server or one of its logins. Each function returns the reach of such a statement,
- * such as `the whole server (alter system)`, or undefined if it is allowed. The patterns match the form of `SqlCode`, and
+ * such as `the whole server (alter system)`, or undefined if it is allowed. The patterns match the form of `SqlCode`, in which
+ * brackets and commas have spaces around them, and `§N` stands for the quoted name or string number N:
+ *
+ *   text   COPY t(a,b) TO '/a/file'
+ *   code   copy t ( a , b ) to §0
+ *
  * test/conformance/harness/stores/trespass.test.ts has many allowed and refused statements.
  */
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';
@@ -149,7 +154,9 @@ function reachOfDefinition(statement: ScopedStatement, verb: string, unknown: Un
   const words = statement.code.replace(/ definer = \S+( \( \))?/, '').split(' ');
   const kindIndex = words.findIndex(isObjectKind);
   const objectKind = words[kindIndex] ?? '';
+  /** Any words may precede a local kind, since it has many modifiers: `unique`, `temporary`, `materialized` and so on. */
   if (LOCAL_KINDS.has(objectKind)) return undefined;
+  /** The other kinds have few. After an unknown word, `role` or `server` may be only the name of an object of an unknown kind. */
   const isKindKnown = kindIndex >= 0 && words.slice(1, kindIndex).every((word) => BEFORE_KIND.test(word));
   if (!isKindKnown) return reachOfUnknown(`${words.slice(0, 2).join(' ')} is not known to stay in the copy`, unknown);
   const rest = words

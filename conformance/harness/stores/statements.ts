@@ -7,16 +7,58 @@ import type { DatabaseKind } from '../effects-file/flow-schema.ts';
 import type { StatementKind } from '../events/events.ts';
 
 const MAX_NAME = 72;
-/**
- * Matches a quoted name (group 1), a value (group 2), or a comment (no group). A value is a string, a number, or in PostgreSQL a
- * parameter such as `$1`. Group 3 is the tag of a string such as `$tag$…$tag$`.
- */
-export const TOKEN: Readonly<Record<DatabaseKind, RegExp>> = {
-  postgres:
-    /("[^"]*")|--.*|\/\*[\s\S]*?\*\/|(\bE'[^'\\]*(?:(?:''|\\[\s\S])[^'\\]*)*'|(?:'[^']*')+|\$\d+|\$(\w*)\$[\s\S]*?\$\3\$|\b\d+(?:\.\d+)?\b)/gi,
-  mysql:
-    /(`[^`]*`)|(?:--\s|#).*|\/\*[\s\S]*?\*\/|((?:'[^'\\]*(?:\\[\s\S][^'\\]*)*')+|(?:"[^"\\]*(?:\\[\s\S][^"\\]*)*")+|\b(?:0x[\da-f]+|\d+(?:\.\d+)?)\b)/gi,
+
+// A comment: /* … */
+const BLOCK_COMMENT = /\/\*[\s\S]*?\*\//.source;
+/** `7` or `7.5`. */
+const DECIMAL = /\d+(?:\.\d+)?/.source;
+
+/** The sources of the patterns for one dialect. */
+interface Lexicon {
+  readonly quotedName: string;
+  readonly lineComment: string;
+  /** The first that matches wins. */
+  readonly values: readonly string[];
+}
+
+const POSTGRES_LEXICON: Lexicon = {
+  quotedName: /"[^"]*"/.source,
+  lineComment: /--.*/.source,
+  values: [
+    // E'it\'s', in which a backslash escapes
+    /\bE'[^'\\]*(?:(?:''|\\[\s\S])[^'\\]*)*'/.source,
+    // 'it''s', read as two strings that touch
+    /(?:'[^']*')+/.source,
+    // the parameter $1
+    /\$\d+/.source,
+    // $tag$it's$tag$. The tag is group 3 of the whole pattern, so no part before this one may add a group.
+    String.raw`\$(\w*)\$[\s\S]*?\$\3\$`,
+    String.raw`\b${DECIMAL}\b`,
+  ],
 };
+
+const MYSQL_LEXICON: Lexicon = {
+  quotedName: /`[^`]*`/.source,
+  lineComment: /(?:--\s|#).*/.source,
+  values: [
+    // 'it\'s' or 'it''s'
+    /(?:'[^'\\]*(?:\\[\s\S][^'\\]*)*')+/.source,
+    // the same between double quotes
+    /(?:"[^"\\]*(?:\\[\s\S][^"\\]*)*")+/.source,
+    // 0x1f or 7.5
+    String.raw`\b(?:0x[\da-f]+|${DECIMAL})\b`,
+  ],
+};
+
+const tokenOf = ({ quotedName, lineComment, values }: Lexicon): RegExp =>
+  new RegExp(`(${quotedName})|${lineComment}|${BLOCK_COMMENT}|(${values.join('|')})`, 'gi');
+
+/** Matches a quoted name (group 1), a value (group 2), or a comment (no group). */
+export const TOKEN: Readonly<Record<DatabaseKind, RegExp>> = {
+  postgres: tokenOf(POSTGRES_LEXICON),
+  mysql: tokenOf(MYSQL_LEXICON),
+};
+
 /** What drivers put before a statement: a time limit, or a cursor whose name is new each time. */
 const WRAPPER = /^ ?(set statement .*?|declare .*? cursor\b.*?) for /i;
 
@@ -32,11 +74,14 @@ export const shapeOf = (text: string, dialect: DatabaseKind = 'postgres'): strin
     .replace(/\?(?: ?, ?\?)+/g, '?')
     .replace(/^ |[ ;]+$/g, '');
 
+/** `select a, b from`. The `from` in `extract(year from day)` does not end the list. */
+const COLUMN_LIST = /^(select) .*? (?<!extract\(\S+ )(from )/i;
+
 /** A short shape is its own name. A long one loses its list of columns, is cut off, and gets a digest: `select … from t wh… (3fa81c)`. */
 export function nameOf(shape: string): string {
   if (shape.length <= MAX_NAME) return shape;
   const digest = createHash('sha256').update(shape).digest('hex').slice(0, 6);
-  return `${shape.replace(/^(select) .*? (?<!extract\(\S+ )(from )/i, '$1 … $2').slice(0, MAX_NAME)}… (${digest})`;
+  return `${shape.replace(COLUMN_LIST, '$1 … $2').slice(0, MAX_NAME)}… (${digest})`;
 }
 
 export type Kind = StatementKind;
@@ -79,8 +124,19 @@ export function kindOf(shape: string, routines: Routines = new Set()): Kind {
   return parts.length === 0 ? 'upkeep' : 'read';
 }
 
-/** Several statements, a `merge`, a prepared text, a write with a select or a join in it, or `update … from …`. */
-const READS_AND_WRITES = /;|^(merge|execute)|^(?!select).*\b(select|join)\b|^update .* from /i;
+const READS_AND_WRITES = new RegExp(
+  [
+    // several statements
+    ';',
+    // merge into t …; execute p(?), which runs a statement that was prepared earlier, and whose text is not seen here
+    '^(merge|execute)',
+    // insert into t select …, update t join u …
+    String.raw`^(?!select).*\b(select|join)\b`,
+    // update t set a = u.a from u
+    '^update .* from ',
+  ].join('|'),
+  'i',
+);
 
 /** Whether a write may first read and then act on what it has read, as `insert … where not exists` does. A procedure may commit, so it is left out. */
 export const isCompound = (shape: string, routines: Routines): boolean =>
@@ -103,7 +159,10 @@ export interface Tables {
 
 /** The name of a table, as group 1, after any modifiers: `only public."Orders"`. */
 const TABLE = /(?:only |ignore |low_priority )*((?:"[^"]*"|`[^`]*`|[^\s"`(),;])+)/.source;
-/** A read has its tables after `from`, `join` or a comma. A write has them after `into`, `update`, `delete from` and the like. */
+/**
+ * A read has its tables after `from`, `join` or a comma, unless a subquery begins there. A write has them after `into`, `update`,
+ * `delete from` and the like. No table follows the `update` of `on conflict do update`, `for update` or `on duplicate key update`.
+ */
 const TABLES_OF = {
   read: new RegExp(`(?:\\b(?:from|join) |, ?)\\(*(?!\\(|select )${TABLE}`, 'gi'),
   write: new RegExp(
@@ -120,6 +179,7 @@ const LOCKING = /\bfor (no key |key )?(update|share)\b|\block in share mode\b/i;
  * side: a needless name only keeps the search from skipping a fault.
  */
 export function tablesOf(shape: string, kind: 'read' | 'write'): Tables {
+  /** The commas before `from` separate columns. A read without `from` leaves only its last character, and so has no tables. */
   const text = kind === 'read' ? shape.slice(shape.search(/ from /i)) : shape;
   const joined = [...shape.matchAll(JOINED)].map(([, updated, deleted]) => `from ${updated ?? deleted}`).join(' ');
   const names = [...text.matchAll(TABLES_OF[kind]), ...joined.matchAll(TABLES_OF.read)].map(([, name = '']) =>

@@ -1,6 +1,6 @@
 /**
  * Tells transactions apart by their statements. Every transaction ends with the same `COMMIT`, so only what came before it
- * shows whether it belongs to a request or to a poller.
+ * shows whether it belongs to a request or to a poller, a loop of the program that looks for work while nothing happens.
  */
 import { createHash } from 'node:crypto';
 import type { StatementResponse } from '../events/events.ts';
@@ -11,7 +11,10 @@ import { kindOf, type Routines } from './statements.ts';
 /** Without autocommit, MySQL is always in a transaction, so only the text shows where one ends. */
 const ENDS_TRANSACTION = /^\s*((xa\s+)?(commit|rollback(?!.*\bto\b))|end)\b/i;
 
-/** The second part of a fingerprint. */
+/**
+ * The second part of a fingerprint. The search recognizes a poller's transaction by the first part alone, and by the second part it
+ * notices a poll that has got other rows than the idle ones did.
+ */
 const RESPONSES = /(?<=[0-9a-f]{16})=[0-9a-f]{16}/;
 
 export const hasResponses = (fingerprint: string): boolean => RESPONSES.test(fingerprint);
@@ -36,16 +39,23 @@ export class Transaction {
     this.statements.push(sent);
     return {
       ...statement,
-      async send(isHeard, beforeCommit) {
-        sent.response = await statement.send(isHeard, beforeCommit);
+      async send(isDelivered, beforeCommit) {
+        sent.response = await statement.send(isDelivered, beforeCommit);
         return sent.response;
       },
     };
   }
 
   /**
-   * Its first part is equal for two transactions that have the same statements, apart from their values, and may have changed rows by
-   * the same ones. If writes have returned rows, a second part stands for those.
+   * A digest of the shapes, each with whether its statement may have changed rows. If writes have returned rows, `=` and a digest of
+   * those follow. For `begin; update jobs set taken = true where due < 17 returning id; commit`:
+   *
+   *   no job is due                 A
+   *   the same with `due < 18`      A      values do not count
+   *   the update returns job 1      B=C    it has changed rows
+   *   the update returns job 2      B=D
+   *
+   * `routines` are the program's own functions that may write, so that a select which calls one counts as a write.
    */
   fingerprint(shapeOf: (text: string) => string, routines: Routines): string {
     const [shapes, rows] = [new Set<string>(), new Set<string>()];
@@ -53,7 +63,8 @@ export class Transaction {
       const shape = shapeOf(text);
       const isWriteWithRows =
         response !== undefined && hasReturnedRows(response) && kindOf(shape, routines) === 'write';
-      shapes.add(`${isWriteWithRows || (response !== undefined && reportsChangedRows(response))} ${shape}`);
+      const mayHaveChangedRows = isWriteWithRows || (response !== undefined && reportsChangedRows(response));
+      shapes.add(`${mayHaveChangedRows} ${shape}`);
       if (isWriteWithRows) rows.add(`${response.rowCount} ${response.firstRow}`);
     }
     const parts = rows.size === 0 ? [shapes] : [shapes, rows];
