@@ -41,7 +41,10 @@ interface Follower {
   readonly broker: Broker | undefined;
   /** Undefined until it is known that the process has loaded its program. A `housekeeping` process is not polled. */
   role: 'program' | 'store' | 'housekeeping' | undefined;
-  /** It had run before its last poll, or was woken since. */
+  /**
+   * True if its last poll found that it had run, or if the harness has woken it since. An active process is polled first in each
+   * round, and only in an active process are the parked threads polled.
+   */
   isActive: boolean;
 }
 
@@ -57,9 +60,11 @@ export class Followers {
   nextDeadline = Infinity;
   /** Rises whenever a poll finds that a thread has run. */
   runsSeen = 0;
+  /** The caller adds each broker that it starts. */
   readonly brokers: Broker[] = [];
   private readonly strays: Strays;
   private readonly processes = new Map<number, Follower>();
+  /** Deadlines that have passed without their thread waking. The `WatchedThread`s fill this set, and ignore what is in it. */
   private readonly overdueDeadlines = new Set<number>();
   /** The number of the clock's changes of which the sleepers have been told. */
   private toldChanges = 0;
@@ -82,7 +87,8 @@ export class Followers {
     if (pid === undefined || this.processes.has(pid)) return;
     const parent = parentOf(pid);
     const broker = this.brokers.find(({ pids }) => pids.includes(pid)) ?? this.processes.get(parent)?.broker;
-    this.processes.set(pid, { threads: new Map(), parent, broker, role: broker && 'store', isActive: false });
+    const role = broker === undefined ? undefined : 'store';
+    this.processes.set(pid, { threads: new Map(), parent, broker, role, isActive: false });
   }
 
   /**
@@ -90,6 +96,7 @@ export class Followers {
    * sees the same. It also resolves with true after `MAX_ROUNDS`, and with false if `shouldGiveUp` says so first.
    */
   async rest(shouldGiveUp: () => boolean): Promise<boolean> {
+    /** Calls may overlap. If another one is still waking the sleepers, a poll from this one would upset their order. */
     await this.waking;
     if (this.toldChanges !== this.clock.changes) {
       this.toldChanges = this.clock.changes;
@@ -132,7 +139,10 @@ export class Followers {
     return sleepers;
   }
 
-  /** Wakes one group of `wakeOrder` after another. Meanwhile nothing counts as due, or a poll would wake the later groups too. */
+  /**
+   * `wakeOrder` divides the sleepers into groups, and each group is woken when the one before it has come to rest. Meanwhile nothing
+   * counts as due, or a poll would wake the later groups too.
+   */
   private async wakeInOrder(shouldGiveUp: () => boolean): Promise<void> {
     const { clock } = this;
     const { now } = clock;
@@ -204,9 +214,11 @@ export class Followers {
         if (!watched.noteActivity()) continue;
         hasRun = true;
         this.runsSeen++;
+        /** This thread may have woken a parked one, so the rest of this loop must not skip those. */
         follower.isActive = true;
         for (const child of watched.thread.children) this.add(child);
       }
+      /** A process in which no thread has run stops being active. */
       follower.isActive = hasRun;
       /** Only a process that has run can have new threads. */
       if (hasRun) this.updateThreads(pid, threads);
@@ -240,6 +252,7 @@ export class Followers {
     }
   }
 
+  /** A wait is suspect if it has lasted through a long jump without a published deadline: it may have a timeout in real time. */
   private examineSuspectWaits({ threads }: Follower): void {
     for (const watched of threads.values()) if (watched.takeSuspectWait()) this.strays.examineWait(watched.thread);
   }

@@ -9,7 +9,9 @@ import { Waker } from './waker.ts';
 const [TURN, OFFSETS, JUMP_COUNT, JUMPS] = [0, 1, 3, 4];
 const MAX_JUMPS = 2 ** 16;
 const DEADLINES = JUMPS + 2 * MAX_JUMPS;
-const WORDS = DEADLINES + 2 ** 22;
+/** Linux keeps thread ids below this number, and each id has a word for its deadline. */
+const MAX_THREADS = 2 ** 22;
+const WORDS = DEADLINES + MAX_THREADS;
 
 /** The flags in the lowest bits of a deadline. */
 const [WAKES_ITSELF, KEEPS_TIMERS] = [1, 2];
@@ -34,9 +36,9 @@ export class SharedClock {
   /** Why no process can have it on this machine. */
   readonly whyNot: string | undefined;
   readonly waker: Waker;
-  /** Rises with every jump, also with one back. */
+  /** Rises with every `advance` and every `reset`. */
   changes = 0;
-  /** Each is called after a jump, before any process is woken. */
+  /** Each is called by `advance`, before any process is woken. `reset` calls none. */
   readonly jumpListeners: ((ms: number) => void)[] = [];
   private readonly file: number;
   private readonly starts: number;
@@ -68,7 +70,7 @@ export class SharedClock {
   advance(ms: number): void {
     if (this.isClosed) return;
     this.offset += Math.ceil(ms);
-    /** When the table of jumps is full, its last row is overwritten. */
+    /** `library/files.c` reads the count into 16 bits, so it stops at `MAX_JUMPS - 1`. Each further jump overwrites the latest row. */
     this.jumps = Math.min(this.jumps + 1, MAX_JUMPS - 1);
     this.write(JUMPS + 2 * (this.jumps - 1), this.stampOfFiles(), nanoseconds(this.offset));
     this.publish();

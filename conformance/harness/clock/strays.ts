@@ -17,38 +17,57 @@ export class Strays {
   first: string | undefined;
   private readonly clock: SharedClock;
   private readonly examinedPrograms = new Set<string>();
+  /** The directions of sockets that have a timeout, such as `read socket:[8812]`. */
   private readonly socketTimeouts = new Set<string>();
 
   constructor(clock: SharedClock) {
     this.clock = clock;
   }
 
-  /** Reads what the library has reported since the last call, and returns the processes that have started. */
+  /**
+   * Reads what the library has reported since the last call, and returns the processes that have started. A report is a line with
+   * tabs between its fields, in one of three forms:
+   *
+   *   4711                                       this process has loaded the library, or was forked
+   *   4711     1  /work  /bin:/usr/bin  python3  it is about to start python3, in this folder and with this PATH;
+   *                                              1 says that the new environment keeps the clock
+   *   timeout  read socket:[8812]  1             reads of this socket have a timeout now (1), or have none (0)
+   */
   readReports(): readonly number[] {
     return this.clock.newStarts().flatMap((line) => {
-      const [subject = '', ...fields] = line.split('\t');
-      if (subject === 'timeout') {
-        const [socket = '', isSet] = fields;
-        if (isSet === '1') this.socketTimeouts.add(socket);
-        else this.socketTimeouts.delete(socket);
+      const [pidOrTimeout = '', ...fields] = line.split('\t');
+      if (pidOrTimeout === 'timeout') {
+        this.noteSocketTimeout(fields);
         return [];
       }
-      const [keepsClock, folder = '', searchPath = '', name] = fields;
-      const candidates = name ? searchPath.split(':').map((each) => resolve(folder, each, name)) : [];
-      const program = candidates.find(existsSync);
-      if (program !== undefined) this.examineProgram(program, keepsClock === '1');
-      return this.isInOtherNamespace(Number(subject)) ? [] : Number(subject);
+      this.examineStart(fields);
+      const pid = Number(pidOrTimeout);
+      return this.mayBelongToOthers(pid) ? [] : pid;
     });
+  }
+
+  private noteSocketTimeout([socket = '', isSet]: readonly string[]): void {
+    if (isSet === '1') this.socketTimeouts.add(socket);
+    else this.socketTimeouts.delete(socket);
+  }
+
+  /** Finds the program as `execvp` does. A report of the first form has no fields here, and so names no program. */
+  private examineStart([keepsClock, folder = '', searchPath = '', name]: readonly string[]): void {
+    const candidates = name ? searchPath.split(':').map((each) => resolve(folder, each, name)) : [];
+    const program = candidates.find(existsSync);
+    if (program !== undefined) this.examineProgram(program, keepsClock === '1');
   }
 
   /**
    * A program in a PID namespace of its own reports ids that belong to other processes here, and the signal that wakes a thread
-   * would end those. One of ours that is loading a program has no clock for a moment, and reports again when it has one.
+   * would end those. So an id is accepted only if its process has mapped the clock. That also leaves out a process of ours which is
+   * just loading a program, but that one reports again when it has the clock.
    */
-  private isInOtherNamespace(pid: number): boolean {
+  private mayBelongToOthers(pid: number): boolean {
     const maps = procFile(`${pid}/maps`);
-    /** The maps of another user's process cannot be read. */
-    return maps === '' ? startTickOf(pid) < startTickOf(process.pid) : !this.hasClockIn(maps);
+    if (maps !== '') return !this.hasClockIn(maps);
+    /** The maps of another user's process cannot be read. If that process is older than the harness, the harness has not started it. */
+    return startTickOf(pid) < startTickOf(process.pid);
   }
 
   /** `maps` has one character for each byte, and the path may have letters of several bytes. */
@@ -77,6 +96,7 @@ export class Strays {
     );
   }
 
+  /** A loader is excused: it only helps to load the program, and does none of the work whose timing is tested. */
   private examineProgram(path: string, hasClock: boolean): void {
     if (isLoader(path) || (hasClock && this.examinedPrograms.has(path))) return;
     this.examinedPrograms.add(path);

@@ -1,7 +1,7 @@
 /* One clock for unmodified programs, by LD_PRELOAD. It shows the machine's time plus an offset, which the harness writes into the
  * file $FINALITY_CLOCK. ../shared-clock.ts is the other side of that file. All times here are in nanoseconds.
  *
- * The library replaces these functions. Any other wait with a timeout makes the harness give up the virtual clock.
+ * The library makes these functions follow the clock. Any other wait with a timeout makes the harness give up the virtual clock.
  * - reading the time: `clock_gettime`, `gettimeofday`, `time`, `timespec_get`, `ftime`, `times`, `sysinfo`, `adjtimex`,
  *   `clock_adjtime`, `ntp_adjtime`, `ntp_gettimex`, and C++'s `system_clock::now`.
  * - the times of files, except that of the last read: `stat`, `lstat`, `fstat`, `fstatat`, `statx`, also in their
@@ -16,6 +16,9 @@
  * - a socket with a timeout: `read`, `readv`, `recv`, `recvfrom`, `recvmsg`, `accept`, `accept4`, `write`, `writev`,
  *   `send`, `sendto`, `sendmsg`, also when fortified.
  * - timers: `alarm`, `ualarm`, `setitimer`, `timer_settime`, `timerfd_settime`.
+ *
+ * For its own bookkeeping it also replaces `setsockopt`, `timer_create`, `timer_delete`, the functions that signal a condition,
+ * and those that start a program. Its `socket` turns off Nagle's algorithm.
  */
 #pragma once
 #undef _FORTIFY_SOURCE
@@ -36,6 +39,7 @@
 
 #define MS 1000000LL
 #define SECOND (1000 * MS)
+/* A time or a length that no run reaches: about 127 years. The sum of two of them still fits into 64 bits. */
 #define NEVER (4000000000LL * SECOND)
 /* The harness sends it to a sleeping thread after a jump. The JVM uses some of the signals above it. */
 #define WAKE_SIGNAL (SIGRTMAX - 5)
@@ -81,6 +85,7 @@ int64_t machine_now(clockid_t c);
 int64_t now(clockid_t c);
 /* Writes the deadline of the calling thread into the shared file. */
 void publish(int64_t deadline);
+/* Turns the times of a file, which the kernel has stamped with the machine's time, into times on the clock. */
 void shift_statx(struct statx *s);
 /* Appends a line to $FINALITY_CLOCK.starts. */
 void report(const char *line);

@@ -1,4 +1,5 @@
-/* Timers that the kernel keeps. A thread, started with the first of them, takes each jump off what is left of them. */
+/* Timers that the kernel keeps, and counts in real time. A thread, the keeper, is started with the first of them, and takes each jump
+ * off what is left of them: after a jump of 45 seconds, an alarm that had 60 seconds left is set anew to 15. */
 #include "wait.h"
 #include <linux/futex.h>
 #include <sys/ioctl.h>
@@ -43,6 +44,7 @@ static struct itimerspec from_itimerval(struct itimerval t) {
   return (struct itimerspec){from_timeval(t.it_interval), from_timeval(t.it_value)};
 }
 
+/* What the kernel has left of a timer, and its period. Both are zero if it is disarmed or gone. */
 static struct itimerspec get(struct timer t) {
   struct itimerspec value = {0};
   struct itimerval coarse;
@@ -52,6 +54,7 @@ static struct itimerspec get(struct timer t) {
   return value;
 }
 
+/* Sets the kernel's timer by the C library's own function for its kind. Returns 0 on success. */
 static int set(struct timer t, int flags, struct itimerspec value, void *old) {
   if (t.kind == DESCRIPTOR) {
     REAL(timerfd_settime);
@@ -65,7 +68,7 @@ static int set(struct timer t, int flags, struct itimerspec value, void *old) {
   return real(ITIMER_REAL, &(struct itimerval){as_timeval(ns(&value.it_interval)), as_timeval(ns(&value.it_value))}, old);
 }
 
-/* Zero would disarm a timer. */
+/* The time `t` minus `by`, but at least a microsecond, since zero would disarm a timer. */
 static spec sooner(spec t, int64_t by) { return as_spec(ns(&t) - by < 1000 ? 1000 : ns(&t) - by); }
 
 /* A periodic descriptor counts every period that the jump has passed. False if it is none, or if the kernel cannot be told that. */
@@ -100,7 +103,8 @@ static int64_t follow_jump(void) {
   return first;
 }
 
-/* The thread has all signals blocked but WAKE_SIGNAL. It looks again when a timer fires or changes, and after each jump. */
+/* The keeper. It looks again when a timer fires or changes, and after each jump. Its whole life is one wait (wait.h) whose end
+ * moves, so it never calls end_wait: a deadline stays published, and WAKE_SIGNAL, which begin_wait unblocks, stays unblocked. */
 static void *keep_timers(void *unused) {
   for (;;) {
     pthread_mutex_lock(&lock);
@@ -110,6 +114,7 @@ static void *keep_timers(void *unused) {
     pthread_mutex_unlock(&lock);
     begin_wait(&w, SIG_UNBLOCK);
     prepare_sleep(&w, RELATIVE);
+    /* If the clock has jumped since this round began, the timers may be behind and the signal past, so the keeper does not sleep. */
     if (offset() == w.first_offset) kernel(SYS_futex, (long)&changes, FUTEX_WAIT_PRIVATE, known_changes, (long)&timeout, 0, 0);
   }
   return unused;
@@ -121,6 +126,7 @@ static int index_of_processor_timer(timer_t id) {
   return i;
 }
 
+/* Puts an armed timer into `timers`, or takes a disarmed one out, and wakes the keeper. The caller has called take_lock. */
 static void track(struct timer t, int is_armed) {
   pthread_t keeper;
   int i = 0;
@@ -128,18 +134,21 @@ static void track(struct timer t, int is_armed) {
   if (is_armed && i < MAX_TIMERS) {
     timers[i] = t;
     if (i == count) count++;
+    /* The keeper inherits the mask of take_lock, which blocks all signals, so it takes none of the program's. */
     if (!has_keeper) has_keeper = !pthread_create(&keeper, 0, keep_timers, 0);
   } else if (i < count) timers[i] = timers[--count];
   changes++;
   kernel(SYS_futex, (long)&changes, FUTEX_WAKE_PRIVATE, 1, 0, 0, 0);
 }
 
+/* Every function that sets or disarms a timer ends here. Returns 0 on success, and otherwise -1 with errno. */
 static int arm(enum kind kind, intptr_t id, int flags, struct itimerspec value, void *old) {
   sigset_t mask;
   take_lock(&mask);
   struct timer t = {kind, id, offset()};
   int follows_clock = shared && !(kind == POSIX && index_of_processor_timer((timer_t)id) >= 0);
   int is_armed = ns(&value.it_value) != 0;
+  /* An absolute time is one on the clock, and the kernel needs it as the machine's time. A length is the same on both. */
   if (follows_clock && is_armed && flags & TIMER_ABSTIME) value.it_value = sooner(value.it_value, t.offset);
   int failed = set(t, flags, value, old), error = errno;
   if (!failed && follows_clock) track(t, is_armed);
