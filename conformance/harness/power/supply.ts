@@ -1,6 +1,7 @@
 /**
  * The power of one trial. The trial calls `supervise` for each data folder, `afterKill` or `afterCleanStop` whenever its target has
- * ended, and `end` at last. Each `afterKill` is a cut. There are three ways to make the kill come at a sync:
+ * ended, and `end` at last. `afterKill` makes a cut, unless the disk is not on, the injector lets the power stay on, or the trial is a
+ * replay without loss. There are three ways to make the kill come at a sync, whose thread is held (left stopped) until then:
  *
  * - By default, each sync is a fault point. If the injector chooses a fault there, `interruption` kills the target.
  * - `holdAtSync` replaces that default: the caller names the sync, and kills the target.
@@ -32,9 +33,9 @@ export interface Control {
 
 /** Something that the target has told another party, and that it cannot take back. */
 export interface Commitment {
-  /** A clause: "PREPARED was answered". */
+  /** Words for the report, such as "PREPARED was answered". */
   readonly text: string;
-  /** By the count of `Disk.now`. */
+  /** When it was made, by `Disk.now`, which counts the supervised calls. */
   readonly at: number;
 }
 
@@ -46,12 +47,25 @@ export interface Cut {
   readonly lastCommitment: Commitment | undefined;
 }
 
+/** Kills the target in the middle of whatever it does. */
+type Interrupt = () => void;
+
+/** What is decided about a cut before the processes are ended. */
+interface CutPlan {
+  /** Only the processes die, and the folder stays as it is. */
+  readonly staysOn: boolean;
+  readonly isTorn: boolean;
+  readonly isAtSync: boolean;
+  /** Chooses what a torn cut leaves. */
+  readonly seed: string;
+}
+
 const namesOf = <Name extends string>(faults: Readonly<Record<Name, unknown>>) => Object.keys(faults) as Name[];
 
 export class PowerSupply {
   readonly cuts: Cut[] = [];
-  /** How the trial kills its target in the middle of whatever it does; undefined while it cannot. */
-  interruption: () => (() => void) | undefined = () => undefined;
+  /** The trial sets this. It is asked at each sync, and returns undefined while the target must not be killed. */
+  interruption: () => Interrupt | undefined = () => undefined;
   private readonly powerLoss: PowerLoss;
   private readonly injector: Injector<string> | undefined;
   private readonly control: Control | undefined;
@@ -123,20 +137,16 @@ export class PowerSupply {
   async afterKill(folder: string): Promise<void> {
     const disk = this.adoptDisk(folder);
     if (disk === undefined || !disk.isOn) return;
-    const { pendingFault, lastCommitment, control } = this;
-    const isAtSync = pendingFault !== undefined;
-    /** Any other kill is a fault point of its own, at which the injector may soften the cut. */
-    const killFault = isAtSync ? undefined : this.injector?.at('the kill', namesOf(KILL_FAULTS));
-    const isTorn = killFault === 'power-cut-tears' || pendingFault?.fault.isTorn === true;
-    const seed = pendingFault?.seed ?? this.seed;
-    this.pendingFault = undefined;
+    const { lastCommitment, control } = this;
+    /** The plan comes before any await, so that the injector is asked in the same order in every replay. */
+    const { staysOn, isTorn, isAtSync, seed } = this.planCut();
     /** `kill` ends the supervisors' sockets at once. It must precede the reset, which would let a waiting sync go on. */
     const killed = disk.kill();
     disk.isCutDue = undefined;
     disk.atSync = (point) => this.injectAt(point);
     await killed;
     const isReplayWithoutLoss = control !== undefined && control.spared === undefined;
-    if (killFault === 'power-stays-on' || isReplayWithoutLoss) return;
+    if (staysOn || isReplayWithoutLoss) return;
     const losses = await disk.cut({ ...(isTorn && { seed }), ...control });
     this.cuts.push({ losses, isTorn, isAtSync, lastCommitment });
     this.lastCommitment = undefined;
@@ -161,6 +171,18 @@ export class PowerSupply {
     if (!isReplay) this.powerLoss.coverage.noteCuts(this.cuts);
   }
 
+  /** Uses up `pendingFault`. A kill without one is a fault point of its own, at which the injector may choose to lose less. */
+  private planCut(): CutPlan {
+    const { pendingFault } = this;
+    const isAtSync = pendingFault !== undefined;
+    const killFault = isAtSync ? undefined : this.injector?.at('the kill', namesOf(KILL_FAULTS));
+    const isTorn = killFault === 'power-cut-tears' || pendingFault?.fault.isTorn === true;
+    /** This is read after the injector's choice, which may have become the last fault. */
+    const seed = pendingFault?.seed ?? this.seed;
+    this.pendingFault = undefined;
+    return { staysOn: killFault === 'power-stays-on', isTorn, isAtSync, seed };
+  }
+
   /** Finds the disk of a folder, which another supply may have made, and includes it in this trial's `end`. */
   private adoptDisk(folder: string): Disk | undefined {
     const disk = Disk.at(folder);
@@ -168,9 +190,13 @@ export class PowerSupply {
     return disk;
   }
 
-  /** The seed of a torn cut. It depends only on the last fault, so it stays the same when a schedule is replayed or shrunk. */
+  /**
+   * The seed of a torn cut is the name of the fault point at which the last fault was injected. So it stays the same when a schedule
+   * is replayed, or is shrunk to fewer faults.
+   */
   private get seed(): string {
-    return this.injector?.injected.at(-1)?.at ?? '';
+    const lastInjection = this.injector?.injected.at(-1);
+    return lastInjection?.at ?? '';
   }
 
   /** Offers a sync to the injector. If that chooses a fault, this kills the target, and returns where the thread is to be held. */

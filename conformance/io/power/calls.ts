@@ -1,8 +1,11 @@
-/** The lines of the supervisor (`supervisor/calls.c`). Each is a system call that the kernel has not carried out yet. */
+/** The lines of the supervisor (`supervisor/calls.c`). Each but `same-boot` is a system call that the kernel has not carried out yet. */
 import type { Socket } from 'node:net';
 import { LineReader } from '../lines.ts';
 
-/** Each line gets one byte in answer. Only a `Change` can be held, and `resume` or `failChanges` then ends its wait. */
+/**
+ * The supervisor waits for one byte in answer to each line. `hold` is only for a `Change`, and `resume` or `failChanges` then ends its
+ * wait. A thread is held at a sync in another way: `disk.ts` sends no byte, so the whole supervisor waits until the cut.
+ */
 export const ANSWER = { goOn: '\n', hold: 'h', resume: 'r', failChanges: 'f', allowChanges: 'a' } as const;
 
 /** `DEVICE:INODE`. */

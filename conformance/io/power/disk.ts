@@ -222,7 +222,7 @@ export class Disk implements Supervision {
     const result = this.orDoubt(() => {
       watched.reconcile();
       use.isUsed ||= watched.isUsed;
-      for (const { path, isSynced } of watched.registry.outside)
+      for (const { path, isSynced } of watched.registry.writtenOutside)
         use.outside.set(path, isSynced || use.outside.get(path) === true);
       use.doubt ??= watched.doubt;
       if (use.doubt !== undefined) return undefined;

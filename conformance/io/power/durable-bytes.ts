@@ -28,7 +28,10 @@ export const synced = (content: Buffer): FileState => ({
   isExtended: false,
 });
 
-/** After a synchronous write or `msync`: these bytes at `from` are durable, and so is the size of the file. */
+/**
+ * After a synchronous write or `msync`: these bytes at `from` are durable, and so is the size of the file. The result replaces `file`,
+ * whose buffer it may reuse and change.
+ */
 export function withSyncedRange(file: FileState, size: number, from: Range['from'], bytes: Buffer): FileState {
   const keepsSize = size === file.durable.length && file.leastSize >= size;
   /** A log of 100 MB may get a synchronous write for each commit, so it is changed in place. */
@@ -37,19 +40,34 @@ export function withSyncedRange(file: FileState, size: number, from: Range['from
   return synced(content);
 }
 
-/** What remains if a part of the unsynced writes has reached the disk. */
+/** One torn cut in so many leaves the file with its durable size. */
+const OLD_END_ONE_IN = 4;
+
+/**
+ * What remains if a part of the unsynced writes has reached the disk. Either the file keeps its old end, or the change of its size has
+ * arrived too. Each letter here is a block: `D` is durable, `L` is live, `?` is either of them, and `0` is live or zeros.
+ *
+ *   the file was                     durable   live     with the old end   with a new end
+ *   overwritten and appended to      DDD       LLLLLL   ???                ???, ???L, ???LL or ???LLL
+ *   cut to one block, then written   DDD       LLLL     ?DD                ?, ?L, ?LL or ?LLL
+ *   extended, then written           DDD       LLLLLL   ???                ???000
+ *
+ * The new end of appended bytes may also lie inside a block. The order of the picks decides what a seed leaves, so it must stay.
+ */
 export function tornContent({ durable, leastSize, isExtended }: FileState, live: Buffer, pick: Pick): Buffer {
+  /** Up to here the file has existed all the time, so a write has replaced durable bytes. */
   const overwritten = Math.min(leastSize, durable.length, live.length);
-  const hasNewEnd = pick(4) > 0;
+  const hasNewEnd = pick(OLD_END_ONE_IN) > 0;
   const appended = live.length - overwritten;
   const newSize = isExtended ? live.length : overwritten + pick(appended + 1);
   const content = hasNewEnd ? resized(durable.subarray(0, overwritten), newSize) : resized(durable, durable.length);
-  const mixedUntil = hasNewEnd ? newSize : overwritten;
-  for (let from = 0; from < mixedUntil; from += BLOCK) {
-    const to = Math.min(from + BLOCK, mixedUntil);
+  const liveBytesEnd = hasNewEnd ? newSize : overwritten;
+  for (let from = 0; from < liveBytesEnd; from += BLOCK) {
+    const to = Math.min(from + BLOCK, liveBytesEnd);
     if (live.compare(content, from, to, from, to) === 0) continue;
-    const isInPrefix = hasNewEnd && !isExtended && to > overwritten;
-    if (isInPrefix || pick(2) === 1) live.copy(content, from, from, to);
+    /** Appended bytes arrive in their order, so all of them before the new end are there. */
+    const hasAppendedBytes = hasNewEnd && !isExtended && to > overwritten;
+    if (hasAppendedBytes || pick(2) === 1) live.copy(content, from, from, to);
   }
   return content;
 }

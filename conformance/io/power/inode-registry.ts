@@ -57,12 +57,13 @@ interface Owner {
 const FILES_PER_SWEEP = 256;
 /** /proc adds this to the path of a file that has lost its name. */
 const DELETED = / \(deleted\)$/;
+const KERNEL_FILE = /^\/(proc|sys|dev)\//;
 
 export class InodeRegistry {
   readonly inodes = new Map<InodeId, Inode>();
   readonly files = new Map<InodeId, WatchedFile>();
   readonly elsewhere = new Map<InodeId, OutsideFile>();
-  /** What was moved into the folder, unless it is a file that the target has just written. */
+  /** What was moved into the folder while it was not in `inodes`. A new file that the target wrote elsewhere is in `inodes` by then. */
   readonly movedIn = new Set<InodeId>();
   private readonly owner: Owner;
   private filesSinceSweep = 0;
@@ -71,18 +72,19 @@ export class InodeRegistry {
     this.owner = owner;
   }
 
-  /** The files outside the folder that were written to, also before a move there, and still exist. */
-  get outside(): readonly OutsideFile[] {
+  /** For the report: the files of `elsewhere`, and those that were written in the folder and then moved out, if they still exist. */
+  get writtenOutside(): readonly OutsideFile[] {
     const movedOut = [...this.files]
       .filter(([id, { inode, isWritten }]) => isWritten && !this.elsewhere.has(id) && this.pathOf(inode) === undefined)
-      .map(([id, { inode }]) => [id, { path: readlinkSync(pathTo(inode)), isSynced: false }] as const);
-    return [...this.elsewhere, ...movedOut]
-      .map(([id, file]) => {
-        /** A pinned file is found also after a rename. */
-        const pinned = this.inodes.get(id);
-        return pinned === undefined ? file : { ...file, path: readlinkSync(pathTo(pinned)) };
-      })
-      .filter(({ path }) => !/^\/(proc|sys|dev)\//.test(path) && existsSync(path));
+      .map(([, { inode }]) => ({ path: readlinkSync(pathTo(inode)), isSynced: false }));
+    const writtenElsewhere = [...this.elsewhere].map(([id, file]) => this.withPresentPath(id, file));
+    return [...writtenElsewhere, ...movedOut].filter(({ path }) => !KERNEL_FILE.test(path) && existsSync(path));
+  }
+
+  /** A pinned file is found also after a rename. */
+  private withPresentPath(id: InodeId, file: OutsideFile): OutsideFile {
+    const pinned = this.inodes.get(id);
+    return pinned === undefined ? file : { ...file, path: readlinkSync(pathTo(pinned)) };
   }
 
   /** The path relative to the folder; undefined if the inode is elsewhere. */
@@ -120,23 +122,37 @@ export class InodeRegistry {
   /** Returns the inode of a call, if it is tracked. An unknown file is tracked if it is empty, and is noted if it lies elsewhere. */
   trackInodeOf({ kind, thread, descriptor, inode: id }: CallOnInode): Inode | undefined {
     const known = this.inodes.get(id);
-    if (known !== undefined || descriptor < 0 || (kind === 'sync' && this.elsewhere.has(id))) return known;
+    if (known !== undefined) return known;
+    const hasDescriptor = descriptor >= 0;
+    /** Such a file was examined at its write, and a sync changes neither its place nor its size. */
+    const isSyncElsewhere = kind === 'sync' && this.elsewhere.has(id);
+    if (!hasDescriptor || isSyncElsewhere) return undefined;
     const inode = holdOpenFile(thread, descriptor);
     if (inode === undefined) return undefined;
-    const isFile = inode.id === id && inode.kind === 'file';
+    /** Another thread may have closed the descriptor, and opened something else under its number. */
+    const isFileOfCall = inode.id === id && inode.kind === 'file';
     const path = readlinkSync(pathTo(inode));
     const pathInFolder = this.pathOf(inode);
-    /** A mapping does not count as a write, since libraries map files that they only read. */
-    if (isFile && kind !== 'map' && pathInFolder === undefined && !this.elsewhere.has(id))
-      this.elsewhere.set(id, { path, isSynced: false });
-    /** A mount in a namespace of the target is not in our table of mounts, but the same path leads us to another file. */
-    if (isFile && pathInFolder !== undefined && !DELETED.test(path) && idAt(path) !== id)
-      this.owner.noteDoubt(
-        `${pathInFolder} lies in something that is mounted in the data folder, where nothing is rolled back`,
-      );
-    if (isFile && sizeOf(inode) === 0) return this.track(inode);
+    if (isFileOfCall) {
+      if (pathInFolder === undefined) this.noteElsewhere(id, path, kind);
+      else this.doubtIfMounted(id, path, pathInFolder);
+      if (sizeOf(inode) === 0) return this.track(inode);
+    }
     release(inode);
     return undefined;
+  }
+
+  /** A mapping does not count as a write, since libraries map files that they only read. */
+  private noteElsewhere(id: InodeId, path: string, kind: CallOnInode['kind']): void {
+    if (kind !== 'map' && !this.elsewhere.has(id)) this.elsewhere.set(id, { path, isSynced: false });
+  }
+
+  /** A mount in a namespace of the target is not in our table of mounts, but the same path leads us to another file. */
+  private doubtIfMounted(id: InodeId, path: string, pathInFolder: string): void {
+    if (DELETED.test(path) || idAt(path) === id) return;
+    this.owner.noteDoubt(
+      `${pathInFolder} lies in something that is mounted in the data folder, where nothing is rolled back`,
+    );
   }
 
   /** Returns the inode that a name in the folder leads to now, and tracks it. A file that was elsewhere no longer is. */

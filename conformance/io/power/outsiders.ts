@@ -25,7 +25,7 @@ export function refuseFileOfOutsider({ inode, isWritten }: WatchedFile, path: st
     throw new CannotRollBack(`${path} has another name outside the data folder, where nothing is rolled back`);
 }
 
-/** Throws if the folder is not as the supervised calls have left it, or if somebody may still write there. */
+/** Throws if something is mounted in the folder, or if its names are not as the supervised calls have left them. */
 export function refuseOutsiders(folder: WatchedFolder): void {
   const { names, root, registry, path: rootPath } = folder;
   const mountPoint = mountPointIn(rootPath);

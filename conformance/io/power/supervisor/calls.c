@@ -12,7 +12,8 @@ enum { AT_OWN_POSITION = -1, NO_DESCRIPTOR = -1, MAX_PIECES = 1024, MAX_REMEMBER
 #define ID "%llu:%llu"
 #define ID_OF(status) (unsigned long long)(status).st_dev, (unsigned long long)(status).st_ino
 
-/* The files with a plain write since the last line of any other kind. A further write to one of them is no news. */
+/* The files with a plain write (one that is no sync) since the last REPORT_NEWS, which sends each line about a sync, a size, a mapping
+ * or a name. A further write to one of them is no news. */
 static struct stat remembered[MAX_REMEMBERED];
 static int remembered_count;
 #define REPORT_NEWS(...) (remembered_count = 0, report(__VA_ARGS__))

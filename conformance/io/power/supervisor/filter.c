@@ -6,7 +6,8 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 
-/* Since Linux 5.19. Without it, a signal makes a waiting fsync fail with EINTR. */
+/* This flag keeps a signal from making a waiting fsync fail with EINTR. It is always passed, so the kernel must be Linux 5.19 or
+ * later. Only the headers may be older. */
 #ifndef SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV
 #define SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV (1UL << 5)
 #endif

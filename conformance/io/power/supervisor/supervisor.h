@@ -75,7 +75,9 @@ char *in_hex(const char *text, char *into);
 extern const char *watched_folder;
 /* changes.c: reports a call that changes the folder, and keeps it waiting if the harness says so. The harness holds one at a time. */
 bool hold_if_asked(const Call *call);
+/* changes.c: gives back the held call, if there is one. */
 bool take_held_call(Call *call);
+/* changes.c: whether the call changes the folder. It reports nothing. */
 bool is_watched_change(const Call *call);
 
 /* sqlite.c: answers or reports a call, and lets the call go on that the harness names next. Both return false if the harness is gone. */
