@@ -26,8 +26,11 @@ export interface CaseSource {
 export interface OtherCases {
   /** Each trial holds this lock. A retry that must have the machine to itself holds it exclusively. */
   readonly lock: ReadWriteLock;
-  /** The facts as they are now. Another case may have passed while this one has waited for a response. */
-  readonly facts: Pick<TargetFacts, 'hasPassedCase'>;
+  /**
+   * The facts as they are now. While this case has waited for the lock or for a response, another one may have passed, or found out
+   * something that a trial must allow for, such as a background job.
+   */
+  readonly facts: Pick<TargetFacts, 'hasPassedCase' | 'learnt'>;
 }
 
 export async function runWithRetries(
@@ -37,13 +40,16 @@ export async function runWithRetries(
 ): Promise<TrialOutcome> {
   const { lock } = others;
   const { reuse, ...settings } = context.settings;
-  const retryAfter = async ({ facts: factsSoFar, trial: previousTrial }: TrialOutcome): Promise<TrialOutcome> => {
+  const withFactsOfOthers = (facts: TargetFacts): TargetFacts =>
+    mergeFacts(facts, { hasPassedCase: others.facts.hasPassedCase, learnt: others.facts.learnt });
+  const retryAfter = async ({ facts, trial: previousTrial }: TrialOutcome): Promise<TrialOutcome> => {
     await reuse?.end();
-    const facts = mergeFacts(factsSoFar, { hasPassedCase: others.facts.hasPassedCase });
-    return runTrial(source.again(), { ...context, settings, facts, previousTrial });
+    return runTrial(source.again(), { ...context, settings, facts: withFactsOfOthers(facts), previousTrial });
   };
 
-  const first = await lock.shared(() => runTrial(source.first, context));
+  const first = await lock.shared(() =>
+    runTrial(source.first, { ...context, facts: withFactsOfOthers(context.facts) }),
+  );
   if (others.facts.hasPassedCase && hasBrokenDown(first.result)) return lock.exclusive(() => retryAfter(first));
   if (!first.mayBeLate) return first;
 

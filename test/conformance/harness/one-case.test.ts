@@ -1,5 +1,6 @@
 /** The runner with the smallest role there can be: what checks come to, and when a case is run again. */
 import { expect, test } from 'vitest';
+import * as z from 'zod';
 import { inProcessTarget } from '../../../conformance/harness/process/targets/in-process.ts';
 import { defineRole } from '../../../conformance/harness/role.ts';
 import { runCase } from '../../../conformance/harness/runner/one-case.ts';
@@ -14,40 +15,46 @@ type Seen = boolean | readonly Check[] | Error;
 
 const LATE: Check = { clause: 'RULE', ok: false, saw: 'two effects', mayBeLate: true };
 
+const TOY = {
+  name: 'toy',
+  suite: '1',
+  cases: [],
+  requirements: { id: 'none' },
+  rules: {},
+  published: { methods: {} },
+  factory: 'createToy',
+  builtin: () => refused('', 'there is none', 'name another target'),
+  starters: {},
+  notApplicable: () => null,
+  doctor: async () => {},
+} as const;
+
+const SETTINGS = {
+  target: inProcessTarget('a target', async () => ({ handle: async () => ({}) })),
+  version: 'test',
+  responseTimeoutMs: 1_000,
+  dataDir: () => '',
+};
+
+function runCaseIn(state: RunState, id: string) {
+  const row = { id, title: '', clauses: ['RULE'], hint: '' };
+  return runCase({ first: row, again: () => row }, state.contextWith(SETTINGS), state);
+}
+
 async function verdictOf(...seen: readonly Seen[]) {
   const waiting = [...seen];
   const role = defineRole({
-    name: 'toy',
-    suite: '1',
-    cases: [],
-    requirements: { id: 'none' },
-    rules: {},
-    published: { methods: {} },
-    factory: 'createToy',
-    builtin: () => refused('', 'there is none', 'name another target'),
-    starters: {},
+    ...TOY,
     open: (options) => new EmptyTrial(options),
-    notApplicable: () => null,
     async run({ id }, trial) {
       const sees = id === 'beside' || (waiting.shift() ?? new Error('no more trials were expected'));
       if (sees instanceof Error) throw sees;
       for (const check of typeof sees === 'boolean' ? [{ ...LATE, ok: sees }] : sees) trial.check(check);
     },
-    doctor: async () => {},
   });
-  const settings = {
-    target: inProcessTarget('a target', async () => ({ handle: async () => ({}) })),
-    version: 'test',
-    responseTimeoutMs: 1_000,
-    dataDir: () => '',
-  };
   const state = new RunState(role);
-  const run = (id: string) => {
-    const row = { id, title: '', clauses: ['RULE'], hint: '' };
-    return runCase({ first: row, again: () => row }, state.contextWith(settings), state);
-  };
   /** Another case ends in the same moment, and must not prevent the repetition. */
-  const [{ result, facts, trial }] = await Promise.all([run('a-case'), run('beside')]);
+  const [{ result, facts, trial }] = await Promise.all([runCaseIn(state, 'a-case'), runCaseIn(state, 'beside')]);
   return { ...result, facts, trial, sharedFacts: state.facts };
 }
 
@@ -61,6 +68,36 @@ test('a retry has longer timeouts, and knows the trial before it', async () => {
   const { trial } = await verdictOf(false, true);
   expect(trial.timeoutFactor).toBe(4);
   expect(trial.options.previousTrial).toMatchObject({ timeoutFactor: 1, failures: [LATE] });
+});
+
+/** Returns the state of a run whose cases fail unless their trial knows that the target has a background job. */
+function runWithJob(duringTrial: () => void = () => {}): RunState {
+  const role = defineRole({
+    ...TOY,
+    learnt: z.object({ hasJobs: z.boolean().default(false) }),
+    open: (options, learnt) => Object.assign(new EmptyTrial(options), learnt),
+    async run(_case, trial) {
+      duringTrial();
+      trial.check({ ...LATE, ok: trial.hasJobs });
+    },
+  });
+  return new RunState(role);
+}
+
+test('a retry knows what another case has learnt during the first trial', async () => {
+  const state = runWithJob(() => state.addFacts({ learnt: { hasJobs: true } }));
+  const { result, trial } = await runCaseIn(state, 'a-case');
+  expect([result.verdict, trial.timeoutFactor]).toEqual([{ verdict: 'passed' }, 4]);
+});
+
+test('a first trial knows what another case has learnt while it has waited for the lock', async () => {
+  const state = runWithJob();
+  const release = await state.lock.acquire(true);
+  const waiting = runCaseIn(state, 'a-case');
+  state.addFacts({ learnt: { hasJobs: true } });
+  release();
+  const { result, trial } = await waiting;
+  expect([result.verdict, trial.timeoutFactor]).toEqual([{ verdict: 'passed' }, 1]);
 });
 
 test('one failed check that cannot be late makes the failure final', async () => {
