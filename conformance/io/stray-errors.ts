@@ -1,10 +1,21 @@
 /**
  * A target that runs in this process can do three things that would end a process of its own: throw where nothing catches the error,
- * leave a rejection unhandled, and call `process.exit`. These must end only the target, and not the test runner.
+ * leave a rejection unhandled, and call `process.exit`. After a fault, a right program may do so. Then only the target must end, and
+ * not the test runner.
  *
- * Other tests share the process. The asynchronous context tells whose error it is, and every error that does not come from the work
- * of a run goes its usual way. While a suite runs, `process.emit` and `process.exit` are wrapped. This also works if a package such as
- * Sentry 7 has loaded `node:domain`.
+ * Each run opens a `StrayErrorWatch`, and the asynchronous context tells from which run's work an event comes. Before a fault, the
+ * harness calls `expectStrayErrors`. The first row that fits decides:
+ *
+ * | Event                                                  | A death is expected          | Otherwise                                |
+ * | ------------------------------------------------------ | ---------------------------- | ---------------------------------------- |
+ * | a `CouldNotRun` or `NotApplicable`, from any context   | is dropped                   | is dropped                               |
+ * | anything else outside a run's work, as of another test | goes its usual way           | goes its usual way                       |
+ * | a failed assertion of the user                         | `onUnexpected`               | `onUnexpected`                           |
+ * | any other error or rejection                           | kills the expecting instance | `onUnexpected`                           |
+ * | `process.exit` with a code other than 0                | kills the expecting instance | ends the process                         |
+ * | `process.exit(0)`                                      | ends the process             | ends the process                         |
+ *
+ * An error that no `onUnexpected` deals with goes its usual way, to the test runner.
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks';
@@ -17,13 +28,14 @@ type Method = (...values: unknown[]) => unknown;
 
 const context = new AsyncLocalStorage<StrayErrorWatch | undefined>();
 const openWatches = new Set<StrayErrorWatch>();
+/** While any watch is open, three global functions are wrapped. These put them back. */
 let restorers: readonly (() => void)[] = [];
 
 /** Takes the stray errors of one run of a target, until `close` is called. */
 export class StrayErrorWatch {
   /** Gets the errors that no fault explains, and returns whether it has dealt with the error. */
   onUnexpected: ((error: unknown) => boolean) | undefined;
-  /** One for each instance of the target that has met a fault. */
+  /** One for each instance that expects to die. An error does not tell from which instance it comes, so it kills them all. */
   readonly kills = new Set<Kill>();
   /** The function, object or name that the user has given. */
   readonly target: unknown;
@@ -56,7 +68,10 @@ export function expectStrayErrors(kill: Kill): () => void {
   return () => void watch?.kills.delete(kill);
 }
 
-/** The present run comes first. Other runs of the same target follow, since a pool or a timer may serve several runs. */
+/**
+ * The watch of the present run, and then those of the other runs of the same target. A connection pool or a timer keeps the context of
+ * the run that has created it, so its error may well be due to a fault in another run that shares it.
+ */
 function responsibleWatches(): readonly StrayErrorWatch[] {
   const present = context.getStore();
   if (present === undefined) return [];
@@ -64,7 +79,7 @@ function responsibleWatches(): readonly StrayErrorWatch[] {
   return ofTarget.toSorted((one, other) => Number(other === present) - Number(one === present));
 }
 
-/** Returns whether any instance has expected to die. */
+/** Kills the instances of the first responsible run that expects a death. Returns whether there is such a run. */
 function killAfterFault(error: unknown): boolean {
   const kills = responsibleWatches().find((watch) => watch.kills.size > 0)?.kills;
   for (const kill of kills ?? []) kill(error);
@@ -78,24 +93,27 @@ function isFailedAssertion(error: unknown): boolean {
 }
 
 /** Returns whether the error is dealt with. */
-function take(error: unknown): boolean {
+function handleStrayError(error: unknown): boolean {
   /** The harness throws these into work that goes on after its case has ended. */
   if (error instanceof CouldNotRun || error instanceof NotApplicable) return true;
   if (!isFailedAssertion(error) && killAfterFault(error)) return true;
   return responsibleWatches().some((watch) => watch.onUnexpected?.(error) === true);
 }
 
-/** A listener could not hide an error from the test runner, and Node refuses a capture callback once `node:domain` is loaded. */
+/**
+ * Wraps `process.emit`, so that an error that is dealt with reaches no listener, not even the test runner's. Node's own means for this,
+ * `setUncaughtExceptionCaptureCallback`, throws once a package such as Sentry 7 has loaded `node:domain`.
+ */
 function interceptErrors(): () => void {
   return wrapMethod(realProcess, 'emit', (emit, [event, error]) => {
     const isStrayError = event === 'uncaughtException' || event === 'unhandledRejection';
-    if (isStrayError && take(error)) return true;
+    if (isStrayError && handleStrayError(error)) return true;
     /** The listeners of the process are no part of a target. If one exits, as after Ctrl-C, the process must end. */
     return context.getStore() === undefined ? emit() : context.run(undefined, emit);
   });
 }
 
-/** Node 20 has left the asynchronous context by the time that it reports the error of a microtask. */
+/** Catches the error of a microtask inside the task, since Node 20 has left the asynchronous context by the time that it reports the error. */
 function interceptMicrotasks(): () => void {
   return wrapMethod(globalThis, 'queueMicrotask', (queue, [task]) => {
     if (context.getStore() === undefined || typeof task !== 'function') return queue();
@@ -104,14 +122,17 @@ function interceptMicrotasks(): () => void {
         try {
           task();
         } catch (error) {
-          if (!take(error)) throw error;
+          if (!handleStrayError(error)) throw error;
         }
       },
     ]);
   });
 }
 
-/** Many programs exit when a connection breaks, so that they are started anew. Under Jest, they call the sandbox's copy of `process`. */
+/**
+ * Turns an expected exit into a kill, since many programs exit when a connection breaks. `process.exit` then returns, so the code after
+ * the call runs on, in an instance that counts as dead. This wraps `process` and not `realProcess`, since a target under Jest calls the copy.
+ */
 function interceptExits(): () => void {
   const codeOfRunner = process.exitCode;
   return wrapMethod(process, 'exit', (exit, [code = process.exitCode]) => {

@@ -125,7 +125,7 @@ export class SinkDriver {
     if (sink.capabilities.virtualClock !== true && time.hasVirtualClock) {
       /** The sink was told the time of a clock that it does not follow. */
       time.switchToWallClock();
-      await incarnations.startOver();
+      await incarnations.stopForRestart();
       return this.start();
     }
     const { signatures } = sink.capabilities;

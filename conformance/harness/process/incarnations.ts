@@ -8,7 +8,7 @@
  * | running  | not `isDown`, a `peer`      | `stop`                                                   |
  * | over     | `isDown` and `isOver`       | nothing. `end` leads here from every state.              |
  *
- * A starting target can already call the harness over HTTP, and a fault may kill it at such a call.
+ * A starting target can already call the harness over HTTP, and a case may kill it at such a call.
  */
 
 import type * as z from 'zod';
@@ -48,7 +48,7 @@ export interface IncarnationOptions {
   readonly version: string;
   /** The messages are kept here, to be read after a failure. */
   readonly transcript?: Transcript;
-  /** Set under `--power-loss`. */
+  /** Under `--power-loss`, this decides which of the target's writes survive a kill. */
   readonly power?: PowerSupply | undefined;
 }
 
@@ -62,7 +62,10 @@ export interface Opening {
 
 /** What a role adds: how the target's calls are served, and who observes the harness's calls. */
 export interface Surroundings<M extends Methods> {
-  /** Builds the params of `initialize` for a role without decision log and provider. By default, their URLs and keys are added. */
+  /**
+   * Only for a role that calls neither the decision log nor the provider: builds the params of `initialize`. Every other role gets the
+   * URLs of these two services, and the keys with which the target verifies the harness's signatures.
+   */
   opening?(common: Opening): ParamsOf<M, 'initialize'>;
   serve(method: string, params: unknown): Served | Promise<Served>;
   /** Is called before every request. The function that it returns is the first to get the result or error. */
@@ -74,7 +77,7 @@ export interface Surroundings<M extends Methods> {
   readonly server?: OutlivingServer;
 }
 
-/** Any other call or result, in either direction, tells its receiver that something is stored. A report of a missing sync names those. */
+/** The methods that change nothing permanent at either end. */
 const ONLY_READS =
   /^(initialize|alert|clock\..*)$|\.(status|read|lookup|check|list|receipt|effects|reservations|held)$/;
 
@@ -86,26 +89,33 @@ export class Incarnations<M extends Methods> {
   readonly contract: Contract<M>;
   private readonly options: IncarnationOptions;
   private readonly surroundings: Surroundings<M>;
-  /** The latest incarnation. Undefined while it starts. */
-  private incarnation: Incarnation | undefined;
+  private readonly transcript: Transcript;
+
+  /** True before the first start, and from the moment in which a `stop` begins. The process may still be dying then. */
+  isDown = true;
+  /** The trial has ended, and `start` throws. */
+  private isOver = false;
   /** Resolves with the latest incarnation once it has started. */
   private starting: Promise<Incarnation> | undefined;
+  /** What `starting` has resolved with, so that `stop` can kill without waiting. Undefined until then. */
+  private incarnation: Incarnation | undefined;
+  /** The harness's end of the wire to `incarnation`. */
   private peer: Peer | undefined;
+  /** Resolves once the latest `stop` has finished. */
+  private killing: Promise<void> = Promise.resolve();
+
+  /** Serves the decision log and the provider over HTTP. The first start opens it, if the target can use it. */
+  private server: HarnessServer | undefined;
   private initialized: ResultOf<M, 'initialize'> | undefined;
-  isDown = true;
-  /** If set, every message to the target gets an unknown field, or `null` for its absent fields. The target must tolerate both. */
+
+  /** A case sets this so that every message to the target gets an unknown field, or `null` for its absent fields. The target must tolerate both. */
   unknownFields: Further | null = null;
   /** The method of the latest request to the target. */
   lastAsked: string | undefined;
   /** How many requests to the target have no response yet. */
   openCalls = 0;
-  /** Resolves once the latest `stop` has finished. */
-  private killing: Promise<void> = Promise.resolve();
   /** The target has called the harness over HTTP. The timeouts of its client are in real time, whatever the trial's clock says. */
   callsByUrl = false;
-  private server: HarnessServer | undefined;
-  private isOver = false;
-  private readonly transcript: Transcript;
 
   constructor(contract: Contract<M>, options: IncarnationOptions, surroundings: Surroundings<M>) {
     this.contract = contract;
@@ -132,7 +142,8 @@ export class Incarnations<M extends Methods> {
     this.throwIfOver();
     const { target, dataDir } = this.options;
     const { surroundings } = this;
-    if (target.reachesUrls && surroundings.opening === undefined && this.server === undefined) {
+    const callsLogAndProvider = surroundings.opening === undefined;
+    if (callsLogAndProvider && target.reachesUrls && this.server === undefined) {
       this.server = new HarnessServer((method, params) => {
         this.callsByUrl = true;
         this.transcript.note('<', { method, params });
@@ -223,14 +234,15 @@ export class Incarnations<M extends Methods> {
   }
 
   /**
-   * Enters the state "down" at once. `how` decides whether `--power-loss` drops the unsynced writes. The order matters:
+   * Kills the target, and enters the state "down" at once. Under `--power-loss`, only a power cut drops the unsynced writes.
+   * The order matters:
    *
    * 1. The servers fall silent, so that the dying target sees no failure that it could act on.
    * 2. The kill begins, or is queued behind the start. The peer closes without waiting, so that open requests end as `crashed`.
    * 3. Once the target is dead and can write no more, the power supply settles what its data folder keeps.
    * 4. The servers break the waiting connections and drop late calls, which must not reach the next incarnation's time.
    */
-  private stop(why: string, how: 'power cut' | 'clean stop' = 'clean stop'): void {
+  private stop(why: string, how: 'power cut' | 'kill only' = 'kill only'): void {
     const { target, dataDir } = this.options;
     /** The target's database server may keep its data in this folder. That server runs on, so the folder must not lose power. */
     const isFolderOfServer = target.server?.dataDir === dataDir;
@@ -262,8 +274,8 @@ export class Incarnations<M extends Methods> {
     return this.killing;
   }
 
-  /** Stops the target cleanly, so that it can be started again. `introduction` and the data folder stay. */
-  async startOver(): Promise<void> {
+  /** Kills the target without a power cut, and resolves once `start` can be called again. `introduction` and the data folder stay. */
+  async stopForRestart(): Promise<void> {
     this.stop('it is started over');
     await this.killing;
   }
@@ -284,7 +296,7 @@ export class Incarnations<M extends Methods> {
   /** Serves a call of the target. A process that a killed target has left behind gets no response. */
   private serve(method: string, params: unknown): Served | Promise<Served> {
     if (this.isDown) return { kind: 'silence' };
-    if (!ONLY_READS.test(method)) this.options.power?.committed(this.options.dataDir, `${method} was called`);
+    this.notePromiseOfDurability(method, `${method} was called`);
     const served = this.surroundings.serve(method, params);
     const { unknownFields } = this;
     if (unknownFields === null) return served;
@@ -339,9 +351,17 @@ export class Incarnations<M extends Methods> {
   }
 
   private announceResult<K extends keyof M & string>(method: K, params: ParamsOf<M, K>, result: ResultOf<M, K>): void {
-    const { power, dataDir } = this.options;
-    if (!ONLY_READS.test(method)) power?.committed(dataDir, `${fieldsOf(result).decision ?? method} was answered`);
+    this.notePromiseOfDurability(method, `${fieldsOf(result).decision ?? method} was answered`);
     this.surroundings.answered(method, params, result);
+  }
+
+  /**
+   * When the target sends a call or a result that changes something, such as a vote, its earlier writes should be durable. The power
+   * supply remembers the latest such `event`, so that a report can say before which message a sync was missing.
+   */
+  private notePromiseOfDurability(method: string, event: string): void {
+    const { power, dataDir } = this.options;
+    if (!ONLY_READS.test(method)) power?.committed(dataDir, event);
   }
 
   private missingResponseError(method: string, reply: Reply, timeoutMs: number): CouldNotRun {

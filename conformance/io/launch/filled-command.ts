@@ -1,8 +1,9 @@
 /**
  * Fills the placeholders of a user's shell command with values, such that the shell runs no value as code.
  *
- * Plain words are pasted in. Otherwise each value is assigned to a variable first, and the shell reads no syntax in what a variable
- * holds. So this shell runs no value even if the command's quoting is misread. With `v` for `finality_value_0`:
+ * If all values are plain words (only letters, digits and `_:./@=-`), they are pasted in. Otherwise each value is assigned to a variable
+ * first, and the shell reads no syntax in what a variable holds. So this shell runs no value even if the command's quoting is misread.
+ * With `v` for `finality_value_0`:
  *
  * | Command               | Value | Result                             |
  * | --------------------- | ----- | ---------------------------------- |
@@ -13,15 +14,31 @@
  * | `echo pay {x} \| sh`  | `a;b` | refused, since the value's place in the second shell's script is unknown |
  */
 import { CouldNotRun } from '../could-not-run.ts';
+import { anyOf } from './any-of.ts';
 import { indexesIn, MARKER, markerOf } from './markers.ts';
 import { type Context, HERE_DOCUMENT_END, replaceMarkers } from './replace-markers.ts';
 import { secondShellsIn } from './second-shells.ts';
 import { shellWord, VALUE_PREFIX } from './shell.ts';
 
-/** In such a command even a plain word could become syntax: the end of a here-document, a part of a name, an escape or a descriptor. */
-const UNSAFE_TO_PASTE_INTO = /<<|(\$\w+|[\\~])\0|\0[<>]/;
-/** Quotes may not protect a value in a script with a here-document, backticks or arithmetic, nor after `\` or `$`, nor inside `${…}`. */
-const UNSAFE_TO_QUOTE_IN = /<<|`|\$\(\(|[\\$]\0|\$\{[^}]*\0/;
+/** In such a command even a plain word could become syntax. In these patterns, `\0` is either end of a marker (`\0N\0`). */
+const UNSAFE_TO_PASTE_INTO = new RegExp(
+  anyOf(
+    /<</, // `cat <<END`: the value `END` could end the here-document.
+    /\$\w+\0/, // `$HOME{x}`: the value would lengthen the variable's name.
+    /[\\~]\0/, // `\{x}`, `~{x}`: the value would be escaped, or name a user's home.
+    /\0[<>]/, // `{x}>file`: the value `2` would be a file descriptor.
+  ),
+);
+/** In such a script of a second shell, quotes may not protect a value. */
+const UNSAFE_TO_QUOTE_IN = new RegExp(
+  anyOf(
+    /<</, // In a here-document, quotes are ordinary text.
+    /`/, // A backtick in the value ends the substitution, even inside quotes.
+    /\$\(\(/, // Arithmetic evaluates quoted text too.
+    /[\\$]\0/, // `\{x}`, `${x}`: the opening quote would be escaped, or become bash's `$'`.
+    /\$\{[^}]*\0/, // `${NAME:-{x}}`: shells differ in how they read quotes there.
+  ),
+);
 /** With one of these characters, a value can end a quote, start a command or name other files. */
 const SHELL_SYNTAX = /[;&|<>()$`'"\\\n*?]/;
 const ONLY_A_MARKER = /^\0\d+\0$/;
@@ -30,6 +47,7 @@ const isPlainWord = (text: string): boolean => shellWord(text) === text;
 
 /** The first group of `placeholder` is its name. A placeholder that `values` does not know stays as it is. */
 export function filledCommand(command: string, placeholder: RegExp, values: (name: string) => unknown): string {
+  /** The values as texts, and the placeholders that they fill. A marker's index points into both lists. */
   const givenTexts: string[] = [];
   const placeholders: string[] = [];
   const marked = command.replace(placeholder, (whole, name: string) => {
@@ -97,11 +115,14 @@ function markersIn(script: string): readonly Marker[] {
   return markers;
 }
 
-/** Returns what expands to the value in this context. */
+/** Returns what expands to the value. `context` is the innermost construct around the marker, named by the text that closes it. */
 function referenceTo(index: number, text: string, context: Context): string {
   const variable = `${VALUE_PREFIX}${index}`;
-  if (context === HERE_DOCUMENT_END) return `\${${variable}}`;
-  if (context === '))') {
+  const isInHereDocument = context === HERE_DOCUMENT_END;
+  const isInArithmetic = context === '))';
+  /** A here-document splits no words, and would keep quotes as text. */
+  if (isInHereDocument) return `\${${variable}}`;
+  if (isInArithmetic) {
     /** Arithmetic evaluates even what a variable holds, so only a number may go there. */
     if (/^[-+]?\d+$/.test(text)) return text;
     throw new CouldNotRun('target', 'a placeholder inside $((…)) got a value that is no whole number');

@@ -22,7 +22,7 @@ export interface Launch {
   readonly kind: 'program' | 'peer' | 'script';
   /** Keeps the output of a script in `output`. The script then has pipes, so what it leaves behind must end before the harness does. */
   readonly keepsOutput?: boolean;
-  /** The command's stdout is its response, so up to `MAX_OUTPUT` characters are kept, and not just the last part. */
+  /** The command's stdout is its response, so at least its last `MAX_OUTPUT` characters are kept, and not just `KEPT_CHARACTERS`. */
   readonly answers?: boolean;
   readonly cwd?: string;
   /** The environment of the harness, if absent. */
@@ -220,7 +220,7 @@ export async function runScript(command: string, withinMs: number): Promise<Exit
 /** The running processes that have this data folder. */
 export const processesOf = (dataDir: string): readonly number[] => findTree((tag) => dataDirs.get(tag) === dataDir);
 
-/** Kills what is left of all processes whose data folder is this one, or one below it. */
+/** Kills what is left of all processes whose data folder's path begins with `folder`. That takes in `/x/10` for `/x/1`. */
 export function killStrays(folder: string): void {
   const tags = new Set([...dataDirs].flatMap(([tag, dataDir]) => (dataDir.startsWith(folder) ? [tag] : [])));
   for (const tag of tags) dataDirs.delete(tag);

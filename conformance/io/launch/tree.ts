@@ -84,7 +84,7 @@ export function withDescendants(pid: number): readonly number[] {
 
 export const procFile = (path: string): string => attempt(() => readFileSync(`/proc/${path}`, 'latin1')) ?? '';
 
-/** Undefined if the file or the process is gone, or belongs to another user. */
+/** Undefined after any error. The usual causes are that the file or the process is gone, or belongs to another user. */
 export function attempt<T>(act: () => T): T | undefined {
   try {
     return act();

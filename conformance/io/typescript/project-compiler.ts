@@ -57,7 +57,7 @@ const ONLY_CODE = {
   tsBuildInfoFile: null,
 };
 
-/** tsc numbers its errors of syntax from 1002 on, and still writes what it guesses was meant. */
+/** The errors TS1000 to TS1199, which are taken for errors of syntax. After those, tsc still writes what it guesses was meant. */
 const SYNTAX_ERROR = /^(.+)\(\d+,\d+\): error TS1[01]\d\d: .*/gm;
 
 const LISTED_DECLARATIONS = /^\/.*\.d\.[cm]?ts$/gm;

@@ -31,7 +31,10 @@ const MAX_STARTS_AFTER_POWER_CUT = 3;
 const STANDBY_COMMANDS = ['cut', 'heal', 'failover'] as const;
 type StandbyCommand = (typeof STANDBY_COMMANDS)[number];
 
-/** A kill leads from `up` to `down`, a failed start on a `Disk` leads to `down with damaged data`, and `start` leads back to `up`. */
+/**
+ * A kill leads from `up` to `down`. `start` leads back to `up` before the server listens, and a start that times out leaves it so.
+ * If the start command still fails at the last of `MAX_STARTS_AFTER_POWER_CUT` attempts, the state is `down with damaged data`.
+ */
 type State = 'up' | 'down' | 'down with damaged data';
 
 export class CommandedServer implements Server {
@@ -187,6 +190,7 @@ export class CommandedServer implements Server {
   private async launch(isGivenUp: () => boolean): Promise<void> {
     const { start: command = '' } = this.commands;
     const deadline = preciseTime() + START_TIMEOUT_MS;
+    /** A server on a `Disk` loses power with every kill, so each start but its first follows a power cut. */
     const isAfterPowerCut = this.startProcess !== undefined && this.disk !== undefined;
     const canStopWaiting = async () => isGivenUp() || (await this.seemsUp());
     for (let starts = 1; preciseTime() < deadline && !isGivenUp(); starts++) {

@@ -45,7 +45,7 @@ export interface HttpCommands extends ServerCommands {
 const STARTING_MS = 10_000;
 /** For `--kill-cmd`, and for the server to be gone after it. */
 export const KILLING_MS = 10_000;
-/** The timeout of a GET that checks whether the server is up. A server that never seems to go is also awaited only this long. */
+/** The timeout of a GET that checks whether the server is up. Once a server has outlasted `KILLING_MS`, its later kills wait only this long. */
 const RESPONDING_MS = 1_000;
 /** The timeout of a GET that checks whether the server is gone. */
 const QUICK_PROBE_MS = 15;

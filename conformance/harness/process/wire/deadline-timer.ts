@@ -12,7 +12,7 @@ const MAX_SLICE_MS = 100;
 
 export class DeadlineTimer {
   private readonly onTick: () => void;
-  /** Set from the start of a slice until its tick. Undefined while the timer is idle. */
+  /** Set from the start of a slice until its tick, and undefined while the timer is idle. `stop` leaves it as it is. */
   private timer: NodeJS.Timeout | undefined;
   /** The counted time before the current slice. */
   private countedMs = 0;
@@ -44,6 +44,7 @@ export class DeadlineTimer {
     this.startSlice(deadline - this.countedMs);
   }
 
+  /** This is final: a deadline that is set afterwards may never get a tick. */
   stop(): void {
     clearTimeout(this.timer);
   }

@@ -1,14 +1,30 @@
 /**
- * The decision log and the provider (`world`) over HTTP: JSON-RPC posted to the two URLs that `initialize` names, and plain HTTP
- * for a real client whose base URL is set to them.
+ * Serves the decision log and the provider (`world`) over HTTP, at the two URLs that `initialize` names. A target posts JSON-RPC there,
+ * and gets status 200 with a result or an error. Or it points a real REST client at the URLs (a `plain` request, see `plain-http.ts`),
+ * and the status tells the outcome:
+ *
+ * | Outcome of a REST request                                          | Status                      |
+ * | ------------------------------------------------------------------ | --------------------------- |
+ * | the provider has accepted a payment or a reservation               | 201                         |
+ * | the provider refuses permanently                                   | 402                         |
+ * | the provider refuses for now, so a retry may succeed               | 503                         |
+ * | a lookup finds no payment                                          | 404                         |
+ * | any other result                                                   | 200                         |
+ * | the params are invalid                                             | 400                         |
+ * | the request conflicts with an earlier write                        | 409                         |
+ * | any other definite error                                           | 503                         |
+ * | an indefinite error, since any status would tell the client more   | none: the connection breaks |
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { fieldsOf } from '../../../io/fields.ts';
 import { ERROR_CODES, isDefinite, type RpcError } from '../../../kit/contract/errors.ts';
 import { type Answered, OutlivingServer } from './outliving-server.ts';
 import type { Served } from './peer.ts';
 import { type Asked, askedIn } from './plain-http.ts';
 
 export type Serve = (method: string, params: unknown) => Served | Promise<Served>;
+
+const BREAK_CONNECTION: Answered = null;
 
 export class HarnessServer extends OutlivingServer {
   private readonly serve: Serve;
@@ -27,19 +43,19 @@ export class HarnessServer extends OutlivingServer {
     if (asked === undefined) return reply(400, { jsonrpc: '2.0', id: null, error: NO_MESSAGE });
     const served = await this.serve(asked.method, asked.params);
     if (asked.kind === 'notification') return reply(202);
-    if (served.kind === 'silence') return null;
+    if (served.kind === 'silence') return BREAK_CONNECTION;
     if (served.kind === 'error')
       return asked.kind === 'plain'
-        ? plainError(served.error)
+        ? restErrorResponse(served.error)
         : reply(200, { jsonrpc: '2.0', id: asked.id, error: served.error });
     const { result, after } = served;
     const answer =
       asked.kind === 'plain'
-        ? reply(statusOf(asked, result), result)
+        ? reply(restStatusOf(asked, result), result)
         : reply(200, { jsonrpc: '2.0', id: asked.id, result });
     return (response) => {
       answer(response);
-      /** On receipt of the reply: once it is on its way. */
+      /** `after` may kill the target. So it waits for `close`, which comes once the response is sent or the connection has ended. */
       if (after !== undefined) response.once('close', after);
     };
   }
@@ -50,17 +66,20 @@ const NO_MESSAGE: RpcError = {
   message: 'no message of at most 1 MiB, and no such path',
 };
 
-/** What a provider's client sees: a status, or no answer at all if the outcome is unknown. */
-function plainError(error: RpcError): Answered {
+function restErrorResponse(error: RpcError): Answered {
   const { code, data } = error;
-  if (!isDefinite(error) && code !== ERROR_CODES.refusedWithoutValue) return null;
-  const isConflict = code === ERROR_CODES.refusedWithoutValue || data?.reasonCode === 'IDEMPOTENCY_KEY_REUSED';
-  return reply(code === ERROR_CODES.invalidParams ? 400 : isConflict ? 409 : 503, { error });
+  /** The log holds a decision already, and refuses the write without saying which decision that is. */
+  const isAlreadyDecided = code === ERROR_CODES.refusedWithoutValue;
+  if (!isDefinite(error) && !isAlreadyDecided) return BREAK_CONNECTION;
+  if (code === ERROR_CODES.invalidParams) return reply(400, { error });
+  const isConflict = isAlreadyDecided || data?.reasonCode === 'IDEMPOTENCY_KEY_REUSED';
+  return reply(isConflict ? 409 : 503, { error });
 }
 
-function statusOf({ method }: Asked, result: object): number {
-  const { accepted, final, found } = result as Readonly<Record<string, unknown>>;
-  if (accepted === false) return final === true ? 402 : 503;
+/** `world.reserve`, `world.release` and `world.post` return `accepted`, and `final` with a refusal. `world.lookup` returns `found`. */
+function restStatusOf({ method }: Asked, result: object): number {
+  const { accepted, final: isPermanent, found } = fieldsOf(result);
+  if (accepted === false) return isPermanent === true ? 402 : 503;
   if (found === false) return 404;
   return method === 'world.post' || method === 'world.reserve' ? 201 : 200;
 }
