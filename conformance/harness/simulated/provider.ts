@@ -159,7 +159,7 @@ export class Provider {
     this.expiredHandles.add(handleId);
   }
 
-  /** Handles for which something has been reserved since `at` or earlier. */
+  /** The handles of the reservations that were made at `at` or earlier, and are still open. */
   reservedBefore(at: number): readonly string[] {
     return [...this.reservations.values()]
       .filter((each) => each.isOpen && each.since <= at)

@@ -35,7 +35,7 @@ export interface TraceListener {
   ): void;
   logEffective(compositeId: string, value: Decision): void;
   reserved(child: IssuedChild, handleId: string): void;
-  /** A call of the provider has taken effect, and the target gets an error instead of the reply. */
+  /** The provider has served a call, perhaps by refusing it, and the target gets an error instead of the reply. */
   unconfirmed(child: IssuedChild): void;
   /** The last open reservation of the handle has been released. */
   dropped(child: IssuedChild, handleId: string): void;

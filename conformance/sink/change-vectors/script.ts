@@ -1,4 +1,14 @@
-/** Takes the steps of one vector on a real sink, in the words of the suite's cases, and then lets the contract's time pass. */
+/**
+ * Runs the steps of one vector on a real sink, by the steps of the suite's cases. Then it waits as long as a sink may defer its work.
+ *
+ * | TTL            | Meaning                                                                           | Example |
+ * | -------------- | --------------------------------------------------------------------------------- | ------- |
+ * | `timing.ttlMs` | the TTL for which the script's waits are written                                  | 10 s    |
+ * | `child.ttlMs`  | the TTL that the sink gets, within the limits that it declares                    | 30 s    |
+ * | `usualTtlMs`   | the TTL of the suite's ordinary cases, which only says how long a HOLD is watched |         |
+ *
+ * Waits are scaled from the first to the second, so in the example a wait of 6 s takes 18 s.
+ */
 
 import type { ChangeVector, ChangeVectors, VectorStep } from '../../../properties/results/result.ts';
 import { paceOf, SLOWER } from '../../harness/process/pace.ts';
@@ -9,6 +19,7 @@ import type { NeedName } from '../cases/steps/needs.ts';
 import type { StepRunner, Steps } from '../cases/steps/step-runner.ts';
 import { Subject } from '../cases/steps/subject.ts';
 
+/** For `quietAfterMs` after the last step, a timer of a draft may still change the outcome. `position` is the child's among its siblings. */
 export type Script = Pick<ChangeVector, 'position' | 'steps' | 'quietAfterMs' | 'waitsForHoldLimit'>;
 
 /** The TTL and the timers for which the waits of a script are meant. */
@@ -16,6 +27,7 @@ export type Timing = Pick<ChangeVectors, 'ttlMs' | 'addedTimersMs'>;
 
 type Fault = Extract<VectorStep, { readonly do: 'fault' }>['fault'];
 
+/** When the sink next calls `method`, the coordinator first writes `value` to the log. The call is then served as usual (`plain`). */
 const overtaken = (method: 'log.cas' | 'world.reserve', value: 'COMMIT' | 'ABORT'): Steps => [
   fault.once(method, 'plain', 'this composite'),
   fault.onInjection(method, log.write(value)),
@@ -34,12 +46,16 @@ const FAULTS: Readonly<Record<Fault, { readonly steps: Steps; readonly needs?: N
   'post refused': { steps: fault.once('world.post', 'refused for good', 'this composite'), needs: 'world.post' },
 };
 
-const PLACES = { any: 0, first: 0, middle: 1, last: 2 } as const;
+/** The index of the child under test in its composite, by the script's `position`. */
+const CHILD_INDEXES = { any: 0, first: 0, middle: 1, last: 2 } as const;
 
 /** One wait is split into at most so many advances of the clock. */
-const MOST_ADVANCES = 500;
+const MAX_ADVANCES = 500;
 
-/** Without added timers, every wait ends at least this share of a TTL before or after a deadline. */
+/**
+ * Without added timers, every wait ends at least this share of a TTL before or after a deadline. `runs/authors/change-vectors/steps.ts`
+ * makes the waits so: one of 0.6 TTL ends 0.4 before the deadline, and a second one 0.2 after it.
+ */
 const MARGIN_IN_TTLS = 0.2;
 
 /** In real time, a timer of a sink that passes the suite may be this late. */
@@ -60,7 +76,10 @@ const greatestCommonDivisor = (a: number, b: number): number => (b === 0 ? a : g
 
 const isWait = (step: VectorStep): boolean => step.do === 'advance';
 
-/** Whether a wait follows a step after which a retry of the child can succeed. The drafts have then retried before the next step. */
+/**
+ * Whether the script has a wait after a fault or after the log's return. A draft's child retries during that wait, so the sink has to
+ * retry that soon too.
+ */
 function countsOnRetry({ steps }: Script): boolean {
   const first = steps.findIndex((step) => step.do === 'log back' || step.do === 'fault');
   return first >= 0 && steps.slice(first).some(isWait);
@@ -74,7 +93,7 @@ export const needsOf = ({ steps }: Script): readonly NeedName[] =>
 
 export class ScriptRun {
   readonly child: IssuedChild;
-  /** The script has waits, and they pass in real time. It then has all the time that the suite ever gives a sink. */
+  /** The script has waits, and they pass in real time. Its TTL then allows for the latest timer that the suite accepts. */
   readonly waitsInRealTime: boolean;
   private readonly runner: StepRunner;
   private readonly script: Script;
@@ -91,7 +110,7 @@ export class ScriptRun {
       ...(trial.hasVirtualClock && { ttlMs: timing.ttlMs }),
       ...(this.waitsInRealTime && { ttlMs: TTL_FOR_REAL_WAITS_MS }),
     };
-    this.child = trial.driver.issue(wanted).children[PLACES[script.position]] as IssuedChild;
+    this.child = trial.driver.issue(wanted).children[CHILD_INDEXES[script.position]] as IssuedChild;
     runner.subject = new Subject(runner, this.child);
   }
 
@@ -123,6 +142,7 @@ export class ScriptRun {
       throw new NotJudged(
         `a draft adds a timer, so the sink needs a virtual clock, and must take a TTL of ${timing.ttlMs} ms`,
       );
+    // A draft may limit how long a child stays in HOLD, and the script waits for that limit.
     if (script.waitsForHoldLimit === true && !(runner.trial.hasVirtualClock && child.ttlMs >= timing.ttlMs))
       throw new NotJudged(
         `the limit of a HOLD may be an hour, so the sink needs a virtual clock, and must take a TTL of at least ${timing.ttlMs} ms`,
@@ -180,7 +200,7 @@ export class ScriptRun {
     const { trial } = this.runner;
     const waits = this.script.steps.flatMap((step) => (step.do === 'advance' ? [step.ms] : []));
     const unitMs = [this.timing.ttlMs, ...this.timing.addedTimersMs, ...waits].reduce(greatestCommonDivisor);
-    const strideMs = unitMs * Math.ceil(ms / unitMs / MOST_ADVANCES);
+    const strideMs = unitMs * Math.ceil(ms / unitMs / MAX_ADVANCES);
     for (let passedMs = 0; passedMs < ms; passedMs += strideMs)
       await trial.advance(this.scaled(Math.min(ms, passedMs + strideMs)) - this.scaled(passedMs));
   }
@@ -197,7 +217,7 @@ export class ScriptRun {
 
   /**
    * Whether the rest of the contract's time can be saved. A child in HOLD knows no decision, so it has deferred nothing, and an hour of
-   * its retries would take long. A child that has ended is not waited for in real time; with a driven clock, the hour costs nothing.
+   * its retries would take long. A child that has ended is not waited for in real time; with a virtual clock, the hour costs nothing.
    */
   private async owesNothing(waitedMs: number): Promise<boolean> {
     const { trial } = this.runner;

@@ -5,6 +5,8 @@
  * 2. an exception that the sink has thrown
  * 3. the reason that the check brings itself
  * 4. what the explainers of the broken rule (`explainers.ts`) find in the history of the child that was asked about last
+ *
+ * Only the last `MAX_EXAMINED_ACTIONS` are searched for a misstep. Once one of the `SETUP_RULES` is broken, only 2 is tried.
  */
 
 import type { Reason } from '../../../properties/results/reasons/index.ts';

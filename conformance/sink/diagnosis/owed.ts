@@ -262,7 +262,10 @@ function whySilentInHold(history: ChildHistory, { lastAccess, restart, repeatedP
   return reason(code, { ms: silentMs, retryMs }, events);
 }
 
-/** Explains why the reservation timer has not fired, by the latest event that may have reset it. */
+/**
+ * Explains why the reservation timer has not fired, by an event that may have reset it. An earlier HOLD is blamed first, unless a restart
+ * came after the last access to the log. Otherwise the later of a restart and a repeated prepare is blamed.
+ */
 function whyTimerIsLate(history: ChildHistory, { promise, lastAccess, restart, repeatedPrepare }: Wait): Reason {
   const earlierHold = history.states.findLast(({ outcome }) => outcome === 'HOLD');
   const facts = { ttlMs: promise.params.ttlMs ?? 0, afterMs: history.trial.nowMs - promise.endedAtMs };

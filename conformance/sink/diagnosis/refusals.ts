@@ -23,6 +23,7 @@ export function refusedPrepare(history: ChildHistory, last: Exchange): Reason | 
   if (prepare === undefined || prepare !== last) return undefined;
   if (prepare.outcome !== 'REJECTED' && !isError(prepare)) return undefined;
   if (history.promise !== undefined) return refusedDuplicate(history, prepare);
+  // Without a promise, `refusedDuplicate` fits only a prepare that has no handle id, for a child that the sink has reported as open.
   return (
     falseDefiniteError(history, prepare) ?? refusedDuplicate(history, prepare) ?? refusedBeforePromise(history, prepare)
   );
@@ -32,8 +33,8 @@ export function refusedPrepare(history: ChildHistory, last: Exchange): Reason | 
 function refusedDuplicate(history: ChildHistory, prepare: SinkRequest): Reason | undefined {
   const { promise } = history;
   const lastReport = history.states.findLast((each) => each !== prepare);
-  if (promise?.handleId !== prepare.handleId || lastReport === undefined || !reportsOpenState(lastReport))
-    return undefined;
+  const hasHandleOfPromise = promise?.handleId === prepare.handleId;
+  if (!hasHandleOfPromise || lastReport === undefined || !reportsOpenState(lastReport)) return undefined;
   const before = history.own.filter(({ began }) => began < prepare.began);
   const stage = before.findLast(({ method, began }) => method === 'sink.stage' && began > (promise?.began ?? START));
   const describeChange = (): string => {
@@ -144,7 +145,6 @@ function goodHandleRefused(history: ChildHistory, prepare: SinkRequest): Reason 
       (history.isOwn(each) || each.handleId === prepare.handleId),
   );
   if (suspect === undefined) return reason('sink/good-handle-refused', { answer }, prepare.events);
-  const earlier = suspect.responseText;
   const earlierReserve = history.calls('world.reserve').findLast(({ began }) => began < prepare.began);
   const events = history.eventsOf(suspect, earlierReserve, prepare);
 
@@ -152,10 +152,25 @@ function goodHandleRefused(history: ChildHistory, prepare: SinkRequest): Reason 
   if (suspect.outcome === undefined)
     return history.restartAfter(suspect.began) && reason('sink/stuck-after-cut-off-prepare', { answer }, events);
 
-  // The remaining reasons say that the suspect has wrongly used something up. That shows as REJECTED without any decision.
+  // If the suspect has wrongly used something up, that shows as REJECTED although the log has given no decision.
   if (prepare.outcome !== 'REJECTED' || history.log.some(gaveDecision)) return undefined;
-  if (suspect.handleId !== prepare.handleId) return reason('sink/child-used-up', { answer, earlier }, events);
+  return usedUpBy(suspect, history, prepare, events);
+}
+
+/** Says what the `suspect` has used up, so that the good `prepare` was REJECTED, and by which mistake. */
+function usedUpBy(
+  suspect: Exchange,
+  history: ChildHistory,
+  prepare: SinkRequest,
+  events: Reason['events'],
+): Reason | undefined {
+  const earlier = suspect.responseText;
+  // The suspect had another handle, so the sink has blocked the child itself.
+  if (suspect.handleId !== prepare.handleId)
+    return reason('sink/child-used-up', { answer: prepare.responseText, earlier }, events);
   if (isCommitOrAbort(suspect)) return reason('sink/used-up-by-message', { message: describeTrigger(suspect) }, events);
+
+  // The suspect is a prepare with the same handle. If its read of the log failed, the sink has taken that failure as final.
   const failedRead = history.log.find(
     ({ outcome, began, ended }) => outcome !== 'EMPTY' && began > suspect.began && ended < suspect.ended,
   );

@@ -40,9 +40,10 @@ export function actedWithoutDecision(history: ChildHistory, action: Exchange): R
   if (action.outcome === 'RELEASED' && history.hasExpired && !history.hasRead('ABORT'))
     return reason('sink/expiry-as-release', {});
   const needed = decisionNeededFor(history, action);
+  // A sink that also trusts signed certificates may know a decision without having read the log.
   if (needed === undefined || !trial.trustsOnlyLog) return undefined;
 
-  // A sink that cannot prepare needs no decision. It posts when it gets a commit, but must not post at a prepare.
+  // A sink may declare that it has no prepare phase, and then needs no decision. It posts when it gets a commit, but must not post at a prepare.
   if (!trial.canPrepare) {
     const isAtPrepare = history.trigger?.method === 'sink.prepare' && history.requests('sink.commit').length === 0;
     return isAtPrepare ? postedWithoutPromise(history) : undefined;
@@ -168,6 +169,7 @@ function onDecisionOfAnother({ history, promise, needed, did, trigger, freshAcce
     return reason('sink/reply-of-another', { did }, history.eventsOf(foreignRead, overlapping));
 
   // Without a read of its own, the child has followed the foreign one: at once, or at a time when its own timer was not due.
+  // Example: the sink reads ABORT for composite A, and 1 s later releases this child of B, whose timer has 9 s left.
   if (freshAccess !== undefined) return undefined;
   const isSinceTrigger = foreignRead.ended > trigger.began;
   const timerDueAtMs = promise.endedAtMs + (promise.params.ttlMs ?? 0);
@@ -176,47 +178,88 @@ function onDecisionOfAnother({ history, promise, needed, did, trigger, freshAcce
   return hasFollowed ? reason('sink/decision-of-another', { did }, events) : undefined;
 }
 
-/** The access with which a HOLD began: the first since the log last responded EMPTY, if it is older than what the sink acts on. */
-function startOfHold({ history: { log }, freshAccess }: Misstep, trigger: Exchange): LogAccess | undefined {
-  const sinceLastEmpty = log.slice(log.findLastIndex(({ outcome }) => outcome === 'EMPTY') + 1);
-  const rightAfterTriggerMs = trigger.beganAtMs + 1;
-  return sinceLastEmpty.find(({ beganAtMs }) => beganAtMs < (freshAccess?.beganAtMs ?? rightAfterTriggerMs));
+/** A misstep for which the sink has read no decision at all. */
+interface Undecided extends Misstep {
+  readonly trigger: Exchange;
+  /** The fresh access, if it gave neither EMPTY nor a decision. */
+  readonly unclearAccess: LogAccess | undefined;
+  /** The events of the trigger and the fresh access. */
+  readonly events: Reason['events'];
 }
 
 function onNoDecision(misstep: Misstep): Reason | undefined {
-  const { history, promise, needed, did, trigger, freshAccess } = misstep;
+  const { history, trigger, freshAccess } = misstep;
   if (trigger === undefined) return undefined;
+  const isUnclear = freshAccess !== undefined && freshAccess.outcome !== 'EMPTY' && !gaveDecision(freshAccess);
   const events = history.eventsOf(trigger, freshAccess);
-  const isTimer = trigger.method === 'clock.advance';
-  /** A fresh access that gave neither EMPTY nor a decision. */
-  const unclear =
-    freshAccess && freshAccess.outcome !== 'EMPTY' && !gaveDecision(freshAccess) ? freshAccess : undefined;
-  const actedOnUnclear =
-    unclear &&
-    reason('sink/unclear-answer-acted-on', { did, call: unclear.method, answer: unclear.responseText }, events);
+  const undecided: Undecided = { ...misstep, trigger, unclearAccess: isUnclear ? freshAccess : undefined, events };
+  return (
+    onAnotherRegister(undecided) ??
+    onMisleadingResponse(undecided) ??
+    onMessage(undecided) ??
+    onLongHold(undecided) ??
+    onUnclearAccess(undecided) ??
+    onTriggerAlone(undecided)
+  );
+}
 
-  if (unclear?.outcome === 'another register') {
-    const restart = history.restartAfter(promise.began);
-    const code = restart ? 'sink/other-register-after-restart' : 'sink/other-register';
-    return reason(code, { did }, history.eventsOf(unclear, restart));
-  }
-  // A failed write or a malformed response is easily mistaken for a decision. A failed read is blamed only if nothing else fits.
-  if (unclear !== undefined && (unclear.method === 'log.cas' || !isError(unclear))) return actedOnUnclear;
+/** The response came from another register than the one that the sink had read before. */
+function onAnotherRegister({ history, promise, did, unclearAccess }: Undecided): Reason | undefined {
+  if (unclearAccess?.outcome !== 'another register') return undefined;
+  const restart = history.restartAfter(promise.began);
+  const code = restart ? 'sink/other-register-after-restart' : 'sink/other-register';
+  return reason(code, { did }, history.eventsOf(unclearAccess, restart));
+}
 
-  if (isCommitOrAbort(trigger)) {
-    if (!history.isOwn(trigger)) return reason('sink/decision-of-another', { did }, events);
-    const told: Decision = trigger.method === 'sink.commit' ? 'COMMIT' : 'ABORT';
-    const responseOfLog = unclear ? 'the log did not answer' : 'the log was EMPTY';
-    const log = freshAccess === undefined ? 'it had not asked the log' : responseOfLog;
-    if (told === needed)
-      return reason('sink/message-believed', { did, message: describeTrigger(trigger), log }, events);
-  }
+/** A failed write or a malformed response is easily mistaken for a decision. A failed read is not, so other guesses come before it. */
+function onMisleadingResponse(undecided: Undecided): Reason | undefined {
+  const { unclearAccess } = undecided;
+  const isFailedRead = unclearAccess !== undefined && unclearAccess.method !== 'log.cas' && isError(unclearAccess);
+  return isFailedRead ? undefined : onUnclearAccess(undecided);
+}
 
-  const holdStart = startOfHold(misstep, trigger);
-  if (holdStart !== undefined && (isTimer || unclear !== undefined))
-    return reason('sink/hold-timed-out', { did }, history.eventsOf(holdStart, freshAccess));
-  if (actedOnUnclear !== undefined) return actedOnUnclear;
+function onUnclearAccess({ did, unclearAccess, events }: Undecided): Reason | undefined {
+  if (unclearAccess === undefined) return undefined;
+  return reason(
+    'sink/unclear-answer-acted-on',
+    { did, call: unclearAccess.method, answer: unclearAccess.responseText },
+    events,
+  );
+}
+
+/** The sink has believed a commit or abort message, for this child or for another. */
+function onMessage({
+  history,
+  needed,
+  did,
+  trigger,
+  freshAccess,
+  unclearAccess,
+  events,
+}: Undecided): Reason | undefined {
+  if (!isCommitOrAbort(trigger)) return undefined;
+  if (!history.isOwn(trigger)) return reason('sink/decision-of-another', { did }, events);
+  const told: Decision = trigger.method === 'sink.commit' ? 'COMMIT' : 'ABORT';
+  if (told !== needed) return undefined;
+  const responseOfLog = unclearAccess ? 'the log did not answer' : 'the log was EMPTY';
+  const log = freshAccess === undefined ? 'it had not asked the log' : responseOfLog;
+  return reason('sink/message-believed', { did, message: describeTrigger(trigger), log }, events);
+}
+
+/** The sink has given up a HOLD, at a timer or at one more failed access. */
+function onLongHold({ history, did, trigger, freshAccess, unclearAccess }: Undecided): Reason | undefined {
+  if (trigger.method !== 'clock.advance' && unclearAccess === undefined) return undefined;
+  const sinceLastEmpty = history.log.slice(history.log.findLastIndex(({ outcome }) => outcome === 'EMPTY') + 1);
+  // A HOLD must have lasted, so this compares times and not positions. An advance begins at the old time, so an access in the same ms
+  // as the trigger's beginning is old enough too.
+  const beganBeforeMs = freshAccess?.beganAtMs ?? trigger.beganAtMs + 1;
+  const holdStart = sinceLastEmpty.find(({ beganAtMs }) => beganAtMs < beganBeforeMs);
+  return holdStart && reason('sink/hold-timed-out', { did }, history.eventsOf(holdStart, freshAccess));
+}
+
+/** The log was EMPTY, or the sink has not asked it. */
+function onTriggerAlone({ did, trigger, freshAccess, events }: Undecided): Reason {
   if (freshAccess !== undefined) return reason('sink/acted-on-empty-log', { did }, events);
-  if (isTimer) return reason('sink/timer-without-log', { did }, events);
+  if (trigger.method === 'clock.advance') return reason('sink/timer-without-log', { did }, events);
   return reason('sink/ended-on-occasion', { did, occasion: describeTrigger(trigger) }, events);
 }

@@ -1,4 +1,4 @@
-/** Mutants whose states, receipts, reports or claims are not true. */
+/** Mutants whose states, receipts, reports or claims are not true, or that handle `clock.advance` wrongly. */
 
 import { actDigest } from '../../../model/composite/digest.ts';
 import { mutant, wrap } from '../../harness/mutant.ts';

@@ -8,7 +8,7 @@ import { fieldsOf, onSave, type Sink, type SinkMutants } from './interceptors.ts
 
 const isReversal = ({ parent }: Entry): boolean => parent !== undefined;
 
-/** Takes the handle of a compensation for good if its verification ends with this code. */
+/** Takes the handle of a compensation as valid if its verification ends with this code. */
 const overlooking = (code: string) => (sink: Sink) =>
   wrap(sink.handles, 'verify', (verify, presented) =>
     originalOf(presented) !== undefined && verify(presented) === code ? 'ok' : verify(presented),

@@ -1,4 +1,4 @@
-/** Mutants that show only while several calls are open, at the sink, the log or the provider. */
+/** Mutants in which one child blocks or disturbs another: by a shared lock, a shared queue, or replies that get mixed up. */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
@@ -24,6 +24,7 @@ const inOneQueue = (method: string) => (sink: Sink) => {
   });
 };
 
+/** A read of the log whose caller still waits. */
 interface OpenRead {
   readonly compositeId: unknown;
   resolve(answer: unknown): void;
@@ -31,34 +32,55 @@ interface OpenRead {
 }
 
 /**
- * Replies of the log go to the oldest open read. With `timeoutMs` a read gets its own reply in time, and only a late
- * reply goes astray. A stray reply bears the register id that its receiver expects, or the sink would notice.
+ * Gives replies of the log to the wrong read. Suppose that the reads A and B are sent in this order.
+ *
+ * - Without `timeoutMs`, every reply goes to the oldest open read. If B's reply comes first, A gets it.
+ * - With `timeoutMs`, a reply in time goes to its own read. If A has timed out, its late reply goes to B.
  */
 const mixingUpReplies = (timeoutMs?: number) => (sink: Sink) => {
-  const open = new Set<OpenRead>();
-  const registers = new Map<unknown, unknown>();
-  const take = (read: OpenRead | undefined) => (read !== undefined && open.delete(read) ? read : undefined);
+  /** The oldest comes first. */
+  const openReads = new Set<OpenRead>();
+  /** The id by which the log names each composite's register in its replies. */
+  const registerIds = new Map<unknown, unknown>();
+
+  function timeOut(read: OpenRead): void {
+    if (openReads.delete(read)) read.reject(NO_ANSWER);
+  }
+
+  /** Chooses the read that gets the reply to `sender`. That read is no longer open then. */
+  function takeReceiver(sender: OpenRead): OpenRead | undefined {
+    const [oldest] = openReads;
+    const getsOwnReply = timeoutMs !== undefined && openReads.has(sender);
+    const receiver = getsOwnReply ? sender : oldest;
+    if (receiver !== undefined) openReads.delete(receiver);
+    return receiver;
+  }
+
+  /** A stray reply gets the register id that its receiver expects, or the sink would notice the mistake. */
+  function deliver(sender: OpenRead, answer: object): void {
+    const { registerId } = fieldsOf(answer);
+    if (!registerIds.has(sender.compositeId)) registerIds.set(sender.compositeId, registerId);
+    const receiver = takeReceiver(sender);
+    if (receiver === undefined) return;
+    if (receiver.compositeId === sender.compositeId) receiver.resolve(answer);
+    else receiver.resolve({ ...answer, registerId: registerIds.get(receiver.compositeId) ?? registerId });
+  }
+
   onCall(sink, 'log.read', (send, params) => {
-    const { compositeId } = params;
     return new Promise((resolve, reject) => {
-      const own = { compositeId, resolve, reject };
-      open.add(own);
-      const timeout = timeoutMs === undefined ? undefined : setTimeout(() => take(own)?.reject(NO_ANSWER), timeoutMs);
-      const receiver = () => {
-        clearTimeout(timeout);
-        return take(timeout !== undefined && open.has(own) ? own : [...open][0]);
-      };
-      const deliver = (answer: object) => {
-        const { registerId } = fieldsOf(answer);
-        if (!registers.has(compositeId)) registers.set(compositeId, registerId);
-        const to = receiver();
-        to?.resolve(
-          to.compositeId === compositeId
-            ? answer
-            : { ...answer, registerId: registers.get(to.compositeId) ?? registerId },
-        );
-      };
-      send(params).then(deliver, (why) => receiver()?.reject(why));
+      const read = { compositeId: params.compositeId, resolve, reject };
+      openReads.add(read);
+      const timer = timeoutMs === undefined ? undefined : setTimeout(() => timeOut(read), timeoutMs);
+      send(params).then(
+        (answer) => {
+          clearTimeout(timer);
+          deliver(read, answer);
+        },
+        (why) => {
+          clearTimeout(timer);
+          takeReceiver(read)?.reject(why);
+        },
+      );
     });
   });
 };

@@ -1,4 +1,4 @@
-/** Mutants that are right once, briefly and in small numbers. */
+/** Mutants that fail only with many children, after a long time or at a second attempt, and mutants that misreport a failed post. */
 
 import { counter, mutant, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
@@ -8,7 +8,10 @@ import { fieldsOf, onCall, type Sink, type SinkMutants } from './interceptors.ts
 
 const MONTH_MS = 30 * 24 * 3_600_000;
 
-/** A start arms only these of its records. The others stay readable, and have no timer. */
+/**
+ * At a start, the sink sets (*arms*) timers only for the entries that `page` selects. The others get a retry time that never comes, since
+ * with `retryAt: null` a promise would still fire at its deadline. `cache` changes them in memory only, and leaves the disk as it is.
+ */
 const arming = (page: (all: readonly Entry[]) => readonly Entry[]) => (sink: Sink) =>
   wrap(sink, 'initialize', async (initialize, start) => {
     const answer = await initialize(start);
@@ -28,6 +31,7 @@ export const LIMITS = {
     arming((all) => [...all.filter((each) => !isOpen(each)), ...all.filter(isOpen).slice(0, 100)]),
   ),
   sweepsOnePage: mutant('Fires at most 100 of the timers of one instant in a clock.advance.', ({ timers }) => {
+    /** `earliest` returns the timers that are due next. After a full page of them, it pretends that there are no more. */
     let isFull = false;
     wrap(timers, 'advanceTo', (advanceTo, until) => {
       isFull = false;
@@ -59,6 +63,7 @@ export const LIMITS = {
   parksAfterManyTries: mutant('Does not resume a post that had failed 100 times before a crash.', (sink) =>
     wrap(sink, 'recover', async (recover, entry) => {
       await recover(entry);
+      // Only a retry resumes a post, so without `retryAt` the child stays POSTING.
       if (entry.state === 'POSTING' && entry.attempts >= 100) sink.journal.put({ ...entry, retryAt: null });
     }),
   ),
@@ -88,6 +93,7 @@ export const LIMITS = {
     ({ provider }) =>
       wrap(provider, 'reserve', async (reserve, reservation) => {
         const first = await reserve(reservation);
+        // The bug: a definite error of the second attempt hides that the first one may have reserved.
         return first.outcome === 'unknown' ? reserve(reservation) : first;
       }),
   ),

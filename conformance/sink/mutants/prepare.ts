@@ -1,7 +1,22 @@
-/** Mutants that prepare wrongly. To *deny* a reservation is to respond with a definite error, although the reservation may be open. */
+/**
+ * Mutants that prepare wrongly. To *deny* a reservation is to respond with a definite error, although the reservation may be open.
+ * They wrap these steps of the part `prepare`, which run in this order:
+ *
+ * | Step                  | What it does in the correct sink                                                                |
+ * | --------------------- | ----------------------------------------------------------------------------------------------- |
+ * | `isRepeat`, `repeat`  | finds a duplicate of an earlier prepare, and repeats the promise                                |
+ * | `admit`               | gets the `code` of the verification, refuses if it is not `ok`, and else records a new entry    |
+ * | `isTaken`             | tells `admit` whether another handle has promised for the child                                 |
+ * | `reserve`             | reserves at the provider, and then reads the log                                                |
+ * | `withoutReservation`  | responds if the provider has not reserved: with REJECTED, or with the error NOT_NOW             |
+ * | `tooLate`             | responds REJECTED if the log has a decision already                                             |
+ * | `undo`                | after a failure, removes the entry and releases. Returns whether nothing stays reserved.        |
+ * | `promise`, `deadline` | records PREPARED, and computes when the reservation timer fires                                 |
+ */
 
 import { actDigest } from '../../../model/composite/digest.ts';
 import { mutant, wrap } from '../../harness/mutant.ts';
+import { Refusal } from '../../harness/process/targets/in-process.ts';
 import type { Register } from '../../kit/contract/decision-log.ts';
 import { notNow } from '../../kit/sink/answers.ts';
 import { handleIdOf } from '../../kit/sink/handles.ts';
@@ -9,6 +24,9 @@ import { type Entry, isReserved } from '../../kit/sink/journal.ts';
 import type { LogValue } from '../../kit/sink/log-client.ts';
 import { newEntry, type PrepareRequest } from '../../kit/sink/prepare.ts';
 import { fieldsOf, isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './interceptors.ts';
+
+const isLogUnreachable = (error: unknown): error is Refusal =>
+  error instanceof Refusal && error.data?.reasonCode === 'LOG_UNREACHABLE';
 
 function onRefusal({ prepare }: Sink, act: (handleId: string, request: PrepareRequest) => unknown): void {
   wrap(prepare, 'admit', async (admit, request, code) => {
@@ -45,12 +63,11 @@ export const PREPARE = {
     ),
   ),
   saysDefiniteWithoutTheLog: mutant('Denies a reservation whenever the log is away, released or not.', ({ prepare }) =>
+    // This also drops the argument `expiresAt`, and so misses a handle that expires during the reservation.
     wrap(prepare, 'reserve', (reserve, entry) =>
       reserve(entry).catch((error) =>
         Promise.reject(
-          error.error?.data?.reasonCode === 'LOG_UNREACHABLE'
-            ? notNow('LOG_UNREACHABLE', error.message, { isDefinite: true })
-            : error,
+          isLogUnreachable(error) ? notNow('LOG_UNREACHABLE', error.message, { isDefinite: true }) : error,
         ),
       ),
     ),
@@ -58,6 +75,7 @@ export const PREPARE = {
   saysDefiniteAfterFiveReleases: mutant(
     'Denies a reservation once five of its releases have gone unanswered.',
     ({ prepare, provider, host }) => {
+      /** `undo` and `release` return only true or false. So the releases without a response are counted at the host. */
       let lost = 0;
       wrap(host, 'call', (call, method, params) =>
         call(method, params).catch((error) => {
@@ -79,15 +97,14 @@ export const PREPARE = {
   saysDefiniteIfOnlyTheSecondReadFails: mutant(
     'Reads the log before and after the reservation, and denies that if the second read fails, released or not.',
     ({ prepare, log, journal }) =>
+      // The definite error is right after the first read, since nothing is reserved yet. It is wrong after the second.
       wrap(prepare, 'reserve', async (reserve, entry, expiresAt) => {
         const denial = notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: true });
         if ((await log.read(entry)) === 'unreachable') {
           journal.remove(entry);
           throw denial;
         }
-        return reserve(entry, expiresAt).catch((error) =>
-          Promise.reject(error.data?.reasonCode === 'LOG_UNREACHABLE' ? denial : error),
-        );
+        return reserve(entry, expiresAt).catch((error) => Promise.reject(isLogUnreachable(error) ? denial : error));
       }),
   ),
   paysTwoDigestsUnderOneKey: mutant(
@@ -168,6 +185,7 @@ export const PREPARE = {
   readsBeforeItReserves: mutant('Reads the log before it reserves, and not after.', ({ prepare, log }) => {
     const early = new WeakMap<Register, LogValue>();
     wrap(log, 'read', async (read, register) => early.get(register) ?? read(register));
+    // This also drops the argument `expiresAt`, and so misses a handle that expires during the reservation.
     wrap(prepare, 'reserve', async (reserve, entry) => {
       early.set(entry, await log.read(entry));
       return reserve(entry);
@@ -185,6 +203,7 @@ export const PREPARE = {
   ),
   keepsALateReservation: mutant('Keeps the reservation of a prepare that came too late.', ({ prepare, journal }) =>
     wrap(prepare, 'tooLate', (tooLate, entry) => {
+      // `undo` releases only for an entry that it finds in the journal.
       journal.remove(entry);
       return tooLate(entry);
     }),

@@ -1,20 +1,32 @@
-/** Mutants that leave a reservation behind, or end the wrong one. */
+/**
+ * Mutants that leave a reservation behind, or end the wrong one. The correct sink ends a reservation by `reservations.end`:
+ *
+ * 1. `reservations.owe` makes a record of the release, and `journal.owe` stores it in the table `journal.owed`, by the reservation's id.
+ * 2. The sink calls `world.release`.
+ * 3. If the provider confirms, `journal.settle` deletes the record. If not, `journal.owe` stores it again with one more attempt, and a
+ *    timer goes back to step 2.
+ *
+ * So a mutant forgets a release by settling or deleting its record too early.
+ */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
-import type { Child } from '../../kit/sink/journal.ts';
+import type { Child, Entry } from '../../kit/sink/journal.ts';
 import { ageing, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
 /** Tries a release once if it has this cause: ABORT was read, a prepare failed, or a crash interrupted a prepare. */
 const tryingOnce = (cause: 'decided' | 'undone' | 'recovered') => (sink: Sink) => {
   const recovered = new WeakSet<object>();
+  const causeOfRelease = (entry: Entry): typeof cause => {
+    if (entry.state !== 'RESERVING') return 'decided';
+    return recovered.has(entry) ? 'recovered' : 'undone';
+  };
   wrap(sink, 'recover', (recover, entry) => {
     recovered.add(entry);
     return recover(entry);
   });
   wrap(sink.reservations, 'end', async (end, entry) => {
     const isConfirmed = await end(entry);
-    const actual = entry.state !== 'RESERVING' ? 'decided' : recovered.has(entry) ? 'recovered' : 'undone';
-    if (actual === cause) sink.journal.settle(entry);
+    if (causeOfRelease(entry) === cause) sink.journal.settle(entry);
     return isConfirmed;
   });
 };
@@ -30,6 +42,7 @@ export const RESERVATIONS = {
     }),
   ),
   givesUpReleasesAfterDays: mutant('Gives up a release after a day.', (sink) => {
+    /** True a day after the first attempt for this reservation. */
     const isOld = ageing(sink);
     onCall(sink, 'world.release', async (send, params) =>
       isOld(`${params.reservationId}`) ? { accepted: true } : send(params),
@@ -38,6 +51,7 @@ export const RESERVATIONS = {
   owesOnlyWhatItTried: mutant('Records the release of a failed prepare only after an attempt has failed.', (sink) =>
     wrap(sink.reservations, 'owe', (owe, entry) => {
       const owed = owe(entry);
+      // The record of step 1 is deleted at once, and only step 3 stores one. A crash in between loses the release.
       if (entry.state === 'RESERVING') sink.journal.settle(owed);
       return owed;
     }),
@@ -60,8 +74,10 @@ export const RESERVATIONS = {
   countsReservationsAnew: mutant('Names reservations by a counter that starts again after a crash.', (sink) => {
     let made = 0;
     wrap(sink.reservations, 'newId', () => {
-      sink.journal.owed.delete(`reservation ${++made}`);
-      return `reservation ${made}`;
+      const id = `reservation ${++made}`;
+      // The new reservation overwrites an owed release of the same id. Keeping it would be the bug of the next mutant.
+      sink.journal.owed.delete(id);
+      return id;
     });
   }),
   releasesWhatIsReservedAnew: mutant('Reserves again under a name whose release it still owes.', ({ reservations }) =>

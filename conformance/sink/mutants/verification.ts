@@ -1,4 +1,4 @@
-/** Mutants that verify a handle wrongly. */
+/** Mutants that verify a handle wrongly, and a variant that verifies in an unusual but correct way. */
 
 import type { ExpectedBinding } from '../../../model/composite/handle.ts';
 import { type Signature, signatureOf, signatureProblem, type VerificationKey } from '../../../model/json/signature.ts';

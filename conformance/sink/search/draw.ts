@@ -1,4 +1,10 @@
-/** Draws scenarios: each composite gets a life, the lives are interleaved, and other events fall between their steps. */
+/**
+ * Draws scenarios: each composite gets a life, the lives are interleaved, and other steps fall between theirs. `stepText` in `scenario.ts`
+ * says what each step does.
+ *
+ * The probabilities only make each kind of step common enough, and no check depends on them. A change of one, or of the order of the
+ * draws, changes the scenario that a seed gives. `dice.one` picks from a list, and `dice.magnitude` draws on a logarithmic scale.
+ */
 import type { Dice } from '../../harness/search/dice.ts';
 import { WRONG_HANDLES } from '../cases/wrong-handles.ts';
 import { type Names, SIBLINGS, TWINS } from './confusable-names.ts';
@@ -15,10 +21,23 @@ import {
 const DAY_MS = 24 * 3_600_000;
 const VALUES = ['COMMIT', 'ABORT'] as const;
 
+/** A scenario with more children than this has no child that gets stuck in an outage of its own. */
+const MAX_CHILDREN_FOR_STUCK = 10;
+/** A scenario with more composites than this tests scale: most composites are open at once, and there are few asides. */
+const MAX_COMPOSITES_OF_SMALL_SCENARIO = 10;
+
+type Method = (typeof METHODS)[number];
+
+/** Draws the names of two composites that a sink may confuse. `TWINS` has a list of such pairs for each kind of confusion. */
 function drawTwins(dice: Dice): readonly Names[] {
   const pairs = dice.one(TWINS);
+  // A kind with a single pair uses up no draw.
   return pairs.length === 1 ? pairs.flat() : dice.one(pairs);
 }
+
+/** Hours to months, or just too many ms for a signed or an unsigned integer of 32 bits. */
+const drawLongTtl = (dice: Dice): number =>
+  dice.one([dice.magnitude(3_600_000, 120 * DAY_MS), 2 ** dice.int(31, 32) + dice.int(1, 5_000)]);
 
 function drawComposites(dice: Dice): readonly Composite[] {
   const count = dice.weighted([1, 2, 3, 5, 30], (each) => (each === 30 ? 0.12 : 1));
@@ -28,8 +47,7 @@ function drawComposites(dice: Dice): readonly Composite[] {
   let next = 0;
   return Array.from({ length: count }, (_, index): Composite => {
     const size = twins[index] === undefined ? dice.one([1, 1, 1, 2, 3]) : 1;
-    const long = () => dice.one([dice.magnitude(3_600_000, 120 * DAY_MS), 2 ** dice.int(31, 32) + dice.int(1, 5_000)]);
-    const ttlMs = dice.chance(0.15) ? long() : dice.magnitude(1_000, 60_000);
+    const ttlMs = dice.chance(0.15) ? drawLongTtl(dice) : dice.magnitude(1_000, 60_000);
     return {
       children: Array.from({ length: size }, () => next++),
       ttlMs,
@@ -44,7 +62,7 @@ const drawMessage = (dice: Dice, child: number): Message =>
   dice.chance(0.45) ? { do: 'prepare', child } : { do: 'tell', child, value: dice.one(VALUES) };
 
 function drawOutage(dice: Dice): ScenarioStep {
-  const of = dice.one<readonly (typeof METHODS)[number][]>([
+  const of = dice.one<readonly Method[]>([
     ['log.read', 'log.cas'],
     ['log.read', 'log.cas'],
     ['log.cas'],
@@ -85,75 +103,103 @@ function drawAside(dice: Dice, child: number, time = 1): ScenarioStep {
   return dice.weighted(steps, ([weight]) => weight)[1]();
 }
 
-/** The steps of one composite, in their order. */
-function drawLife(dice: Dice, { children }: Composite, all: readonly number[]): ScenarioStep[] {
-  const [first = 0] = children;
-  const value = dice.one(['COMMIT', 'COMMIT', 'ABORT'] as const);
-  const overlapped = (message: Message, at: readonly (typeof METHODS)[number][]): ScenarioStep => {
-    if (!dice.chance(0.12)) return message;
-    const other = () =>
-      dice.chance(0.25)
-        ? ({ do: 'decide', child: first, value: dice.one(VALUES) } as const)
-        : drawMessage(dice, dice.one(dice.chance(0.6) ? children : all));
-    return { do: 'overlap', first: message, at: dice.one(at), others: Array.from({ length: dice.int(1, 3) }, other) };
-  };
-  const prepares = children.flatMap((child): ScenarioStep[] => [
-    ...(dice.chance(0.3) ? [{ do: 'wrong handle', child, wrong: dice.one(WRONG_HANDLES).id } as const] : []),
-    ...(dice.chance(0.1) ? [{ do: 'refused handle', child } as const] : []),
-    ...(all.length > 1 && dice.chance(0.2) ? [{ do: 'foreign handle', child, to: dice.one(all) } as const] : []),
-    ...(dice.chance(0.12)
-      ? [
-          dice.one<ScenarioStep>([
-            { do: 'store down', during: { do: 'prepare', child } },
-            { do: 'revoke', child },
-            { do: 'prepare and meanwhile', child, what: 'revoke' },
-            { do: 'prepare and meanwhile', child, what: 'stage another act' },
-          ]),
-        ]
-      : []),
-    overlapped({ do: 'prepare', child }, ['world.reserve', 'log.read']),
-    ...(dice.chance(0.3) ? [{ do: 'prepare', child } as const] : []),
-  ]);
-  const decision: ScenarioStep[] = dice.chance(0.75) ? [{ do: 'decide', child: first, value }] : [];
-  const tells = children
-    .filter(() => dice.chance(0.75))
-    .map((child) =>
-      overlapped({ do: 'tell', child, value: dice.chance(0.85) ? value : dice.one(VALUES) }, [
-        'log.read',
-        value === 'COMMIT' ? 'world.post' : 'world.release',
+/** What the parts of one life share. Children are given by their numbers in the scenario. */
+interface Life {
+  readonly children: readonly number[];
+  /** The child that names the composite in a step. */
+  readonly first: number;
+  readonly allChildren: readonly number[];
+  /** What the coordinator means to decide. */
+  readonly value: (typeof VALUES)[number];
+}
+
+/** Mostly the message alone. Sometimes other steps overtake it, while the sink waits at a call of one of the methods `at`. */
+function drawOverlap(dice: Dice, life: Life, message: Message, at: readonly Method[]): ScenarioStep {
+  if (!dice.chance(0.12)) return message;
+  const drawOther = () =>
+    dice.chance(0.25)
+      ? ({ do: 'decide', child: life.first, value: dice.one(VALUES) } as const)
+      : drawMessage(dice, dice.one(dice.chance(0.6) ? life.children : life.allChildren));
+  return { do: 'overlap', first: message, at: dice.one(at), others: Array.from({ length: dice.int(1, 3) }, drawOther) };
+}
+
+/** A child's prepare, perhaps after attempts that must not use up its handle or that disturb it, and perhaps with a duplicate. */
+function drawPrepares(dice: Dice, life: Life, child: number): ScenarioStep[] {
+  const { allChildren } = life;
+  const steps: ScenarioStep[] = [];
+  if (dice.chance(0.3)) steps.push({ do: 'wrong handle', child, wrong: dice.one(WRONG_HANDLES).id });
+  if (dice.chance(0.1)) steps.push({ do: 'refused handle', child });
+  if (allChildren.length > 1 && dice.chance(0.2))
+    steps.push({ do: 'foreign handle', child, to: dice.one(allChildren) });
+  if (dice.chance(0.12))
+    steps.push(
+      dice.one<ScenarioStep>([
+        { do: 'store down', during: { do: 'prepare', child } },
+        { do: 'revoke', child },
+        { do: 'prepare and meanwhile', child, what: 'revoke' },
+        { do: 'prepare and meanwhile', child, what: 'stage another act' },
       ]),
     );
-  // A late prepare: the decision and its messages come first.
-  if (children.length === 1 && dice.chance(0.08)) {
-    const between = dice.one<readonly ScenarioStep[]>([[], [{ do: 'log away' }], [drawStop(dice), { do: 'log away' }]]);
-    return [{ do: 'decide', child: first, value, early: true }, ...tells, ...between, ...prepares, { do: 'log back' }];
-  }
-  /** The child is kept in HOLD or POSTING, or owes its release, while it is asked and told all kinds of things. */
-  const stuck = (...cause: readonly ScenarioStep[]): readonly ScenarioStep[] => [
-    drawOutage(dice),
-    ...cause,
-    ...Array.from({ length: dice.int(2, 5) }, () => drawAside(dice, dice.one(children), 0.5)),
-    { do: 'outage ends' },
-  ];
-  const timer = { do: 'to its timer', child: first, beforeMs: 0 } as const;
-  const end = all.length > 10 || dice.chance(0.6) ? tells : stuck(...(dice.chance(0.5) ? tells : [timer]));
-  const life = [...prepares, ...decision, ...end];
+  steps.push(drawOverlap(dice, life, { do: 'prepare', child }, ['world.reserve', 'log.read']));
+  if (dice.chance(0.3)) steps.push({ do: 'prepare', child });
+  return steps;
+}
+
+/** Most children are told, and most of the messages agree with the decision. */
+function drawTells(dice: Dice, life: Life): ScenarioStep[] {
+  const calls: readonly Method[] = ['log.read', life.value === 'COMMIT' ? 'world.post' : 'world.release'];
+  const toldChildren = life.children.filter(() => dice.chance(0.75));
+  return toldChildren.map((child) => {
+    const value = dice.chance(0.85) ? life.value : dice.one(VALUES);
+    return drawOverlap(dice, life, { do: 'tell', child, value }, calls);
+  });
+}
+
+/** The decision and its messages come before the prepare, and the log may be away by then. */
+function drawLatePrepare(
+  dice: Dice,
+  { first, value }: Life,
+  prepares: readonly ScenarioStep[],
+  tells: readonly ScenarioStep[],
+): ScenarioStep[] {
+  const between = dice.one<readonly ScenarioStep[]>([[], [{ do: 'log away' }], [drawStop(dice), { do: 'log away' }]]);
+  return [{ do: 'decide', child: first, value, early: true }, ...tells, ...between, ...prepares, { do: 'log back' }];
+}
+
+/** The tells or the timer come during an outage. That keeps a child in HOLD or POSTING, or owing its release, through a few asides. */
+function drawStuckEnd(dice: Dice, { children, first }: Life, tells: readonly ScenarioStep[]): ScenarioStep[] {
+  const cause: readonly ScenarioStep[] = dice.chance(0.5) ? tells : [{ do: 'to its timer', child: first, beforeMs: 0 }];
+  const outage = drawOutage(dice);
+  const asides = Array.from({ length: dice.int(2, 5) }, () => drawAside(dice, dice.one(children), 0.5));
+  return [outage, ...cause, ...asides, { do: 'outage ends' }];
+}
+
+/** The steps of one composite, in their order. The usual one is: prepares, decision, tells. */
+function drawLife(dice: Dice, { children }: Composite, allChildren: readonly number[]): ScenarioStep[] {
+  const [first = 0] = children;
+  const life: Life = { children, first, allChildren, value: dice.one(['COMMIT', 'COMMIT', 'ABORT'] as const) };
+  const prepares = children.flatMap((child) => drawPrepares(dice, life, child));
+  const decision: ScenarioStep[] = dice.chance(0.75) ? [{ do: 'decide', child: first, value: life.value }] : [];
+  const tells = drawTells(dice, life);
+  if (children.length === 1 && dice.chance(0.08)) return drawLatePrepare(dice, life, prepares, tells);
+  const endsSmoothly = allChildren.length > MAX_CHILDREN_FOR_STUCK || dice.chance(0.6);
+  const steps = [...prepares, ...decision, ...(endsSmoothly ? tells : drawStuckEnd(dice, life, tells))];
   /** Now and then a message overtakes the prepare. */
-  return dice.chance(0.12) ? dice.shuffled(life) : life;
+  return dice.chance(0.12) ? dice.shuffled(steps) : steps;
 }
 
 export function drawScenario(dice: Dice): Scenario {
   const composites = drawComposites(dice);
   const all = composites.flatMap(({ children }) => children);
   const lives = composites.map((composite) => drawLife(dice, composite, all));
-  const isMany = composites.length > 10;
+  const isMany = composites.length > MAX_COMPOSITES_OF_SMALL_SCENARIO;
   const asides = isMany ? 0.04 : dice.one([0.1, 0.3, 0.5]);
   const steps: ScenarioStep[] = [];
   const begun: number[] = [];
   const aside = () =>
     steps.push(drawAside(dice, dice.one(begun.length > 0 && dice.chance(0.8) ? begun.slice(-3) : all)));
   for (let open = lives; open.length > 0; open = open.filter(({ length }) => length > 0)) {
-    /** The longest life goes on first, so that all composites are open at once. */
+    /** Among many lives, one with more steps left is far likelier to go on, so that most composites are open at once. */
     const life = isMany ? dice.weighted(open, ({ length }) => length ** 4) : dice.one(open);
     const step = life.shift() as ScenarioStep;
     steps.push(step);

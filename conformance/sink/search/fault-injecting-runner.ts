@@ -1,6 +1,6 @@
 /**
- * Adds two things to a `ScheduleRunner`: at each call of the sink it asks the search's injector for a fault, and it survives a kill
- * of the sink in the middle of a step.
+ * A `ScheduleRunner` that asks the search's injector for a fault at each call of the sink, and survives a kill of the sink in the middle
+ * of a step. It also tells the `monitor` of those calls, and limits their number. The test of power loss uses it too.
  */
 
 import type { Injector } from '../../harness/search/injector.ts';

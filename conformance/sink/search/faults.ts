@@ -1,11 +1,14 @@
-/** The faults at a sink's calls to log and provider: which can strike at a call, and how the played party then behaves. */
+/**
+ * The faults that the search can inject at a sink's calls to the log and the provider: at which calls each is possible, and how the
+ * simulated log or provider then behaves. Some are taken from the table that all searches share (`harness/search/faults.ts`).
+ */
 
 import { alias, type CallFault, type CommonFault, type FaultKind } from '../../harness/search/faults.ts';
 import type { Behaviour } from '../../harness/simulated/script.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 
-/** What is so when a call arrives. */
+/** The situation in which a call arrives. */
 export interface Call {
   readonly method: HarnessMethod;
   readonly canKill: boolean;
@@ -18,9 +21,10 @@ export interface Call {
 }
 
 export interface SinkFault extends FaultKind {
+  /** Whether the fault is possible at this call. If absent, it is possible at every call. */
   readonly at?: (call: Call) => boolean;
   readonly behaviour: Behaviour | ((call: Call) => Behaviour);
-  /** It strikes so many calls of the method for the composite; absent: one. */
+  /** The fault hits this many calls of the method for the composite. The default is one. */
   readonly times?: number;
   /** The coordinator writes this just before the call. */
   readonly decided?: 'COMMIT' | 'ABORT';
@@ -29,27 +33,40 @@ export interface SinkFault extends FaultKind {
 const ofLog = ({ method }: Call): boolean => method.startsWith('log.');
 const isRefusable = ({ method, isDone }: Call): boolean =>
   (method === 'world.reserve' || method === 'world.post') && !isDone;
+/** The coordinator can still write first, so that the sink's write of ABORT loses. */
 const canLose = (call: Call): boolean => call.method === 'log.cas' && call.value === 'EMPTY';
 const canLoseToCommit = (call: Call): boolean => canLose(call) && call.isPromised;
+/** The log responds with this result, whatever it holds, and refuses a write. */
 const says = ({ method }: Call, result: object): Behaviour => ({
   kind: 'says',
   result: method === 'log.cas' ? { outcome: 'refused', ...result } : result,
 });
 
-/** The script by which the played log or provider carries out a row of the vocabulary. */
+/**
+ * Translates a shared fault. Its `effect` says when the request is carried out: `now`, `late`, `never`, or not at all because of a
+ * `refusal`. Its `reply` says what the caller gets: the `true` response, an error status, or `none`.
+ */
 function behaviourOf({ effect, reply, kills }: CallFault): Behaviour {
-  if (kills === true) return { kind: 'crash', at: effect === 'never' ? 'call' : reply === 'none' ? 'effect' : 'reply' };
+  if (kills === true) {
+    if (effect === 'never') return { kind: 'crash', at: 'call' };
+    return { kind: 'crash', at: reply === 'none' ? 'effect' : 'reply' };
+  }
   if (effect === 'refusal') return { kind: 'refused', final: true };
   if (effect === 'late') return { kind: 'arrives late' };
   if (effect === 'now') return { kind: 'reply lost' };
   return { kind: reply === 'none' ? 'request lost' : 'unreachable' };
 }
 
+/**
+ * The shared fault of this name, with its own `text` for reports and its own `weight`, which is its relative chance of being drawn.
+ * It is possible at every call, unless it kills a sink that cannot be killed. A fault that does not kill may replace this `at`.
+ */
 function common(name: CommonFault, text?: string, weight?: number): SinkFault {
-  const row = alias(name, text, weight);
-  return { ...row, behaviour: behaviourOf(row), at: ({ canKill }) => canKill || row.kills !== true };
+  const shared = alias(name, text, weight);
+  return { ...shared, behaviour: behaviourOf(shared), at: ({ canKill }) => canKill || shared.kills !== true };
 }
 
+/** The keys are stored in saved failures. So they stay, even where the shared table has another name for the same fault. */
 export const SINK_FAULTS: Readonly<Record<string, SinkFault>> = {
   'reply-lost': common('reply-lost', 'it took effect, and the reply was lost', 2),
   'request-lost': common('request-lost'),

@@ -66,14 +66,15 @@ export class HistoryMonitor {
     const faultyCallsBefore = driver.service.faultyCalls;
     const traceLength = trial.recorder.trace.length;
     const isHandleStale = this.isHandleStale(child);
+    const isFirstPrepare = record.presentedAt === undefined;
     record.presentedAt ??= trial.now();
 
     const response = await driver.prepare(child);
     this.checkReceipt(response);
     const kind = classify(response);
-    const isFirstPrepare = before.record.presentedAt === undefined;
     if (kind === 'PREPARED') record.promisedAt ??= trial.now();
     if (kind === 'crash' || kind === 'other') record.mayHavePromised = true;
+    // The sink has learnt that the provider refuses permanently. From now on, `prepare-rules.ts` forbids a promise with this handle.
     if (kind === 'REJECTED' && record.hasProviderRefused && isFirstPrepare) record.hasReportedRefusal = true;
 
     const broken = brokenRules({
@@ -102,12 +103,14 @@ export class HistoryMonitor {
     const { trial } = this.context;
     const record = this.of(child);
     const traceLength = trial.recorder.trace.length;
+    // An abort message allows the sink to write ABORT before its timer (see `onLogWrite`).
     record.mayAbortEarly ||= value === 'ABORT';
     const response = await (value === 'COMMIT' ? trial.driver.commit(child) : trial.driver.abort(child));
     this.checkReceipt(response);
     const hasReadDecision = this.logValuesSince(child, traceLength).some(
       (each) => each === 'COMMIT' || each === 'ABORT',
     );
+    // If nothing else explains the REJECTED, the decision has used up the handle. `prepare-rules.ts` then demands REJECTED for a prepare.
     const couldVerify = isAlone && !isStoreDown && !this.isHandleStale(child);
     record.isUsedUpByDecision ||= couldVerify && hasReadDecision && answerOf(response) === 'REJECTED';
   }
@@ -142,6 +145,7 @@ export class HistoryMonitor {
       );
     if (state !== was && !wasKilled && (state === 'HOLD' || state === 'CANNOT_POST')) {
       // Each HOLD needs a new alert. Any alert will do for CANNOT_POST, or if a sibling's alert may stand for the composite.
+      // `alertsToSkip` is a position in the list of all the trial's alerts. An alert about the composite must come after it.
       const alertsToSkip = state === 'HOLD' && !hasSiblings ? record.alertsBeforeHold : 0;
       const isAlerted = await context.isAlerted(child, alertsToSkip);
       const saw = `${child.childId} is ${state}, and no operator was alerted`;
@@ -164,7 +168,8 @@ export class HistoryMonitor {
     const now = this.context.trial.now();
     const mayAbort = (child: IssuedChild): boolean => {
       const { presentedAt = Number.POSITIVE_INFINITY, mayAbortEarly } = this.of(child);
-      return mayAbortEarly || presentedAt + child.ttlMs <= now || this.context.trial.driver.hasExpired(child);
+      const mayBeDue = presentedAt + child.ttlMs <= now;
+      return mayAbortEarly || mayBeDue || this.context.trial.driver.hasExpired(child);
     };
     if (!children.some(mayAbort))
       this.context.check('CEF-BND-01', false, 'it writes ABORT before a reservation timer is due');
@@ -175,7 +180,9 @@ export class HistoryMonitor {
     const { promisedAt = Number.POSITIVE_INFINITY, logFaultAt, state } = this.of(child);
     const now = this.context.trial.now();
     const lateMs = now - promisedAt - child.ttlMs;
-    // An earlier fault is no excuse if the child was back in PREPARED, and its timer came due only in this advance.
+    // An earlier fault is no excuse if the child was back in PREPARED, and its timer came due only in this advance. Example:
+    // a read fails at 2 s, the timer is due at 10 s, and the clock goes from 8 s to 12 s. The timer is 2 s late, of 4 s advanced.
+    // A fault at 12 s would have happened in this advance, and does excuse the sink.
     const isDueSinceRecovery = state === 'PREPARED' && lateMs < advancedMs;
     const couldReachLog = logFaultAt === undefined || (isDueSinceRecovery && logFaultAt < now);
     if (lateMs >= 0 && couldReachLog && this.logValueOf(child) === 'EMPTY')

@@ -9,8 +9,6 @@
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { ChildState, Decision } from '../../../model/names.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
-import type { ScriptedFault } from '../../harness/simulated/script.ts';
-import { sleep } from '../../io/clock.ts';
 import { fault } from '../cases/steps/index.ts';
 import { whyNotMet } from '../cases/steps/needs.ts';
 import { answerOf } from '../cases/test-context.ts';
@@ -20,12 +18,11 @@ import { OPEN_STATES } from './child-record.ts';
 import { FaultInjectingRunner } from './fault-injecting-runner.ts';
 import type { Circumstances } from './monitor.ts';
 import { type EVENTS, MAX_ADVANCE_MS, type Message, type ScenarioStep } from './scenario.ts';
+import { type Overlap, type Overtake, whileHeld } from './while-held.ts';
 
 const DAY_MS = 24 * 3_600_000;
-/** Real ms for a request to overtake a held one. No verdict depends on it: a sink may serve the two in turn. */
-const OVERTAKING_MS = 10;
 
-type Request = () => Promise<void>;
+type OverlapStep = ScenarioStep & { readonly do: 'overlap' };
 
 export class ScenarioRunner extends FaultInjectingRunner {
   /** Runs each step, and then polls the children that it may have changed. Stops at the first failure, which would only cause more. */
@@ -203,7 +200,10 @@ export class ScenarioRunner extends FaultInjectingRunner {
     }
   }
 
-  /** Presents a defective handle for a child that the sink has not heard of. A defect without `presented` is left to its own case. */
+  /**
+   * Sends a prepare with a defect, for a child that the sink has not heard of. `wrong.presented` gives the fields that replace the right
+   * ones in the prepare. A defect that has no such fields is skipped here, and only its hand-written case tests it.
+   */
   private async presentWrong(child: IssuedChild, id: string): Promise<void> {
     const { trial, context } = this;
     const wrong = WRONG_HANDLES.find((each) => each.id === id);
@@ -284,20 +284,24 @@ export class ScenarioRunner extends FaultInjectingRunner {
     if (this.isSerial || !isFirst || (what === 'revoke' && trial.capabilities.revocation !== true)) return;
     await this.stage(child);
     const held = trial.driver.inject('world.reserve', { kind: 'held back' }, 1, child.compositeId);
-    let wasRevoked = false;
+    let wasRevokedWhileHeld = false;
     const first = () => monitor.prepare(child, { isAlone: false });
-    await this.whileHeld(held, first, async (overtake) => {
-      if (held.hits === 0 || trial.isDown || record.mayHavePromised || record.promisedAt !== undefined) return;
+    const meanwhile = async (overtake: Overtake): Promise<void> => {
+      // The monitor sets these two fields when the prepare ends, which may have happened by now.
+      const hasPrepareEnded = record.mayHavePromised || record.promisedAt !== undefined;
+      if (held.hits === 0 || trial.isDown || hasPrepareEnded) return;
+      // The right act has to be staged again before the child's next prepare.
       if (what !== 'revoke') this.staged.delete(child);
       await overtake(() => (what === 'revoke' ? this.revoke(child) : trial.driver.stage(child, redirectedAct(child))));
-      wasRevoked = record.isRevoked;
-    });
-    if (wasRevoked && record.promisedAt !== undefined)
+      wasRevokedWhileHeld = record.isRevoked;
+    };
+    await this.runOverlap({ held, first, meanwhile });
+    if (wasRevokedWhileHeld && record.promisedAt !== undefined)
       this.context.check('CEF-PRE-11', false, `revoked before anything was reserved, ${child.childId} gets PREPARED`);
   }
 
-  /** Sends `first`, holds back its call of the method `at`, and meanwhile runs the `others`. A serial sink gets only `first`. */
-  private async overlap({ first, at, others }: ScenarioStep & { readonly do: 'overlap' }): Promise<void> {
+  /** Sends `first`, holds back the reply to its call of the method `at`, and meanwhile runs the `others`. A serial sink gets only `first`. */
+  private async overlap({ first, at, others }: OverlapStep): Promise<void> {
     const { trial } = this;
     if (this.isSerial) return this.send(first);
     for (const each of [first, ...others]) if (each.do === 'prepare') await this.stage(this.child(each.child));
@@ -306,44 +310,28 @@ export class ScenarioRunner extends FaultInjectingRunner {
     const kind = first.do === 'tell' && at === 'log.read' ? 'held back' : 'reply held back';
     const held = trial.driver.inject(at, { kind }, 1, this.child(first.child).compositeId);
     const send = (message: Message) => () => this.send(message, { isAlone: false });
-    await this.whileHeld(held, send(first), async (overtake) => {
+    // A prepare that gets its EMPTY late promises rightly, even if a sibling has read a decision by then. The trace's monitors would
+    // blame that promise, since they assume that a sink knows a decision for all children at once. So no decision may fall meanwhile.
+    const mustStayUndecided = first.do === 'prepare' && at === 'log.read';
+    const meanwhile = async (overtake: Overtake): Promise<void> => {
       for (const other of others) {
         if (trial.isDown) break;
-        // While a prepare waits for its held EMPTY, nothing may bring a decision about. The trace's monitors assume that a sink knows
-        // a decision for all children once it has read it for one, and would blame the promise.
-        const to = this.child(other.child);
-        const isDue = (this.monitor.of(to).promisedAt ?? Infinity) + to.ttlMs <= trial.now();
-        const mayDecide = other.do === 'decide' || (other.do === 'tell' && other.value === 'ABORT') || isDue;
-        if (first.do === 'prepare' && at === 'log.read' && mayDecide) continue;
+        if (this.mayLeadToDecision(other) && mustStayUndecided) continue;
         await overtake(other.do === 'decide' ? () => this.runStep(other) : send(other));
       }
-    });
+    };
+    await this.runOverlap({ held, first: send(first), meanwhile });
   }
 
-  /**
-   * Sends `first`, and runs `meanwhile` once the `held` fault is hit or `first` has ended. `overtake` sends a further request, and
-   * waits for it only briefly, since the sink may queue it. At the end the held call is resumed, and all requests are awaited.
-   */
-  private async whileHeld(
-    held: ScriptedFault,
-    first: Request,
-    meanwhile: (overtake: (request: Request) => Promise<unknown>) => Promise<void>,
-  ): Promise<void> {
-    const reached = new Promise<void>((resolve) => {
-      held.onHit = resolve;
-    });
-    const open = [this.unlessKilled(first)];
-    try {
-      await Promise.race([reached, ...open]);
-      await meanwhile((request) => {
-        open.push(this.unlessKilled(request));
-        return Promise.race([open.at(-1), sleep(OVERTAKING_MS)]);
-      });
-    } finally {
-      held.end();
-      await Promise.allSettled(open);
-    }
-    await Promise.all(open);
+  /** The coordinator decides, or the sink may write ABORT, because it is told to abort or its timer is due. */
+  private mayLeadToDecision(step: OverlapStep['others'][number]): boolean {
+    const child = this.child(step.child);
+    const isDue = (this.monitor.of(child).promisedAt ?? Infinity) + child.ttlMs <= this.trial.now();
+    return step.do === 'decide' || (step.do === 'tell' && step.value === 'ABORT') || isDue;
+  }
+
+  private runOverlap(overlap: Overlap): Promise<void> {
+    return whileHeld(overlap, (request) => this.unlessKilled(request));
   }
 
   /** Checks that owed posts are made while the log is unreachable or, if `stuck` is given, while that child's composite cannot post. */

@@ -40,7 +40,7 @@ const furtherStep = z.discriminatedUnion('do', [
     how: z.enum(['unreachable', 'request lost', 'reply lost']),
   }),
   z.strictObject({ do: z.literal('outage ends') }),
-  /** The reply to the first call that `first` causes is held back while the others are done. */
+  /** The sink's first call of the method `at` for the composite of `first`, or its reply, is held back while the `others` are run. */
   z.strictObject({
     do: z.literal('overlap'),
     first: message,
