@@ -1,4 +1,7 @@
-/** A kind of database: how its server is started and administered, and how its wire is read. */
+/**
+ * An `Engine` has all that differs between PostgreSQL (`postgres.ts`) and MySQL (`mysql.ts`): how a server is started, the SQL by which it
+ * is administered, and the proxy for its wire protocol. The rest of the harness knows only this interface.
+ */
 import type { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import type { Process } from '../../io/launch/process.ts';
@@ -28,11 +31,11 @@ export interface Statement {
    * A wire that can do so awaits `beforeCommit` when the server has executed the statement, and before it commits.
    */
   send(isDelivered: boolean, beforeCommit?: () => Promise<void>): Promise<StatementResponse>;
-  /** In its place, responds with the error that the server gives at a failover. The statement takes no effect. */
+  /** In place of sending it, responds with the error that the server gives at a failover. The statement takes no effect. */
   fail(): Promise<unknown> | undefined;
-  /** In its place, fails the transaction as a conflict with another one does. `isCommit`: that also ends it. */
+  /** In place of sending it, fails the transaction as a conflict with another one does. With `isCommit`, the transaction also ends. */
   readonly conflict?: ((isCommit: boolean) => Promise<unknown>) | undefined;
-  /** In its place, responds that its wait for a lock has timed out. Only where the transaction goes on after an error. */
+  /** In place of sending it, responds that its wait for a lock has timed out. This exists only where the transaction goes on after an error. */
   readonly lockTimeout?: () => Promise<unknown>;
   /** It only marks a step of an XA branch. A conflict shows at the statements inside the branch, so the search tries none here. */
   readonly isXaVerb?: boolean;
@@ -43,7 +46,7 @@ export interface Statement {
 /** Watches one connection to a server that has other databases. */
 export interface Guard {
   loggedIn(user: string): void;
-  /** Why the statement must not reach the server, without quotes; undefined if it may. */
+  /** Returns why the statement must not reach the server, or undefined if it may. The reason has no quotation marks, so it can go into SQL. */
   refusalOf(text: string): string | undefined;
   /** Told of each error that the server answers. */
   failed(code: string, message: string): void;
@@ -74,80 +77,111 @@ export interface Premises {
   readonly password: string;
   /** Finds the program among those that are installed, and starts it. */
   start(program: string, words: readonly string[]): Process;
-  /** Also waits for its success. */
+  /** Like `start`, but waits until the program has ended, and throws if it has failed. */
   run(program: string, words: readonly string[]): Promise<void>;
 }
 
-export interface Engine {
+/** Starts a server, and connects to it. */
+interface ServerControl {
+  /** The scheme of its URLs, and its usual port. */
   readonly scheme: string;
   readonly port: number;
-  /** Where packages put its programs if not on the PATH. */
+  /** Returns the folders in which packages install the server's programs, if those are not on the PATH. */
   folders(): readonly string[];
-  /** With `acceptsAnyLogin`, the account needs no password. */
+  /** Starts an empty server, and returns its administrator's account. With `acceptsAnyLogin`, no account needs a password. */
   start(
     premises: Premises,
     acceptsAnyLogin?: boolean,
   ): Promise<{ readonly server: Process; readonly account: Account }>;
-  /** Ends the server at once, but lets it give back what it has from the system. */
+  /** The signal that ends the server at once, but still lets it give back shared memory and the like. */
   readonly stopSignal: NodeJS.Signals;
   connect(account: Account, database: string | undefined): Promise<Link>;
-  /** The socket that a path in a URL stands for. */
+  /** Returns the Unix socket that a path in a URL stands for. For PostgreSQL, `/run/pg` and 5432 give `/run/pg/.s.PGSQL.5432`. */
   socketAt(path: string, port: number): string;
-  /** Takes a new connection to the point where TLS begins. */
-  askForTls(near: Socket, far: Socket): Promise<void>;
-  /** The queries for the `name` of each database and of each login. */
+}
+
+/** Lets several runs share a server that also has the user's own data. Each string here is a query whose rows have the column `name`. */
+interface Administration {
+  /** Lists all databases. */
   readonly databases: string;
+  /** Lists all logins. */
   readonly logins: string;
-  /** The same for the logins that have rights beyond the databases of the harness. */
+  /** Lists the logins that have rights beyond the databases of the harness, and so must not be dropped. */
   readonly loginsInUse: string;
-  /** The same for the logins that have the mark of a setup, and what gives a login that mark. */
+  /** Lists the logins that `markAsOfSetup` has marked. */
   readonly loginsOfSetups: string;
+  /** Marks a login as made by the user's `setup` command, so that the setup of a later run may drop it and make it again. */
   markAsOfSetup(admin: Link, user: string): Promise<void>;
-  /** Queries for what a run must leave as it is. Each row has a `name` for a person, such as `the login app`. */
+  /** These list all that a run must leave as it is. Each name is a phrase for a message, such as `the login app`. */
   readonly census: readonly string[];
-  /** The statement by which a connection says that names with this prefix are in use, and the query that then finds a row. */
+  /** Returns the statement by which a connection announces that the databases with this prefix belong to a run that is still alive. */
   claim(prefix: string): string;
+  /** Returns a query that has a row while such a connection exists. Without a row, those databases are leftovers, and can be dropped. */
   claims(prefix: string): string;
-  /** It has rights only on the databases that are made for it. Their names begin with its own. */
+  /** Adds a login for one run. It has rights only on the databases that are made for it, whose names begin with its own. */
   addLogin(admin: Link, login: Account): Promise<void>;
   dropLogin(admin: Link, user: string): Promise<void>;
   /** The codes of the errors for a missing right. */
   readonly denials: readonly string[];
-  /** The statement that makes an empty database. */
+}
+
+/** Gives each run of the program a database in the state that the setup has left. */
+interface Copying {
+  /** Returns the statement that makes an empty database. */
   creation(name: string, owner: string | undefined): string;
-  /** `account` has filled the template. */
+  /** Makes the database `name` as a copy of the database `template`, which `account` has filled. */
   copy(admin: Link, template: string, name: string, account: Account): Promise<void>;
-  /** A checksum of the rows of each table, by its quoted name. */
-  checksums(link: Link): Promise<ReadonlyMap<string, string>>;
-  copyRows(link: Link, from: string, to: string): Promise<void>;
-  /** The statements after which a connection can write rows in any order, and does not wait long for a lock. */
-  readonly unguarded: readonly string[];
-  /** The query for the `name` of each function that the program has made, and that may write; and `trigger on` each table that has one. */
-  readonly routines: string;
   /** Drops a database, also while it has connections. */
   drop(admin: Link, name: string): Promise<void>;
+  /** Returns the quoted names of the tables in the link's database. */
+  tables(link: Link): Promise<readonly string[]>;
+  /** Returns a checksum of the rows of each table, by its quoted name. It shows which tables a run has changed. */
+  checksums(link: Link): Promise<ReadonlyMap<string, string>>;
+  /** Inserts all rows of the table `from` into the table `to`, without the columns that the server computes. */
+  copyRows(link: Link, from: string, to: string): Promise<void>;
+  /** The statements after which a connection checks no foreign keys, so it can write rows in any order, and waits only a second for a lock. */
+  readonly unguarded: readonly string[];
+  /** The query for the `name` of each function of the program that may write, and for `trigger on TABLE` of each table with a trigger. */
+  readonly routines: string;
   /**
-   * Only on a server of the harness. It saves databases that refer to each other by name, and returns what makes them again under
-   * those names. Without it, each can be copied by itself.
+   * Saves databases that refer to each other by name, and returns the function that restores them under those names. This works only on a
+   * server that the harness has started. An engine without this method can copy each database by itself.
    */
   saveTogether?(names: readonly string[], account: Account, premises: Premises): Promise<() => Promise<void>>;
-  /** The quoted names of the tables in the link's database. */
-  tables(link: Link): Promise<readonly string[]>;
-  /** The xids of the branches that are prepared in the link's database. `tried` has those that the program has used there. */
+}
+
+/** Looks at the transactions and locks of the program. */
+interface Transactions {
+  /**
+   * Returns the ids of the distributed transactions that are prepared in the link's database. MySQL lists those only for the whole server,
+   * so `tried` has the ids that the program has used in this database.
+   */
   prepared(link: Link, tried: readonly string[]): Promise<readonly string[]>;
-  /** The statement that rolls back a prepared branch. */
+  /** Returns the statement that rolls back such a transaction. */
   rollbackOf(xid: string): string;
-  /** Whether a statement in this database waits for a lock. */
+  /** Returns whether a statement in the database with this name waits for a lock. */
   isBlocked(admin: Link, name: string): Promise<boolean>;
-  /** The query for those of these connections that may be waiting for a lock. It needs no right beyond their own login. */
+  /** Returns the query for those of these connections that may be waiting for a lock. It needs no right beyond their own login. */
   waitingAmong(ids: readonly number[]): string;
-  /** How often in a row that query must find a connection before it counts as blocked. */
+  /** How often in a row that query must find a connection before the connection counts as blocked. */
   readonly looksUntilBlocked: number;
   /** Waits for the harness's advisory lock on the link's database, which the link then has until it is closed. */
   awaitTurn(link: Link): Promise<void>;
-  /** A text as it stands between single quotes. */
+  /** Escapes a text for the place between single quotes in SQL. */
   escaped(text: string): string;
+}
+
+/** Stands between the program and the server. */
+interface WireProxy {
+  /** Asks the server on `far` for TLS, on behalf of the program on `near`. It resolves when the handshake of TLS can begin on `far`. */
+  askForTls(near: Socket, far: Socket): Promise<void>;
+  /** Relays one connection until it ends, and gives each of its statements to `passage.deal`. */
   pass(passage: Passage): void;
-  /** A cheaper way than `pass` to a server without TLS. It rejects if the connection ends before the program has named its database. */
+  /**
+   * Relays one connection without reading its statements, which is cheaper. It works only without TLS, and rejects if the connection ends
+   * before the program has named its database.
+   */
   passUnread?(passage: UnreadPassage): Promise<void>;
 }
+
+export interface Engine extends ServerControl, Administration, Copying, Transactions, WireProxy {}

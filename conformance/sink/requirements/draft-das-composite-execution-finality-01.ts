@@ -2,6 +2,8 @@
  * The clauses that draft-das-composite-execution-finality-01 requires of a sink, and that can be tested from outside. The list is
  * frozen: a test holds it to its digest, and a new revision of the draft gets a new list.
  *
+ * The middle of an id is its topic: `BND` time bounds, `COD` error codes, `DIG` digests and handles, `HLD` HOLD, `PRE` prepare, `SEC` security,
+ * `THM` the draft's theorems, and `TIM` the child's timer. `finality explain CEF-TIM-01` prints the sentence of a clause.
  * `docs/generated/coverage.md` lists the clauses. A number is missing here if its clause is about another party, or cannot be seen.
  * `CONTRACT-…` are the rules of the wire contract (`../contract/rules.ts`), without which the clauses could not be tested.
  */
