@@ -40,7 +40,7 @@ export interface TrialOptions<Tested extends TargetBase = Target> extends TrialS
   /** The name of the trial, which is unique in the run. It is mostly the id of the case. */
   readonly name: string;
   readonly transcript?: Transcript;
-  /** The factor on all waits in real time. It is 1 by default, and more in a retry. */
+  /** The factor on the time that the target gets for its work in real time. It is 1 by default, and more in a retry. It does not stretch `responseTimeoutMs`. */
   readonly timeoutFactor?: number;
   /** Only in a retry: the trial of the same case that has just ended, from which a role can take what that trial has seen. */
   readonly previousTrial?: Trial | undefined;

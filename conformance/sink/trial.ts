@@ -17,8 +17,8 @@ import { propertiesOf, type Variant } from './variant.ts';
 /**
  * Owns the driver, the monitor of responses, and the diagnosis that gives each failed check its reason.
  *
- * The runner calls `start`, runs a case, and calls `end`. The case sends its requests through `driver`. It restarts the sink and lets time
- * pass through the trial, because those two steps are judged here. Other checks come from the case itself, from the monitor of
+ * The runner calls `start`, runs a case, and calls `end`. The case sends its requests through `driver`. It restarts the sink and advances its
+ * clock through the trial, because the responses to those two steps are judged here. Other checks come from the case itself, from the monitor of
  * responses, and from the monitors of the properties, which read the trace. The runner makes the verdict of all checks. If every
  * failed one has `mayBeLate`, it first runs the case again with more time.
  */

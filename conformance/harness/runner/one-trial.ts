@@ -173,7 +173,7 @@ function judgeError(error: unknown, trial: Trial, context: CaseContext): CheckVe
 
 /** A target that does not work usually gets no verdict. This returns the text of a failure in the two situations in which it fails instead. */
 function contractViolationIn(error: unknown, trial: Trial, { facts, previousTrial }: CaseContext): string | undefined {
-  // First, the target responds in other cases, but not in this one, even with longer timeouts.
+  // First, the target responds in other cases, but in no trial of this one.
   const isRetryOfWorkingTarget = facts.hasPassedCase && previousTrial !== undefined;
   if (isRetryOfWorkingTarget && error instanceof Unanswered) return error.message;
 
