@@ -55,6 +55,7 @@ export function changedChart<Values>(
   given: RoleMachine,
   rules: Values,
   asPrinted: AsPrinted = (role) => role,
+  say: (line: string) => void = () => {},
 ) {
   const runWith = ({ redraw }: Redraws): unknown => change({ ...given, redraw }, rules);
   // `Redraws` supplies `redraw`, and tells from the source text whether several calls of it build on each other.
@@ -72,7 +73,8 @@ export function changedChart<Values>(
       ...remarksNamed('lost-edit', missedDeletions(rerunOnCopy, given.machine, events)),
     ];
     const role = { ...given, machine };
-    const unchanged = remarksNamed('unchanged-machine', isUnchanged(role, given) ? [UNCHANGED] : []);
+    const sayStep = (state: string, event: string): void => say(`@machine "${name}" in ${state}\n+${event}`);
+    const unchanged = remarksNamed('unchanged-machine', isUnchanged(role, given, sayStep) ? [UNCHANGED] : []);
     return { role, notes: [...notes, ...unchanged], written: [...redraws.machines, returned] };
   } catch (error) {
     // If the error comes from a misspelt state, it is replaced by one that names the state.
@@ -101,7 +103,7 @@ export function ownCharts(
     const kind = kindOfChart(name);
     const builtIn = BUILT[kind](rules);
     const asPrinted = printedUnder(() => BUILT[kind](rulesOfFile), builtIn);
-    const made = within(name, () => changedChart(name, change, charts[kind] ?? builtIn, rules, asPrinted));
+    const made = within(name, () => changedChart(name, change, charts[kind] ?? builtIn, rules, asPrinted, say));
     charts[name] = made.role;
     written.push(...made.written);
     notes.push(...aboutMachine(name, made.notes));

@@ -68,7 +68,7 @@ function closedForAct(
     if (edit === undefined) return undefined;
     say(`@making the machine "${name}"`);
     const asPrinted = printedUnder(() => family.given(draftOfFile, act, name), builtIn);
-    const edited = namingMachineInErrors(name, () => changedChart(name, edit, builtIn, draft.rules, asPrinted));
+    const edited = namingMachineInErrors(name, () => changedChart(name, edit, builtIn, draft.rules, asPrinted, say));
     notes.push(...aboutMachine(name, edited.notes));
     authorsMachines.push(edited.written);
     return edited.role.machine;

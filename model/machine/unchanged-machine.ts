@@ -16,13 +16,17 @@ function hasHandlerBeyondAlphabet({ machine }: RoleMachine, given: RoleMachine):
 
 const nameOf = ({ key, tags }: ChartState): string => `${key} ${[...tags].sort()}`;
 
+/** Is called before the edited machine gets an event, since the author's code may never return from that. */
+type OnStep = (stateKey: string, eventType: string) => void;
+
 /** Follows both machines through every event, up to the first difference. */
-function reactAlike(edited: RoleMachine, given: RoleMachine): boolean {
+function reactAlike(edited: RoleMachine, given: RoleMachine, onStep: OnStep): boolean {
   const [ours, theirs] = [statesOf(edited), statesOf(given)];
   const pairs = new Map([[ours.initial, theirs.initial]]);
   for (const [state, twin] of pairs) {
     if (nameOf(state) !== nameOf(twin)) return false;
-    for (const event of given.alphabet.keys()) {
+    for (const [event, { type }] of given.alphabet.entries()) {
+      onStep(state.key, type);
       const [now, before] = [ours.reaction(state, event), theirs.reaction(twin, event)];
       if (JSON.stringify(now?.outputs) !== JSON.stringify(before?.outputs)) return false;
       if (now?.target.key !== before?.target.key) return false;
@@ -32,11 +36,11 @@ function reactAlike(edited: RoleMachine, given: RoleMachine): boolean {
   return true;
 }
 
-export function isUnchanged(edited: RoleMachine, given: RoleMachine): boolean {
+export function isUnchanged(edited: RoleMachine, given: RoleMachine, onStep: OnStep): boolean {
   if (edited.machine === given.machine) return true;
   if (hasHandlerBeyondAlphabet(edited, given)) return false;
   try {
-    return reactAlike({ ...edited }, given);
+    return reactAlike({ ...edited }, given, onStep);
   } catch {
     // The built-in machine runs without an error. The edited one gets its message when its table is made.
     return false;
