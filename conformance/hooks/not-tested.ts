@@ -37,7 +37,7 @@ const ONE_REPLICA =
 const ONE_REPLICA_WITH_WORKERS =
   'calls that are sure to meet different processes of your service: give it `replicas: 2`';
 
-const NO_DEPOSIT = 'a top-up during a call, so a lock that only the hooks take passes: give `ledger.deposit`';
+const NO_DEPOSIT = "a top-up during a call, which may bypass the hooks' lock: give `ledger.deposit`";
 
 /** What stays untested with each way of seeing the holds and effects. */
 const GAPS_BY_RECORDS: Readonly<Record<Records, readonly string[]>> = {
