@@ -51,6 +51,7 @@ const ROWS: Readonly<Record<string, { readonly args: (side: Side) => readonly st
   verify2: { args: built('verify', '--children', '2'), exit: 0 },
   compare: { args: built('compare', 'reference', resolve('examples/drafts/hold-escalation-releases.ts')), exit: 1 },
   verify4: { args: built('verify', '--children', '4'), exit: 0 },
+  sink: { args: built('test', 'sink', `stdio:python3 '${resolve('starters/sink.py')}'`), exit: 0 },
   check: { args: built('check', JOURNAL), exit: 0 },
   saga: { args: built('saga', JOURNAL), exit: 0 },
 };
