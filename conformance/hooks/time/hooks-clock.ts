@@ -26,20 +26,23 @@ import { SkippingClock } from './skipping-clock.ts';
 import { SocketTimeouts } from './socket-timeouts.ts';
 
 /**
- * A skip has four segments, which end at these shares of it. In each, timers fire at their exact times, as a cron job needs, until the
+ * A skip has four segments, each of which ends at a share of it. In each, timers fire at their exact times, as a cron job needs, until its
  * budget is used up. Then the clock jumps to the end of the segment, where each timer that is due fires once.
  *
  * The last segment is short, so that timers also fire one after the other near the end of the skip. A job may need two of them: that of the
  * scheduler which enqueues it, and then that of a worker which polls.
+ *
+ * The budgets limit the real time that a skip takes. Each timer that fires costs a part of one. So in a whole skip, a repeating timer fires
+ * at most about 1,200 times, and about 30 times if its job uses the service or a store.
  */
-const SEGMENT_ENDS = [0.5, 0.8, 0.98, 1] as const;
+const SEGMENTS = [
+  { endShare: 0.5, budget: 400 },
+  { endShare: 0.8, budget: 400 },
+  { endShare: 0.98, budget: 200 },
+  { endShare: 1, budget: 200 },
+] as const;
 /** Any skip soon passes a due time that a store has from an earlier case, if that case has moved the clock by no more than this. */
 const HARMLESS_LEAD_OF_STORE_MS = 60_000;
-/**
- * Limits the real time that a segment takes. Each timer that fires costs a part of it. So in a whole skip, a repeating timer fires at most
- * about 1,600 times, and about 40 times if its job uses the service or a store.
- */
-const BUDGET_OF_SEGMENT = 400;
 /** What one timer costs: if it does nothing in this process, if it does nothing in another process, and if its job sends anything. */
 const COST = { idle: 1, ofProcess: 5, working: 50 } as const;
 /** The wait for a job in this process ends after so long without a statement, since the job may be waiting for another timer. */
@@ -181,9 +184,9 @@ export class HooksClock {
     await this.untilJobsEnd();
     await this.untilIdle();
     const began = this.now;
-    for (const share of SEGMENT_ENDS) {
-      const segmentEnd = began + share * (end - began);
-      for (let spent = 0; spent < BUDGET_OF_SEGMENT && canStep() && this.now + this.nextTimerMs < segmentEnd; )
+    for (const { endShare, budget } of SEGMENTS) {
+      const segmentEnd = began + endShare * (end - began);
+      for (let spent = 0; spent < budget && canStep() && this.now + this.nextTimerMs < segmentEnd; )
         spent += await this.step(this.nextTimerMs);
       this.hasOnlyJumped ||= !canStep();
       await this.step(segmentEnd - this.now);
