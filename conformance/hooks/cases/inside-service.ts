@@ -52,30 +52,16 @@ export function gapOfService(setup: HooksSetup): string | null {
   return `${INSIDE}: if the service is yours and has a database server, ${steps.join(', and ')}`;
 }
 
-/**
- * Returns whether the account of this order gets right. A job has time for that, since it may wait for a lease of the service's last start.
- * With `kills`, the user has said that the service survives a restart. A wrong balance is then more than an unsuitable set-up, and gives a warning.
- */
-async function becomesRight(trial: HooksTrial, order: Order): Promise<boolean> {
+/** Returns what stays wrong with the account of this order. A job has time, since it may wait for a lease of the service's last start. */
+async function lastingDifference(trial: HooksTrial, order: Order): Promise<string | undefined> {
   if (trial.jobs.areKnown) await untilBooked(trial, order);
-  const difference = await trial.money.lastingDifference(order);
-  if (difference === undefined) return true;
-  if (trial.setup.backends.vendorService?.kills === true)
-    trial.remark(
-      'balance-after-restart',
-      `after a restart of the service, whose calls still worked, an account ${difference}`,
-    );
-  return false;
+  return trial.money.lastingDifference(order);
 }
 
-/** Returns whether a payment and a hold from before the restart are still there. No response is checked against the duties. */
-async function hasKeptBooks(trial: HooksTrial, paid: Order, reserved: Order): Promise<boolean> {
-  return (
-    (await callUnchecked(trial, 'post', reserved)) === 'done' &&
-    (await trial.driver.call('lookUp', paid)).outcome === 'done' &&
-    (await becomesRight(trial, paid)) &&
-    becomesRight(trial, reserved)
-  );
+/** Returns whether the calls still know a payment and a hold from before the restart. No response is checked against the duties. */
+async function knowsEarlierOrders(trial: HooksTrial, paid: Order, reserved: Order): Promise<boolean> {
+  const isPosted = (await callUnchecked(trial, 'post', reserved)) === 'done';
+  return isPosted && (await trial.driver.call('lookUp', paid)).outcome === 'done';
 }
 
 /**
@@ -94,16 +80,29 @@ async function problemOfNewOrder(trial: HooksTrial): Promise<keyof typeof WHY_DI
     ...driver.fixture.storesOfService.map((store) => store.stepsOf(paying)),
   ]);
   const msOfCall = (preciseTime() - began) / (trial.canReserve ? 2 : 1);
-  if (outcome !== 'done' || !(await becomesRight(trial, order))) return 'fails';
+  if (outcome !== 'done' || (await lastingDifference(trial, order)) !== undefined) return 'fails';
   if (steps.flat().length === 0) return 'bypasses';
   return msOfCall > SLOWEST_CALL_MS ? 'isSlow' : undefined;
 }
 
-/** Starts the service anew behind the relays. Returns why it cannot stay there. */
+/**
+ * Starts the service anew behind the relays. Returns why it cannot stay there.
+ *
+ * With `kills`, the user has said that the service survives a restart. If it then pays a new order rightly, the relays work, and a wrong
+ * balance of an earlier order is due to the restart itself. That gives a warning, and the cases go on to look for the bug.
+ */
 async function problemBehindRelays(trial: HooksTrial, paid: Order, reserved: Order): Promise<string | undefined> {
   try {
     await trial.driver.fixture.serviceControl.restart(true);
-    const problem = (await hasKeptBooks(trial, paid, reserved)) ? await problemOfNewOrder(trial) : 'fails';
+    if (!(await knowsEarlierOrders(trial, paid, reserved))) return WHY_DIRECT.fails;
+    const difference = (await lastingDifference(trial, paid)) ?? (await lastingDifference(trial, reserved));
+    if (difference !== undefined && trial.setup.backends.vendorService?.kills !== true) return WHY_DIRECT.fails;
+    const problem = await problemOfNewOrder(trial);
+    if (difference !== undefined && problem !== 'fails')
+      trial.remark(
+        'balance-after-restart',
+        `after a restart of the service, whose calls still worked, an account ${difference}`,
+      );
     return problem && WHY_DIRECT[problem];
   } catch {
     return WHY_DIRECT.fails;

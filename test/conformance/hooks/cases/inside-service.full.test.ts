@@ -137,6 +137,16 @@ test.each([
   ).toEqual(ids);
 });
 
+test(
+  'with kills, a wrong balance after the first restart does not keep the statements from being tested',
+  KNOWN,
+  async () => {
+    const provider = { run: `TRAITS='frees payments at its start' node '${PROGRAMS}/wallet-service.mjs'`, kills: true };
+    const run = await tested('', ['post-statements'], { provider });
+    expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
+  },
+);
+
 test('a service for which the time is too short passes, and the gap is named', async () => {
   const run = await tested('', ['repeats', 'lookup-statements', 'release-statements'], { timeout: 40 });
   expect(run.exitCode, run.text).toBe(0);
