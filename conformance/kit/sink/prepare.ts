@@ -1,6 +1,5 @@
 /**
- * `sink.prepare`. Each step either responds, or calls the next one. The steps are methods of their own, since the
- * suite's mutants replace the public ones by name.
+ * `sink.prepare`. Each step either responds, or calls the next one. The steps are:
  *
  * 1. `receive`: may this journal promise at all, and may anything be reserved now?
  * 2. `ruleOutLoss`: might the child have a promise that the journal has lost?
