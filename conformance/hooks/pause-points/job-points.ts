@@ -47,6 +47,8 @@ const MOST_EARLY_WRITES = 12;
 const RESPONSE_MS = 100;
 /** A step counts as the ledger's if so many reads of a balance have all shown it. */
 const READS_OF_LEDGER = 3;
+/** A step counts as a poll if so many idle times have all shown it. One such time may also show a job that an earlier case has left behind. */
+const IDLE_ROUNDS = 2;
 /** Once a job is held, the step of the clocks that is under way has so long to end. A read of the ledger may be blocked by that job. */
 const END_OF_STEP_MS = 300;
 
@@ -105,15 +107,25 @@ async function signaturesDuring(stores: readonly StoreOfJob[], work: () => Promi
   return steps.map((ofStore) => new Set(ofStore.flatMap(({ inJob }) => inJob?.signature ?? [])));
 }
 
+/** Runs the work several times. Returns, for each store, the signatures of the steps that have passed in every round. */
+async function signaturesInEachRound(
+  stores: readonly StoreOfJob[],
+  rounds: number,
+  work: () => Promise<unknown>,
+): Promise<readonly ReadonlySet<string>[]> {
+  const common = await signaturesDuring(stores, work);
+  for (let round = 1; round < rounds && common.some(({ size }) => size > 0); round++) {
+    const seen = await signaturesDuring(stores, work);
+    for (const [index, ofStore] of common.entries())
+      for (const signature of ofStore) if (seen[index]?.has(signature) !== true) ofStore.delete(signature);
+  }
+  return common;
+}
+
 async function backgroundsOf(stores: readonly StoreOfJob[], run: JobRun): Promise<readonly Background[]> {
-  const reads: (readonly ReadonlySet<string>[])[] = [];
-  while (reads.length < READS_OF_LEDGER) reads.push(await signaturesDuring(stores, () => run.readBalance()));
-  const polls = await signaturesDuring(stores, () => run.idle());
-  return polls.map((ofStore, index) => {
-    const [first = [], ...later] = reads.map((read) => read[index] ?? new Set<string>());
-    const inEachRead = [...first].filter((signature) => later.every((read) => read.has(signature)));
-    return { polls: ofStore, ofLedger: new Set(inEachRead) };
-  });
+  const ofLedger = await signaturesInEachRound(stores, READS_OF_LEDGER, () => run.readBalance());
+  const polls = await signaturesInEachRound(stores, IDLE_ROUNDS, () => run.idle());
+  return polls.map((ofStore, index) => ({ polls: ofStore, ofLedger: ofLedger[index] ?? new Set() }));
 }
 
 /** What the stores have seen of one call and its job. */
@@ -148,7 +160,7 @@ export class JobPoints {
       isInService: store.isInService === true,
       canHave: (fault) => store.canHave?.(fault) !== false,
       stepsOf: (call) => points.stepsAt(index, call),
-      pause: (point, call) => points.pauseAt(store, points.numberingAt(index), point, call),
+      pause: ({ label }, call) => points.pauseAt(store, points.numberingAt(index), label, call),
     }));
   }
 
@@ -170,28 +182,29 @@ export class JobPoints {
     return steps;
   }
 
-  /** Holds each write that comes before the response, in a call of its own. If the response comes all the same, the write is the job's. */
+  /**
+   * Finds out for each write of one call and its job whether it is the job's, since the same write may come before the response of one call
+   * and after that of the next. A write that has come before the response is held in a call of its own, and is the job's if that call ends.
+   */
   private async findEarlyWrites(makeCall: CallMaker): Promise<void> {
-    let stepsByStore: readonly (readonly NumberedStep[])[] = [];
+    let stepsByStore: Observation['stepsByStore'] = [];
     let usualMs = 0;
     await makeCall(async (call) => {
       const began = preciseTime();
-      stepsByStore = await Promise.all(
-        this.stores.map((store, index) => this.watch(store, this.numberingAt(index), call)),
-      );
-      usualMs = preciseTime() - began;
+      [{ stepsByStore }, usualMs] = await Promise.all([this.observe(call), call.then(() => preciseTime() - began)]);
     });
-    for (const [index, { barrier }] of this.stores.entries()) {
-      const writes = (stepsByStore[index] ?? []).filter(({ inJob }) => inJob?.isWrite === true);
-      for (const { label } of writes.slice(-MOST_EARLY_WRITES))
+    for (const [index, store] of this.stores.entries()) {
+      const earlyWrites = (stepsByStore[index] ?? []).filter(
+        (step) => step.inJob?.isWrite === true && !step.isAfterDue,
+      );
+      for (const { label } of earlyWrites.slice(-MOST_EARLY_WRITES))
         await makeCall(async (call) => {
-          const numbering = this.numberingAt(index);
-          const held = await barrier.holdFirst((step) => numbering.next(step)?.label === label, call);
+          const pause = await this.pauseAt(store, this.numberingAt(index), label, call);
           const hasResponse = await within(
             call.then(() => true),
             RESPONSE_MS + 3 * usualMs,
-          ).finally(() => held?.resume());
-          if (held !== undefined && hasResponse === true) this.labelsOfJob.add(label);
+          ).finally(() => pause?.resume());
+          if (pause !== undefined && hasResponse === true) this.labelsOfJob.add(label);
         });
     }
   }
@@ -200,8 +213,9 @@ export class JobPoints {
     const observation = this.observations.get(call) ?? this.observe(call);
     this.observations.set(call, observation);
     const { stepsByStore, hasBalanceChanged } = await observation;
-    const hasWorked = hasBalanceChanged || stepsByStore.flat().some(({ isPoll }) => !isPoll);
-    return hasWorked ? writesWorthFault(stepsByStore[index] ?? []) : [];
+    const stepsOfJob = stepsByStore.map((steps) => steps.filter(({ label }) => this.labelsOfJob.has(label)));
+    const hasWorked = hasBalanceChanged || stepsOfJob.flat().some(({ isPoll }) => !isPoll);
+    return hasWorked ? writesWorthFault(stepsOfJob[index] ?? []) : [];
   }
 
   private async observe(call: Promise<unknown>): Promise<Observation> {
@@ -210,16 +224,17 @@ export class JobPoints {
       for (const { numbering } of watches) numbering.isDue = true;
       return this.run.untilDone(() => false);
     });
-    const seen = await Promise.all(watches.map(({ store, numbering }) => this.watch(store, numbering, running)));
-    for (const { label, isAfterDue } of seen.flat()) if (isAfterDue) this.labelsOfJob.add(label);
-    const stepsByStore = seen.map((steps) => steps.filter(({ label }) => this.labelsOfJob.has(label)));
+    const stepsByStore = await Promise.all(
+      watches.map(({ store, numbering }) => this.watch(store, numbering, running)),
+    );
+    for (const { label, isAfterDue } of stepsByStore.flat()) if (isAfterDue) this.labelsOfJob.add(label);
     return { stepsByStore, hasBalanceChanged: await running };
   }
 
   private async pauseAt(
     { barrier }: StoreOfJob,
     numbering: StepNumbering,
-    { label }: Point,
+    label: Point['label'],
     call: Promise<unknown>,
   ): Promise<Pause | undefined> {
     const { run } = this;

@@ -1,0 +1,82 @@
+/** A scripted call and its job send their steps through a real barrier, so that each order of the job and the response can be chosen. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { Barrier } from '../../../../conformance/hooks/pause-points/barrier.ts';
+import { type CallMaker, JobPoints, type JobRun } from '../../../../conformance/hooks/pause-points/job-points.ts';
+import { sleep } from '../../../../conformance/io/clock.ts';
+
+interface Script {
+  /** For each call in turn, whether its job ends before the response. The list repeats. */
+  readonly isJobEarly: readonly boolean[];
+  /** The idle time, counted from 0, in which the job of an earlier case runs. */
+  readonly leftOverIn?: number;
+  readonly hasJob?: boolean;
+}
+
+/** Returns the labels that two calls in a row show as pause points. No balance is ever seen to lag. */
+async function pointsFound({ isJobEarly, leftOverIn, hasJob = true }: Script) {
+  const barrier = new Barrier();
+  const send = (signature: string) =>
+    barrier.pass({ isWrite: true, continuesWrite: false, inJob: { signature, isWrite: true, text: signature } });
+  const job = async () => hasJob && (await send('book'));
+  let [calls, idleTimes, isJobWaiting] = [0, 0, false];
+  const post = async () => {
+    isJobWaiting = !isJobEarly[calls++ % isJobEarly.length];
+    await sleep(0);
+    await send('enqueue');
+    if (!isJobWaiting) void job();
+    await sleep(0);
+  };
+  const run: JobRun = {
+    text: 'leaves work to a job. That job',
+    mayBeginEarly: true,
+    untilDue: (call) => call,
+    async untilDone() {
+      if (isJobWaiting) await job();
+      await send('poll');
+      return false;
+    },
+    async idle() {
+      await sleep(0);
+      await send('poll');
+      if (idleTimes++ === leftOverIn) await job();
+    },
+    readBalance: async () => {},
+    beforeFault() {},
+  };
+  const makeCall: CallMaker = async (watch) => {
+    const call = post();
+    await Promise.all([call, watch(call)]);
+    await sleep(0);
+  };
+  const [source] = await JobPoints.at([{ barrier }], run, makeCall);
+  const labelsOfCall = async () => (await source?.stepsOf(post()))?.map(({ label }) => label);
+  return [await labelsOfCall(), await labelsOfCall()];
+}
+
+const OF_JOB = ['book #1', 'poll #1'];
+
+test("a job's write is a point, and the call's is none, whether the job or the response comes first in each call", async () => {
+  const orders = fc.array(fc.boolean(), { minLength: 6, maxLength: 6 });
+  await fc.assert(
+    fc.asyncProperty(orders, async (isJobEarly) => {
+      expect(await pointsFound({ isJobEarly })).toEqual([OF_JOB, OF_JOB]);
+    }),
+    {
+      seed: 83,
+      numRuns: 8,
+      examples: [[[false, false, false, true, true, true]], [[true, true, true, false, true, true]]],
+    },
+  );
+});
+
+test.each([0, 1])(
+  'a job of an earlier case that runs in the idle time %i is not taken for a poll',
+  async (leftOverIn) => {
+    expect(await pointsFound({ isJobEarly: [false], leftOverIn })).toEqual([OF_JOB, OF_JOB]);
+  },
+);
+
+test('a worker that only polls has no points', async () => {
+  expect(await pointsFound({ isJobEarly: [false], hasJob: false })).toEqual([[], []]);
+});
