@@ -144,14 +144,15 @@ static void serve(void) {
 }
 
 /* Until its exec it shares the supervisor's descriptors, which is how the listener gets there. It must not write after the filter
- * is installed, since the supervisor is suspended until the exec. */
+ * is installed, since the supervisor is suspended until the exec. So it makes the system call itself: the library of the harness's
+ * clock replaces each exec function by one that first writes to a log. */
 static void become_command(char **words, const sigset_t *signals) {
   if (boot_id_file && !take_boot_id(boot_id_file)) report("same-boot %u", getpid());
   int listener = must(install_filter(is_for_sqlite), "seccomp");
   dup3(listener, LISTENER, O_CLOEXEC);
   close(listener);
   sigprocmask(SIG_SETMASK, signals, NULL);
-  execvp(words[0], words);
+  syscall(SYS_execve, words[0], words, environ);
   _exit(NOT_FOUND);
 }
 

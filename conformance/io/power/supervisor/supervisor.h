@@ -1,6 +1,7 @@
 /* supervisor [--boot-id FILE] [--changes FOLDER [--only-changes]] COMMAND...: runs a command under a seccomp filter, and tells the harness
  * of every system call that changes or syncs a file, before the kernel carries it out. ../calls.ts reads the lines.
- * supervisor --sqlite FOLDER COMMAND... tells it only of the transactions of SQLite, and extras/effects/drivers/sqlite-watch.ts reads them. */
+ * supervisor --sqlite FOLDER COMMAND... tells it only of the transactions of SQLite, and extras/effects/drivers/sqlite-watch.ts reads them.
+ * The first word of COMMAND is the path of a program. */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
