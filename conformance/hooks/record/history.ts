@@ -187,6 +187,8 @@ export interface History {
   hasManyOrders?: true;
   /** How often the hooks or their service were killed. */
   kills: number;
+  /** The note of the latest kill, which may belong to an earlier trace. */
+  lastKill?: HistoryEvent;
 }
 
 /**

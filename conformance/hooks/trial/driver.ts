@@ -384,25 +384,29 @@ export class HooksDriver {
 
   /** Kills the vendor's service, as SIGKILL would, and starts it again. `whileDead` runs between the two. The hooks live on. */
   async killService(whileDead?: () => Promise<unknown>): Promise<void> {
-    const { history } = this;
     const text = 'the service is killed, and started again';
     const kill: HistoryEvent = { type: 'note', kind: 'crash', text, order: undefined, isOfService: true };
-    history.events.push(kill);
-    for (const order of history.orders) if (order.phase === 'held') order.outlived = 'a kill';
-    history.kills++;
+    this.recordKill(kill);
     await this.fixture.serviceControl.kill(whileDead);
     kill.start = this.fixture.serviceControl.lastStart;
     this.noteLostConnection();
   }
 
+  private recordKill(kill: HistoryEvent): void {
+    const { history } = this;
+    history.events.push(kill);
+    for (const order of history.orders) if (order.phase === 'held') order.outlived = 'a kill';
+    history.kills++;
+    history.lastKill = kill;
+  }
+
   private async killAndWait(): Promise<void> {
     const { provider, fixture } = this;
     const { power } = this.options;
-    this.note('crash', `${power ? 'the power is cut: ' : ''}the hooks are killed, and started again`);
-    for (const order of this.history.orders) if (order.phase === 'held') order.outlived = 'a kill';
+    const text = `${power ? 'the power is cut: ' : ''}the hooks are killed, and started again`;
+    this.recordKill({ type: 'note', kind: 'crash', text, order: undefined });
     for (const called of this.pending) called.wasKilled = true;
     if (this.pending.size > 0) this.noteLostConnection();
-    this.history.kills++;
     /**
      * The provider's server is told of each stage: the kill begins, the process is dead, its last requests have been read, and the next process
      * may start. So no request of the old process is taken for one of the next.

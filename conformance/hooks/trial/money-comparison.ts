@@ -35,6 +35,8 @@ const LAG_MARGIN = 1.5;
 interface Move {
   readonly called: CompletedCall;
   readonly trace: readonly HistoryEvent[];
+  /** The number of kills in the case by the end of that trace. */
+  readonly kills: number;
 }
 
 /** Repeats the check for as long as a balance may lag. Returns what it finds at the end, or undefined as soon as it finds nothing. */
@@ -140,7 +142,7 @@ export class MoneyComparison {
     const account = this.driver.accounts?.of(order)?.account;
     const move = account && this.lastMoves.get(account);
     if (account === undefined || move === undefined) return;
-    this.lastMoves.set(account, { ...move, trace: [...this.driver.history.events] });
+    this.lastMoves.set(account, this.moveUpToNow(move.called));
     await this.compare(account);
   }
 
@@ -224,11 +226,16 @@ export class MoneyComparison {
     this.balances.noteResponse(called);
     this.jobs.noteResponse(called);
     if (hook === 'lookUp' || isProbe(called)) return;
-    this.lastMove = { called, trace: [...this.driver.history.events] };
+    this.lastMove = this.moveUpToNow(called);
     this.isInvariantUnchecked = true;
     if (account === undefined) return;
     this.lastMoves.set(account, this.lastMove);
     this.uncompared.add(account);
+  }
+
+  private moveUpToNow(called: CompletedCall): Move {
+    const { events, kills } = this.driver.history;
+    return { called, trace: [...events], kills };
   }
 
   /** Returns what the check finds, if that lasts and no other call has begun meanwhile. If the finding goes away, it records the lag. */
@@ -301,11 +308,13 @@ export class MoneyComparison {
 
   /**
    * Fails the case. If the case has begun a new trace since the move, this first restores the trace of the move, which the report must
-   * show.
+   * show. A kill in a later trace may have ended the job of the move, so the report on a lost job shows that kill too.
    */
-  private report(violation: Violation, { trace }: Move, order: Order): void {
-    const { events } = this.driver.history;
-    if (!events.some((event) => event === trace.at(-1))) events.splice(0, events.length, ...trace);
+  private report(violation: Violation, { trace, kills: earlierKills }: Move, order: Order): void {
+    const { events, kills, lastKill } = this.driver.history;
+    const isJobLost = violation.isLeftToJob === true && violation.moved === 'too little';
+    const laterKill = isJobLost && kills > earlierKills && lastKill !== undefined ? [lastKill] : [];
+    if (!events.some((event) => event === trace.at(-1))) events.splice(0, events.length, ...trace, ...laterKill);
     this.fail(violation, order);
   }
 }

@@ -1,7 +1,7 @@
 /** Background jobs meet faults: the job that books a capture, with its queue in a table or in Redis, and a sweep of expired holds. */
 import { exec } from 'node:child_process';
 import { promisify } from 'node:util';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
 import { flat } from '../provider/adapter.ts';
@@ -119,4 +119,30 @@ test('a sweep in one transaction passes', KNOWN, async () => {
   const run = await tested('', ['plain', 'time']);
   expect(run.exitCode, run.text).toBe(0);
   expect(run.result.unseen?.filter((line) => /writes of a job|background job|as time passes/.test(line))).toEqual([]);
+});
+
+/** Money that lags after a kill makes the case start again on a moved clock, and the hooks then run under the supervisor as well. */
+async function killedInFiles(fault: string) {
+  const program = `${PROGRAMS}/journal-with-job.mjs`;
+  const { ledger } = await import(program);
+  vi.stubEnv('FAULT', fault);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const cases = ['hooks-plain', 'hooks-restart-between-tries'];
+  return runConformance('hooks', `hooks:module:${program}`, { ledger, cases, failOnWarnings: true });
+}
+
+test(
+  'hooks in files whose sweep makes up for a killed job pass, and are killed between their writes',
+  KNOWN,
+  async () => {
+    const { exitCode, result, text } = await killedInFiles('');
+    expect(exitCode, text).toBe(0);
+    expect(result.unseen.join('\n')).not.toContain('exactly between two writes');
+  },
+);
+
+test('hooks in files whose job is only in memory fail, and the report shows the kill', KNOWN, async () => {
+  const run = await killedInFiles('no-sweep');
+  expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
+  expect(flat(run)).toMatch(/the hooks are killed, and started again.*its job is only in their memory/);
 });
