@@ -148,7 +148,7 @@ test(
 );
 
 test('a service for which the time is too short passes, and the gap is named', async () => {
-  const run = await tested('', ['repeats', 'lookup-statements', 'release-statements'], { timeout: 40 });
+  const run = await tested('slow', ['repeats', 'lookup-statements', 'release-statements'], { timeout: 40 });
   expect(run.exitCode, run.text).toBe(0);
   expect(run.result.unseen.join()).toContain('the time of a case was too short');
 });

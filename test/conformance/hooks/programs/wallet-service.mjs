@@ -1,6 +1,7 @@
 /** A model-written wallet on PostgreSQL as an HTTP service. TRAITS names what it does that real services do, or its bug. */
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
 
 const { DATABASE_URL, PGSSLMODE, PORT, TRAITS = '' } = process.env;
@@ -70,6 +71,7 @@ createServer(async (request, response) => {
   try {
     const body = await json(request);
     if (has('never reconnects') && hasLostConnection) throw new Error('the connection has ended');
+    if (has('slow')) await sleep(100);
     client = await pool.connect();
     if (isAtomic) await client.query('BEGIN');
     const reply = await ROUTES[name](async (sql, ...values) => (await client.query(sql, values)).rows[0], body);
@@ -77,6 +79,8 @@ createServer(async (request, response) => {
     client.release();
     response.end(JSON.stringify(reply ?? null));
   } catch {
+    /** The event `end` of this client may come only after the next request. */
+    hasLostConnection ||= client !== undefined;
     client?.release(true);
     response.writeHead(500).end();
   }

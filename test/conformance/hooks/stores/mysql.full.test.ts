@@ -80,7 +80,7 @@ test('a server that the test starts moves with the hooks, and is back in real ti
   expect(ok, text).toBe(true);
   const steps = aheadHours.filter((hours, at) => hours !== aheadHours[at - 1]);
   // Two more days pass after the case's own day, while the writes of the wallet's sweep meet their faults.
-  expect(steps).toEqual([0, 1, 2, 27, 77, 0]);
+  expect(steps).toEqual([0, 1, 2, 27, 78, 0]);
 });
 
 test('money that is missing only in the first play of a case gets a warning', KNOWN, async () => {
