@@ -65,8 +65,28 @@ const callsIn = (events: readonly HistoryEvent[]): readonly CallRecord[] =>
   events.flatMap((event) => (event.type === 'call' && !isProbe(event.called) ? event.called : []));
 
 /** True if the current trace has only calls that nothing has interrupted, and no kill or wait between them. */
-export const isTracePlain = ({ events }: History): boolean =>
+export const isTracePlain = ({ events }: { readonly events: readonly HistoryEvent[] }): boolean =>
   events.every((event) => event.type !== 'note' && interruptionOf(event.called) === undefined);
+
+/** The steps that led to a call, and the number of kills in the case by then. */
+export interface EarlierTrace {
+  readonly trace: readonly HistoryEvent[];
+  readonly kills: number;
+}
+
+/**
+ * Returns the steps that explain why the job of an earlier order is lost. If nothing has interrupted that order or its job, a kill in a later
+ * trace may have ended the job, so the latest kill is added. An order with an interruption of its own is explained by that interruption.
+ */
+export function traceOfLostJob(
+  history: History,
+  { trace, kills }: EarlierTrace,
+  order: Order,
+): readonly HistoryEvent[] {
+  const wasLeftAlone = order.interruptedJob === undefined && isTracePlain({ events: trace });
+  const laterKill = history.kills > kills ? history.lastKill : undefined;
+  return wasLeftAlone && laterKill !== undefined ? [...trace, laterKill] : trace;
+}
 
 /**
  * True if a reserve has succeeded although the release of its key had begun before. The release is then to blame, since it has not closed

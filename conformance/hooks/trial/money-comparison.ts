@@ -13,8 +13,8 @@
 import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { TestAccount } from '../money/accounts.ts';
-import { hasInterruption, isOvertaken } from '../record/circumstances.ts';
-import { type CallRecord, type CompletedCall, type HistoryEvent, isProbe, type Order } from '../record/history.ts';
+import { type EarlierTrace, hasInterruption, isOvertaken, traceOfLostJob } from '../record/circumstances.ts';
+import { type CallRecord, type CompletedCall, isProbe, type Order } from '../record/history.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import type { Violation } from '../record/violation.ts';
 import { callText } from '../record/violation.ts';
@@ -32,11 +32,8 @@ export const BROKEN_BEFORE =
 const LAG_MARGIN = 1.5;
 
 /** A call that may have moved money, with the trace that led to it. */
-interface Move {
+interface Move extends EarlierTrace {
   readonly called: CompletedCall;
-  readonly trace: readonly HistoryEvent[];
-  /** The number of kills in the case by the end of that trace. */
-  readonly kills: number;
 }
 
 /** Repeats the check for as long as a balance may lag. Returns what it finds at the end, or undefined as soon as it finds nothing. */
@@ -308,13 +305,14 @@ export class MoneyComparison {
 
   /**
    * Fails the case. If the case has begun a new trace since the move, this first restores the trace of the move, which the report must
-   * show. A kill in a later trace may have ended the job of the move, so the report on a lost job shows that kill too.
+   * show.
    */
-  private report(violation: Violation, { trace, kills: earlierKills }: Move, order: Order): void {
-    const { events, kills, lastKill } = this.driver.history;
+  private report(violation: Violation, move: Move, order: Order): void {
+    const { history } = this.driver;
     const isJobLost = violation.isLeftToJob === true && violation.moved === 'too little';
-    const laterKill = isJobLost && kills > earlierKills && lastKill !== undefined ? [lastKill] : [];
-    if (!events.some((event) => event === trace.at(-1))) events.splice(0, events.length, ...trace, ...laterKill);
+    const trace = isJobLost ? traceOfLostJob(history, move, order) : move.trace;
+    const isMoveInTrace = history.events.some((event) => event === move.trace.at(-1));
+    if (!isMoveInTrace) history.events.splice(0, history.events.length, ...trace);
     this.fail(violation, order);
   }
 }

@@ -291,8 +291,8 @@ const AFTER_RESTART_OR_WAIT: readonly CauseRow[] = [
     codes: ['wrong-balance'],
     when: { job: ['not interrupted'], after: ['restart'], moved: ['too little'] },
     cause:
-      'the hooks are killed after {hook} has answered, and its job is only in their memory, so no later start runs it',
-    fix: 'store the job before {hook} answers, and let each start or a sweep run the jobs that are not marked as booked',
+      'the hooks are killed after {hook} has answered, and no later start runs its job: the job was only in their memory, or its claim never expires',
+    fix: 'store the job before {hook} answers, let its claim expire, and let each start or a sweep run the jobs that are not marked as booked',
   },
   {
     codes: ['wrong-balance', 'twice', 'overtaken', 'revived', 'look-up-lags', 'hold-left', 'hold-ends-early'],

@@ -144,5 +144,5 @@ test(
 test('hooks in files whose job is only in memory fail, and the report shows the kill', KNOWN, async () => {
   const run = await killedInFiles('no-sweep');
   expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
-  expect(flat(run)).toMatch(/the hooks are killed, and started again.*its job is only in their memory/);
+  expect(flat(run)).toMatch(/the hooks are killed, and started again.*no later start runs its job/);
 });
