@@ -12,6 +12,7 @@ const readme = read('README.md');
 const pages = [
   'README.md',
   'CONTRIBUTING.md',
+  'TERMS.md',
   'CHANGELOG.md',
   'examples/README.md',
   'test/README.md',
