@@ -37,7 +37,7 @@ class Hooks {
   /** The sidecar sets the secret, and sends it with each call. */
   static boolean isSidecar(String sent) {
     var secret = System.getenv().getOrDefault("FINALITY_HOOKS_SECRET", "");
-    return java.security.MessageDigest.isEqual(secret.getBytes(), Objects.toString(sent, "").getBytes());
+    return !secret.isEmpty() && java.security.MessageDigest.isEqual(secret.getBytes(), Objects.toString(sent, "").getBytes());
   }
 
   public static void main(String[] args) throws Exception {

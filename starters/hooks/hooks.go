@@ -48,7 +48,7 @@ func hook(name string, field func(string) string) int {
 func main() {
 	secret := []byte(os.Getenv("FINALITY_HOOKS_SECRET")) // The sidecar sets it, and sends it with each call.
 	serve := func(w http.ResponseWriter, r *http.Request) {
-		if subtle.ConstantTimeCompare([]byte(r.Header.Get("Finality-Secret")), secret) != 1 {
+		if len(secret) == 0 || subtle.ConstantTimeCompare([]byte(r.Header.Get("Finality-Secret")), secret) != 1 {
 			w.WriteHeader(http.StatusUnauthorized)
 			return
 		}

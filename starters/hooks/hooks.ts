@@ -40,8 +40,9 @@ async function hook(name: string | undefined, fields: Fields): Promise<number> {
 }
 
 /** The sidecar sets the secret, and sends it with each call. */
-const digest = (secret: unknown = '') => createHash('sha256').update(String(secret)).digest();
-const isSidecar = (sent: unknown) => timingSafeEqual(digest(sent), digest(process.env.FINALITY_HOOKS_SECRET));
+const SECRET = process.env.FINALITY_HOOKS_SECRET ?? '';
+const digest = (secret: unknown) => createHash('sha256').update(String(secret)).digest();
+const isSidecar = (sent: unknown) => SECRET !== '' && timingSafeEqual(digest(sent), digest(SECRET));
 
 createServer(async (request, response) => {
   if (!isSidecar(request.headers['finality-secret'])) return response.writeHead(401).end();

@@ -22,6 +22,7 @@ import { postSimilarOrders, releaseOneOfTwo, secondAttempt } from './similar-ord
 import { skippingSilences } from './skipped-silence.ts';
 import { slowCalls } from './slow-call.ts';
 import { tryStoreFaults } from './store-faults.ts';
+import { callAsStranger } from './stranger.ts';
 import { letTimePass } from './time.ts';
 
 const HOOKS = ['reserve', 'post', 'release', 'lookUp'] as const;
@@ -78,7 +79,7 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     'plain',
     'One order is reserved twice, looked up, posted and looked up; another is released.',
     [],
-    plainOrders,
+    (trial) => plainOrders(trial).then(() => callAsStranger(trial)),
   ),
   ...STATEMENT_CASES.map(alsoInService).map(interruptingJobs),
   alsoInService(

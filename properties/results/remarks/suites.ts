@@ -8,6 +8,7 @@ export const SUITE_REMARKS = {
     'After many orders of one account, a hook gives no definite response at any try. The subject is the hook.',
   ),
   'late-hold': warning('A reserve that arrives after its release makes a hold that nothing ends.'),
+  'obeys-any-caller': warning('Hooks over HTTP obey a call that lacks the right `Finality-Secret`.'),
   'failed-on-moved-clock': warning(
     'Hooks break a rule while their clock is some seconds ahead, and not in a second play in real time. The subject is the case.',
   ),

@@ -5,6 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { connect } from '../../../conformance/kit/hooks/open.ts';
 import { sourceOf } from '../../../conformance/kit/hooks/source.ts';
 import { callWithTimeout, formOf } from '../../../conformance/kit/hooks/wire.ts';
+import { runConformance } from '../../../index.ts';
 import { fullRows } from '../../level.ts';
 import { CALL, opened, served } from './opened.ts';
 
@@ -54,4 +55,37 @@ test.each([
     expect((await fetch(`${url}/post`, { method: 'POST', headers, body: formOf(PAYMENT) })).status).toBe(401);
   expect(provider).not.toHaveBeenCalled();
   expect(await callWithTimeout(send, 'post', PAYMENT, 60_000)).toMatchObject({ outcome: 'done' });
+
+  const withoutSecret = connect(sourceOf(`env -u FINALITY_HOOKS_SECRET ${command}`), { providerUrl: url });
+  onTestFinished(withoutSecret.kill);
+  for (const headers of [{}, { 'finality-secret': '' }]) {
+    const response = await fetch(`${await withoutSecret.start()}/post`, {
+      method: 'POST',
+      headers,
+      body: formOf(PAYMENT),
+    });
+    expect(response.status).toBe(401);
+  }
+});
+
+test.each([
+  ['sent !== secret', undefined],
+  ['false', 'the hook lookup has responded "done" to a call without the header Finality-Secret'],
+  ['sent === undefined', 'the hook lookup has responded "done" to a call with a wrong Finality-Secret'],
+  ['url === "/lookup" && sent !== secret', 'the hook post has responded "done" to a call without'],
+])('hooks that refuse a call if %s get the warning: %s', async (refuses, warning) => {
+  const program = `const [secret, paid] = [process.env.FINALITY_HOOKS_SECRET, new Set()];
+    require("http").createServer(async (request, response) => {
+      const [url, sent] = [request.url, request.headers["finality-secret"]];
+      const key = new URLSearchParams(await require("stream/consumers").text(request)).get("key");
+      if (${refuses}) return response.writeHead(401).end();
+      if (url === "/post") paid.add(key);
+      response.writeHead(paid.has(key) ? 200 : 410).end();
+    }).listen(process.env.PORT, "127.0.0.1")`;
+  const options = { cases: ['hooks-plain'], failOnWarnings: true };
+  const { text } = await runConformance('hooks', `hooks:post-only:node -e '${program}'`, options);
+  const flat = text.replace(/\s+/g, ' ');
+  expect(flat).toContain('1 passed');
+  if (warning === undefined) expect(flat).not.toContain('obeys-any-caller');
+  else expect(flat).toContain(warning);
 });
