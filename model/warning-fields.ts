@@ -2,7 +2,7 @@
 import type { InputProblem } from './input.ts';
 
 export interface WarningFields {
-  /** `compare`, `verify` and `prove` exit with 2 if they have a warning. In `compare`, the changed draft's field counts. */
+  /** `false` lets a run pass in spite of its warnings, which otherwise give the exit code 2. In `compare`, the changed draft's field counts. */
   readonly failOnWarnings?: boolean;
   /** The ids of the warnings that you mean, such as `lost-proof:T2`. They are still shown, and do not fail the run. */
   readonly acceptWarnings?: readonly string[];
@@ -11,14 +11,14 @@ export interface WarningFields {
 export const WARNING_FIELDS = ['failOnWarnings', 'acceptWarnings'] as const;
 
 export function warningFieldProblems({
-  failOnWarnings = false,
+  failOnWarnings = true,
   acceptWarnings = [],
 }: Readonly<Record<string, unknown>>): readonly InputProblem[] {
   const isListOfIds = Array.isArray(acceptWarnings) && acceptWarnings.every((id) => typeof id === 'string');
   return [
     ...(typeof failOnWarnings === 'boolean'
       ? []
-      : [{ pointer: '/failOnWarnings', reason: 'this is neither true nor false', remedy: 'write true' }]),
+      : [{ pointer: '/failOnWarnings', reason: 'this is neither true nor false', remedy: 'delete this field' }]),
     ...(isListOfIds
       ? []
       : [{ pointer: '/acceptWarnings', reason: 'this is no list of ids', remedy: "write it like ['lost-proof:T2']" }]),

@@ -1,6 +1,6 @@
 /**
- * Gathers the remarks of a result into one list, which the terminal, the record and every format show. Under
- * `failOnWarnings`, each warning that the user has not accepted also becomes a check without a verdict.
+ * Gathers the remarks of a result into one list, which the terminal, the record and every format show. Each
+ * warning that the user has not accepted also becomes a check without a verdict.
  */
 import {
   isAcceptedBy,
@@ -94,7 +94,7 @@ export function howToAccept(ids: readonly string[]): string {
   const field = `acceptWarnings: [${ids.map((id) => JSON.stringify(id)).join(', ')}]`;
   const flags = `--accept-warnings ${ids.map(quoted).join(' ')}`;
   const meant = ids.length === 1 ? 'this warning' : 'these warnings';
-  return `Warnings fail this run. If you mean ${meant}, write ${field} beside failOnWarnings, or give ${flags}`;
+  return `Warnings fail this run. If you mean ${meant}, write ${field} into the test's options or its file, or give ${flags}`;
 }
 
 /** Returns the ids of the warnings that have a check among these. */
@@ -113,6 +113,6 @@ export function warningCount(remarks: readonly Remark[]): string | undefined {
   return `${counted(warnings.length, 'warning')}${accepted === 0 ? '' : ` (${grouped(accepted)} accepted)`}`;
 }
 
-/** The clauses and properties that no text may list as kept, since a warning puts them in doubt. */
+/** The clauses and properties that no text may list as kept, since a remark puts them in doubt. */
 export const rulesInDoubt = (remarks: readonly Remark[]): ReadonlySet<string> =>
-  new Set(remarks.filter(isWarning).flatMap(({ rules = [] }) => rules));
+  new Set(remarks.flatMap(({ rules = [] }) => rules));

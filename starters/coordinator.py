@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A coordinator for Composite Execution Finality, to start from. Python 3.9+, standard library only.
 
-    finality test coordinator stdio:"python3 coordinator.py" --fail-on-warnings
+    finality test coordinator stdio:"python3 coordinator.py"
 
 It passes as it is: it collects votes, lets the log decide, drives the decision to the end, compensates a split, and
 survives a power cut at any moment. Each composite is one generator, which yields whenever it waits for an answer or for

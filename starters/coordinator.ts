@@ -1,7 +1,7 @@
 /**
  * A coordinator for Composite Execution Finality, to start from. It needs Node 20 or later and a TypeScript runner.
  *
- *     finality test coordinator module:./coordinator.ts --fail-on-warnings
+ *     finality test coordinator module:./coordinator.ts
  *     finality test coordinator stdio:"npx tsx coordinator.ts"
  *
  * It passes as it is: it collects votes, lets the log decide, drives the decision to the end, compensates a split, and

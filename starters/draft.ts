@@ -10,9 +10,6 @@ export default defineDraft({
   /** `reference` takes the safest reading of every ambiguity, `published` the printed one. */
   extends: 'reference',
 
-  /** A warning, such as a lost proof or an edit without effect, makes the command exit with 2. */
-  failOnWarnings: true,
-
   /** Readings of ambiguities; `finality list switches` shows all of them. */
   switches: {
     // late_prepare: 'accept',

@@ -9,9 +9,6 @@ import { defineDraft } from 'composite-finality';
 export default defineDraft({
   extends: 'gate-reference',
 
-  /** A warning, such as a lost proof or an edit without effect, makes the command exit with 2. */
-  failOnWarnings: true,
-
   /** Readings of ambiguities; `finality list switches` shows all of them. */
   switches: {
     // idrev_effect: 'release',

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A decision log: one write-once register for each composite, kept in SQLite.
 
-    finality test log stdio:"python3 log.py" --fail-on-warnings
+    finality test log stdio:"python3 log.py"
 
 It speaks JSON-RPC over stdin and stdout, one message a line; docs/extras/production/logs.md has the contract. To connect a store of your
 own, replace the class Log. Three things matter: `cas` writes only if the register is empty, in one atomic operation; it

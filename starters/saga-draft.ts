@@ -9,9 +9,6 @@ import { defineDraft } from 'composite-finality';
 export default defineDraft({
   extends: 'saga-reference',
 
-  /** A warning, such as an edit without effect, makes the command exit with 2. */
-  failOnWarnings: true,
-
   /** Readings of ambiguities; `finality list switches` shows all of them. */
   switches: {
     // negative_status: 'plain',

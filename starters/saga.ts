@@ -1,7 +1,7 @@
 /**
  * An orchestrator of sagas, to start from. It needs Node 20 or later and a TypeScript runner.
  *
- *     finality test saga stdio:"npx tsx saga.ts" --fail-on-warnings
+ *     finality test saga stdio:"npx tsx saga.ts"
  *     finality test saga module:./saga.ts            or import createOrchestrator in a test
  *
  * It passes as it is: it writes every call down before it makes it, finds out what became of a call without an answer,

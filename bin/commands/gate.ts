@@ -11,16 +11,14 @@ import {
   type NamedRecord,
   policyOf,
   policySchema,
-  type RunRecord,
   standingOf,
   updated,
 } from '../../reports/index.ts';
 import { placedChecksOf, splitByPlace } from '../../reports/policy/baseline.ts';
 import { withBugs } from '../../reports/policy/known-bugs.ts';
-import { matchesEntry, type Policy, withWarningLimitsOf } from '../../reports/policy/policy.ts';
+import type { Policy } from '../../reports/policy/policy.ts';
 import { exitCodeOfDecision } from '../../runs/exit-code.ts';
 import { STDIN } from '../../runs/files.ts';
-import { isFile } from '../../runs/fingerprints/target-files.ts';
 import { badInput, InputError, usageError } from '../../runs/input-error.ts';
 import { jsonFrom } from '../../runs/inputs/documents.ts';
 import { GivenRuns } from '../../runs/store/given-runs.ts';
@@ -119,7 +117,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
       records,
       elsewhere.filter(({ header }) => header.folder !== undefined),
     );
-    writeOrSay(writePolicy, withOldWarningLimits(writePolicy, derived, records), dryRun);
+    writeOrSay(writePolicy, derived, dryRun);
     return 0;
   }
   const policy = policyFrom(options.policy);
@@ -136,22 +134,6 @@ function gate(given: GivenRuns, options: GateOptions): number {
   tellCiOfDecision(decision, judged, options.summary);
   given.settle(decision);
   return exitCodeOfDecision(decision);
-}
-
-/** `path` is the file that the new policy replaces. */
-function withOldWarningLimits(path: string, policy: Policy, records: readonly RunRecord[]): Policy {
-  if (!isFile(path)) return policy;
-  try {
-    const old = jsonFrom(path, policySchema);
-    for (const entry of old.evidence.filter(({ maxWarnings }) => maxWarnings !== undefined))
-      if (!records.some((record) => matchesEntry(entry, record)))
-        note(`none of these runs is one of "${entry.name}", so its maxWarnings is not kept`);
-    return withWarningLimitsOf(old, policy, records);
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    note(`${path} is no valid policy, so no maxWarnings of it is kept`);
-    return policy;
-  }
 }
 
 /** Of a run that was killed a policy would ask for nothing, and be content with anything. */

@@ -91,7 +91,7 @@ Examples:
           ...(starter.needs === undefined ? [] : [`npm install ${starter.needs.join(' ')}`]),
           ...(starter.build === undefined ? [] : [starter.build.replace('FILE', file)]),
           `${as === DEFAULT_ROLE.name ? 'finality doctor' : `finality doctor ${as}`} ${target}`,
-          `finality test ${as} ${target} --fail-on-warnings`,
+          `finality test ${as} ${target}`,
         ];
         const beside = others.length === 0 ? '' : `, beside ${others.map(([, to]) => to).join(', ')}`;
         print(`${file} is written${beside}. Next:\n  ${next.join('\n  ')}`);

@@ -158,7 +158,7 @@ Examples:
 
 /** The help of a sink is the first that a vendor reads, so it has only these options, and fits on two screens. */
 const USUAL_FOR_SINKS =
-  /^(case|failFast|failOnWarnings|level|powerLoss|runs|seed|searchOnly|yesSandbox|sources|verbose|html)$/;
+  /^(case|failFast|acceptWarnings|level|powerLoss|runs|seed|searchOnly|yesSandbox|sources|verbose|html)$/;
 
 export const isSink = (role: string | undefined): boolean => role === 'sink' || role === 'hooks';
 

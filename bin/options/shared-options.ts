@@ -24,7 +24,15 @@ export const withReporting = (command: Command, verbose = 'print every step, cau
 export const withWarningRules = (command: Command, helpGroup = WARNINGS): Command =>
   command
     .addOption(
-      new Option('--fail-on-warnings', 'a run with a warning is no pass, and exits with 2').helpGroup(helpGroup),
+      new Option(
+        '--fail-on-warnings',
+        'exit with 2 after a warning that is not accepted (the default, unless the file says otherwise)',
+      ).helpGroup(helpGroup),
+    )
+    .addOption(
+      new Option('--no-fail-on-warnings', 'pass in spite of warnings; the CI gate does not count such a run').helpGroup(
+        helpGroup,
+      ),
     )
     .addOption(
       new Option(

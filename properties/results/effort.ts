@@ -19,7 +19,7 @@ export const effortSchema = z.strictObject({
   atMost: amounts.optional().describe('limits that let more pass if they are raised'),
   with: names.optional().describe('what must be switched on, such as a probe'),
   without: names.optional().describe('the only faults that may be left out, as FAULT or as EFFECT: FAULT'),
-  acceptedWarnings: names.optional().describe('the only warnings that a run with `failOnWarnings` may accept'),
+  acceptedWarnings: names.optional().describe('the only warnings that a run may accept; without this field, none'),
   /** A normal form is a fingerprint of the file that describes a test (`test-form.ts`). */
   tests: z
     .array(testFormSchema)

@@ -38,6 +38,7 @@ export function reasonsForRunSetAside({ run, standing }: SetAsideRun, gate: Gate
       return successors.length > 0 ? [] : failures;
     case 'foreign':
     case 'unidentified':
+    case 'first look':
       /** The run may have tested the present code, so even a later pass does not cancel its failures. */
       return failures;
   }

@@ -31,20 +31,20 @@ function effortsOfMembers(members: Members, plan: unknown, record: RunRecord): r
   });
 }
 
-/** An empty `without` stays, because it says that no fault may be left out. So does an empty `acceptedWarnings`. */
+/** An empty `without` stays, because it says that no fault may be left out. */
 const withoutEmptyFields = ({
   atLeast = {},
   atMost = {},
   with: features = [],
   without,
-  acceptedWarnings,
+  acceptedWarnings = [],
   tests,
 }: Effort): Effort => ({
   ...(Object.keys(atLeast).length === 0 ? {} : { atLeast }),
   ...(Object.keys(atMost).length === 0 ? {} : { atMost }),
   ...(features.length === 0 ? {} : { with: features }),
   ...(without === undefined ? {} : { without }),
-  ...(acceptedWarnings === undefined ? {} : { acceptedWarnings }),
+  ...(acceptedWarnings.length === 0 ? {} : { acceptedWarnings }),
   ...(tests === undefined ? {} : { tests }),
 });
 
@@ -73,8 +73,7 @@ export function commonEffort(a: Effort, b: Effort): Effort {
     atMost: commonAmounts('atMost', Math.max),
     with: [...features].filter((name) => hasFeature(a, name) && hasFeature(b, name)),
     without: a.without && b.without && withoutDuplicates([...a.without, ...b.without]),
-    acceptedWarnings:
-      a.acceptedWarnings && b.acceptedWarnings && withoutDuplicates([...a.acceptedWarnings, ...b.acceptedWarnings]),
+    acceptedWarnings: withoutDuplicates([...(a.acceptedWarnings ?? []), ...(b.acceptedWarnings ?? [])]),
     tests: a.tests && b.tests && withoutDuplicates([...a.tests, ...b.tests]),
   });
 }
@@ -131,12 +130,10 @@ function wronglyOmittedFaults({ without: allowed }: Effort, { without: omitted =
   return omitted.filter((fault) => !allowed.some((each) => fault === each || fault.endsWith(`: ${each}`)));
 }
 
-function wronglyAcceptedWarnings(
-  { acceptedWarnings: allowed }: Effort,
+const wronglyAcceptedWarnings = (
+  { acceptedWarnings: allowed = [] }: Effort,
   { acceptedWarnings = [] }: Effort,
-): readonly string[] {
-  return allowed === undefined ? [] : acceptedWarnings.filter((id) => !isAcceptedBy(allowed, id));
-}
+): readonly string[] => acceptedWarnings.filter((id) => !isAcceptedBy(allowed, id));
 
 /** Names the parts of a run's effort that the policy does not constrain, so that a later run could weaken them. */
 export function leftOpen(asked: Effort, done: Effort): readonly string[] {

@@ -77,10 +77,8 @@ const EFFORT = compared(effortSchema, (effort, record) =>
 /** The corpus is the list of schedules that once failed, and that each run replays first. */
 const CORPUS = compared(list, (saved) => atLeast('saved schedules', saved.length));
 
-/** An accepted warning weakens only a run that warnings would otherwise fail. */
-const WARNING_RULES = compared(warningRulesSchema, ({ fails, accepted }) =>
-  fails ? { with: ['--fail-on-warnings'], acceptedWarnings: accepted } : {},
-);
+/** A run that warnings do not fail never counts (`standing.ts`). */
+const WARNING_RULES = compared(warningRulesSchema, ({ accepted }) => ({ acceptedWarnings: accepted }));
 
 /** The plan of `sim` and `main`. */
 const CAMPAIGN = {

@@ -10,6 +10,7 @@ import { isWarningCheck } from '../remarks.ts';
 import { KINDS, type Named, planKeyOf, type RunRecord } from '../run/index.ts';
 import { hasAllCases, isShortRun, SHORT_RUN_FACT } from '../run/short-run.ts';
 import { commonEffort, effortOf } from './effort.ts';
+import { migratedEntry } from './migration.ts';
 import { noneTwice } from './none-twice.ts';
 import { areOtherSuites, folderOf, suiteInFileOf } from './place.ts';
 
@@ -21,42 +22,30 @@ const value = z.union([text, z.number()]);
 
 export const POLICY_FORMAT = 'composite-finality/policy';
 
-const entrySchema = z
-  .strictObject({
-    name: text.describe("What the gate's table calls the entry."),
-    kind: z.enum(KINDS).describe('The kind of run that the entry is about.'),
-    facts: z
-      .record(text, value)
-      .default({})
-      .describe("Which runs the entry is about. A run's record must have exactly these values."),
-    runs: z
-      .int()
-      .min(1)
-      .max(1_000)
-      .default(1)
-      .describe('How many different runs there must be, for example with different seeds.'),
-    atLeast: z
-      .record(text, value)
-      .default({})
-      .describe('The lowest numbers and versions that the facts of a run may have. Version 0.10 is newer than 0.9.'),
-    effort: effortSchema.optional().describe('How hard a run must try. What is not named here is left open.'),
-    checks: z
-      .array(text)
-      .max(10_000)
-      .default([])
-      .describe('The checks that a run must require. A run may have further checks.'),
-    maxWarnings: z
-      .int()
-      .min(0)
-      .optional()
-      .describe(
-        'For the kinds `verification` and `conformance`: how many warnings a run may have. You add this field yourself, and `--write-policy` keeps it. Without it, any number is allowed.',
-      ),
-  })
-  .refine(({ kind, maxWarnings }) => maxWarnings === undefined || kind === 'verification' || kind === 'conformance', {
-    path: ['maxWarnings'],
-    error: 'only a run of the kind verification or conformance records its warnings',
-  });
+const entrySchema = z.strictObject({
+  name: text.describe("What the gate's table calls the entry."),
+  kind: z.enum(KINDS).describe('The kind of run that the entry is about.'),
+  facts: z
+    .record(text, value)
+    .default({})
+    .describe("Which runs the entry is about. A run's record must have exactly these values."),
+  runs: z
+    .int()
+    .min(1)
+    .max(1_000)
+    .default(1)
+    .describe('How many different runs there must be, for example with different seeds.'),
+  atLeast: z
+    .record(text, value)
+    .default({})
+    .describe('The lowest numbers and versions that the facts of a run may have. Version 0.10 is newer than 0.9.'),
+  effort: effortSchema.optional().describe('How hard a run must try. What is not named here is left open.'),
+  checks: z
+    .array(text)
+    .max(10_000)
+    .default([])
+    .describe('The checks that a run must require. A run may have further checks.'),
+});
 /** One item of a policy's list `evidence`. */
 export type PolicyEntry = z.infer<typeof entrySchema>;
 
@@ -64,7 +53,7 @@ export const policySchema = z.strictObject({
   format: z.literal(POLICY_FORMAT),
   version: z.literal(1),
   evidence: z
-    .array(entrySchema)
+    .array(z.preprocess(migratedEntry, entrySchema))
     .min(1)
     .max(1_000)
     .superRefine(
@@ -196,20 +185,6 @@ export function policyOf(runs: readonly RunRecord[], elsewhere: readonly RunReco
     bySubject.set(subject, before === undefined ? entry : mergedEntry(before, entry));
   }
   return { format: POLICY_FORMAT, version: 1, evidence: [...bySubject.values()] };
-}
-
-/**
- * `--write-policy` derives no `maxWarnings` from runs. So each entry keeps the lowest limit that the old policy has for
- * its runs.
- */
-export function withWarningLimitsOf(old: Policy, policy: Policy, runs: readonly RunRecord[]): Policy {
-  const evidence = policy.evidence.map((entry) => {
-    const isOfSameRun = (before: PolicyEntry) =>
-      runs.some((run) => matchesEntry(entry, run) && matchesEntry(before, run));
-    const limits = old.evidence.filter(isOfSameRun).flatMap(({ maxWarnings }) => maxWarnings ?? []);
-    return limits.length === 0 ? entry : { ...entry, maxWarnings: Math.min(...limits) };
-  });
-  return { ...policy, evidence };
 }
 
 /** Two entries have the same key if they are about the same runs. */

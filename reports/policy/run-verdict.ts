@@ -5,9 +5,10 @@ import type { Check } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
 import { repeatedFailures } from '../explanation/causes.ts';
 import { warningCount } from '../remarks.ts';
-import { isWarningFact, remarksOfRun } from '../run/about.ts';
+import { remarksOfRun } from '../run/about.ts';
 import { checksOfRun, type NamedRecord, type RunRecord } from '../run/index.ts';
 import { type Accepted, type Baseline, isExpired, isOf } from './baseline.ts';
+import { effortOf } from './effort.ts';
 import { type Excuses, isViolated } from './gate.ts';
 import { excuseFor, unknownBugs } from './known-bugs.ts';
 import { placeText } from './place.ts';
@@ -39,7 +40,6 @@ export function reasonsForRun(entry: PolicyEntry, run: GivenRun, excuses: Excuse
   const objections = [
     ...shortfalls(entry, run),
     ...objectionsToChecks,
-    ...tooManyWarnings(entry, record).map((why) => reason('no', why)),
     ...unknownBugs(excuses.baseline, record).map((why) => reason('no', why)),
     ...signsOfEditing(record).map((why) => reason('missing', why)),
   ];
@@ -73,14 +73,6 @@ function nearExcuseText(check: Check, { accepted }: Baseline): string {
   return renamed === undefined ? '' : ` by ${check.subject} (the baseline accepts it only of ${renamed.subject})`;
 }
 
-function tooManyWarnings({ maxWarnings = Infinity }: PolicyEntry, { about }: RunRecord): readonly string[] {
-  const warnings = about.filter(isWarningFact).map(({ value }) => value);
-  if (warnings.length <= maxWarnings) return [];
-  return [
-    `it has ${counted(warnings.length, 'warning')}, and the policy allows ${maxWarnings}: ${warnings.join('; ')}`,
-  ];
-}
-
 /** The conclusion of a run follows from its checks. If the stored conclusion does not, the record was edited. */
 function signsOfEditing({ checks, end }: RunRecord): readonly string[] {
   if (end === null || end.conclusion === 'part') return [];
@@ -91,9 +83,18 @@ function signsOfEditing({ checks, end }: RunRecord): readonly string[] {
   ];
 }
 
-/** An entry that any run of this kind satisfies, so that `reasonsForRun` asks only whether the run has passed. */
+/** An entry that the run satisfies, so that `reasonsForRun` asks only whether the run has passed. */
 export function entryWithoutDemands(run: NamedRecord, name = nameOutsidePolicy(run)): PolicyEntry {
-  return { name, kind: run.record.header.kind, runs: 1, facts: {}, atLeast: {}, checks: [] };
+  const { acceptedWarnings } = effortOf(run.record);
+  return {
+    name,
+    kind: run.record.header.kind,
+    runs: 1,
+    facts: {},
+    atLeast: {},
+    effort: { acceptedWarnings },
+    checks: [],
+  };
 }
 
 export const nameOutsidePolicy = ({ record: { header } }: NamedRecord): string =>

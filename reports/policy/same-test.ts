@@ -12,7 +12,8 @@ export function repeatsTest(failed: RunRecord, later: RunRecord): boolean {
 function injectsAsMuch(failed: RunRecord, later: RunRecord): boolean {
   const { atLeast: { depth } = {}, without: omittedFaults } = effortOf(failed);
   const demanded = { atLeast: depth === undefined ? {} : { depth }, without: omittedFaults };
-  return weaknesses(demanded, effortOf(later)).length === 0;
+  const { atLeast, without } = effortOf(later);
+  return weaknesses(demanded, { atLeast, without }).length === 0;
 }
 
 /** If the later run was limited to some cases (`only` in its plan), the failed cases must be among them. */

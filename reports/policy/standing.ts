@@ -2,6 +2,7 @@
  * The standing of a run says whether its record can prove a pass of the present code, and if not, why not. This file
  * reads no disk: `runs/store/given-runs.ts` has compared each record with the files that are there now.
  */
+import * as z from 'zod';
 import { isSameJob, type Job, jobText, type NamedRecord } from '../run/index.ts';
 
 /** What git says about the repository of a run. */
@@ -64,7 +65,9 @@ export type Standing =
   /** Another CI job made the run, and nothing shows that the job had the present code. */
   | { readonly kind: 'foreign'; readonly why: string }
   /** The record does not tell which program it has tested. */
-  | { readonly kind: 'unidentified'; readonly why: string };
+  | { readonly kind: 'unidentified'; readonly why: string }
+  /** The run was told to pass in spite of its warnings. */
+  | { readonly kind: 'first look'; readonly why: string };
 
 const MOST_NAMED = 4;
 
@@ -79,6 +82,7 @@ export function standingOf(run: GivenRun, job: Job | null): Standing {
   return (
     ifOutdated(run, { isOfThisJob }) ??
     ifOfOtherRelease(run) ??
+    ifFirstLook(run) ??
     (job === null || isOfThisJob ? undefined : ifForeign(run, job)) ??
     ifUnidentified(run, { isOfThisJob }) ?? { kind: 'counts' }
   );
@@ -101,6 +105,14 @@ function ifOfOtherRelease({ path, otherRelease, gateRelease }: GivenRun): Standi
   if (otherRelease === undefined) return undefined;
   const why = `${path} is of finality ${otherRelease}, which judged other things than this gate's ${gateRelease ?? 'release'}: test and gate with the same release`;
   return { kind: 'other release', why };
+}
+
+const firstLookSchema = z.object({ warningRules: z.object({ fails: z.literal(false) }) });
+
+function ifFirstLook({ path, record }: GivenRun): Standing | undefined {
+  if (!firstLookSchema.safeParse(record.header.plan).success) return undefined;
+  const why = `${path} ran with failOnWarnings: false or --no-fail-on-warnings. Run it without, and accept each warning that you mean by its id`;
+  return { kind: 'first look', why };
 }
 
 /** The run of another job counts only if git shows that it has tested the present code. */

@@ -36,9 +36,8 @@ const HARMLESS_EDITS: readonly (readonly [paths: RegExp, isHarmless: Edit])[] = 
   [pathsLike('effects.*.harmlessHold'), isSwitchedOff],
   /** `leaves` lists the effects that an action must not change. */
   [pathsLike('actions.*.leaves'), isAdded],
-  /** Failing on warnings only adds a demand. The effort of a run holds the warnings that it accepts. */
-  [pathsLike('failOnWarnings'), isRaised],
-  [pathsLike('acceptWarnings'), () => true],
+  /** The plan of a run has both fields, and the gate checks them there. */
+  [pathsLike('failOnWarnings', 'acceptWarnings'), () => true],
   /** `within` is a condition that keeps states out of the search. */
   [pathsLike(`within${DIGEST_OF_DEPENDENCIES}?`), isRemoved],
   /** A policy of 0.4.0 lacks the digest of a condition's dependencies. */

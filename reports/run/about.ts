@@ -35,7 +35,7 @@ function partyFacts({ party }: ConformanceResult): readonly Named[] {
   ];
 }
 
-/** These facts are what a policy's `maxWarnings` counts. They have no id, and some of them are only notes. */
+/** These facts have no id, and some of them are only notes. */
 export const isWarningFact = ({ name }: Named): boolean => /^warning \d+$/.test(name);
 
 export const remarksOfRun = (run: RunRecord): readonly Remark[] => run.end?.remarks ?? warningsWithoutIds(run);

@@ -1,7 +1,7 @@
 /**
  * A saga on DBOS, under test. It needs PostgreSQL; DBOS_SYSTEM_DATABASE_URL has its URL.
  *
- *     finality test saga stdio:"npx tsx dbos.ts" --fail-on-warnings
+ *     finality test saga stdio:"npx tsx dbos.ts"
  *     finality test saga stdio:"npx tsx dbos.ts at-first"     # order-at-first.ts, which can charge twice
  */
 import { basename } from 'node:path';

@@ -82,12 +82,3 @@ test('tests that are given the policy put no failure into a cache, and fail the 
   fc.assert(holds, { numRuns: runsOf(100) });
   expect(seen.size).toBe(3);
 });
-
-test('a test with more warnings than the policy allows fails by itself', () => {
-  const passed = recordOf({ job: 0, folder: 'pay', result: 'passes', files: {} });
-  const warned = { ...passed, about: [...passed.about, { name: 'warning 1', value: 'it is slow' }] };
-  const evidence = POLICY.evidence.map((entry) => ({ ...entry, maxWarnings: 0 }));
-  const terms = { evidence, baseline: EMPTY_BASELINE, today: '2027-01-01' };
-  expect(objectionsToRun(passed, terms)).toEqual([]);
-  expect(objectionsToRun(warned, terms)).toEqual([expect.stringContaining('the policy allows 0')]);
-});

@@ -6,7 +6,6 @@ import type { ConformanceResult } from '../../properties/results/result.ts';
 import { formatted, RUN_FORMATS } from '../../reports/formats/index.ts';
 import { PLAIN } from '../../reports/paint.ts';
 import { policyOf } from '../../reports/policy/policy.ts';
-import { isWarningFact } from '../../reports/run/about.ts';
 import { runLines } from '../../reports/run/lines.ts';
 import { RunReader } from '../../reports/run/reader.ts';
 import { conformanceText } from '../../reports/text/conformance.ts';
@@ -41,7 +40,7 @@ const PASS: ConformanceResult = {
 
 const RESERVE = remark('refusal-after-many-orders', 'reserve refuses', { subject: 'reserve' });
 const POST = remark('refusal-after-many-orders', 'post refuses', { subject: 'post', rules: ['HOOK-POST'] });
-const WARNINGS = [RESERVE, POST, remark('late-hold', 'a hold stays')];
+const WARNINGS = [RESERVE, POST, remark('books-not-seen', 'there is no ledger')];
 const OTHERS = [
   remark('passed-with-more-time', 'the machine was busy'),
   remark('unknown-capability', 'a typing error'),
@@ -94,13 +93,17 @@ test('a rule with a warning is not listed as kept, and stays passed in the recor
   expect(record(report).checks.find(({ name }) => name === 'HOOK-POST')?.verdict).toBe('held');
 });
 
-test('maxWarnings counts notes and accepted warnings too', () => {
-  const { about } = record(reportWith([...OTHERS, POST], { acceptWarnings: [POST.id] }));
-  expect(about.filter(isWarningFact)).toHaveLength(3);
+test('a warning fails a run by default', () => {
+  expect(exitCode(reportWith([POST]))).toBe(2);
+  expect(exitCode(reportWith(OTHERS))).toBe(0);
+});
+
+test('the id of a note may be accepted, and accepts nothing', () => {
+  expect(warningRulesFrom({ acceptWarnings: ['late-hold', 'lower-level:CEF-PRE-01'] }).accepted).toEqual([]);
 });
 
 test('a policy that is written from a run with a warning does not require that warning', () => {
-  const { evidence } = policyOf([record(reportWith([POST], { failOnWarnings: true }))]);
+  const { evidence } = policyOf([record(reportWith([POST]))]);
   expect(evidence[0]?.checks).toEqual(['HOOK-POST', 'HOOK-RELEASE', 'a-case']);
 });
 

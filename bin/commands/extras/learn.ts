@@ -171,9 +171,8 @@ async function learn(command: readonly string[], options: LearnOptions): Promise
   /** The user's own file keeps its version, by which its saved failures name their points. */
   const isOwnFile = file !== undefined && kindOf(file) === 'effects';
   const clean = withoutSecrets(draft);
-  print(JSON.stringify(isOwnFile ? clean : EFFECTS.inVersion3({ ...clean, failOnWarnings: true }), null, 2));
-  const flag = isOwnFile && clean.failOnWarnings !== true ? ' --fail-on-warnings' : '';
-  note(`Check each line under "guessed" and delete it; then: finality test effects FILE${flag}`);
+  print(JSON.stringify(isOwnFile ? clean : EFFECTS.inVersion3(clean), null, 2));
+  note('Check each line under "guessed" and delete it; then: finality test effects FILE');
 }
 
 /** A draft is committed, so a variable that holds a secret moves to `passEnv`, and a command loses its secrets. */

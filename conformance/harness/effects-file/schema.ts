@@ -325,7 +325,10 @@ export const effectsFileSchema = z.strictObject({
     .optional()
     .describe('Effects or books that must all be applied for an order, or none of them.'),
   without,
-  failOnWarnings: z.boolean().optional().describe('`true` says that a run with a warning is no pass.'),
+  failOnWarnings: z
+    .boolean()
+    .optional()
+    .describe('`false` lets a run pass in spite of its warnings. The CI gate does not count such a run.'),
   acceptWarnings: z
     .array(text)
     .optional()

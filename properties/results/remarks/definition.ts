@@ -1,7 +1,8 @@
 /**
  * A remark is anything that a run says beside its verdicts. It has one of three meanings:
  *
- * - `warning`: the run has seen something that is a bug, unless the user means it. Only a warning can fail a run.
+ * - `warning`: the run has seen something that is a bug unless the user means it, or its set-up keeps it from testing a
+ *   central duty. The run does not pass until the user has accepted the warning.
  * - `not tested`: the run could not look. Whatever a busy machine can cause is of this kind.
  * - `note`: a hint on the set-up.
  */
@@ -14,7 +15,7 @@ export interface RemarkDefinition {
   readonly meaning: string;
 }
 
-/** The key of each row is an id. Users' files name those ids, so a released id stays. */
+/** The key of each row is an id. Users' files name those ids, so an id that is deleted moves to `RETIRED_IDS`. */
 export type RemarkTable = Readonly<Record<string, RemarkDefinition>>;
 
 export const warning = (meaning: string): RemarkDefinition => ({ kind: 'warning', meaning });

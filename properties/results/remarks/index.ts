@@ -13,18 +13,21 @@ export const REMARKS = {
   unnamed: warning('A release before 0.11.0 has stored this warning, and gave it no id.'),
 } as const;
 
+/** No run raises these ids, but a stored file may accept them. */
+export const RETIRED_IDS: readonly string[] = [];
+
 export type RemarkName = keyof typeof REMARKS;
 
 const text = z.string().max(65_536);
 
 export const remarkSchema = z
   .object({
-    id: text.describe('A permanent name such as `late-hold`, or a name and a subject such as `lost-proof:T1`.'),
+    id: text.describe('A permanent name such as `books-not-seen`, or a name and a subject such as `lost-proof:T1`.'),
     kind: z
       .enum(REMARK_KINDS)
       .describe('A warning is a bug unless it is meant. `not tested` is a gap of the run. A note concerns the set-up.'),
     text,
-    rules: z.array(text).max(1_000).optional().describe('The clauses or properties that a warning puts in doubt.'),
+    rules: z.array(text).max(1_000).optional().describe('The clauses or properties that the remark puts in doubt.'),
     isAccepted: z.literal(true).optional().describe('Only in a record: the user has accepted this warning.'),
   })
   .meta({ id: 'Remark' });
@@ -66,6 +69,9 @@ export const isWarning = ({ kind }: Remark): boolean => kind === 'warning';
 /** Returns `lost-proof` for `lost-proof:T1`. */
 export const nameInId = (id: string): string => id.split(':', 1)[0] ?? id;
 
+export const isIdOfWarning = (id: string): boolean =>
+  Object.entries(REMARKS).some(([name, { kind }]) => name === nameInId(id) && kind === 'warning');
+
 /** An accepted name, such as `lost-proof`, covers every subject of that name. */
 export const isAcceptedBy = (acceptedIds: readonly string[], id: string): boolean =>
   acceptedIds.includes(id) || acceptedIds.includes(nameInId(id));
@@ -85,7 +91,7 @@ export const REMARK_FIELDS = {
     .array(remarkSchema)
     .optional()
     .describe('The remarks of the run, each with its id and its meaning. Absent if there are none.'),
-  warningRules: warningRulesSchema.optional().describe('Only if `failOnWarnings` or `acceptWarnings` is set.'),
+  warningRules: warningRulesSchema.optional().describe('Which warnings fail the run. If this is absent, none does.'),
 };
 
 /** The field `remarks` of a result. */

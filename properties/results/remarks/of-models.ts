@@ -11,7 +11,7 @@ export interface EngineRemarks {
 
 /**
  * The fields of a result for an engine's remarks, after those that `earlier` has. `warnings` has the text of each,
- * whatever its kind, since a policy's `maxWarnings` counts those texts.
+ * whatever its kind.
  */
 export function engineRemarks(
   added: readonly Remark[],

@@ -7,8 +7,15 @@ export const SUITE_REMARKS = {
   'no-outcome-after-many-orders': warning(
     'After many orders of one account, a hook gives no definite response at any try. The subject is the hook.',
   ),
-  'late-hold': warning('A reserve that arrives after its release makes a hold that nothing ends.'),
   'obeys-any-caller': warning('Hooks over HTTP obey a call that lacks the right `Finality-Secret`.'),
+  'clock-not-moved': warning(
+    'A clock could not be put forward, so no release on a timeout was tested. The subject is `hooks`, `service`, `store` or `sink`.',
+  ),
+  'books-not-seen': warning('The service keeps the funds, and the suite can neither read nor measure them.'),
+  'service-not-killed': warning('The service cannot survive a restart, so the suite has not killed it.'),
+  'needs-one-replica': warning(
+    'The program fails only if it runs in two processes, or its second process cannot start.',
+  ),
   'failed-on-moved-clock': warning(
     'Hooks break a rule while their clock is some seconds ahead, and not in a second play in real time. The subject is the case.',
   ),
@@ -21,9 +28,6 @@ export const SUITE_REMARKS = {
   'webhook-refused': warning('The service refuses a webhook of its provider at every try.'),
   'outside-contract': warning('The program sends a message that its contract does not define.'),
   'newer-contract': warning('The program fails a demand that a later version of its contract has added.'),
-  'lower-level': warning(
-    'The program breaks a clause that does not count at this `--level`. The subject is the clause.',
-  ),
   'left-standing': warning('An agent leaves an effect of a canceled task standing.'),
   'cancel-error': warning('An agent answers a cancel with an error that A2A does not define for a cancel.'),
   'card-signature': warning("The signature of an agent's card verifies only in a form that some verifiers refuse."),
@@ -37,6 +41,10 @@ export const SUITE_REMARKS = {
   'passed-with-more-time': notTested('A case failed in real time, and passed when it got more time.'),
   'schedules-without-verdict': notTested('Some generated schedules came to no verdict.'),
   'call-timed-out': notTested('A call or a task took longer than `--call-timeout`.'),
+  'late-hold': note(
+    'A reserve that arrives after its release makes a hold, unless the kit runs in front of the hooks.',
+  ),
+  'lower-level': note('The program breaks a clause that does not count at this `--level`. The subject is the clause.'),
   'unknown-capability': note('The program declares a capability that its contract does not have.'),
   'unknown-field': note('A party sends or logs a field that its model does not know.'),
   'system-file': note('A field of the file of `test system` has no effect, or may not be meant.'),

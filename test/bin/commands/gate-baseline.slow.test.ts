@@ -58,13 +58,4 @@ test('a baseline excuses a failure only in the folder for which it was written',
 
   testService('cards', false);
   expect(judge()).toMatchObject({ status: 1, stdout: expect.stringContaining('holds again in cards') });
-
-  const policy = read('policy.json');
-  policy.evidence[1].maxWarnings = 2;
-  write('policy.json', policy);
-  gate('--write-policy', 'policy.json');
-  expect(read('policy.json').evidence.map(({ maxWarnings }: { maxWarnings?: number }) => maxWarnings)).toEqual([
-    undefined,
-    2,
-  ]);
 });

@@ -73,15 +73,28 @@ describe('a gate', () => {
     expect(answer(GOOD)).toEqual(['yes', '']);
   });
 
-  test('says no to a warning only if the policy limits them, which it cannot for a kind that records none', () => {
-    const warned = run(GOOD.checks, { 'warning 1': 'once cannot fail' });
-    const strict = (kind: string) =>
-      policySchema.parse({ ...POLICY, evidence: [{ ...POLICY.evidence[0], kind, maxWarnings: 0 }] });
-    const answers = [GOOD, warned].map(
-      (each) => decided(strict('conformance'), EMPTY_BASELINE, [given(each)], TODAY).answer,
-    );
-    expect([answer(warned)[0], ...answers]).toEqual(['yes', 'yes', 'no']);
-    expect(() => strict('campaign')).toThrow('records its warnings');
+  const withRules = (record: RunRecord, fails: boolean, ...accepted: string[]): RunRecord => ({
+    ...record,
+    header: { ...record.header, plan: { ...Object(record.header.plan), warningRules: { fails, accepted } } },
+  });
+
+  test('accepts only the warnings that its policy lists, and none without a list', () => {
+    const accepting = withRules(GOOD, true, 'books-not-seen');
+    expect(answer(accepting)).toEqual(['no', expect.stringContaining('the policy does not: books-not-seen')]);
+    expect(decided(policyOf([accepting]), EMPTY_BASELINE, [given(accepting)], TODAY).answer).toBe('yes');
+  });
+
+  test('never counts a run that warnings do not fail, even under the policy that was written from it', () => {
+    const firstLook = withRules(GOOD, false);
+    expect(decided(policyOf([firstLook]), EMPTY_BASELINE, [given(firstLook)], TODAY).reasons).toMatchObject([
+      { answer: 'missing', why: expect.stringContaining('failOnWarnings: false') },
+    ]);
+  });
+
+  test('reads a stored policy that limits the warnings, or demands that they fail a run', () => {
+    const entry = { ...POLICY.evidence[0], maxWarnings: 0, effort: { with: ['--fail-on-warnings'] } };
+    const stored = policySchema.parse({ ...POLICY, evidence: [entry] });
+    expect(decided(stored, EMPTY_BASELINE, [given(withRules(GOOD, true))], TODAY).answer).toBe('yes');
   });
 
   test('takes a killed run for the one that it asks for, although its plan names no level', () => {

@@ -45,11 +45,6 @@ const WEAKENED: readonly (readonly [path: `${PlanKind}.${string}`, strong: unkno
   ['proof.effort', { with: ['losses'] }, {}],
   ['lint.draft', 'reference', 'published'],
   ['matrix.participants', 3, 2],
-  ...(['conformance', 'verification', 'proof', 'comparison'] as const).flatMap((kind) =>
-    [undefined, rules(false, 'a', 'b:1'), rules(true, 'a', 'c'), rules(true, 'b'), rules(true, 'b:2')].map(
-      (weak) => [`${kind}.warningRules`, rules(true, 'a', 'b:1'), weak] as const,
-    ),
-  ),
 ];
 
 function effortWith(path: string, value: unknown, rest: object = {}) {
@@ -70,6 +65,19 @@ test.for(WEAKENED)(
   },
 );
 
+const WITH_WARNING_RULES = Object.entries(PLAN_MEMBERS)
+  .filter(([kind, members]) => kind !== 'main' && 'warningRules' in members)
+  .map(([kind]) => `${kind}.warningRules`);
+
+test.for(WITH_WARNING_RULES)('%s: a policy refuses each accepted warning that it does not list', (path) => {
+  const accepting = (...ids: string[]) => effortWith(path, rules(true, ...ids));
+  const asked = accepting('a', 'b:1');
+  for (const done of [asked, accepting(), accepting('a:2')]) expect(weaknesses(asked, done)).toEqual([]);
+  for (const done of [accepting('a', 'c'), accepting('b'), accepting('b:2')])
+    expect(weaknesses(asked, done)).not.toEqual([]);
+  expect(weaknesses({}, asked)).not.toEqual([]);
+});
+
 const comparedIn = (members: Members, prefix: string): readonly string[] =>
   Object.entries(members).flatMap(([name, treatment]) => {
     if ('members' in treatment) return comparedIn(treatment.members, `${prefix}.${name}`);
@@ -79,7 +87,7 @@ const comparedIn = (members: Members, prefix: string): readonly string[] =>
 test('each member that adds to the effort has a row above', () => {
   const { main: _sameAsCampaign, ...kinds } = PLAN_MEMBERS;
   const compared = Object.entries(kinds).flatMap(([kind, members]) => comparedIn(members, kind));
-  expect(new Set(WEAKENED.map(([path]) => path))).toEqual(new Set(compared));
+  expect(new Set([...WEAKENED.map(([path]) => path), ...WITH_WARNING_RULES])).toEqual(new Set(compared));
 });
 
 test('the compiler refuses a member without a decision, also an optional or a nested one', () => {

@@ -19,9 +19,9 @@ const withIdleDeletion = (fields: object) =>
   });
 
 test.each([
-  [{}, {}, 0],
-  [{ failOnWarnings: true }, {}, 2],
-  [{}, { failOnWarnings: true }, 2],
+  [{}, {}, 2],
+  [{ failOnWarnings: false }, {}, 0],
+  [{ failOnWarnings: false }, { failOnWarnings: true }, 2],
   [{ failOnWarnings: true }, { failOnWarnings: false }, 0],
   [{ failOnWarnings: true, acceptWarnings: ['lost-edit:child'] }, { acceptWarnings: ['unchanged-machine'] }, 0],
   [{ failOnWarnings: true, acceptWarnings: ['lost-edit:head'] }, { acceptWarnings: ['unchanged-machine'] }, 2],
@@ -29,15 +29,13 @@ test.each([
   const { exitCode, result } = await verify(STRICT_EXAMPLE, { draft: withIdleDeletion(fields), ...SMALL, ...options });
   expect(exitCode).toBe(code);
   expect(result.remarks).toContainEqual(expect.objectContaining({ id: 'lost-edit:child', kind: 'warning' }));
-  // A policy's `maxWarnings` has never counted what the reader of a file remarks.
-  expect(result.warnings).toBeUndefined();
 });
 
 test('the fields are no part of the draft, and do not stick to a built-in one', async () => {
   const fields = { failOnWarnings: true, acceptWarnings: ['lost-proof'] };
   expect(draftFrom('d.ts', withIdleDeletion(fields))).toEqual(draftFrom('d.ts', withIdleDeletion({})));
   expect(draftFrom('d.ts', { extends: 'reference', ...fields })).toEqual(draftFrom('reference'));
-  expect((await verify(STRICT_EXAMPLE, SMALL)).result.warningRules).toBeUndefined();
+  expect((await verify(STRICT_EXAMPLE, SMALL)).result.warningRules).toEqual({ fails: true, accepted: [] });
 });
 
 test.each([

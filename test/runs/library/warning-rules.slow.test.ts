@@ -30,16 +30,16 @@ async function underRunner(options: Partial<DescribeOptions>) {
   return { notes, failures };
 }
 
-test('a test runner prints a warning in the test that finds it, and fails that test only if it is asked to', async () => {
+test('a test runner prints a warning in the test that finds it, and fails that test unless the warning is accepted', async () => {
   const warning = (suffix: string) => [
     expect.stringMatching(`^Warning: after 110 .*Expected free.*\\[balance-after-many-orders${suffix}\\]$`),
   ];
-  expect(await underRunner({})).toEqual({ notes: warning(''), failures: [] });
-  expect(await underRunner({ failOnWarnings: true })).toEqual({
+  expect(await underRunner({ failOnWarnings: false })).toEqual({ notes: warning(''), failures: [] });
+  expect(await underRunner({})).toEqual({
     notes: warning(''),
     failures: [expect.stringContaining('acceptWarnings: ["balance-after-many-orders"]')],
   });
-  expect(await underRunner({ failOnWarnings: true, acceptWarnings: ['balance-after-many-orders'] })).toEqual({
+  expect(await underRunner({ acceptWarnings: ['balance-after-many-orders'] })).toEqual({
     notes: warning(', accepted'),
     failures: [],
   });
@@ -54,44 +54,50 @@ function testNoisySink(...flags: readonly string[]) {
 }
 
 test('the command exits with 2 for a warning, also in a shard and after a merge of shards', () => {
-  expect(testNoisySink()).toMatchObject({ code: 0, out: expect.stringMatching(/held: .*; 1 warning\n$/) });
-  expect(testNoisySink('--fail-on-warnings')).toMatchObject({
+  expect(testNoisySink('--no-fail-on-warnings')).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/held: .*; 1 warning\n$/),
+  });
+  expect(testNoisySink()).toMatchObject({
     code: 2,
     out: expect.stringMatching(/--accept-warnings\s+outside-contract/),
   });
   const shown = expect.stringContaining('[outside-contract]');
-  expect(testNoisySink('--shard', '1/2')).toMatchObject({ code: 0, out: shown });
+  expect(testNoisySink('--no-fail-on-warnings', '--shard', '1/2')).toMatchObject({ code: 0, out: shown });
   for (const part of [1, 2]) {
-    const shard = testNoisySink('--fail-on-warnings', '--shard', `${part}/2`, '--events', `${part}.events.ndjson`);
+    const shard = testNoisySink('--shard', `${part}/2`, '--events', `${part}.events.ndjson`);
     expect(shard).toMatchObject({ code: 2, out: shown });
   }
   const merged = project.finality(['runs', 'merge', '1.events.ndjson', '2.events.ndjson']);
   expect(merged).toMatchObject({ code: 2, out: expect.stringContaining('[outside-contract]') });
 });
 
-test('the CI gate refuses a run that drops the option, or accepts a further warning', () => {
+test('the CI gate refuses a run that passes in spite of warnings, or accepts a further warning', () => {
   const gateAfter = (gateFlag: string, ...flags: readonly string[]) => {
     rmSync(join(project.path, '.finality'), { recursive: true, force: true });
     testNoisySink(...flags);
     return project.finality(['gate', '.finality/runs', gateFlag, 'policy.json']);
   };
-  const strict = ['--fail-on-warnings', '--accept-warnings', 'outside-contract'];
+  const strict = ['--accept-warnings', 'outside-contract'];
   gateAfter('--write-policy', ...strict);
   const { effort } = JSON.parse(readFileSync(join(project.path, 'policy.json'), 'utf8')).evidence[0];
-  expect(effort).toMatchObject({ with: ['--fail-on-warnings'], acceptedWarnings: ['outside-contract'] });
+  expect(effort).toMatchObject({ acceptedWarnings: ['outside-contract'] });
   expect(gateAfter('--policy', ...strict).code).toBe(0);
-  expect(gateAfter('--policy')).toMatchObject({ code: 1, out: expect.stringContaining('--fail-on-warnings') });
-  expect(gateAfter('--policy', ...strict, 'late-hold')).toMatchObject({
-    code: 1,
-    out: expect.stringContaining('late-hold'),
+  expect(gateAfter('--policy', '--no-fail-on-warnings')).toMatchObject({
+    code: 2,
+    out: expect.stringContaining('--no-fail-on-warnings'),
   });
-  expect(gateAfter('--policy', '--fail-on-warnings')).toMatchObject({
+  expect(gateAfter('--policy', ...strict, 'books-not-seen')).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('books-not-seen'),
+  });
+  expect(gateAfter('--policy')).toMatchObject({
     code: 2,
     out: expect.stringContaining('outside-contract'),
   });
 });
 
-test('the fields of an effects file count, and adding them keeps an older policy valid', () => {
+test('the fields of an effects file count, and only an accepted warning needs a new policy', () => {
   copyFileSync('test/released/a1b72475/stored/documents/seats.cjs', join(project.path, 'seats.cjs'));
   function resultWith(fields: object) {
     rmSync(join(project.path, '.finality'), { recursive: true, force: true });
@@ -117,8 +123,10 @@ test('the fields of an effects file count, and adding them keeps an older policy
   }
   expect(resultWith({}).conclusion).toBe('held');
   project.finality(['gate', '.finality/runs', '--write-policy', 'policy.json']);
-  const { warningRules } = resultWith({ failOnWarnings: true, acceptWarnings: ['late-hold'] });
-  expect(warningRules).toEqual({ fails: true, accepted: ['late-hold'] });
+  resultWith({ failOnWarnings: true, acceptWarnings: ['late-hold'] });
   expect(project.finality(['gate', '.finality/runs', '--policy', 'policy.json']).code).toBe(0);
+  const { warningRules } = resultWith({ acceptWarnings: ['books-not-seen'] });
+  expect(warningRules).toEqual({ fails: true, accepted: ['books-not-seen'] });
+  expect(project.finality(['gate', '.finality/runs', '--policy', 'policy.json']).code).toBe(1);
   expect(resultWith({ acceptWarnings: ['late-hld'] })).toContain('late-hold');
 });

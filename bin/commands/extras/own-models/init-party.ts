@@ -28,7 +28,7 @@ export function initParty(name: string | undefined, given: string | undefined, o
   const next = [
     ...(language.build === undefined ? [] : [filled(language.build)]),
     `finality doctor party ${target}`,
-    `finality test party ${target} --fail-on-warnings`,
+    `finality test party ${target}`,
   ];
   print(`${file} is written. It speaks the wire, and its reactions are yours to write. Next:\n  ${next.join('\n  ')}`);
 }

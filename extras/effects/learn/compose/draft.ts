@@ -81,7 +81,6 @@ export function draftFromCompose(input: ComposeInput, files: Files, merge: Merge
     return yamlOf({
       format: FORMAT,
       version: 3,
-      failOnWarnings: true,
       guessed: [...guessed].map((line) => secrets.replaced(line, () => '***')),
       passEnv: passEnv.length > 0 ? passEnv : undefined,
       services,
