@@ -60,7 +60,7 @@ const revokedIdIn = (params: unknown): string =>
   isObject(params) && typeof params.handleId === 'string' ? params.handleId : '';
 
 export class Kit implements Sink {
-  /** The hooks, the journal's store, the log and the options. The README has a line on each part below. */
+  /** The hooks, the journal's store, the log and the options. */
   readonly outside: Outside;
   readonly journal: Journal = new Journal(this);
   readonly handles: Handles = new Handles(this);

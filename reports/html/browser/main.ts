@@ -1,4 +1,8 @@
-/** What a page can do besides being read: one can go through its diagrams step by step, and choose what they show. */
+/**
+ * The script of every page: one can go through its diagrams step by step, and choose what they show. It only adds to a
+ * page that is already readable. It runs in a browser, so this folder has its own `tsconfig.json`. esbuild bundles it
+ * with the style sheets as `bundle.json` says, and each page embeds the result.
+ */
 import type { PageData } from '../document.ts';
 import { figureContent, historyOf } from '../figure/index.ts';
 import { html } from '../markup.ts';
