@@ -6,15 +6,15 @@ import { runConformance } from '../../../runs/library/conformance.ts';
 import { inCorpus } from '../../corpus.ts';
 import { KNOWN } from '../../known.ts';
 import { searchTest } from '../../search.ts';
-import { blamedIn } from './run.ts';
+import { expectPinnedVerdict } from './pinned-verdicts.ts';
 
 const caughtBy: Record<string, string> = JSON.parse(readFileSync(inCorpus('hooks/adapters/caught-by.json'), 'utf8'));
 const { migrate, setUp } = await import(inCorpus('hooks/adapters/stacks.mjs'));
 
 test.each(Object.entries(caughtBy))('hooks/adapters/%s is caught by %s', KNOWN, async (name, id) => {
   const { hooks, ...options } = setUp(name, { kind: 'postgres', setup: migrate });
-  const { result, text } = await runConformance('hooks', hooks, { ...options, cases: [id], maxFailures: 1 });
-  expect(blamedIn(result), text).not.toEqual([]);
+  const run = await runConformance('hooks', hooks, { ...options, cases: [id], maxFailures: 1 });
+  expectPinnedVerdict('adapters', name, run);
 });
 
 for (const name of ['python/right', 'redis/right', 'redis/right-watch', 'http/right', 'table/right'])

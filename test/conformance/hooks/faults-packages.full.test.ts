@@ -9,7 +9,7 @@ import { installIn } from '../../installed.ts';
 import { KNOWN } from '../../known.ts';
 import { sampleOf } from '../../search.ts';
 import { isLeftOut } from '../left-out.ts';
-import { blamedIn } from './run.ts';
+import { expectPinnedVerdict } from './pinned-verdicts.ts';
 
 const BATCH = 'hooks/packages';
 const read = (file: string) => JSON.parse(readFileSync(inCorpus(`${BATCH}/${file}`), 'utf8'));
@@ -37,8 +37,7 @@ const replay = (name: string) =>
 
 for (const name of namesOf(plan.bugs).filter((each) => !isLeftOut(BATCH, each)))
   test(`${BATCH}/${name} is caught by ${caughtBy[name]}`, KNOWN, async () => {
-    const { result, text } = await replay(name);
-    expect(blamedIn(result), text).not.toEqual([]);
+    expectPinnedVerdict('packages', name, await replay(name));
   });
 
 test('a reserve that refuses and keeps a part of its seats is told to undo its writes', async () => {

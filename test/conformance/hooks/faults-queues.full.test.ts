@@ -8,6 +8,7 @@ import { inCorpus } from '../../corpus.ts';
 import { installIn } from '../../installed.ts';
 import { KNOWN } from '../../known.ts';
 import { searchRows } from '../../search.ts';
+import { expectPinnedVerdict } from './pinned-verdicts.ts';
 import { blamedIn } from './run.ts';
 
 const BATCH = 'hooks/queues';
@@ -50,9 +51,9 @@ async function testProgram(name: string, options: ConformanceOptions = {}) {
 
 for (const [name, id] of Object.entries(caughtBy))
   test(`${BATCH}/${name} is caught by ${id}`, KNOWN, async () => {
-    const { result, text } = await testProgram(name, { cases: [...new Set(['hooks-plain', id])], maxFailures: 1 });
-    expect(blamedIn(result), text).not.toEqual([]);
-    if (name in CAUSES) expect(text.replace(/\s+/g, ' ')).toContain(CAUSES[name]);
+    const run = await testProgram(name, { cases: [...new Set(['hooks-plain', id])], maxFailures: 1 });
+    expectPinnedVerdict('queues', name, run);
+    if (name in CAUSES) expect(run.text.replace(/\s+/g, ' ')).toContain(CAUSES[name]);
   });
 
 /** A skip leaves the next sweep of BullMQ in Redis, where it is due long after the real time. */

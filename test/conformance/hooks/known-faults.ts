@@ -1,19 +1,23 @@
 /** Each model-written fault is caught by its recorded case. `.ci/search` also gives it the default run. */
 import { expect, test } from 'vitest';
+import type { Conformance } from '../../../runs/library/conformance.ts';
 import type { ConformanceOptions } from '../../../runs/library/conformance-plan.ts';
 import { KNOWN } from '../../known.ts';
 import { searchRows } from '../../search.ts';
 import { CAUGHT_BY, FAULTY_HOOKS, type Hooks, hooksBlamedIn, testHooks } from './model-written-hooks.ts';
+import { expectPinnedVerdict } from './pinned-verdicts.ts';
 import { CASE_IDS } from './shares.ts';
 
 /** A fault of the batch `blind` is in one hook, and no other hook may be blamed. In the other batches the first failure counts. */
-async function expectCaught(hooks: Hooks, options: ConformanceOptions): Promise<void> {
+async function expectCaught(hooks: Hooks, options: ConformanceOptions): Promise<Conformance> {
   const isInOneHook = hooks.batch === 'blind';
-  const { exitCode, result, text } = await testHooks(hooks, { failFast: !isInOneHook, ...options });
+  const run = await testHooks(hooks, { failFast: !isInOneHook, ...options });
+  const { exitCode, result, text } = run;
   const blamed = hooksBlamedIn(result);
   expect(exitCode, text).toBe(1);
   if (isInOneHook) expect(blamed, text).toEqual(hooks.faultyHooks);
   else expect(hooks.faultyHooks, text).toContain(blamed[0]);
+  return run;
 }
 
 export function testKnownFaults(name: string): void {
@@ -24,7 +28,7 @@ export function testKnownFaults(name: string): void {
       const id =
         CAUGHT_BY.of(hooks) ?? expect.unreachable('no case is recorded: run `npm run generate -- caught-hooks`');
       expect(CASE_IDS, 'the cases of the default run').toContain(id);
-      await expectCaught(hooks, { cases: [id] });
+      expectPinnedVerdict(name, hooks.name, await expectCaught(hooks, { cases: [id] }));
     });
 
   test.each(searchRows(faulty))('$name is caught at its hook by the default run', (hooks) => expectCaught(hooks, {}));

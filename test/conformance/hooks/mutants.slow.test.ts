@@ -9,11 +9,13 @@ import { sample } from '../../level.ts';
 import { OnProvider } from './designs.ts';
 import { LEASE_BUGS, MYSQL_BUGS, POOLED_BUGS, POSTGRES_BUGS, WALLET_BUGS } from './ledger-bugs.ts';
 import { type Design, MUTANTS } from './mutants.ts';
+import { expectPinnedVerdict } from './pinned-verdicts.ts';
 import { blamedIn, testDesign, testModule } from './run.ts';
 
-test.concurrent.each(sample(Object.entries(MUTANTS), 6))('%s', KNOWN, async (_, [hook, code, killedBy, design]) => {
+test.concurrent.each(sample(Object.entries(MUTANTS), 6))('%s', KNOWN, async (name, [hook, code, killedBy, design]) => {
   const { result, text } = await testDesign(design, { cases: [`hooks-${killedBy}`] });
   expect(blamedIn(result), text).toEqual([`${hook} hooks/${code}`]);
+  expectPinnedVerdict('mutants', name, { result, text });
   expect(text).toMatch(
     new RegExp(`FAIL  the hook ${hook.toLowerCase()} .*calls ${hook.toLowerCase()} for .*Cause .*Fix `, 's'),
   );
