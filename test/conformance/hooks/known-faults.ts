@@ -31,5 +31,7 @@ export function testKnownFaults(name: string): void {
       expectPinnedVerdict(name, hooks.name, await expectCaught(hooks, { cases: [id] }));
     });
 
-  test.each(searchRows(faulty))('$name is caught at its hook by the default run', (hooks) => expectCaught(hooks, {}));
+  test.each(searchRows(faulty))('$name is caught at its hook by the default run', async (hooks) => {
+    await expectCaught(hooks, {});
+  });
 }
