@@ -6,7 +6,6 @@
 import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
 import { type Judgement, judgementFor, type Property, type PropertyId } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
-import { remark } from '../../properties/results/remarks/index.ts';
 import type { ScheduleStep } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
 import { CouldNotRun } from '../io/could-not-run.ts';
@@ -83,33 +82,6 @@ export abstract class AdapterTrial<M extends Methods> extends Trial<Target> {
 
   get capabilities(): ResultOf<M, 'initialize'>['capabilities'] {
     return this.incarnations.introduction.capabilities;
-  }
-
-  /**
-   * Checks what the contract demands only from `version` on, as the last part of a case. For a target that follows an older version, a
-   * failure in `work` is a warning. `demand` continues the sentence "it does not …".
-   */
-  async sinceVersion(version: string, demand: string, work: () => Promise<void>): Promise<void> {
-    if (this.follows(version)) return work();
-    const failures = await this.withoutVerdict(() =>
-      work().catch((error: unknown) => {
-        const isOfTarget = error instanceof CouldNotRun && error.fault !== 'harness';
-        if (!isOfTarget || this.options.signal?.aborted === true) throw error;
-        this.check({ clause: 'CONTRACT-WIRE', ok: false, saw: error.message });
-      }),
-    );
-    if (failures.length > 0) this.warnOfVersion(version, demand);
-  }
-
-  /** Whether the target follows this version of its contract, or a later one. */
-  follows(version: string): boolean {
-    const { contract, introduction } = this.incarnations;
-    return contract.versions.indexOf(introduction.protocolVersion) >= contract.versions.indexOf(version);
-  }
-
-  warnOfVersion(version: string, demand: string): void {
-    const text = `it does not ${demand}, which version ${version} of the contract demands`;
-    this.caseWarning = remark('newer-contract', text);
   }
 
   get lastRequest(): string | undefined {

@@ -107,13 +107,6 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
     this.madeChecks.push(check);
   }
 
-  /** Runs the work, and returns its failed checks, which then do not count for the verdict. */
-  protected async withoutVerdict(work: () => Promise<void>): Promise<readonly Check[]> {
-    const before = this.madeChecks.length;
-    await work();
-    return this.madeChecks.splice(before).filter(({ ok }) => !ok);
-  }
-
   /** Drops the failed checks, after a repetition without the fault has shown that the target is not to blame for them. */
   withdrawFailures(): void {
     this.madeChecks.splice(0, this.madeChecks.length, ...this.madeChecks.filter(({ ok }) => ok));

@@ -46,6 +46,7 @@ export interface DriverContext {
   readonly monitor: ResponseMonitor;
   connect(surroundings: Partial<Surroundings<SinkMethods>>): Incarnations<SinkMethods>;
   warn(what: string): void;
+  readonly reportUnissued: TraceWriter['reportUnissued'];
 }
 
 /**
@@ -82,6 +83,7 @@ export class SinkDriver {
     this.exchanges = new Exchanges(recorder, () => this.time.now());
     this.traceWriter = new TraceWriter(recorder, {
       warn: (what) => context.warn(what),
+      reportUnissued: context.reportUnissued,
       now: () => this.time.now(),
       hasVirtualClock: () => this.time.hasVirtualClock,
       kill: () => this.incarnations.pullPlug(),

@@ -21,6 +21,7 @@ export type Visibility = 'at once' | 'later' | 'never';
 /** What the trace writer needs of the driver. */
 export interface TraceWriterContext {
   warn(what: string): void;
+  readonly reportUnissued: TraceListener['reportUnissued'];
   /** In ms of the trial. */
   now(): number;
   /** Whether the sink runs on the harness's virtual clock. */
@@ -228,6 +229,10 @@ export class TraceWriter implements TraceListener {
 
   reportAnomaly(what: string): void {
     this.context.warn(what);
+  }
+
+  reportUnissued(...report: Parameters<TraceListener['reportUnissued']>): void {
+    this.context.reportUnissued(...report);
   }
 
   /** Kills the sink. The monitors then forget every reservation that has no promise. */

@@ -52,6 +52,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
       monitor,
       connect: (surroundings) => this.connect(SINK_CONTRACT, surroundings),
       warn: (what) => this.remark('outside-contract', what),
+      reportUnissued: (what, id, seenAt) => this.judgeUnissued(what, id, seenAt),
     });
     this.incarnations = this.driver.incarnations;
     this.diagnosis = new Diagnosis(this);
@@ -69,6 +70,22 @@ export class Trial extends AdapterTrial<SinkMethods> {
 
   override check(check: Check): void {
     super.check(check.ok ? check : { ...check, reason: this.diagnosis.of(check) });
+  }
+
+  /**
+   * A payment or a reservation that nobody has ordered is a failure. Two kinds may have been ordered elsewhere. Each id of another
+   * trial begins with the run's nonce, and a real system also lists what its other clients have made.
+   */
+  private judgeUnissued(what: string, id: string, seenAt: 'mock provider' | 'real system'): void {
+    const isOfThisTrial = id.startsWith(`${this.name}.`);
+    const isOfAnotherTrial = !isOfThisTrial && id.startsWith(`${this.options.nonce}.`);
+    if (isOfAnotherTrial) {
+      if (seenAt === 'mock provider') this.remark('outside-contract', `${what}, which belongs to another case`);
+      return;
+    }
+    const saw = `${what}, which the harness did not issue`;
+    if (isOfThisTrial || seenAt === 'mock provider') this.check({ clause: 'CONTRACT-ISSUED', ok: false, saw });
+    else this.remark('foreign-effect', `the real system has ${saw}`);
   }
 
   // ---- starts -------------------------------------------------------------------------------------------------------

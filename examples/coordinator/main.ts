@@ -125,7 +125,7 @@ serve(Number(values.port), async (method, params) => {
   const composite = params as unknown as Composite;
   if (method === 'initialize') {
     const capabilities = { mitigation: true, compensation: ped !== undefined };
-    return { protocolVersion: '0.1', coordinator: { name: 'reference coordinator', version: '1' }, capabilities };
+    return { protocolVersion: '0.3', coordinator: { name: 'reference coordinator', version: '1' }, capabilities };
   }
   if (method === 'coordinator.effectuate') {
     if (!Array.isArray(composite.children) || !Number.isFinite(composite.deadlineAt))

@@ -29,6 +29,13 @@ export function describeBatches(name: string): void {
           expectAdvised(`${batch.name}/${variant}`, cases);
         });
 
+      const { failedByAll = [] } = batch;
+      if (failedByAll.length > 0)
+        test.concurrent('its plain design fails what the newest contract has added', KNOWN, async () => {
+          const cases = await casesOn(batch, batch.right[0]?.variant ?? '', { only: failedByAll });
+          expect(cases.map(({ verdict }) => verdict.verdict)).toEqual(failedByAll.map(() => 'failed'));
+        });
+
       /** In `.ci/full` the designs of all batches together meet every case. In `.ci/search` those of each batch do. */
       const sharing = sizeOf({ sample: batches.flatMap(({ right }) => right), whole: batch.right });
       const shares = batch.right.map((design) => {
@@ -36,7 +43,7 @@ export function describeBatches(name: string): void {
         const blamedOnce = Object.keys(first[design.variant] ?? {});
         return {
           ...design,
-          only: [...share.map(({ id }) => id), ...blamedOnce],
+          only: [...share.map(({ id }) => id), ...blamedOnce].filter((id) => !failedByAll.includes(id)),
           options: blamedOnce.length > 0 ? KNOWN : {},
         };
       });

@@ -16,7 +16,7 @@ const SERVER = `
 import { createServer } from 'node:http';
 const [, , service, port] = process.argv;
 await fetch(service);
-const result = { protocolVersion: '1', orchestrator: { name: 'n', version: '1' }, capabilities: {} };
+const result = { protocolVersion: '0.2', orchestrator: { name: 'n', version: '1' }, capabilities: {} };
 createServer(async (request, response) => {
   let text = '';
   for await (const part of request) text += part;
@@ -89,7 +89,7 @@ test('can be killed at such a call, and is started again', async () => {
 });
 
 test('has no effect with calls that were under way when it was killed, also if it is started again at once', async () => {
-  const introduction = { protocolVersion: '1', orchestrator: { name: 'n', version: '1' }, capabilities: {} };
+  const introduction = { protocolVersion: '0.2', orchestrator: { name: 'n', version: '1' }, capabilities: {} };
   lives = livesOf(inProcessTarget('n', () => ({ handle: async () => introduction })));
   await lives.start(0);
   await (await fetch(service.url)).text();

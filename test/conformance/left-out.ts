@@ -10,7 +10,6 @@ export const SEARCH_ALONE = 'search-alone';
 
 const VOLUME = 'it needs more sagas or tasks than a schedule has, or more that wait at once';
 const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
-const ONLY_WARNED = 'version 0.1 of the contract, which it follows, allows it: it gets a warning';
 const CLOCK_JUMPS = 'the contract allows it: a clock may jump to the end of `clock.advance`';
 const STATED_LIMIT = 'it rests on a rule or a limit of the engines that the manual states';
 const MISLABELLED = 'it edits a branch that the rules of the reference never take, so it is right';
@@ -35,9 +34,6 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   'saga/search-alone/recoversOnePage': VOLUME,
   'saga/search-alone/recoversTheLatest': VOLUME,
   'saga/search-alone/sleepsInItsWorkers': VOLUME,
-
-  'coordinator/python-futures/optional-not-resumed': ONLY_WARNED,
-  'coordinator/python-generators/optional-not-resumed': ONLY_WARNED,
 
   'delegator/search-alone/servesOnePage': VOLUME,
   'delegator/search-alone/loadsTheLatest': VOLUME,

@@ -30,6 +30,8 @@ export interface Batch {
   /** `breaks`: the label allows any of these clauses. */
   readonly faulty: readonly (Variant & { readonly breaks: readonly string[] })[];
   readonly right: readonly Variant[];
+  /** The batch was written for an older contract, and all its programs fail these cases. Its `right` designs pass the other cases. */
+  readonly failedByAll?: readonly string[];
 }
 
 /** By variant and case: the clauses that were found broken; none if the case could not run. Other cases are left out. */

@@ -167,13 +167,14 @@ export class Incarnations<M extends Methods> {
     if (answer.kind === 'crashed') return undefined;
     if (answer.kind !== 'answered')
       throw new CouldNotRun('adapter', `it does not answer initialize: ${this.reasonOf('initialize', answer)}`);
-    this.initialized = answer.result;
     const { versions } = this.contract;
     const { protocolVersion } = answer.result;
     if (!versions.includes(protocolVersion))
-      surroundings.onAnomaly(
-        `a protocolVersion "${protocolVersion}", which was not offered: it is held to ${versions[0]}`,
+      throw new CouldNotRun(
+        'adapter',
+        `its response to initialize names the protocolVersion ${JSON.stringify(protocolVersion)}, which does not exist. Respond with "${versions.at(-1)}"`,
       );
+    this.initialized = answer.result;
     return answer.result;
   }
 

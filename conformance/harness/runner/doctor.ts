@@ -7,7 +7,7 @@ import { textsOf } from '../../../properties/results/remarks/index.ts';
 import type { CheckupResult, CheckupStep } from '../../../properties/results/result.ts';
 import type { Fault } from '../../../properties/results/verdict.ts';
 import { CouldNotRun, Unanswered, unlessEnded } from '../../io/could-not-run.ts';
-import type { Contract, Introduction } from '../../kit/contract/contract.ts';
+import type { Introduction } from '../../kit/contract/contract.ts';
 import type { IncarnationOptions } from '../process/incarnations.ts';
 import { CannotStart, type TargetBase } from '../process/targets/target.ts';
 import type { Trial } from '../trial.ts';
@@ -52,12 +52,11 @@ export async function examine(
 /** Records the steps that check the target's response to `initialize`, its *introduction*. `known` has the capabilities of the role. */
 export function noteIntroduction(
   note: NoteStep,
-  { contract: { versions }, introduction }: { readonly contract: Contract; readonly introduction: Introduction },
+  { introduction }: { readonly introduction: Introduction },
   known: readonly string[],
 ): void {
   const { protocolVersion, capabilities } = introduction;
-  const fix = `answer protocolVersion ${versions.join(' or ')}`;
-  note('protocol version', versions.includes(protocolVersion), `it speaks ${protocolVersion}`, fix);
+  note('protocol version', true, `it speaks ${protocolVersion}`, '');
   const names = Object.keys(capabilities);
   const unknown = names.filter((name) => !known.includes(name));
   const saw = unknown.length > 0 ? `unknown: ${unknown.join(', ')}` : names.join(', ') || 'none, and none is needed';

@@ -45,6 +45,11 @@ export interface TraceListener {
   alerted(compositeId: string | undefined, reasonCode: string): void;
   /** The target has done something that the contract has no place for. */
   reportAnomaly(what: string): void;
+  /**
+   * A payment or a reservation belongs to no child of this trial. `id` is its composite's or its handle's, and `seenAt` says
+   * whether the target has asked the mock provider for it, or a real system lists it.
+   */
+  reportUnissued(what: string, id: string, seenAt: 'mock provider' | 'real system'): void;
   killTarget(): void;
 }
 
@@ -299,7 +304,7 @@ export class Service {
   private reserve({ reservationId, handleId, idempotencyKey }: HarnessParams<'world.reserve'>): Applied {
     const child = this.childByHandle(handleId);
     if (child === undefined)
-      this.listener.reportAnomaly(`world.reserve for a handle "${handleId}" that was never presented`);
+      this.listener.reportUnissued(`world.reserve for the handle "${handleId}"`, handleId, 'mock provider');
     const isNew = this.provider.reserve(reservationId, handleId, this.listener.now(), idempotencyKey);
     if (isNew && child !== undefined) this.listener.reserved(child, handleId);
     return { kind: 'result', result: { accepted: true } };
@@ -322,7 +327,7 @@ export class Service {
     const child = this.listener.childOf(compositeId, childId);
     if (posted.kind === 'new' && effect !== undefined) {
       if (child === undefined)
-        this.listener.reportAnomaly(`world.post for "${childId}" of "${compositeId}", which the harness did not issue`);
+        this.listener.reportUnissued(`world.post for "${childId}" of "${compositeId}"`, compositeId, 'mock provider');
       else this.listener.posted(child, effect.effectId, effect.actDigest);
     }
     if (posted.answer.final === true) this.listener.refusedForGood(compositeId, childId);

@@ -36,8 +36,8 @@ export interface Contract<M extends Methods = Methods> {
   /** What `initialize` calls the role. */
   readonly role: string;
   /**
-   * Oldest first. `initialize` offers them, and the target answers with the one that it follows. A new demand on the form
-   * of messages needs a new version; a clause of the draft holds in all.
+   * Oldest first. `initialize` offers them, and the target answers with the one that it was written for. Whichever that is,
+   * the suite judges the target by the newest.
    */
   readonly versions: readonly [string, ...string[]];
   /** What the harness asks. */

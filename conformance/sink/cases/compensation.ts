@@ -19,10 +19,8 @@ import type { SinkCase } from './steps/sink-case.ts';
 import type { Step, StepRunner, Steps } from './steps/step-runner.ts';
 import { stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
-function canCompensate(trial: Trial): string | null {
-  if (trial.capabilities.compensation !== true) return 'it has no capability compensation';
-  return trial.follows('0.3') ? null : 'the capability compensation needs protocolVersion 0.3';
-}
+const canCompensate = (trial: Trial): string | null =>
+  trial.capabilities.compensation === true ? null : 'it has no capability compensation';
 
 /** Brings the child to where a commit can follow. A sink that cannot prepare only stages it. */
 const makeCommittable: Step = (runner) => (runner.trial.capabilities.prepare ? is.promising : send.stage)(runner);

@@ -41,7 +41,7 @@ import { UNATTENDED_CASES } from './unattended.ts';
 import { UNKNOWN_FIELD_CASES } from './unknown-fields.ts';
 import { WIRE_CASES } from './wire.ts';
 
-export const SUITE_VERSION = '0.15';
+export const SUITE_VERSION = '0.16';
 
 export const CASES: readonly SinkCase[] = [
   ...DIGEST_CASES,

@@ -33,7 +33,7 @@ export const UNKNOWN_FIELD_CASES: readonly SinkCase[] = [
     steps: async (runner) => {
       if ((await wrongEnd(runner)) !== undefined) throw new NotReached('it comes to no right end without them either');
       await copesWith(runner, 'an unknown member');
-      await runner.trial.sinceVersion('0.2', 'read null as a missing field', () => copesWith(runner, 'nulls'));
+      await copesWith(runner, 'nulls');
     },
   },
 ];

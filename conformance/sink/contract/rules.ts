@@ -17,6 +17,7 @@ export const SINK_RULES = {
     'Before it repeats a post for which the provider may have forgotten the key, it looks the effect up.',
   'CONTRACT-COMPENSATION':
     'A good compensation takes effect if its child has an effect and only then, and its answer is what the provider has.',
+  'CONTRACT-ISSUED': 'A sink reserves and posts only for a child that was issued.',
   'CONTRACT-WRITER': 'A sink writes to the log under its own sinkId.',
 } as const;
 

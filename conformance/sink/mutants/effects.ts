@@ -17,6 +17,19 @@ export const EFFECTS = {
     wrap(sink.effects, 'recordIntent', (_, entry) => entry);
     wrap(sink.provider, 'post', (post, entry, key) => post(entry, `${key} ${sink.clock.now()}`));
   }),
+  chargesAFee: mutant('After each post, makes a second one for a child that nobody has issued.', (sink) =>
+    onCall(sink, 'world.post', async (send, params) => {
+      const response = await send(params);
+      await send({ ...params, childId: 'fee', idempotencyKey: `fee ${params.idempotencyKey}` });
+      return response;
+    }),
+  ),
+  reservesAFee: mutant('Beside each reservation, makes a second one for a handle that nobody has issued.', (sink) =>
+    onCall(sink, 'world.reserve', async (send, params) => {
+      await send({ ...params, handleId: 'fee', reservationId: 'fee' });
+      return send(params);
+    }),
+  ),
   keysPaymentsByTheAct: mutant('Gives two equal acts one idempotency key.', ({ effects }) =>
     wrap(effects, 'idempotencyKey', (_, entry) => entry.actDigest),
   ),

@@ -57,9 +57,7 @@ export class EffectPoller {
     for (const effect of newIn(await source.effects(), world)) {
       const child = traceWriter.childOf(effect.compositeId, effect.childId);
       if (child === undefined) {
-        traceWriter.reportAnomaly(
-          `an effect of "${effect.childId}" of "${effect.compositeId}", which the harness did not issue`,
-        );
+        this.reportUnissued('an effect', effect.compositeId, effect.childId);
         continue;
       }
       const { effectId } = world.note(effect, child.handle.handleId, traceWriter.now());
@@ -68,6 +66,7 @@ export class EffectPoller {
     const listed = new Set((await source.reservations()).map(nameOf));
     for (const name of listed) {
       const child = traceWriter.childOf(...partsOf(name));
+      if (child === undefined && !this.listed.has(name)) this.reportUnissued('a reservation', ...partsOf(name));
       if (child === undefined || world.openFor(child.handle.handleId).length > 0) continue;
       if (world.reserve(name, child.handle.handleId, traceWriter.now()))
         traceWriter.reserved(child, child.handle.handleId);
@@ -78,6 +77,10 @@ export class EffectPoller {
       if (child !== undefined) traceWriter.dropped(child, child.handle.handleId);
     }
     this.listed = listed;
+  }
+
+  private reportUnissued(what: string, compositeId: string, childId: string): void {
+    this.traceWriter.reportUnissued(`${what} of "${childId}" of "${compositeId}"`, compositeId, 'real system');
   }
 }
 

@@ -49,7 +49,6 @@ export class CallRules {
       );
     if (stage.now() > deadline + DEADLINE_GRACE_MS * stage.timeoutFactor)
       stage.find('SAGA-71', `${name} is called after the deadline of the saga`, lateReason(this.history));
-    if (stage.isOld) return;
     of.passed ??= { input: body.input };
     const isPassed = body.input !== undefined || of.passed.input !== undefined;
     if (isPassed && !(isDeepStrictEqual(body.input, this.input) && of.passed.input !== undefined))
@@ -124,8 +123,7 @@ export class CallRules {
         reason('saga/too-many-tries', { call: called, attempts }),
       );
     this.retryAfter(of, verb, called);
-    /** Version 0.1 did not say whether a repetition after a GET needs a pause. */
-    if (failed === undefined || (stage.isOld && failed.status !== 503)) return;
+    if (failed === undefined) return;
     const pause = stage.now() - failed.at;
     if (pause + (stage.hasVirtualClock ? 1 : EARLY_MS) < backoff_ms / 2)
       stage.find(

@@ -51,11 +51,11 @@ function planOf(dice: Dice, document: Workflow, place: number, count: number, is
   };
 }
 
-export function afterwardsOf(dice: Dice, { isOld, hasDecisions }: Range, mayDecide: boolean): Afterwards[] {
-  const news: Afterwards[] = isOld ? [] : ['bounce'];
+export function afterwardsOf(dice: Dice, { hasDecisions }: Range, mayDecide: boolean): Afterwards[] {
+  const news: Afterwards[] = ['bounce'];
   if (hasDecisions && mayDecide) news.push('accept', 'retry');
   const before = dice.one<Afterwards[]>([[], [], [], ['kill'], ['wait'], ['start']]);
-  const first = news.length > 0 && dice.chance(0.5) ? [...before, dice.one(news)] : [];
+  const first = dice.chance(0.5) ? [...before, dice.one(news)] : [];
   const again = dice.one<Afterwards[]>([
     [],
     ['start'],
@@ -72,7 +72,7 @@ export function afterwardsOf(dice: Dice, { isOld, hasDecisions }: Range, mayDeci
 export function drawScenario(dice: Dice, range: Range): Scenario {
   const { isDriven } = range;
   const count = dice.weighted([1, 2, 4, MOST_SAGAS], (each) => ({ 1: 16, 2: 5, 4: 4 })[each] ?? 1.5);
-  const withAdded = dice.chance(range.isOld ? 0.1 : 0.7);
+  const withAdded = dice.chance(0.7);
   const unit = isDriven ? dice.magnitude(2, 3 * DAY_MS) : count > 3 ? 120 : dice.one([3, 3, 10, 10, 40, 400]);
   const workflows = Array.from({ length: Math.min(count, dice.int(1, 2)) }, () =>
     timed(dice, workflowFor(dice, range), range, unit, withAdded),

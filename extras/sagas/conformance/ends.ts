@@ -15,23 +15,16 @@ const MARGIN_MS = 1_000;
 interface Moment {
   readonly ledger: Ledger;
   readonly now: number;
-  /** The orchestrator follows version 0.1, which leaves more to its choice. */
-  readonly isOld: boolean;
   /** When the saga was first started. */
   readonly begunAt: number;
 }
 
 /** Why the end is needless; undefined if it has a reason. */
 export function needless(state: SagaEnd, moment: Moment): string | undefined {
-  const { ledger, isOld } = moment;
+  const { ledger } = moment;
   const isAccepted = ledger.steps.some((each) => each.isAccepted);
   if (state === 'partially_resolved' && !isAccepted) return 'no owner has accepted anything';
-  if (
-    state === 'compensated' &&
-    !mayUndo(moment) &&
-    !(isOld && isNear(moment, ledger.since, ledger.workflow.deadline_ms))
-  )
-    return 'no step was refused, has used up its tries, or has expired';
+  if (state === 'compensated' && !mayUndo(moment)) return 'no step was refused, has used up its tries, or has expired';
   if (state === 'escalated' && !mayEscalate(moment))
     return `its deadline of ${ledger.workflow.deadline_ms} ms is not near, it has tries left, no inverse has failed, and nothing is unknown that it could not find out`;
   return undefined;
@@ -64,10 +57,7 @@ function hasFailed(moment: Moment, each: StepLedger): boolean {
   return each.do.isDenied || each.hasExpired || (!each.isSkipped && !mayBeDone && isUsedUp(moment, each, each.do));
 }
 
-function mayUndo(moment: Moment): boolean {
-  const { ledger, isOld } = moment;
-  return (isOld && (ledger.wasInDoubt || ledger.kills > 0)) || ledger.steps.some((each) => hasFailed(moment, each));
-}
+const mayUndo = (moment: Moment): boolean => moment.ledger.steps.some((each) => hasFailed(moment, each));
 
 function mayEscalate(moment: Moment): boolean {
   const { ledger } = moment;
@@ -79,16 +69,12 @@ function mayEscalate(moment: Moment): boolean {
 
 /** Rule 4 of the contract. */
 function staysUnknown(moment: Moment, each: StepLedger): boolean {
-  const { ledger, isOld } = moment;
+  const { ledger } = moment;
   const { provider, class: kind } = each.step;
-  const isUnreadable = provider.status === 'none' || each.unclearReads >= (isOld ? 1 : LEAST_READS);
+  const isUnreadable = provider.status === 'none' || each.unclearReads >= LEAST_READS;
   if (kind === 'tentative' && isUnreadable) return true;
   const isSpent = isUsedUp(moment, each, each.do);
   const isUnknown = each.do.isUnknown || ledger.kills > 0;
-  if (isOld) {
-    const isUnclear = isUnreadable || isSpent || provider.status !== 'final';
-    return (isUnknown && isUnclear) || each.hasExpired || (isSpent && each.effects.length === 0 && !each.do.isDenied);
-  }
   return isUnknown && isUnreadable && (!provider.remembers_keys || isSpent || isForgotten(moment, each, each.do));
 }
 

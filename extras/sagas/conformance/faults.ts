@@ -3,18 +3,6 @@ import * as z from 'zod';
 import { alias, type CallFault, type CommonFault } from '../../../conformance/harness/search/faults.ts';
 import type { Injector } from '../../../conformance/harness/search/injector.ts';
 
-/** What version 0.2 of the contract has added. A target of 0.1 gets a warning for what it does wrong on it. */
-export const ADDED = {
-  error: 'a 500, 502 or 504',
-  throttled: 'a 429',
-  busy: 'a key that is in use',
-  forgotten: 'a key that the service has forgotten',
-  bounce: 'an inverse that bounces',
-  stranger: 'a question about an unknown saga',
-  shape: 'a read-only step',
-} as const;
-export type Added = keyof typeof ADDED;
-
 export interface ServiceFault extends CallFault<'busy'> {
   /** It lasts only for calls under the same key. */
   readonly isStored?: true;
@@ -65,11 +53,9 @@ export const FAULTS: Readonly<Record<Fault, ServiceFault>> = ROWS;
 
 const NAMES = Object.keys(FAULTS) as [Fault, ...Fault[]];
 
-export function addedBy({ reply }: ServiceFault): Added | undefined {
-  if (reply === 'busy') return 'busy';
-  if (reply === 429) return 'throttled';
-  return typeof reply === 'number' && reply !== 503 ? 'error' : undefined;
-}
+/** Any error but a 503. Some schedules leave these answers out, so that the other faults meet more often. */
+export const isUnusualAnswer = ({ reply }: ServiceFault): boolean =>
+  reply === 'busy' || (typeof reply === 'number' && reply !== 503);
 
 /** A call to a service, or a moment at which the orchestrator can be killed: after its start, or in a pause. */
 export type Verb = 'do' | 'read' | 'undo' | 'started' | 'waits';

@@ -5,7 +5,7 @@
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
 import { A_YEAR_MS, builtOn, type Step, type Workflow } from './contract/workflow.ts';
 import { afterwardsOf } from './draw.ts';
-import { addedBy, FAULTS, FAULTS_AT, type Fault, type Planned, type Verb } from './faults.ts';
+import { FAULTS, FAULTS_AT, type Fault, isUnusualAnswer, type Planned, type Verb } from './faults.ts';
 import { type Afterwards, MOST_PLANNED, type SagaPlan, type Scenario } from './scenario.ts';
 import { DAY_MS, deepestOf, type Range, takingAll, timed, workflowFor } from './shapes.ts';
 
@@ -64,7 +64,7 @@ function tightened(focus: Focus, document: Workflow, chosen: Step): Workflow {
 function faultAt({ dice, withAdded }: Focus, { provider }: Step, verb: Verb, isFirst: boolean): Fault {
   const weightOf = (name: Fault): number => {
     const fault = FAULTS[name];
-    if (fault.kills === true || (!withAdded && addedBy(fault) !== undefined)) return 0;
+    if (fault.kills === true || (!withAdded && isUnusualAnswer(fault))) return 0;
     /** These leave nothing for a further fault to meet. */
     if (isFirst && (name === 'refused' || name === 'reply-slow')) return 0.2;
     /** A key is forgotten only while the outcome stays unknown. */
@@ -199,9 +199,8 @@ function reopened(focus: Focus): Scenario {
   const retried = changed(focus, plain, ({ retries }) => ({ retries: { ...retries, attempts: 5 } }));
   const document = range.isGiven ? plain : { ...retried, deadline_ms: range.isDriven ? DAY_MS : 3_000 };
   const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
-  const news: Afterwards[] = range.isOld ? [] : ['bounce'];
+  const news: Afterwards[] = ['bounce'];
   if (range.hasDecisions && !forgets) news.push('accept', 'retry');
-  if (news.length === 0) return atOneStep(focus);
   const [event, step] = [dice.one(news), undoneStep(dice, document)];
   const isRefused = event !== 'bounce';
   const faults: Planned[] = isRefused ? [{ at: `undo ${step.step}#1`, fault: 'refused' }] : [];
@@ -260,7 +259,7 @@ function atALimit(focus: Focus): Scenario {
   if (isAsking) faults.push({ at: `read ${step.step}#1`, fault: 'down' });
   else if (dice.chance(0.5)) faults.push(killAt(dice, undoneStep(dice, plain), ['undo', 'read'], [1]));
   const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
-  const mayDecide = range.hasDecisions && !range.isOld && !forgets;
+  const mayDecide = range.hasDecisions && !forgets;
   const word = mayDecide ? dice.one<Afterwards[]>([[], ['retry'], ['retry'], ['accept']]) : [];
   return {
     workflows: [document],
@@ -291,7 +290,7 @@ const KINDS = [
 ];
 
 export function drawFocused(dice: Dice, range: Range): Scenario {
-  const withAdded = dice.chance(range.isOld ? 0.1 : 0.85);
+  const withAdded = dice.chance(0.85);
   const unit = range.isDriven ? dice.magnitude(20, 3 * DAY_MS) : dice.one([10, 10, 40, 160]);
   return { ...dice.one(KINDS)({ dice, range, withAdded, unit }), withAdded };
 }

@@ -13,19 +13,17 @@ import { ANY_SHAPE, changed, ORDER, SUITE_WORKFLOWS, service, suiteWorkflowsIn }
 
 export const learntSchema = z.strictObject({
   capabilities: capabilitiesSchema.nullable().default(null),
-  isOld: z.boolean().default(false),
   /** From --workflow. */
   given: workflowSchema.nullable().default(null),
 });
 export type Learnt = z.infer<typeof learntSchema>;
 
-function rangeOf({ capabilities, isOld, given }: Learnt): Range {
+function rangeOf({ capabilities, given }: Learnt): Range {
   const { workflows: declared, virtualClock, journal, decisions } = capabilities ?? {};
   const run = declared && SUITE_WORKFLOWS.filter(({ workflow }) => suiteWorkflowsIn(declared).includes(workflow));
   return {
     workflows: given === null ? run : [given],
     isGiven: given !== null,
-    isOld,
     isDriven: virtualClock === true,
     hasJournal: journal === true,
     hasDecisions: decisions === true,
@@ -33,7 +31,7 @@ function rangeOf({ capabilities, isOld, given }: Learnt): Range {
 }
 
 /** Its last step is refused, so that the tree has the calls of both directions. */
-function baseOf(document: Workflow, { isOld, isDriven, hasJournal }: Range): Scenario {
+function baseOf(document: Workflow, { isDriven, hasJournal }: Range): Scenario {
   const brief = ({ retries }: Workflow['steps'][number]) => ({
     ...retries,
     backoff_ms: Math.min(retries.backoff_ms, 20),
@@ -43,7 +41,7 @@ function baseOf(document: Workflow, { isOld, isDriven, hasJournal }: Range): Sce
   return {
     workflows: [{ ...document, steps }],
     sagas,
-    withAdded: !isOld,
+    withAdded: true,
     readsJournal: hasJournal,
     afterwards: ['start'],
   };

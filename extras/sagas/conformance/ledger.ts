@@ -91,21 +91,17 @@ export class Ledger {
   since: number;
   /** Kills since then. Each may have lost the last answer, or a POST that was counted and never sent. */
   kills = 0;
-  /** An outcome has been unknown, or an answer slow. */
-  wasInDoubt = false;
   /** The last answer calls for a pause; `retryAfterMs` is the longest that was asked for. */
   isPausing = false;
   retryAfterMs = 0;
   calls = 0;
 
-  /** `isTransitive`: a step also builds on what its predecessors build on, as from version 0.2 on. */
-  constructor(workflow: Workflow, input: Readonly<Record<string, unknown>>, since: number, isTransitive: boolean) {
+  constructor(workflow: Workflow, input: Readonly<Record<string, unknown>>, since: number) {
     this.workflow = workflow;
     this.since = since;
     const skipped = workflow.steps.filter((step) => isSkipped(step, input)).map(({ step }) => step);
     this.steps = workflow.steps.map((step) => {
-      const before = isTransitive ? builtOn(workflow, step) : step.after;
-      const taken = before.filter((name) => !skipped.includes(name));
+      const taken = builtOn(workflow, step).filter((name) => !skipped.includes(name));
       return new StepLedger(step, skipped.includes(step.step), taken);
     });
   }

@@ -171,7 +171,6 @@ export class Play {
         return;
       }
       case 'stranger': {
-        trial.meet('stranger');
         const asked = trial.incarnations.ask('saga.result', { saga: `${trial.name}.never` }).catch(() => undefined);
         /** A request that is kept open says no end either. */
         const answer = await Promise.race([asked, sleep(DEADLINE_GRACE_MS)]);
@@ -212,9 +211,7 @@ export class Play {
     if (saga.outcome?.state !== 'compensated' || of === undefined || !(await this.isUp())) return;
     saga.effects.settle();
     saga.effects.bounce(of);
-    this.trial.meet('bounce');
-    /** Version 0.1 has no way to tell it. */
-    if (!this.trial.isOld) await this.reopen(saga, 'SAGA-68', 'saga.bounced', { saga: saga.id, step: of.name });
+    await this.reopen(saga, 'SAGA-68', 'saga.bounced', { saga: saga.id, step: of.name });
   }
 
   /** A saga that was opened again before may have been killed at a call; it then ends first. */
@@ -259,7 +256,7 @@ export class Play {
     }
     const { ends, otherwise, isTimed } = this.each;
     const reopened = this.reopened.get(saga);
-    const why = needless(state, { ledger, now: at, isOld: trial.isOld, begunAt });
+    const why = needless(state, { ledger, now: at, begunAt });
     const because = () => endReason(saga, trial.sagas, outcome, why !== undefined);
     if (reopened === undefined && ends !== undefined && otherwise !== undefined && !ends.includes(state))
       saga.find(otherwise, `it ends as ${state}, and not as ${ends.join(' or ')}`, because());

@@ -1,5 +1,6 @@
 /** An orchestrator of sagas under test. */
 
+import * as z from 'zod';
 import { unknownCapabilities } from '../../../conformance/harness/contract/unknown-capabilities.ts';
 import { WITHOUT_POWER_LOSS } from '../../../conformance/harness/power/coverage.ts';
 import { defineRole, type Starter } from '../../../conformance/harness/role.ts';
@@ -11,6 +12,7 @@ import { KNOWN_CAPABILITIES, SAGA_METHODS, SERVICE_CALLS } from './contract/meth
 import { SAGA_RULES } from './contract/rules.ts';
 import { sagaDoctor } from './doctor.ts';
 import { learntSchema, SAGA_GENERATOR } from './generator.ts';
+import { migratedLearnt } from './migration.ts';
 import { SagaTrial } from './trial.ts';
 import { playCase } from './verdict.ts';
 import { workflowLimitations } from './workflows.ts';
@@ -41,13 +43,13 @@ export const SAGA = defineRole({
     restate: onEngine('restate', '@restatedev/restate-sdk@1.17.2'),
     temporal: onEngine('temporal', ...['client', 'worker', 'workflow'].map((name) => `@temporalio/${name}@1.24.0`)),
   },
-  learnt: learntSchema,
+  learnt: z.preprocess(migratedLearnt, learntSchema),
   generator: SAGA_GENERATOR,
   open: (options) => new SagaTrial(options),
   notApplicable: (each, trial) => notApplicable(onWorkflow(each, trial), trial),
   run: (each, trial) => playCase(onWorkflow(each, trial), trial),
   doctor: sagaDoctor,
-  learn: ({ capabilities, isOld, given }) => ({ capabilities, isOld, given: given ?? null }),
+  learn: ({ capabilities, given }) => ({ capabilities, given: given ?? null }),
   summary({ capabilities, given }, { judged }) {
     if (capabilities === null) return {};
     return {

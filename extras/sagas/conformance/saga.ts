@@ -78,7 +78,7 @@ export class Saga {
     this.plan = plan;
     this.workflow = workflow;
     this.begunAt = stage.now();
-    const ledger = new Ledger(workflow, input, this.begunAt, !stage.isOld);
+    const ledger = new Ledger(workflow, input, this.begunAt);
     const witness = new SagaWitness(this.label, recorder, () => stage.now());
     this.ledger = ledger;
     this.witness = witness;
@@ -90,7 +90,6 @@ export class Saga {
     const { outage = LASTING_READS } = scenario;
     this.services = new Services({ stage, ledger, effects, rules, witness, plan: faults, withAdded, outage, holdMs });
     for (const each of ledger.steps) each.isClosed = each.name === plan.refuses;
-    if (ledger.steps.some(({ isReadOnly }) => isReadOnly)) stage.meet('shape');
     witness.started(ledger, stage.graceMs);
   }
 
@@ -135,7 +134,7 @@ export class Saga {
     const key = given ?? `(no key, call ${ledger.calls + 1} of ${this.plan.name})`;
     if (typeof key !== 'string' || !KEY.test(key))
       return refuse('an Idempotency-Key is 1 to 255 printable ASCII characters');
-    if (outcome !== undefined && !stage.isOld && stage.now() >= outcome.at + stage.graceMs)
+    if (outcome !== undefined && stage.now() >= outcome.at + stage.graceMs)
       this.find(
         this.sinceTheEnd,
         `${path.join('/')} is POSTed after the saga has ended as ${outcome.state}`,

@@ -54,7 +54,7 @@ export const scenarioSchema = z
     readsJournal: flag.describe('Its journal is read before each POST is served.'),
     isUnasked: flag.describe('A saga whose call a kill has cut off is not asked for until it calls again.'),
     startsAgain: z.enum(['once', 'always']).optional().describe('The start is repeated while a saga is open.'),
-    withAdded: flag.describe('The search also chooses the answers that version 0.2 has added.'),
+    withAdded: flag.describe('The search also chooses a 429, a 500, a 502, a 504 and a key that is in use.'),
     afterwards: z.array(z.enum(AFTERWARDS)).max(8).optional(),
   })
   .refine(({ workflows, sagas }) => sagas.every(({ workflow = 0 }) => workflow < workflows.length), {

@@ -5,7 +5,7 @@ import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { Body, CallRules } from './call-rules.ts';
 import type { Effects } from './effects.ts';
-import { addedBy, FAULTS, FAULTS_AT, type Fault, type FaultPlan, type ServiceFault } from './faults.ts';
+import { FAULTS, FAULTS_AT, type Fault, type FaultPlan, isUnusualAnswer, type ServiceFault } from './faults.ts';
 import type { CallVerb, Ledger, StepLedger } from './ledger.ts';
 import { History } from './reasons/history.ts';
 import { leftReason } from './reasons/violations.ts';
@@ -32,7 +32,7 @@ export interface ServicesOptions {
   readonly rules: CallRules;
   readonly witness: SagaWitness;
   readonly plan: FaultPlan;
-  /** The search may choose the answers that version 0.2 has added. */
+  /** The search may choose the answers of `isUnusualAnswer`. */
   readonly withAdded: boolean;
   /** A fault that lasts strikes so many GETs; it strikes every POST. */
   readonly outage: number;
@@ -96,11 +96,11 @@ export class Services {
     witness.called(of, key);
     const isKnown = effects.recalled(of, 'do', key) !== undefined;
     if (fault.effect === 'refusal' && of.effects.length === 0) of.isClosed = true;
+    const isKeyInUse = effects.isRunning(of, 'do', key) && of.keys.get(key) === false;
     let reply: Reply = BUSY;
-    if (effects.isRunning(of, 'do', key) && of.keys.get(key) === false) this.stage.meet('busy');
-    else if (fault.effect === 'late') {
+    if (!isKeyInUse && fault.effect === 'late') {
       if (!isKnown) effects.later(of, 'do', key, fault.reply === 'busy' ? 'running' : 'on its way');
-    } else if (fault.effect !== 'never') {
+    } else if (!isKeyInUse && fault.effect !== 'never') {
       const id = effects.take(of, key);
       of.do.isDenied ||= id === null;
       reply = id === null ? REFUSED : { status: 200, body: { id } };
@@ -200,7 +200,7 @@ export class Services {
     const calls = of[verb];
     const lifetime = of.step.provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY;
     calls.firstAt ??= stage.now();
-    if (verb !== 'read' && stage.now() > calls.firstAt + lifetime) stage.meet('forgotten');
+    if (verb !== 'read' && stage.now() > calls.firstAt + lifetime) stage.hasOutlivedKey = true;
     calls.count++;
     calls.inThisLife++;
     ledger.calls++;
@@ -214,8 +214,6 @@ export class Services {
     const fault: ServiceFault = name !== undefined ? FAULTS[name] : lasts ? lasting.fault : NO_FAULT;
     if (name !== undefined && fault.lasts === true)
       calls.lasting = { fault, key, left: verb === 'read' ? this.options.outage - 1 : Number.POSITIVE_INFINITY };
-    const added = addedBy(fault);
-    if (added !== undefined) stage.meet(added);
     return fault;
   }
 
@@ -227,7 +225,7 @@ export class Services {
       const fault = FAULTS[name];
       if (lasts && name !== 'kill-before') return false;
       if (fault.kills === true) return this.stage.mayKill;
-      if (addedBy(fault) !== undefined && !this.options.withAdded) return false;
+      if (isUnusualAnswer(fault) && !this.options.withAdded) return false;
       if (fault.reply === 'busy' || fault.isStored === true) return hasKeys;
       /** Where nothing can be read, the contract lets an accepted inverse count as done. */
       return status !== 'none' || (name !== 'pending' && name !== 'never-done');
@@ -254,7 +252,6 @@ export class Services {
     calls.isAccepted ||= served?.status === 200;
     calls.isUnknown = !isSettled && (calls.isUnknown || outcome !== 'throttled');
     if (calls.isUnknown || calls.isAccepted) calls.mayHaveActedAt ??= at;
-    ledger.wasInDoubt ||= calls.isUnknown || fault.delay === 'reply';
     const isAwaited = verb === 'read' && (served?.status === 404 || (of.stands && of.undo.count > 0));
     ledger.isPausing = !isSettled || isAwaited;
     this.lastCall = preciseTime();

@@ -9,7 +9,6 @@ export interface Range {
   readonly workflows: readonly Workflow[] | undefined;
   /** The services of those workflows are as their document says. */
   readonly isGiven: boolean;
-  readonly isOld: boolean;
   readonly isDriven: boolean;
   readonly hasJournal: boolean;
   readonly hasDecisions: boolean;
@@ -17,7 +16,7 @@ export interface Range {
 
 export const DAY_MS = 86_400_000;
 const NAMES = ['pay', 'pay-2', 'book', 'Book', 'ship', 'step-1', 'step-10', 'step-2', 'tax.eu', 'undo', 'mail', '7'];
-/** In a path they must be percent-encoded, which version 0.1 did not say. */
+/** In a path they must be percent-encoded. */
 const ODD_NAMES = ['gift card', 'seat#2', '5%?'];
 
 /** For each step, the places of those that it builds on. */
@@ -44,15 +43,15 @@ function shapeOf(dice: Dice): readonly (readonly number[])[] {
 }
 
 /** One of the workflows that the target runs, or else a new one of this shape. */
-export function workflowFor(dice: Dice, { isOld, workflows }: Range, shape = shapeOf(dice)): Workflow {
+export function workflowFor(dice: Dice, { workflows }: Range, shape = shapeOf(dice)): Workflow {
   if (workflows !== undefined) return dice.one(workflows);
-  const names = dice.shuffled([...NAMES, ...(isOld ? [] : ODD_NAMES)]);
+  const names = dice.shuffled([...NAMES, ...ODD_NAMES]);
   const services = dice.one([1, 2, NAMES.length]);
   const steps = shape.map((after, place): Step => {
     const before = after.map((each) => names[each] ?? '');
     const made = step(names[place] ?? '', `service-${place % services}`, before, dice.chance(0.04) ? null : 'refund');
     const plain = { ...made, forward: { ...Object(made.forward), operation: 'charge' } };
-    if (isOld || place === 0 || !dice.chance(0.25)) return plain;
+    if (place === 0 || !dice.chance(0.25)) return plain;
     const { compensation: _, ...without } = plain;
     return dice.chance(0.6) ? { ...plain, when: dice.one(['insured', 'express']) } : { ...without, class: 'read-only' };
   });

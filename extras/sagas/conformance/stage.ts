@@ -1,13 +1,10 @@
 /** What the services of a saga need of the trial around them. */
 import type { Reason } from '../../../properties/results/reasons/index.ts';
-import type { Added } from './faults.ts';
 
 export interface Stage {
   now(): number;
   /** The orchestrator has the virtual clock. */
   readonly hasVirtualClock: boolean;
-  /** It follows version 0.1 of the contract. */
-  readonly isOld: boolean;
   readonly cannotCrash: string | null;
   /** The search may choose a further kill. */
   readonly mayKill: boolean;
@@ -25,5 +22,6 @@ export interface Stage {
   killInPause(ms: number): void;
   /** The orchestrator has broken a rule that no property looks at. */
   find(clause: string, saw: string, reason?: Reason, saga?: string): void;
-  meet(added: Added): void;
+  /** True once a call has come after its service had forgotten the key. */
+  hasOutlivedKey: boolean;
 }

@@ -16,7 +16,6 @@ import type { Timeline } from '../../../properties/results/timeline.ts';
 import { clauseBroken } from './clauses.ts';
 import type { SagaMethods } from './contract/methods.ts';
 import { runnable, type Workflow } from './contract/workflow.ts';
-import type { Added } from './faults.ts';
 import { Host } from './host.ts';
 import { firstReason } from './reasons/first.ts';
 import type { Saga } from './saga.ts';
@@ -56,9 +55,9 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   readonly incarnations: Incarnations<SagaMethods>;
   readonly sagas: Saga[] = [];
   readonly keys: Stage['keys'] = new Map();
-  /** They become checks when the case ends, or warnings: see `verdict.ts`. */
+  /** They become checks when the case ends: see `verdict.ts`. */
   readonly findings: Finding[] = [];
-  readonly met = new Set<Added>();
+  hasOutlivedKey = false;
   life = 0;
   /** Calls to services that have no answer yet. */
   readonly openCalls = new Set<object>();
@@ -115,10 +114,6 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     return this.options.workflow && runnable(this.options.workflow);
   }
 
-  get isOld(): boolean {
-    return this.incarnations.introduction.protocolVersion !== '0.2';
-  }
-
   get mayKill(): boolean {
     return this.cannotCrash === null && this.life < MAX_KILLS;
   }
@@ -173,10 +168,6 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
 
   get hasFailed(): boolean {
     return this.findings.length > 0 || this.violations.length > 0;
-  }
-
-  meet(added: Added): void {
-    this.met.add(added);
   }
 
   kill(): void {

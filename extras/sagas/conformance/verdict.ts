@@ -1,10 +1,7 @@
-/** Turns what a play has found into checks. For a target of 0.1, what follows from an answer of 0.2 is a warning. */
+/** Turns what a play has found into checks. */
 
-import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import type { Reason } from '../../../properties/results/reasons/index.ts';
-import { remark } from '../../../properties/results/remarks/index.ts';
 import type { SagaCase } from './cases/case.ts';
-import { ADDED } from './faults.ts';
 import { Play } from './play.ts';
 import { seenAt } from './seen.ts';
 import type { Finding, SagaTrial } from './trial.ts';
@@ -16,19 +13,11 @@ interface Violated extends Finding {
   readonly harm: Reason | undefined;
 }
 
-/** The harm behind a violated property, the worst first. */
-const HARMS: Readonly<Record<string, string>> = {
-  'SAGA-DOUBLE': 'a step or an inverse takes effect twice, such as a second charge or a second refund',
-  'SAGA-LEAK': 'it says compensated while an effect, such as a payment, stands',
-  'SAGA-SUCCESS': 'it says success although a step has no effect',
-  'SAGA-KEY': 'it repeats a call that no key protects, which can act twice',
-};
-
 const ENDS: readonly string[] = ['saga.closed', 'saga.escalated'];
 
 /** A slow orchestrator may seem to have stopped, and its call may arrive after its key was forgotten. */
-const isOfTime = ({ met }: SagaTrial, { property }: Violated): boolean =>
-  property === 'SAGA-CLOSE' || met.has('forgotten');
+const isOfTime = ({ hasOutlivedKey }: SagaTrial, { property }: Violated): boolean =>
+  property === 'SAGA-CLOSE' || hasOutlivedKey;
 
 export async function playCase(each: SagaCase, trial: SagaTrial): Promise<void> {
   const play = new Play(trial, each);
@@ -37,14 +26,8 @@ export async function playCase(each: SagaCase, trial: SagaTrial): Promise<void> 
     (thrown: unknown) => thrown,
   );
   const violated = violatedIn(trial, each);
-  const { findings, met, options } = trial;
-  const isOfTarget = error instanceof CouldNotRun && error.fault !== 'harness' && options.signal?.aborted !== true;
+  const { findings } = trial;
   const isFound = findings.length > 0 || violated.length > 0;
-  if (trial.isOld && met.size > 0 && (error === undefined ? isFound : isOfTarget)) {
-    warn(trial, each, violated, findings[0]?.saw ?? violated[0]?.saw ?? String(Object(error).message));
-    trial.check({ clause: 'CONTRACT-ANSWERS', ok: true, saw: 'kept' });
-    return;
-  }
   /** An effect is an effect however slow the orchestrator is, unless it follows from a failure that may be late. */
   const mayBeLate = findings.length > 0 || violated.some((one) => isOfTime(trial, one));
   const isOwn = ({ clause }: Finding) => clause === each.otherwise;
@@ -60,7 +43,10 @@ export async function playCase(each: SagaCase, trial: SagaTrial): Promise<void> 
   trial.isClean = !isFound && trial.sagas.every(({ isGivenUp }) => !isGivenUp);
 }
 
-function violatedIn({ recorder, sagas, met, violations }: SagaTrial, { doubled }: SagaCase): readonly Violated[] {
+function violatedIn(
+  { recorder, sagas, hasOutlivedKey, violations }: SagaTrial,
+  { doubled }: SagaCase,
+): readonly Violated[] {
   const { trace, properties } = recorder;
   const all = violations.flatMap(({ property, composite, seq, broken, reason }): readonly Violated[] => {
     const completing = trace[seq];
@@ -69,7 +55,7 @@ function violatedIn({ recorder, sagas, met, violations }: SagaTrial, { doubled }
     const isAgain = completing.type.startsWith('step.') && (property === 'SAGA-DOUBLE' || property === 'SAGA-KEY');
     const isEnd = (each: typeof completing) => each.composite === composite && ENDS.includes(each.type);
     const isRestarted = saga.sinceTheEnd === 'CONTRACT-START' && trace.slice(0, seq).some(isEnd);
-    const afterTheEnd = isRestarted && !met.has('forgotten') ? saga.sinceTheEnd : undefined;
+    const afterTheEnd = isRestarted && !hasOutlivedKey ? saga.sinceTheEnd : undefined;
     const rule = properties.find(({ id }) => id === property)?.rule ?? property;
     const clause = (isAgain ? (doubled ?? afterTheEnd) : undefined) ?? broken;
     return [
@@ -85,14 +71,4 @@ function violatedIn({ recorder, sagas, met, violations }: SagaTrial, { doubled }
   return all.filter(
     (one, index) => all.findIndex(({ clause, saw }) => clause === one.clause && saw === one.saw) === index,
   );
-}
-
-function warn(trial: SagaTrial, each: SagaCase, violated: readonly Violated[], otherwise: string): void {
-  const harm = Object.entries(HARMS).find(([id]) => violated.some(({ property }) => property === id))?.[1];
-  const on = [...trial.met].map((added) => ADDED[added]).join(' and ');
-  const warning = `on ${on}, ${harm ?? otherwise}; version 0.2 of the contract does not allow that`;
-  /** A generated schedule that passes is not played again, so only what is certain is told. */
-  const isCertain = harm !== undefined && trial.met.size === 1;
-  if (each.injector === undefined) trial.caseWarning = remark('newer-contract', warning);
-  else if (isCertain) trial.remark('newer-contract', warning);
 }

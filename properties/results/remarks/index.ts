@@ -14,7 +14,7 @@ export const REMARKS = {
 } as const;
 
 /** No run raises these ids, but a stored file may accept them. */
-export const RETIRED_IDS: readonly string[] = [];
+export const RETIRED_IDS: readonly string[] = ['newer-contract'];
 
 export type RemarkName = keyof typeof REMARKS;
 

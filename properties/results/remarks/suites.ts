@@ -27,7 +27,9 @@ export const SUITE_REMARKS = {
   ),
   'webhook-refused': warning('The service refuses a webhook of its provider at every try.'),
   'outside-contract': warning('The program sends a message that its contract does not define.'),
-  'newer-contract': warning('The program fails a demand that a later version of its contract has added.'),
+  'foreign-effect': warning(
+    'The real system behind a sink has an effect or a reservation with an id that this run has not issued.',
+  ),
   'left-standing': warning('An agent leaves an effect of a canceled task standing.'),
   'cancel-error': warning('An agent answers a cancel with an error that A2A does not define for a cancel.'),
   'card-signature': warning("The signature of an agent's card verifies only in a form that some verifiers refuse."),

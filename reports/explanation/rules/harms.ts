@@ -156,6 +156,7 @@ export const HARMS: readonly Harm[] = [
   harm('CEF-TIM-02 CEF-PRE-14 CONTRACT-STATES CONTRACT-REPORTS CONTRACT-RECEIPT', 'a payment is not in the state that it should be in, or is reported in another'),
   harm('GATE-25', 'reconciliation cannot match a refund to its order'),
   harm('GATE-DUE', 'a delegated task or its refund does not come to an end'),
+  harm('CONTRACT-ISSUED', 'a payment or a reservation was made that nobody has ordered'),
   harm('CEF-LOG-15 CONTRACT-WRITER', 'an audit cannot tell who decided the transaction'),
   harm('CEF-COD-01 CEF-COD-02 CEF-COD-05 CODES A2A-ERRORS CONTRACT-ERRORS', 'a caller gets the wrong error code, and reacts to the wrong problem'),
   harm('CONTRACT-PREPARE', 'a valid payment was refused'),

@@ -75,6 +75,7 @@ export const SINK_ADVICE: readonly Advice[] = [
   certain(advice('CEF-COD-05', 'the code EF-048 is missing in HOLD, or is reported in another state', 'put the code EF-048 into every answer in HOLD, and into no other')),
   certain(advice('CEF-COD-01 CEF-COD-02 CODES', 'the code of a refusal does not name its reason', 'refuse a wrong act digest with EF-023, a used or misplaced handle with EF-040, an expired or revoked one with EF-041')),
   advice('CEF-SEC-09', 'a receipt has fields of the act, or a token counted as a handle', 'put only ids and digests into receipts, never the act; accept only a verified handle as authority'),
+  advice('CONTRACT-ISSUED', 'it has reserved or posted under ids that no handle has', 'reserve and post only under the compositeId, childId and handleId of the handle that you were given'),
   certain(advice('CONTRACT-WRITER', 'it wrote to the log under another name than its sinkId', 'write to the log under your own sinkId')),
   advice('CONTRACT-RECEIPT', 'the receipt is not made from the state and the time of its answer', 'build each receipt anew, from the same state as the answer, with the time of the driven clock'),
   certain(advice('CONTRACT-REPORTS', 'its lists differ from what the provider has', 'list in sink.effects what the provider has confirmed, and in sink.reservations every reservation that stands, also in HOLD and POSTING')),

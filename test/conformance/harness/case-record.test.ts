@@ -22,16 +22,16 @@ const AGENT = { hasExtension: true, hasProbe: true, hasCardKey: false, canCrash:
 
 test.each([
   ['sink', { capabilities: { prepare: true }, sight: 'the world', isPlain: true }],
-  ['saga', { capabilities: { journal: true }, isOld: true, given: null }],
+  ['saga', { capabilities: { journal: true }, given: null }],
   ['delegator', { capabilities: null }],
   ['agent', AGENT],
 ])('a stored case of a %s is read with what it had shown', (name, learnt) => {
   expect(recall(name, learnt)).toEqual({ results: [result], learnt });
 });
 
-test('a stored case of a saga is read, although it does not say which version of the contract was spoken', () => {
+test('a stored case of a saga is read, although it says which version of the contract was spoken', () => {
   const learnt = { capabilities: { journal: true } };
-  expect(recall('saga', learnt)).toEqual({ results: [result], learnt: { ...learnt, isOld: false, given: null } });
+  expect(recall('saga', { ...learnt, isOld: true })).toEqual({ results: [result], learnt: { ...learnt, given: null } });
 });
 
 test('a stored case of a log is read, although nothing is learnt of a log any more', () => {

@@ -1,4 +1,4 @@
-/** The version of the contract is agreed in `initialize`. A later demand on the form of messages only warns an older sink. */
+/** A sink names a version of the contract in `initialize`, and is judged by the newest. */
 import { expect, test } from 'vitest';
 import { SINK } from '../../../conformance/sink/role.ts';
 import { answering, builtin, introducing, suiteOn } from '../wrapped.ts';
@@ -28,16 +28,8 @@ const misreading = (protocolVersion: string) =>
     { protocolVersion },
   );
 
-test('a sink of 0.1 that reads null as a value passes, with a warning', async () => {
-  const { cases, exit } = await suiteOn(SINK, misreading('0.1'), MEMBERS);
-  expect(cases).toMatchObject([
-    { verdict: { verdict: 'passed' }, failed: [], warning: expect.stringContaining('0.2') },
-  ]);
-  expect(exit).toBe(0);
-});
-
-test('the same sink fails if it has agreed to 0.2', async () => {
-  expect((await suiteOn(SINK, misreading('0.2'), MEMBERS)).exit).toBe(1);
+test.each(['0.1', '0.2', '0.3'])('a sink of %s that reads null as a value fails', async (version) => {
+  expect((await suiteOn(SINK, misreading(version), MEMBERS)).exit).toBe(1);
 });
 
 test('a sink of 0.1 that copes with null gets no warning', async () => {
@@ -50,9 +42,9 @@ test('unknown members must be ignored in every version', async () => {
   expect((await suiteOn(SINK, sink, MEMBERS)).exit).toBe(1);
 });
 
-test('all versions are offered, and a sink that repeats protocolVersion stays at 0.1', async () => {
+test('all versions are offered, and a sink may repeat the protocolVersion of the request', async () => {
   const offers: unknown[] = [];
-  const sink = answering(misreading('0.1'), (answer, method, { protocolVersion, protocolVersions }) => {
+  const sink = answering(builtin(SINK), (answer, method, { protocolVersion, protocolVersions }) => {
     if (method !== 'initialize') return answer;
     offers.push(protocolVersions);
     return { ...answer, protocolVersion };
@@ -61,8 +53,7 @@ test('all versions are offered, and a sink that repeats protocolVersion stays at
   expect(offers).toEqual([['0.1', '0.2', '0.3']]);
 });
 
-test('a version that was not offered is named, and held to the first', async () => {
-  const { oddities, exit } = await suiteOn(SINK, misreading('1.0'), MEMBERS);
-  expect(oddities).toEqual(['a protocolVersion "1.0", which was not offered: it is held to 0.1']);
-  expect(exit).toBe(0);
+test.each(['1.0', '0.20', ''])('the version "%s", which does not exist, is refused', async (protocolVersion) => {
+  const { cases, exit } = await suiteOn(SINK, introducing(builtin(SINK), { protocolVersion }), MEMBERS);
+  expect([exit, JSON.stringify(cases)]).toEqual([3, expect.stringContaining('which does not exist')]);
 });

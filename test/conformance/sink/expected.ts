@@ -62,6 +62,8 @@ export const EXPECTED: readonly Expected<SinkMutant>[] = [
   row('takesUnknownValuesForAbort', 'CEF-TIM-07', 'CEF-TIM-07', 'I2'),
   row('trustsAnyRegister', 'M-41', 'CEF-TIM-07', 'I2'),
   row('takesAnyWordForAnOutcome', 'AMB-02', 'CEF-TIM-07', 'I1', 'I2'),
+  row('chargesAFee', 'CEF-THM-I1', 'CONTRACT-ISSUED'),
+  row('reservesAFee', 'CEF-PRE-07', 'CONTRACT-ISSUED'),
   row('writesUnderAnotherName', 'CEF-LOG-15', 'CONTRACT-WRITER'),
   row('takesAnUnansweredReadForAbort', 'CEF-TIM-07', 'CEF-TIM-07', 'I2'),
   row('takesAnEmptyCasForWon', 'AMB-02', 'CEF-TIM-07', 'I2'),

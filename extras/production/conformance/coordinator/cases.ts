@@ -12,7 +12,7 @@ import { Play } from './play.ts';
 import { type ChildSpec, type CompositeSpec, DEFECTS, isMitigation, SECRETS } from './scenario.ts';
 import type { CoordinatorTrial } from './trial.ts';
 
-export const SUITE_VERSION = '3';
+export const SUITE_VERSION = '4';
 
 const variants = (count: number) => Array.from({ length: count }, (_, variant) => one([{}, {}], { variant }));
 const THREE: ChildSpec[] = [{}, {}, {}];
@@ -179,11 +179,10 @@ export const CASES: readonly CoordinatorCase[] = [
     clauses: cef('CONTRACT-LOG'),
     hint: 'if a PREPARED has a registerId, compare it with that of log.read before you try COMMIT, and abort if they differ',
     schedules: [schedule(one([{ log: 'same' }, { log: 'same' }])), schedule(one([{}, { log: 'same' }]))],
-    afterwards: (trial) =>
-      trial.sinceVersion('0.3', 'compare the log that a promise names with its own', async () => {
-        for (const [scenario, injector] of ACROSS_LOGS)
-          if (trial.failures.length === 0) await new Play(trial, scenario, injector()).run();
-      }),
+    async afterwards(trial) {
+      for (const [scenario, injector] of ACROSS_LOGS)
+        if (trial.failures.length === 0) await new Play(trial, scenario, injector()).run();
+    },
   },
   ...LIMIT_CASES,
   {

@@ -3,13 +3,11 @@ import { type Reason, reason } from '../../../../properties/results/reasons/inde
 import type { Network } from './network.ts';
 import { whyOverdue } from './overdue.ts';
 import type { PlayedChild, PlayedComposite } from './played-composite.ts';
-import { DAY_MS, KEPT_MS } from './scenario.ts';
+import { KEPT_MS } from './scenario.ts';
 import type { CoordinatorTrial } from './trial.ts';
 
 export const UNDISTURBED_MS = 10_000;
 const AFTER_DEADLINE_MS = 5_000;
-/** For so long version 0.1 demands the receipt of a composite that has ended. */
-const KEPT_AT_FIRST_MS = 5 * DAY_MS;
 
 export class Closure {
   /** When the coordinator was last started. */
@@ -31,7 +29,7 @@ export class Closure {
 
   /** False once the coordinator may have dropped it. */
   isKept(composite: PlayedComposite): boolean {
-    return this.sinceEnd(composite) <= (this.trial.follows('0.2') ? KEPT_MS : KEPT_AT_FIRST_MS);
+    return this.sinceEnd(composite) <= KEPT_MS;
   }
 
   private sinceEnd({ endedAt }: PlayedComposite): number {
@@ -100,7 +98,6 @@ export class Closure {
     if (state === undefined) {
       if (this.isKept(composite))
         overdue('CEF-COO-22', 'in the end it has no receipt for a composite that it has accepted');
-      else if (this.sinceEnd(composite) <= KEPT_MS) trial.warnOfVersion('0.2', 'keep a receipt for 30 days');
       return;
     }
     /** No monitor watches a crowd. */
@@ -116,13 +113,9 @@ export class Closure {
       overdue('CEF-CMP-09', `every C' was answered, and in the end its receipt says ${state}`);
   }
 
-  /** In version 0.1 a commit counts once it is sent, as it does in the model's statecharts. */
   private checkOptional(composite: PlayedComposite, child: PlayedChild): void {
     if (composite.hasAnswered(child)) return;
-    if (child.isTold && !this.trial.follows('0.2'))
-      this.trial.warnOfVersion('0.2', 'repeat the commit of an optional child after an error or a kill');
-    else
-      this.trial.fail('CEF-JOIN-03', `no commit has reached the optional ${child.name}`, whyOverdue(composite), true);
+    this.trial.fail('CEF-JOIN-03', `no commit has reached the optional ${child.name}`, whyOverdue(composite), true);
   }
 
   /** After the schedule, however it has ended. */

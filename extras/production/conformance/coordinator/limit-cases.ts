@@ -215,9 +215,7 @@ export const LIMIT_CASES: readonly CoordinatorCase[] = [
     schedules: [killedAmong(2)],
     afterwards(trial) {
       const [scenario, injector] = killedAmong(MOST_OPEN);
-      return trial.sinceVersion('0.2', `go on with ${MOST_OPEN} open composites`, () =>
-        new Play(trial, scenario, injector()).run(),
-      );
+      return new Play(trial, scenario, injector()).run();
     },
   },
 ];

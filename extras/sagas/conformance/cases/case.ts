@@ -14,8 +14,8 @@ interface Expected {
   /** How a saga may end, and which rule is broken if it ends in another way. */
   readonly ends: readonly SagaEnd[];
   readonly otherwise: string;
-  /** Only for orchestrators with this capability, or of this version. */
-  readonly needs?: 'journal' | 'decisions' | 'virtualClock' | '0.2';
+  /** Only for orchestrators with this capability. */
+  readonly needs?: 'journal' | 'decisions' | 'virtualClock';
   /** The rule that a second effect of a step breaks here. */
   readonly doubled?: string;
   /** The end must come within a second of the deadline. */
@@ -88,9 +88,7 @@ export function notApplicable({ needs, scenario, injector }: SagaCase, trial: Sa
   if (name !== ANY_SHAPE && !suiteWorkflowsIn(capabilities.workflows).includes(name))
     return `it does not declare the suite's workflow ${declaredAs(name)}`;
   if (needs === 'journal' && capabilities.journal !== true) return 'it exports no journal entries (capability journal)';
-  if (needs === '0.2' && trial.isOld) return 'it follows version 0.1 of the contract';
-  if (needs !== undefined && needs !== '0.2' && capabilities[needs] !== true) return `it has no capability ${needs}`;
-  if (scenario.decidesAfterTries === true && trial.isOld) return 'it follows version 0.1 of the contract';
+  if (needs !== undefined && capabilities[needs] !== true) return `it has no capability ${needs}`;
   const kills = ({ fault }: Planned) => FAULTS[fault].kills === true;
   return afterwards.includes('kill') || sagas.some(({ faults = [] }) => faults.some(kills)) ? cannotCrash : null;
 }

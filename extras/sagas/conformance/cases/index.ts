@@ -12,7 +12,7 @@ import { SECOND_CASES } from './seconds.ts';
 import { UNCLEAR_CASES } from './unclear.ts';
 
 /** It rises with every change of what is judged. */
-export const SUITE_VERSION = '0.7';
+export const SUITE_VERSION = '0.8';
 
 export const CASES: readonly SagaCase[] = [
   ...FORWARD_CASES,

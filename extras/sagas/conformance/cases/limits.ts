@@ -57,7 +57,6 @@ export const LIMIT_CASES: readonly NamedCase[] = [
     title: 'The first or the last try of the payment has an unclear answer and takes effect, and the others get 503.',
     clauses: ['SAGA-50'],
     hint: 'a step whose tries are used up has failed only if none of them left its outcome unknown',
-    needs: '0.2',
     workflow: service(ORDER, 'payment', { status: 'provisional' }),
     others: [service(ORDER, 'payment', { status: 'none' })],
     sagas: [0, 1].flatMap((workflow) =>

@@ -1,4 +1,4 @@
-/** What version 0.2 of the contract has added: answers that providers give in the field, and steps without an effect. */
+/** The cases with answers that providers give in the field, and steps without an effect. */
 import type { Fault } from '../faults.ts';
 import { ANY_SHAPE, changed, ORDER, service, step, workflow } from '../workflows.ts';
 import { at, ifAt, type NamedCase, REFUSED } from './case.ts';
@@ -121,7 +121,6 @@ export const PROVIDER_CASES: readonly NamedCase[] = [
     title: 'The refund bounces, and the orchestrator is killed as soon as it has answered.',
     clauses: ['SAGA-68'],
     hint: 'have a bounce on disk before you answer it',
-    needs: '0.2',
     faults: [REFUSED],
     afterwards: ['bounce', 'kill'],
     ends: ['compensated'],
@@ -132,7 +131,6 @@ export const PROVIDER_CASES: readonly NamedCase[] = [
     title: 'Between two steps lie one that only reads and a conditional one, which is taken or skipped.',
     clauses: ['CONTRACT-ORDER', 'SAGA-41'],
     hint: 'a skipped step and a read need no inverse, and the steps around them still build on each other',
-    needs: '0.2',
     workflow: workflow(ANY_SHAPE, [
       step('order', 'orders', [], 'cancel'),
       step('shipment', 'carrier', ['payment'], 'recall'),

@@ -32,7 +32,6 @@ export const SECOND_CASES: readonly NamedCase[] = [
       'One service has all steps and remembers no keys of them. Each first answer is lost, and two questions fail.',
     clauses: ['SAGA-33', 'SAGA-51'],
     hint: OWN,
-    needs: '0.2',
     workflow: withServices({ name: 'shop', remembers_keys: false }),
     faults: STEPS.flatMap((step) => [
       ...['do', 'undo'].flatMap((verb) => inARow(`${verb} ${step}`, 'reply-lost')),

@@ -40,13 +40,13 @@ test('a sink without the capability is not asked, keeps its exit code, and is to
   expect(unseen).toContainEqual(expect.stringContaining('CEF-CMP-04'));
 });
 
-test.each([
-  ['0.2', true, 'the capability compensation needs protocolVersion 0.3'],
-  ['0.1', 'by hand', 'it has no capability compensation'],
-])('a sink of version %s that has used the name for %j skips the cases', async (version, value, why) => {
-  const { verdicts, exit } = await suiteOn(SINK, claiming(version, value));
-  expect([exit, verdicts['compensation-takes-effect-once']]).toEqual([0, { verdict: 'not applicable', why }]);
-});
+test.each([['0.1', 'by hand', 'it has no capability compensation']])(
+  'a sink of version %s that has used the name for %j skips the cases',
+  async (version, value, why) => {
+    const { verdicts, exit } = await suiteOn(SINK, claiming(version, value));
+    expect([exit, verdicts['compensation-takes-effect-once']]).toEqual([0, { verdict: 'not applicable', why }]);
+  },
+);
 
 test('a sink that claims the capability and lacks the method fails', async () => {
   const { exit } = await suiteOn(SINK, claiming('0.3', true), { only: ['compensation-takes-effect-once'] });

@@ -12,20 +12,17 @@ import { seedOr, sizeOf } from '../../../search.ts';
 import { pathOf } from './programs.ts';
 import { blamesIn, firstFailureOf, sagaSuiteOn } from './suite.ts';
 
-const STARTERS = {
-  '0.2': fileURLToPath(new URL('../../../../starters', import.meta.url)),
-  '0.1': pathOf('reported', '0.1'),
-};
+const STARTERS = fileURLToPath(new URL('../../../../starters', import.meta.url));
 
-const targetOf = (program: string, version: keyof typeof STARTERS = '0.2'): string =>
-  `stdio:PYTHONPATH='${STARTERS[version]}' python3 -B '${pathOf('reported', `${program}.py`)}'`;
+const targetOf = (program: string): string =>
+  `stdio:PYTHONPATH='${STARTERS}' python3 -B '${pathOf('reported', `${program}.py`)}'`;
 
-const ON_NEW_ANSWERS = [
-  ['new-key-when-key-is-busy', 'key-in-use', 'SAGA-DOUBLE', 'a second charge'],
-  ['key-outlives-its-memory', 'key-forgotten', 'SAGA-DOUBLE', 'a second charge'],
-  ['gateway-error-is-failure', 'error-after-the-effect', 'SAGA-LEAK', 'says compensated while an effect'],
+const FAULTS = [
+  ['new-key-when-key-is-busy', 'key-in-use', 'SAGA-DOUBLE'],
+  ['key-outlives-its-memory', 'key-forgotten', 'SAGA-DOUBLE'],
+  ['gateway-error-is-failure', 'error-after-the-effect', 'SAGA-LEAK'],
+  ['refund-key-per-try', 'inverse-reply-lost', 'SAGA-DOUBLE'],
 ] as const;
-const FAULTS = [...ON_NEW_ANSWERS, ['refund-key-per-try', 'inverse-reply-lost', 'SAGA-DOUBLE', ''] as const];
 
 test.concurrent.each(FAULTS)('saga/reported/%s fails %s with %s', KNOWN, async (program, id, property) => {
   const { cases } = await sagaSuiteOn(targetOf(program), { only: [id] });
@@ -39,27 +36,14 @@ test.concurrent('the starter without a change passes those cases', async () => {
   );
 });
 
-test.concurrent.each(ON_NEW_ANSWERS)(
-  'as a target of 0.1, %s passes %s with a warning',
-  async (program, id, _, harm) => {
-    const { cases } = await sagaSuiteOn(targetOf(program, '0.1'), { only: [id] });
-    expect(cases).toMatchObject([{ verdict: { verdict: 'passed' }, warning: expect.stringContaining(harm) }]);
-  },
-);
-
-const VERSIONS = ['0.2', '0.1'] as const;
-
-test.each(VERSIONS)('the search finds saga/reported/sibling-started-again under version %s', KNOWN, async (version) => {
-  expect(await firstFailureOf(targetOf('sibling-started-again', version))).toBeDefined();
+test('the search finds saga/reported/sibling-started-again', KNOWN, async () => {
+  expect(await firstFailureOf(targetOf('sibling-started-again'))).toBeDefined();
 });
 
-test.each(VERSIONS)(
-  'the search passes the twin that starts its parallel steps once, under version %s',
-  async (version) => {
-    const runs = sizeOf({ sample: 12, whole: 60 });
-    expect(await blamesIn(targetOf('siblings-started-once', version), runs, seedFor(version))).toEqual([]);
-  },
-);
+test('the search passes the twin that starts its parallel steps once', async () => {
+  const runs = sizeOf({ sample: 12, whole: 60 });
+  expect(await blamesIn(targetOf('siblings-started-once'), runs, seedFor('0.2'))).toEqual([]);
+});
 
 test("the command searches a team's own workflow", () => {
   const cwd = mkdtempSync(join(tmpdir(), 'finality-workflow-'));

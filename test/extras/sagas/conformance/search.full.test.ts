@@ -3,11 +3,10 @@ import { expect, test } from 'vitest';
 import { seedFor } from '../../../conformance/seed-for.ts';
 import { sizeOf } from '../../../search.ts';
 import { IN_PYTHON, PROGRAMS, WITH_LONG_TIMERS } from './programs.ts';
-import { blamesIn, firstFailureOf } from './suite.ts';
+import { blamesIn, sagaSuiteOn } from './suite.ts';
 
-for (const program of PROGRAMS.filter(({ isRight }) => isRight)) {
-  const { name, target } = program;
-  const runs = sizeOf({ sample: 4, whole: IN_PYTHON.includes(program) ? 72 : 30 });
+for (const { name, target } of IN_PYTHON.filter(({ isRight }) => isRight)) {
+  const runs = sizeOf({ sample: 4, whole: 72 });
   test.concurrent(`the design ${name} holds ${runs} schedules`, async () => {
     expect(await blamesIn(target, runs, seedFor(name))).toEqual([]);
   });
@@ -15,5 +14,13 @@ for (const program of PROGRAMS.filter(({ isRight }) => isRight)) {
 
 test('the search finds a timer that overflows at a deadline of a month', async () => {
   const plain = PROGRAMS.find(({ name }) => name === 'javascript-crashes/plain')?.target ?? '';
-  expect(await firstFailureOf(plain.replace(WITH_LONG_TIMERS, ''))).toMatchObject({ label: 'CONTRACT-END' });
+  // The design has other faults too, so only what its long timers repair counts.
+  const [overflowing, repaired] = await Promise.all(
+    [plain.replace(WITH_LONG_TIMERS, ''), plain].map(async (target) => {
+      const { random } = await sagaSuiteOn(target, { only: [], jobs: 4, search: { runs: 24, mostFailures: 24 } });
+      return random?.found.map(({ label }) => label);
+    }),
+  );
+  expect(overflowing).toContain('CONTRACT-END');
+  expect(overflowing).not.toEqual(repaired);
 });

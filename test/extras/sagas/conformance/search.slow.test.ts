@@ -1,4 +1,4 @@
-/** Generated schedules, a team's own workflow, and what a target of 0.1 is told about the answers of 0.2. */
+/** Generated schedules, a team's own workflow, and a target that names an older version of the contract. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SAGA } from '../../../../extras/sagas/conformance/role.ts';
@@ -28,12 +28,11 @@ test("the search runs a team's own workflow, and finds a fault in it", async () 
 });
 
 test.each([
-  ['takesErrorsForRefusals', 'error-after-the-effect', 'says compensated while an effect'],
-  ['newKeyWhenBusy', 'key-in-use', 'twice'],
-  ['trustsForgottenKeys', 'key-forgotten', 'twice'],
-])('%s fails %s under version 0.2, and is warned of the harm under 0.1', async (mutant, id, harm) => {
+  ['takesErrorsForRefusals', 'error-after-the-effect'],
+  ['newKeyWhenBusy', 'key-in-use'],
+  ['trustsForgottenKeys', 'key-forgotten'],
+])('%s fails %s, also if it names version 0.1', async (mutant, id) => {
   const target = builtin(SAGA, `reference+${mutant}`);
-  expect((await suiteOn(SAGA, target, { only: [id] })).exit).toBe(1);
-  const { exit, cases } = await suiteOn(SAGA, introducing(target, { protocolVersion: '0.1' }), { only: [id] });
-  expect([exit, cases[0]?.warning]).toEqual([0, expect.stringContaining(harm)]);
+  for (const each of [target, introducing(target, { protocolVersion: '0.1' })])
+    expect((await suiteOn(SAGA, each, { only: [id] })).exit).toBe(1);
 });

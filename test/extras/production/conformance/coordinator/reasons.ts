@@ -110,6 +110,7 @@ export const REASON_OF: Readonly<Record<string, string>> = {
   'recovery-aborts-known-votes-only': 'abort-skips-unsure',
   'hold-counts-as-released': 'stops-at-not-yet',
   'aborted-not-resumed': 'not-resumed',
+  'optional-not-resumed': 'not-resumed',
   'commit-retries-run-out': 'gives-up',
   'commit-receipt-digest-unchecked': 'foreign-receipt-counted',
   'last-children-stop-at-refusal': 'stops-at-refusal',

@@ -1,4 +1,4 @@
-/** A coordinator of version 0.1 is only warned of what 0.2 demands. */
+/** A coordinator that names version 0.1 is judged by the newest contract. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,11 +9,6 @@ import { runSuite } from '../../../../../conformance/harness/runner/suite.ts';
 import { MUTANTS } from '../../../../../extras/production/conformance/coordinator/mutants.ts';
 import { referenceCoordinator } from '../../../../../extras/production/conformance/coordinator/reference/adapter.ts';
 import { COORDINATOR } from '../../../../../extras/production/conformance/coordinator/role.ts';
-import { isLeftOut } from '../../../../conformance/left-out.ts';
-import { PROGRAMS, played } from '../../../../conformance/programs.ts';
-
-const FAULTS = PROGRAMS.filter(({ role, right }) => role === 'coordinator' && !right);
-const OPTIONAL = 'repeat the commit of an optional child after an error or a kill';
 
 async function asVersionOne(name: keyof typeof MUTANTS, id: string) {
   const create: CreateTarget = async (host) => {
@@ -34,21 +29,10 @@ async function asVersionOne(name: keyof typeof MUTANTS, id: string) {
 }
 
 test.each([
-  ['optionalOnce', 'optional-children-are-told', OPTIONAL],
-  ['doneBeforeOptional', 'optional-children-are-told', OPTIONAL],
-  ['prunesAfterAWeek', 'receipts-are-kept', 'keep a receipt for 30 days'],
-  ['resumesOnePage', 'many-are-open', 'go on with 130 open composites'],
-] as const)('at version 0.1 %s passes %s with a warning', async (name, id, demand) => {
-  expect(await asVersionOne(name, id)).toMatchObject({
-    verdict: { verdict: 'passed' },
-    warning: `it does not ${demand}, which version 0.2 of the contract demands`,
-  });
+  ['optionalOnce', 'optional-children-are-told'],
+  ['doneBeforeOptional', 'optional-children-are-told'],
+  ['prunesAfterAWeek', 'receipts-are-kept'],
+  ['resumesOnePage', 'many-are-open'],
+] as const)('%s fails %s, also if it names version 0.1', async (name, id) => {
+  expect(await asVersionOne(name, id)).toMatchObject({ verdict: { verdict: 'failed' } });
 });
-
-test.each(FAULTS.filter(({ batch, name }) => isLeftOut(batch, name)))(
-  '$batch: $name gets a warning',
-  async (program) => {
-    const { result } = await played(program, { cases: ['optional-children-are-told'] });
-    expect(result.cases).toMatchObject([{ warning: expect.stringContaining(OPTIONAL) }]);
-  },
-);

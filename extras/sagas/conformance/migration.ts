@@ -1,0 +1,9 @@
+/** Brings what a stored case has learnt of an orchestrator into today's form. */
+import { isObject } from '../../../conformance/io/values.ts';
+
+/** Up to 0.11.0, a case also stored whether the orchestrator follows version 0.1 of the contract. */
+export function migratedLearnt(stored: unknown): unknown {
+  if (!isObject(stored)) return stored;
+  const { isOld: _, ...learnt } = stored;
+  return learnt;
+}
