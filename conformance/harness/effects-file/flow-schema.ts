@@ -112,6 +112,12 @@ export const database = z.strictObject({
     .describe(
       '`env:NAME` names the variable with the URL of a running server. Without this field, the harness starts a server.',
     ),
+  useServerLogin: z
+    .boolean()
+    .optional()
+    .describe(
+      'With `true`, the program gets the login of `server`, and not one with rights on its copy alone. It can then harm every database of that server.',
+    ),
   ignore: z.array(z.string().min(1)).optional().describe('Statements that contain one of these strings get no faults.'),
 });
 export type WrittenDatabase = z.infer<typeof database>;

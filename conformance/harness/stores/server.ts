@@ -59,8 +59,8 @@ export class DatabaseServer {
   private readonly acceptsAnyLogin: boolean;
   private copies = 0;
   private opened: Promise<Connection> | undefined;
-  /** The name of the template, by the login that has filled it. There is a second one only after `lacksRights` has turned true. */
-  private readonly templates = new Map<'first login' | 'login of the user', Promise<string>>();
+  /** Resolves with the name of the template, once the setup has filled it. */
+  private filled: Promise<string> | undefined;
   private saved: Saved | undefined;
   private premises: Premises | undefined;
   /** The databases that a server of the harness had before the setup. */
@@ -82,18 +82,14 @@ export class DatabaseServer {
     this.written = written;
     this.parent = parent;
     this.engine = ENGINES[written.kind];
-    this.tenancy = written.server === undefined ? undefined : new Tenancy(this.engine, written.kind, this.prefix);
-  }
-
-  /** Turns true when the restricted login proves too weak. The caller must then repeat its runs, and `copy` repeats the setup. */
-  get lacksRights(): boolean {
-    return this.tenancy?.lacksRights === true;
+    this.tenancy = written.server === undefined ? undefined : new Tenancy(this.engine, written, this.prefix);
   }
 
   /** What the program and the queries of the user's file log in with. */
   async login(): Promise<Account> {
     const account = await this.account();
-    return this.tenancy?.loginFor(account) ?? account;
+    this.tenancy?.requireRights();
+    return this.tenancy?.login ?? account;
   }
 
   /** What the harness administers the server with. */
@@ -107,7 +103,7 @@ export class DatabaseServer {
    * names, so the caller must drop them before the next call, and cannot have two runs at once.
    */
   async copy(seed: Seed): Promise<readonly string[]> {
-    const runsSetup = this.templates.size === 0;
+    const runsSetup = this.filled === undefined;
     const template = await this.template(seed);
     if (this.saved !== undefined) return this.restore(this.saved);
     /** A database that appears later than the setup is the program's doing. */
@@ -185,20 +181,20 @@ export class DatabaseServer {
   }
 
   private async template(seed: Seed): Promise<string> {
-    await this.account();
-    const { tenancy, templates } = this;
-    const login = this.lacksRights ? 'login of the user' : 'first login';
+    await this.login();
+    const { tenancy } = this;
     const seeded = async () => {
       if (tenancy === undefined) this.builtIn = await this.databases();
       const name = await this.emptyDatabase();
       await seed(name).catch(failAs('the setup of the database was ended'));
+      /** A script such as `psql` goes on after a denial. */
+      tenancy?.requireRights();
       /** As warnings of the runs, these also reach the report that is merged from shards. */
       for (const change of await this.takeChanges()) tenancy?.warnings.add(change);
       return name;
     };
-    const making = templates.get(login) ?? seeded();
-    templates.set(login, making);
-    return making;
+    this.filled ??= seeded();
+    return this.filled;
   }
 
   private async save(first: string, further: readonly string[]): Promise<Saved> {

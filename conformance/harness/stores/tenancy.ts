@@ -1,18 +1,20 @@
 /**
  * The harness as a guest on the user's server. It guards the other databases in one of two modes:
  *
- * - restricted, while `login` is set: the program gets a login of the harness, which has rights on the copies alone;
- * - by text: the program gets the user's own login, and `trespassIn` checks the text of each statement.
+ * - restricted, by default: the program gets a login of the harness, which has rights on the copies alone;
+ * - by text, if the file has `useServerLogin`: the program gets the user's own login, and `trespassIn` checks each statement's text.
  *
- * `begin` tries for the first mode. `fallBackToText` switches to the second, permanently, and warns.
+ * The text does not show a name that is computed. So the harness never goes from the first mode to the second by itself.
  */
 import { createHash, randomBytes } from 'node:crypto';
+import { excerpt } from '../../../model/excerpt.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { isObject } from '../../io/values.ts';
-import type { DatabaseKind } from '../effects-file/flow-schema.ts';
+import type { DatabaseKind, WrittenDatabase } from '../effects-file/flow-schema.ts';
 import { type Census, censusOf, changesBetween } from './census.ts';
 import type { Account, Engine, Guard, Link } from './engine.ts';
 import type { Scope } from './login-changes.ts';
+import { shapeOf } from './statements.ts';
 import { SYSTEM_DATABASE, trespassIn } from './trespass.ts';
 
 /** The start of the names of one tenancy. It ends with a checksum, so that nobody else's name is taken for one of the harness. */
@@ -29,6 +31,11 @@ function remedyFor(reached: string): string {
   return 'leave that out, or make a new login for the tests';
 }
 
+const WAYS_OUT =
+  'remove "server", so that the harness starts its own; or, if the server has no data that you need, give the database "useServerLogin": true';
+const WEAKER_GUARD =
+  'the guard of your other databases was weaker, since the file has "useServerLogin". The program had your rights, and statements were refused only by their text';
+
 const MAKES_LOGIN = /\bcreate\s+(or\s+replace\s+)?(user|role|group)\b/i;
 /** Every login may list and decide the XA branches of the whole server, so a recovery under test would roll back those of others. */
 const LISTS_BRANCHES = /(^|;|\*\/)\s*xa\s+recover\b/i;
@@ -40,15 +47,14 @@ const DENIED_DATABASE = /(?:database ['"]?|(?:table|routine) [`'](?=[^.]+\.))([^
 
 export class Tenancy {
   readonly warnings = new Set<string>();
-  /** True once the restricted login was denied something in the copy. The setup and the runs with that login must be repeated. */
-  lacksRights = false;
-  /** The restricted login, for as long as the program is given it. */
+  /** The restricted login. It is undefined if the file asks for the user's own. */
   login: Account | undefined;
-  /** A database that a statement has tried to reach by a computed name. A check of the text would not protect it. */
-  private computedDatabase: string | undefined;
+  /** What the program has needed beyond the restricted login, with the ways out. From then on, nothing is judged. */
+  lackOfRights: string | undefined;
   private readonly engine: Engine;
   private readonly kind: DatabaseKind;
   private readonly prefix: string;
+  private readonly usesServerLogin: boolean;
   private otherDatabases: readonly string[] = [];
   private protectedLogins: Scope['protectedLogins'] = 'all';
   /** The statements that were let through and may have made a login, in small letters. */
@@ -57,8 +63,8 @@ export class Tenancy {
   /** The other databases that even the restricted login may change, such as MariaDB's `test`. */
   private publicDatabases: readonly string[] = [];
 
-  constructor(engine: Engine, kind: DatabaseKind, prefix: string) {
-    [this.engine, this.kind, this.prefix] = [engine, kind, prefix];
+  constructor(engine: Engine, { kind, useServerLogin = false }: WrittenDatabase, prefix: string) {
+    [this.engine, this.kind, this.prefix, this.usesServerLogin] = [engine, kind, prefix, useServerLogin];
   }
 
   async begin(admin: Link, account: Account): Promise<void> {
@@ -68,6 +74,12 @@ export class Tenancy {
     await this.removeLeftovers(admin);
     this.protectedLogins = await this.loginsToKeep(admin).catch(() => 'all' as const);
     this.census = await censusOf(admin, engine.census);
+    if (this.usesServerLogin) this.warnings.add(WEAKER_GUARD);
+    else await this.addRestrictedLogin(admin, account);
+  }
+
+  private async addRestrictedLogin(admin: Link, account: Account): Promise<void> {
+    const { engine, prefix } = this;
     /** The password has every class of character that a server's policy may ask for. */
     const login = { ...account, user: prefix, password: `${randomBytes(16).toString('hex')}-Zz9` };
     const probeDatabase = `${prefix}_0`;
@@ -79,7 +91,7 @@ export class Tenancy {
       this.publicDatabases = this.kind === 'mysql' ? seen.filter((name) => name !== probeDatabase) : [];
       this.login = login;
     } catch (error) {
-      this.fallBackToText(`the harness could not have a login of its own (${isObject(error) ? error.message : error})`);
+      this.lackOfRights = `the harness could not make a login that has rights on the copy alone (${isObject(error) ? error.message : error}). Give a user who may create logins; or ${WAYS_OUT}`;
     }
     await engine.drop(admin, probeDatabase).catch(() => {});
   }
@@ -101,17 +113,12 @@ export class Tenancy {
     await engine.dropLogin(admin, prefix);
   }
 
-  /** The login that the program gets. It throws if only a check of the text is left, and that is known not to be enough. */
-  loginFor(accountOfUser: Account): Account {
-    if (this.login !== undefined) return this.login;
-    if (this.computedDatabase === undefined) return accountOfUser;
-    throw new CouldNotRun(
-      'adapter',
-      `rights on the copy are not enough, and with yours a statement that computes its name would reach the database ${this.computedDatabase}: remove that statement, or "server"`,
-    );
+  /** Throws once the restricted login is known not to be enough. */
+  requireRights(): void {
+    if (this.lackOfRights !== undefined) throw new CouldNotRun('adapter', this.lackOfRights);
   }
 
-  /** The guard of one connection to the database `copy`. `refused` is told of each statement that reaches further. */
+  /** The guard of one connection to the database `copy`. `refused` is told of each statement that reaches further or lacks rights. */
   guard(copy: string, refused: (why: string) => void): Guard {
     let isRestricted = false;
     /** An error of the server is taken to belong to the text that was checked last. */
@@ -121,14 +128,21 @@ export class Tenancy {
       refused(`${why}: ${remedyFor(reached)}`);
       return why;
     };
+    const lack = (why: string) => {
+      this.lackOfRights ??= `${why}; or ${WAYS_OUT}`;
+      refused(this.lackOfRights);
+      return why;
+    };
     return {
       loggedIn: (user) => {
         isRestricted = user === this.prefix;
-        if (!isRestricted && this.login !== undefined)
-          this.fallBackToText('a connection did not log in as {database.user}');
       },
       refusalOf: (text) => {
         latestText = text;
+        if (!isRestricted && !this.usesServerLogin)
+          return lack(
+            'a connection did not log in as {database.user}, and may have rights beyond the copy. Log in as that user',
+          );
         if (this.kind === 'mysql' && LISTS_BRANCHES.test(text)) return refuse('the whole server by XA RECOVER');
         /** The server itself keeps the restricted login out of all databases but the public ones. */
         if (isRestricted && !this.publicDatabases.some((name) => text.includes(name))) return undefined;
@@ -139,35 +153,24 @@ export class Tenancy {
       },
       failed: (code, message) => {
         if (!isRestricted || !this.engine.denials.includes(code)) return;
-        const reached = this.examineDenial(copy, latestText, message);
+        const reached = this.reachOfDenial(copy, latestText, message);
+        const statement = excerpt(shapeOf(latestText, this.kind));
         if (reached !== undefined) refuse(reached);
+        else lack(`the statement \`${statement}\` needs more than rights on the copy (${message}). Leave it out`);
       },
     };
   }
 
   /**
    * The server has denied the restricted login a statement. Returns its reach, if the text or the server's message shows one.
-   * Otherwise the statement only needs more rights in the copy, and the program gets the user's login from now on.
+   * Otherwise the statement only needs more rights in the copy.
    */
-  private examineDenial(copy: string, text: string, message: string): string | undefined {
+  private reachOfDenial(copy: string, text: string, message: string): string | undefined {
     const reachOfText = trespassIn(text, this.kind, copy, this.otherDatabases, this.protectedLogins);
     if (reachOfText !== undefined) return reachOfText;
     const [, database = copy] = DENIED_DATABASE.exec(message) ?? [];
     const isReadOfSystemDatabase = SYSTEM_DATABASE.test(database) && message.startsWith('SELECT');
-    if (database !== copy && !isReadOfSystemDatabase) {
-      this.computedDatabase = database;
-      return `the database ${database}`;
-    }
-    if (!this.lacksRights) this.fallBackToText(`rights on the copy were not enough (${message})`);
-    this.lacksRights = true;
-    return undefined;
-  }
-
-  private fallBackToText(why: string): void {
-    this.login = undefined;
-    this.warnings.add(
-      `the guard of your other databases was weaker, since ${why}. The program had your rights, and statements were refused only by their text`,
-    );
+    return database === copy || isReadOfSystemDatabase ? undefined : `the database ${database}`;
   }
 
   /** All logins that exist, except those that an earlier setup has made and that no other database has come to use. */

@@ -41,7 +41,6 @@ export class Database extends Store {
   private readonly server: DatabaseServer;
   private readonly options: DatabaseOptions;
   private readonly names: StatementNames;
-  private readonly lackedRights: boolean;
   /** The first database comes first. It is empty while the setup runs. */
   private copies: readonly Copy[] = [];
   private first = '';
@@ -58,7 +57,6 @@ export class Database extends Store {
     this.server = server;
     this.options = options;
     this.names = new StatementNames(server.written.kind);
-    this.lackedRights = server.lacksRights;
   }
 
   /** Of the statements that were fault points, by their names. */
@@ -75,7 +73,7 @@ export class Database extends Store {
   }
 
   async restore(): Promise<boolean> {
-    if (this.lackedRights !== this.server.lacksRights || (await this.hasPrepared())) return false;
+    if (await this.hasPrepared()) return false;
     return !(await Promise.all(this.copies.map((copy) => copy.restore()))).includes(false);
   }
 
@@ -122,11 +120,12 @@ export class Database extends Store {
     return { user: login.user, link: await (this.server.tenancy ? copy.newLink(login) : copy.linked()) };
   }
 
-  /** A script that sets up may go on after a refusal, as `psql` does. What is under test is not judged after one. */
+  /** A script that sets up may go on after a refusal, as `psql` does. Nothing is judged after a refusal under test, or a lack of rights. */
   private guard(): Guard | undefined {
     return this.server.tenancy?.guard(this.first, (why) => {
       this.refusal = why;
-      if (this.host?.isTrying) this.host.refuse(new CouldNotRun('adapter', why));
+      if (this.host?.isTrying || this.server.tenancy?.lackOfRights !== undefined)
+        this.host?.refuse(new CouldNotRun('adapter', why));
       else this.server.tenancy?.warnings.add(why);
     });
   }

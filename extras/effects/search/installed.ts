@@ -46,11 +46,6 @@ export class InstalledServers {
     this.folder = folder;
   }
 
-  /** How many of the user's servers have denied something to the harness's restricted login. */
-  get lackingRights(): number {
-    return this.databases.filter(({ lacksRights }) => lacksRights).length;
-  }
-
   forJob(site: Site, followers: Followers | undefined, options: DatabaseOptions): ServersOfJob {
     const installations = this.spec.installed.map((service) => this.install(service, site, followers, options));
     const start = async () => void (await Promise.allSettled(installations.map((each) => each.start?.())));

@@ -279,13 +279,10 @@ export class EffectsPlayer {
   }
 
   private async playOn(job: Job, part: Part, needsNewStart: boolean): Promise<Run | undefined> {
-    const { lackingRights } = this.installed;
-    let run =
+    const run =
       this.reuse === undefined || part.root === undefined || part.isRealTime === true
         ? await job.playFresh(part)
         : await this.reuse.play(job, part, part.root, needsNewStart || this.isReplay);
-    /** If the database has just denied something to the harness's restricted login, the run is void, and is made again. */
-    if (this.installed.lackingRights !== lackingRights) run = await job.playFresh(part);
     return run && (await withMissingSync(run, job, part, this.culprits));
   }
 

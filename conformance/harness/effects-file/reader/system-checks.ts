@@ -103,6 +103,7 @@ function checkInstalled(service: InstalledService, problem: Problem): void {
     );
   refuseUnless('setup', isDatabase(service), 'a database');
   refuseUnless('server', isDatabase(service), 'a database');
+  refuseUnless('useServerLogin', service.server !== undefined, 'a database with "server"');
   refuseUnless('ignore', !isBroker(service), 'a database or Redis');
   refuseUnless('has', isBroker(service), 'a broker');
 }

@@ -56,14 +56,14 @@ describe.each(KINDS)('on %s', (kind) => {
   const send = (sql: string) => `${client.replace(' -f', '')} ${kind === 'mysql' ? '-e' : '-c'} "${sql}"`;
 
   /** Tests a right script. Whatever it ends with, `shop` is as it was. */
-  async function harmless(setup: string, url = users.url(), changes: object = {}) {
+  async function harmless(setup: string, url = users.url(), changes: object = {}, login: object = {}) {
     vi.stubEnv('TEST_SERVER', url);
     const before = users.dump('shop');
     const { exitCode, text } = await tested({
       ...HEAD,
       version: 2,
       run: `${send(credit)} || exit 75`,
-      database: { ...database, setup: `${client} < ${written(setup + TABLE, 'setup.sql')} || true` },
+      database: { ...database, ...login, setup: `${client} < ${written(setup + TABLE, 'setup.sql')} || true` },
       effects: { credit: { list: { sql: "select id from credits where id = '{order}'" } } },
       ...only('reply-lost'),
       ...changes,
@@ -74,9 +74,12 @@ describe.each(KINDS)('on %s', (kind) => {
     return { text: flat(text), ending: [exitCode, flat(text).includes(WEAKER) ? 'by text' : 'by login'] };
   }
 
-  function guest(): DatabaseServer {
+  const widely = (setup: string, url = users.url(), changes: object = {}) =>
+    harmless(setup, url, changes, { useServerLogin: true });
+
+  function guest(login: object = {}): DatabaseServer {
     vi.stubEnv('TEST_SERVER', users.url());
-    const server = new DatabaseServer(database, users.parent);
+    const server = new DatabaseServer({ ...database, ...login }, users.parent);
     onTestFinished(() => server.close());
     return server;
   }
@@ -87,14 +90,34 @@ describe.each(KINDS)('on %s', (kind) => {
     expect(text).toContain('it reaches the database shop');
   });
 
-  it('a setup that needs more rights gets them, under the weaker guard', async () => {
-    const { ending, text } = await harmless(needsMore + harms);
-    expect(ending, text).toEqual([0, 'by text']);
+  it('a setup that needs more rights ends the test, which names the statement and the ways out', async () => {
+    const { ending, text } = await harmless(needsMore + harms + computed);
+    expect(ending, text).toEqual([2, 'by login']);
+    expect(text).toMatch(
+      /the statement `set (session_replication_role|sql_log_bin) = .*` needs more than rights on the copy/,
+    );
+    expect(text).toMatch(/remove "server".*"useServerLogin": true/);
   });
 
-  it('a setup that was seen to compute the name of another database gets no more rights', async () => {
-    const { ending, text } = await harmless(needsMore + computed);
-    expect(ending[0], text).toBe(2);
+  it('a program that needs more rights gets none either', async () => {
+    const run = `${send(needsMore)}; ${send(computed.replaceAll('$', '\\$'))}; ${send(credit)} || exit 75`;
+    const { ending, text } = await harmless('', users.url(), { run });
+    expect([ending, text]).toEqual([[2, 'by login'], expect.stringContaining('needs more than rights on the copy')]);
+  });
+
+  it('a program that logs in as the user by itself is stopped at its first statement', async () => {
+    const asUser = `${kind}://${users.user}:${users.password}@{database.host}:{database.port}/{database.name}`;
+    const run = send(computed.replaceAll('$', '\\$'))
+      .replace('{database.url}', asUser)
+      .replace('{database.user}', users.user)
+      .replace('{database.password}', users.password);
+    const { ending, text } = await harmless('', users.url(), { run });
+    expect([ending[0], text]).toEqual([2, expect.stringContaining('did not log in as {database.user}')]);
+  });
+
+  it('with useServerLogin, a setup gets more rights, under the weaker guard', async () => {
+    const { ending, text } = await widely(needsMore + harms);
+    expect(ending, text).toEqual([0, 'by text']);
   });
 
   if (kind === 'postgres')
@@ -106,9 +129,9 @@ describe.each(KINDS)('on %s', (kind) => {
     });
 
   if (kind === 'mysql')
-    it('a program may read the catalog', async () => {
+    it('with useServerLogin, a program may read the catalog', async () => {
       const run = `${send(`select 1 from mysql.time_zone; ${credit}`)} || exit 75`;
-      const { ending, text } = await harmless('', users.url(), { run });
+      const { ending, text } = await widely('', users.url(), { run });
       expect(ending, text).toEqual([0, 'by text']);
     });
 
@@ -116,7 +139,7 @@ describe.each(KINDS)('on %s', (kind) => {
     users.run('create user app', 'shop');
     const rename = kind === 'mysql' ? 'rename user app to gone;' : 'alter user app rename to gone;';
     const setup = `drop user if exists tester; create user tester; ${rename}`;
-    const [first, second] = [await harmless(setup), await harmless(setup)];
+    const [first, second] = [await widely(setup), await widely(setup)];
     expect(first.text).toContain('your server changed during the run, and stays so: the login tester was added');
     for (const { ending, text } of [first, second]) {
       expect(ending, text).toEqual([0, 'by text']);
@@ -124,13 +147,13 @@ describe.each(KINDS)('on %s', (kind) => {
     }
 
     users.run('grant select on credits to tester', 'shop');
-    expect((await harmless(`${needsMore} drop user tester;`)).text).toContain('reaches the login tester');
+    expect((await widely(`${needsMore} drop user tester;`)).text).toContain('reaches the login tester');
     users.run('revoke select on credits from tester', 'shop');
   });
 
   it('a setting for all logins is refused', async () => {
     const before = await users.rows(setting.read);
-    const { ending, text } = await harmless(`${needsMore} ${setting.change};`);
+    const { ending, text } = await widely(`${needsMore} ${setting.change};`);
     expect([ending, await users.rows(setting.read)], text).toEqual([[0, 'by text'], before]);
     expect(text).toContain('a statement was refused');
     expect(text).not.toContain('your server changed');
@@ -139,13 +162,15 @@ describe.each(KINDS)('on %s', (kind) => {
   it('a change that no text shows is reported, also if the program makes it', async () => {
     onTestFinished(() => void users.run(setting.undo, 'shop'));
     const run = `${send(`${setting.hidden}; ${credit}`.replaceAll('$', '\\$'))} || exit 75`;
-    const { text } = await harmless(needsMore, users.url(), { run });
+    const { text } = await widely(needsMore, users.url(), { run });
     expect(text).toMatch(/your server changed during the run, and stays so: the setting \w+ .*was (added|changed)/);
   });
 
-  it('a user who can make no login gets the weaker guard', async () => {
+  it('a user who can make no login must ask for the weaker guard', async () => {
     users.run(clerk(users.password), 'shop');
-    const { ending, text } = await harmless(harms, users.url('shop', 'clerk'));
+    const unasked = await harmless(harms, users.url('shop', 'clerk'));
+    expect([unasked.ending[0], unasked.text]).toEqual([2, expect.stringContaining('could not make a login')]);
+    const { ending, text } = await widely(harms, users.url('shop', 'clerk'));
     expect(ending, text).toEqual([0, 'by text']);
   });
 
@@ -165,7 +190,7 @@ describe.each(KINDS)('on %s', (kind) => {
     ['a query of the file', '', { effects: { credit: { list: { sql: harm } } } }],
     ['a query under the weaker guard', needsMore, { effects: { credit: { list: { sql: harm } } } }],
   ])('%s that writes to another database is not judged', async (_, setup, changes) => {
-    const { ending, text } = await harmless(setup, users.url(), changes);
+    const { ending, text } = await (setup === '' ? harmless : widely)(setup, users.url(), changes);
     expect([ending[0], text]).toEqual([2, expect.stringContaining('it reaches the database shop')]);
   });
 
@@ -194,9 +219,7 @@ describe.each(KINDS)('on %s', (kind) => {
   });
 
   it('a copy has the dump of what the setup left', async () => {
-    const server = guest();
-    await server.account();
-    server.tenancy?.guard('', () => {}).loggedIn(users.user);
+    const server = guest({ useServerLogin: true });
     let left = '';
     const copy = await server.copyOfFirst(async (template) => {
       users.run(readFileSync(new URL(`${kind}.sql`, import.meta.url), 'utf8'), template);
