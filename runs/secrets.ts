@@ -11,12 +11,22 @@ const NAME =
 const VALUE = `(?:\\\\?"[^"\\n]*"|'[^'\\n]*'|[^\\s"'&,;)}\\]]+)`;
 /** The arguments of one command of a shell line. */
 const ARGUMENTS = '[^\\n|;&]{0,500}?\\s';
+/** An option of curl, also at the end of a cluster such as `-sfu`, up to where its value begins. */
+const optionOfCurl = (letters: string, long: string): string =>
+  `\\b(?:curl|etcdctl)\\b${ARGUMENTS}(?:-[fgGiIkLsSv]*[${letters}]\\s*|--(?:${long})[\\s=]+)\\\\?["']?`;
+const LOGIN_OPTION = optionOfCurl('uU', 'user|proxy-user');
+/** `id=abc; key=def`, after `Cookie:` or curl's option. Without `=`, that option names a file. */
+const COOKIES = new RegExp(
+  `(\\b[Cc]ookie:\\s*|${optionOfCurl('b', 'cookie')})[\\w.-]+=[^\\s;"']+(?:;\\s*[\\w.-]+=[^\\s;"']+)*`,
+  'g',
+);
 
 /** Each pattern keeps its first group and hides what follows. */
 const LOGINS_IN_URLS: readonly RegExp[] = [
-  /** `https://user:password@host`. A user alone is no secret, unless it is as long as a token, or is NATS's token. */
+  /** `https://user:password@host`. A user alone is no secret, unless it is as long as a token, has an empty password, or is NATS's token. */
   /([a-z][a-z\d+.-]{0,31}:\/\/)[^\s/?#"':]*:[^\s/?#"]+(?=@)/gi,
   /(https?:\/\/)[^\s/?#@"':]{16,}:?(?=@)/gi,
+  /(https?:\/\/)[^\s/?#@"':]+:(?=@)/gi,
   /((?:nats|tls):\/\/)[^\s/?#@"':]+:?(?=@)/gi,
 ];
 /** An object, as a report prints it. Its own fields say whether they are secret. */
@@ -38,7 +48,11 @@ const AFTER_A_NAME: readonly RegExp[] = [
   new RegExp(`(--(?:requirepass|masterauth|pass|auth)[\\s=]+)${VALUE}`, 'g'),
   new RegExp(`(\\b(?:redis|valkey)-cli\\b${ARGUMENTS}-a\\s+)${VALUE}`, 'g'),
   new RegExp(`(\\b(?:mysql|mariadb)[\\w-]*(?=\\s)${ARGUMENTS}-p)${VALUE}`, 'g'),
-  new RegExp(`(\\b(?:curl|etcdctl)\\b${ARGUMENTS}(?:-u|--user)[\\s=]*["']?[^\\s:]*:)[^\\s"']+`, 'g'),
+  /** Many APIs take their key as the user, with an empty password or a dummy. */
+  new RegExp(`(${LOGIN_OPTION})(?:[^\\s:"']{16,}|[^\\s:"']+(?=:[xX]?(?:[\\s"']|$)))`, 'g'),
+  new RegExp(`(${LOGIN_OPTION}[^\\s:]*:)[^\\s"']+`, 'g'),
+  new RegExp(`(\\b(?:https?|xh)\\s(?:${ARGUMENTS})?-a\\s+|--oauth2-bearer[\\s=]+)${VALUE}`, 'g'),
+  COOKIES,
 ];
 const KNOWN_FORMS: readonly RegExp[] = [
   /** Tokens that are recognized by their shape: GitHub, GitLab, Slack, AWS, JSON Web Tokens. */
@@ -68,6 +82,8 @@ const PAIR_UP_TO_SEMICOLON = new RegExp(String.raw`(?<=^|[;:?])([\w .-]+)=\s*(${
 const LOGIN_WITHOUT_SCHEME = /^[\w.-]+(?::(.+)@(?:tcp|unix)\(|\/([^\s/]+)@(?:\/\/)?[\w.-]+[:/])/;
 /** A variable that is set before a command. */
 const ASSIGNMENT = /(?<=^|[\s:])([A-Z_][A-Z\d_]*)=(?:"([^"]*)"|'([^']*)'|([^\s"';&|$]+))/g;
+
+const REFERENCE = /^\$\{?(\w+)\}?$/;
 
 /** Members that hold the harness's own words. A secret that equals one, such as `failed`, must not change a result. */
 const OWN_WORDS = new Set(
@@ -116,10 +132,13 @@ export function concealing(
       (RANDOM.test(value) && !value.includes('://') ? [value] : secretsIn(value)).flatMap(formsOf),
     ),
   ];
-  const lines = [...headers, ...texts.flatMap((text) => text.match(HEADER_OPTION) ?? [])];
+  const lines = [...headers, ...texts.flatMap((text) => [...(text.match(HEADER_OPTION) ?? []), ...cookiesIn(text)])];
   const logins = texts.flatMap(loginsIn);
   const found = [...texts.flatMap(secretsIn), ...logins.flatMap(secretsOfLogin), ...lines.flatMap(secretsOfHeader)];
-  const secrets = [...new Set([...found, ...ofVariables].flatMap((each) => [each, decoded(each)]))]
+  /** In `curl -u $MERCHANT:`, the secret is the value of that variable, whatever its name. */
+  const variables = { ...environment, ...Object.fromEntries([...assigned, ...declared]) };
+  const referenced = found.flatMap((each) => variables[REFERENCE.exec(each)?.[1] ?? ''] ?? []);
+  const secrets = [...new Set([...found, ...referenced, ...ofVariables].flatMap((each) => [each, decoded(each)]))]
     .filter((each) => each.trim() !== '' && each !== HIDDEN)
     .sort((a, b) => b.length - a.length);
   const [all, long] = [secrets, secrets.filter(({ length }) => length >= SHORT)].map((each) => each.map(patternOf));
@@ -249,6 +268,9 @@ const secretsIn = (text: string): readonly string[] =>
   PATTERNS.slice(1).flatMap((pattern) =>
     [...text.matchAll(pattern)].map(([whole, kept = '']) => whole.slice(kept.length).replace(/^["']|["':]$/g, '')),
   );
+
+const cookiesIn = (text: string): readonly string[] =>
+  [...text.matchAll(COOKIES)].map(([whole, kept = '']) => `Cookie: ${whole.slice(kept.length)}`);
 
 function secretsOfVariable([name, value = '']: Variable): readonly string[] {
   const logins = value.includes('://') ? loginsIn(value).flatMap(secretsOfLogin) : [];

@@ -23,7 +23,8 @@ import { finishTest, limitsOf, openTest, untilEnded } from '../library/test-run.
 import type { WarningOptions } from '../library/warning-rules.ts';
 import { notice } from '../notices.ts';
 import { EFFECTS, type EffectsPlan, type EffectsResult, type EffectsSpec, type SavedFailure } from '../roles.ts';
-import { concealing } from '../secrets.ts';
+import { concealingRun } from '../run-secrets.ts';
+import type { Conceal } from '../secrets.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { headerOfTest } from '../store/run-header.ts';
 
@@ -195,30 +196,7 @@ function otherCommandsOf(spec: EffectsSpec): readonly string[] {
   return commands.filter((command) => command !== undefined);
 }
 
-/** The first of them starts the program, and is empty if that is running already. */
-const commandsOf = (spec: EffectsSpec): readonly string[] => [
-  ...spec.ownServices.map(({ run }) => run ?? ''),
-  ...otherCommandsOf(spec),
-];
-
-function concealingOf(spec: EffectsSpec): ReturnType<typeof concealing> {
-  const { server } = spec;
-  const inherited = [
-    ...(spec.passEnv ?? []),
-    ...spec.installed.flatMap((each) => each.server?.split(':').slice(1) ?? []),
-  ];
-  const passed = inherited.map((name) => [name, process.env[name]] as const);
-  const passwords = spec.installed.map(({ password }) => ['PASSWORD', password] as const);
-  const headers = [server, ...spec.ownServices, ...routesOf(spec)]
-    .flatMap((each) => Object.entries(each?.headers ?? {}))
-    .filter(([name]) => /auth|key|token|secret|cookie|signature/i.test(name));
-  return concealing(
-    commandsOf(spec),
-    process.env,
-    headers.map((header) => header.join(': ')),
-    [...[spec, ...spec.ownServices].flatMap(({ env = {} }) => Object.entries(env)), ...passwords, ...passed],
-  );
-}
+const concealingOf = ({ written }: EffectsSpec): Conceal => concealingRun({ described: written });
 
 /** The file, and those that its commands name. They stand for the program only if every service has one. */
 function namedFiles(path: string, spec: EffectsSpec, sources: readonly string[]): TargetFiles {

@@ -20,8 +20,9 @@ import { InputError, orThrow, usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { notice } from '../notices.ts';
 import { ROLE_LOADERS, roleNamed } from '../role-named.ts';
+import { concealingRun } from '../run-secrets.ts';
 import { Scratch } from '../scratch.ts';
-import { type Conceal, concealing } from '../secrets.ts';
+import type { Conceal } from '../secrets.ts';
 import { commandsIn, type TargetOptions } from './target-options.ts';
 
 export type { RoleName } from '../role-named.ts';
@@ -60,18 +61,22 @@ export interface Naming {
   readonly conceal: Conceal;
 }
 
-/** `commands`: those of the target's file, once it is read. */
+/** `file`: the target's file as it is written, once it is read. */
 export function namingOf(
   role: Role,
   input: AnyTarget,
   options: TargetOptions & { readonly name?: string },
-  commands: readonly string[] = [],
+  file?: object,
 ): Naming {
   const isRunnable = typeof input === 'function' || (typeof input === 'object' && input !== null);
   if (typeof input !== 'string' && !isRunnable)
     throw usageError(`${String(input)} is no target`, `give a name, or the function ${role.factory} of your module`);
   const name = typeof input === 'string' ? input : isTarget(input) ? input.name : `the ${options.name ?? role.name}`;
-  const conceal = concealing([name, ...commandsIn(options), ...commands], process.env, options.headers);
+  const conceal = concealingRun({
+    given: [name, ...commandsIn(options)],
+    headers: options.headers,
+    described: [file, options.provider],
+  });
   return {
     name,
     shown: conceal.command(name),
@@ -105,7 +110,7 @@ export async function withTarget<T>(
     target = orThrow(shown, await (isModule ? strayErrors.inside(open) : open()), EXIT.usage);
     if (role.withExtras !== undefined) target = orThrow(shown, role.withExtras(target, options), EXIT.usage);
     strayErrors.onUnexpected = target.threw;
-    ({ conceal } = namingOf(role, input, options, target.commands));
+    ({ conceal } = namingOf(role, input, options, target.written));
     const shownTarget = { ...target, name: shown };
     const run = () => work(shownTarget, scratch, conceal);
     /** An asynchronous context slows every promise down, so a target in another process gets none. */
