@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 import { Command, CommanderError, Help, Option } from 'commander';
+import { removeOutputsNamedIn } from '../runs/earlier-outputs.ts';
 import { EXIT, notWritten } from '../runs/exit.ts';
 import { systemReason } from '../runs/files.ts';
 import { InputError } from '../runs/input-error.ts';
@@ -120,6 +121,7 @@ const record = judges(command) ? await import('../runs/store/started-command.ts'
 if (record !== undefined) watchWorkingFolder();
 try {
   record?.startCommand(command);
+  removeOutputsNamedIn(command);
   const root = await program(command[0]);
   await root.parseAsync([...before, ...command], { from: 'user' });
 } catch (error) {

@@ -1,6 +1,7 @@
 /** Reads and writes whole files. */
 import { randomUUID } from 'node:crypto';
 import {
+  chmodSync,
   closeSync,
   existsSync,
   fstatSync,
@@ -8,6 +9,7 @@ import {
   mkdirSync,
   openSync,
   readdirSync,
+  readlinkSync,
   readSync,
   realpathSync,
   renameSync,
@@ -15,7 +17,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { LIMITS, type Parsed, parsed, refused } from '../model/input.ts';
 
 /** In place of a path. */
@@ -115,27 +117,61 @@ export function makeFolder(path: string, mode?: number): void {
   }
 }
 
-/** Writes beside the target and renames, so that a reader never sees half a file. */
+/** These name an open descriptor, such as that of `> build.log`. Whoever has opened it would not see a new file. */
+const DESCRIPTOR = /^\/(dev\/(stdout$|stderr$|fd\/)|proc\/)/;
+
+/**
+ * The regular file that `path` stands for, behind all symbolic links. It need not exist. The result is undefined for a
+ * device, a pipe, a descriptor or a folder. It throws for a loop of links.
+ */
+export function fileBehind(path: string): string | undefined {
+  if (DESCRIPTOR.test(resolve(path)) || statSync(path, { throwIfNoEntry: false })?.isFile() === false) return undefined;
+  const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+  return isLink ? fileBehind(resolve(realpathSync(dirname(path)), readlinkSync(path))) : path;
+}
+
+/** Writes beside the file and renames, so that the file is whole or unchanged. Its mode, and a link to it, stay. */
 export function writeWhole(path: string, text: string): Parsed<string> {
-  /** Containers that share a folder may share process numbers. */
-  const temporary = `${path}.${randomUUID()}.partial`;
   try {
     makeFolder(dirname(path));
-    /** A device, pipe or link is written through, not replaced by a file. */
-    if (existsSync(path) && !lstatSync(path).isFile()) {
-      writeFileSync(path, text);
-      return parsed(path);
-    }
-    writeFileSync(temporary, text);
-    renameSync(temporary, path);
+    const file = fileBehind(path);
+    if (file === undefined) writeFileSync(path, text);
+    else replaceFile(file, text);
     return parsed(path);
   } catch (error) {
-    discard(temporary);
     return refused('', `cannot write ${path}: ${systemReason(error)}`, 'choose a place that can be written');
   }
 }
 
-function discard(path: string): void {
+function replaceFile(file: string, text: string): void {
+  /** Containers that share a folder may share process numbers. */
+  const temporary = `${file}.${randomUUID()}.partial`;
+  const mode = statSync(file, { throwIfNoEntry: false })?.mode;
+  try {
+    writeFileSync(temporary, text, { mode });
+    /** The umask has narrowed the mode of the new file. */
+    if (mode !== undefined && statSync(temporary).mode !== mode) chmodSync(temporary, mode);
+    renameSync(temporary, file);
+  } catch (error) {
+    discard(temporary);
+    throw error;
+  }
+}
+
+/** Makes a file that does not exist, with this text, and returns its open descriptor. If it throws, it leaves no file. */
+export function beginFile(path: string, text: string): number {
+  const descriptor = openSync(path, 'wx');
+  try {
+    writeFileSync(descriptor, text);
+    return descriptor;
+  } catch (error) {
+    closeSync(descriptor);
+    discard(path);
+    throw error;
+  }
+}
+
+export function discard(path: string): void {
   try {
     rmSync(path, { force: true });
   } catch {
@@ -147,6 +183,10 @@ export const FAILURES = join('.finality', 'failures');
 
 export function failurePath(id: string): string {
   return join(FAILURES, `${id}.json`);
+}
+
+export function logPath(id: string): string {
+  return join(FAILURES, `${id}.log`);
 }
 
 export function tracePath(id: string): string {
@@ -163,6 +203,8 @@ export function systemReason(error: unknown): string {
       return 'permission is denied';
     case 'ENOSPC':
       return 'the disk is full';
+    case 'EDQUOT':
+      return 'the disk quota is used up';
     case 'EISDIR':
     case 'ERR_FS_EISDIR':
       return 'this is a directory';

@@ -1,6 +1,6 @@
 /** `finality draft`: a draft as a file to start from, and what a draft says: readings, rules, machines as statecharts. */
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { Command, Option } from 'commander';
@@ -21,13 +21,14 @@ import { changedTransitionsMarkdown } from '../../reports/formats/changed-transi
 import { tableText } from '../../reports/index.ts';
 import { EXIT } from '../../runs/exit.ts';
 import { isDocumentName, writeWhole } from '../../runs/files.ts';
-import { badInput, InputError, usageError } from '../../runs/input-error.ts';
+import { InputError, usageError } from '../../runs/input-error.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { compositeChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
 import { familyOf } from '../../runs/kinds/definitions.ts';
+import { writeNewFiles } from '../../runs/store/results.ts';
 import { note, print } from '../output/terminal.ts';
 import { firstAnswer } from './adapters.ts';
 import {
@@ -83,9 +84,7 @@ Examples:
       if (!base.ok) throw new InputError('--extends', base.problems, EXIT.usage);
       if (!isDraftFile(file) || /^-$|\.gz$/i.test(file))
         throw usageError(`${file}: a draft is a .ts, .js or .json file`);
-      if (existsSync(file)) throw badInput(`${file} exists already, and is left as it is: name another file`);
-      const written = writeWhole(file, starter(file, base.value.name));
-      if (!written.ok) throw new InputError(file, written.problems);
+      writeNewFiles([[file, starter(file, base.value.name)]]);
       const name = /^[./]/.test(file) ? file : `./${file}`;
       print(`${file} is written. Next:\n  finality draft show ${name}\n  finality compare ${base.value.name} ${name}`);
       if (base.value.name === 'published') print(PUBLISHED_HIDES);

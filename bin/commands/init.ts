@@ -1,13 +1,14 @@
 /** `finality init [ROLE] LANG`: writes a commented implementation that keeps every clause, to connect your own system to. */
 
-import { copyFileSync, existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { Command } from 'commander';
-import { badInput, usageError } from '../../runs/input-error.ts';
+import { usageError } from '../../runs/input-error.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
 import { refuseIdle } from '../../runs/library/given.ts';
 import type { ModelOptions } from '../../runs/library/tester.ts';
 import { DEFAULT_ROLE, ROLES } from '../../runs/roles.ts';
+import { writeNewFiles } from '../../runs/store/results.ts';
 import { roleIn } from '../options/role.ts';
 import { print } from '../output/terminal.ts';
 import { SKELETONS } from './adapters.ts';
@@ -74,17 +75,7 @@ Examples:
         const others = (starter.beside ?? []).map((each) => [each, join(dirname(file), basename(each))] as const);
         const missing = others.filter(([from, to]) => !isCopy(from, to));
         const copies = [[starter.file, file] as const, ...missing];
-        for (const [, to] of copies) {
-          if (!existsSync(to)) continue;
-          throw badInput(`${to} exists already, and is left as it is: name another ${to === file ? 'file' : 'folder'}`);
-        }
-        for (const [from, to] of copies) {
-          try {
-            copyFileSync(packaged(`starters/${from}`), to);
-          } catch (error) {
-            throw badInput(`${to} cannot be written: ${error instanceof Error ? error.message : String(error)}`);
-          }
-        }
+        writeNewFiles(copies.map(([from, to]) => [to, readFileSync(packaged(`starters/${from}`), 'utf8')]));
         const target = starter.run.replace('FILE', file);
         const as = target.startsWith('hooks:') ? DEFAULT_ROLE.name : name;
         const next = [

@@ -3,7 +3,7 @@
 import { Command, Help, Option } from 'commander';
 import { SEARCH_DEFAULTS } from '../../conformance/harness/runner/search-record.ts';
 import { oneLine } from '../../reports/index.ts';
-import { FAILURES } from '../../runs/files.ts';
+import { FAILURES, logPath } from '../../runs/files.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { type CaseLog, logText } from '../../runs/library/conformance.ts';
 import { type ConformanceOptions, CONFORMANCE_DEFAULTS as DEFAULTS } from '../../runs/library/conformance-plan.ts';
@@ -11,6 +11,7 @@ import { refuseIdle } from '../../runs/library/given.ts';
 import { ROLE_NAMES } from '../../runs/library/target.ts';
 import { DEFAULT_MAX_STATES, type Tester } from '../../runs/library/tester.ts';
 import { DEFAULT_TESTER, testerNamed } from '../../runs/library/testers.ts';
+import { isUnwritten } from '../../runs/store/results.ts';
 import { roleIn } from '../options/role.ts';
 import { type Reporting, setOption, withReporting, withWarningRules } from '../options/shared-options.ts';
 import { runAndShow } from '../output/conclude.ts';
@@ -147,6 +148,7 @@ function printLogs(logs: readonly CaseLog[], isVerbose: boolean): void {
   for (const { id, last } of distinct.slice(0, 3))
     note(`in ${id} the log of the target ends with: ${oneLine(last).slice(0, 300)}`);
   if (isVerbose) for (const each of logs) note(`\n${each.id}\n${logText(each).split('\n').map(oneLine).join('\n')}`);
+  else if (logs.some(({ id }) => isUnwritten(logPath(id)))) note('--verbose prints the log and messages of each case');
   else
     note(
       `log and messages of ${logs.length} ${logs.length === 1 ? 'case' : 'cases'} are in ${FAILURES}; --verbose prints them`,

@@ -3,6 +3,7 @@ import { fstatSync, type Stats } from 'node:fs';
 import { attempt } from '../../conformance/io/launch/tree.ts';
 import { utf8Of } from '../../model/files/encoding.ts';
 import { LIMITS } from '../../model/input.ts';
+import { OUR_JUNIT, OUR_PAGE } from '../earlier-outputs.ts';
 import { readBytes } from '../files.ts';
 
 const JSON_FILE = /\.(jsonc?|jsonl|ndjson|sarif|gz)$/;
@@ -13,8 +14,8 @@ const SIGNATURES: readonly (readonly [name: RegExp, content: RegExp])[] = [
   /** People edit these two, so their format need not come first. */
   [JSON_FILE, /"format"\s*:\s*"composite-finality\/(policy|baseline)"/],
   [/\.(ya?ml|gz)$/, /^(format|\{? {0,2}"format"): *["']?composite-finality\/(policy|baseline)\b/m],
-  [/\.xml$/, /^(<\?xml[^>]*>\s*)?<testsuites name="composite-finality/],
-  [/\.html?$/, /^<!doctype html>.*<script type="application\/json" id="data">\{"timelines":/s],
+  [/\.xml$/, OUR_JUNIT],
+  [/\.html?$/, OUR_PAGE],
   [
     /\.md$/,
     /^###? composite-finality \w+: |^.{0,200}RFC Editor: please remove this section and the reference to RFC 7942/s,

@@ -1,7 +1,6 @@
 /** Tests a real implementation of a role: its named cases, then generated schedules. The harness plays all other parties. */
 
 import { randomBytes } from 'node:crypto';
-import { join } from 'node:path';
 import { hooksOptionsIn } from '../../conformance/harness/hooks-options.ts';
 import type { TargetBase } from '../../conformance/harness/process/targets/target.ts';
 import type { Role } from '../../conformance/harness/role.ts';
@@ -17,7 +16,7 @@ import { combinedEffort } from '../../properties/results/effort.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { withOptions } from '../../reports/index.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
-import { FAILURES } from '../files.ts';
+import { logPath, tracePath } from '../files.ts';
 import { hasNoProgram, NO_PROGRAM } from '../fingerprints/absent-program.ts';
 import { formOfScripts } from '../fingerprints/script-form.ts';
 import { nameOfFile } from '../fingerprints/target-files.ts';
@@ -230,7 +229,7 @@ export class ConformanceRun {
     const [record, result, logs] = [this.open(), this.described(judged), [...this.logs.values()]];
     /** A saved schedule has only the options of the target, and not those that judge. */
     const schedules = savedSchedules({ ...result, options: targetOptionsIn(options, conceal.command) ?? '' });
-    if (record.isStored) for (const each of logs) written(join(FAILURES, `${each.id}.log`), logText(each));
+    if (record.isStored) for (const each of logs) written(logPath(each.id), logText(each));
     return { ...finishTest(record, { result, schedules }, options), logs, schedules };
   }
 
@@ -282,7 +281,7 @@ export class ConformanceRun {
       onCaseStart: ({ id }, left) => options.onProgress?.(progress.started(id, left)),
       onTranscript: (id, { log, messages, trace }) => {
         this.logs.set(id, conceal({ id, log, messages }));
-        if (record.isStored && trace !== '') written(join(FAILURES, `${id}.trace.ndjson`), conceal(trace));
+        if (record.isStored && trace !== '') written(tracePath(id), conceal(trace));
       },
       onCaseEnd: ({ id, verdict }, ms) => {
         record.took(id, ms);

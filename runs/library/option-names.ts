@@ -1,5 +1,9 @@
-/** A misspelt option would leave a check out in silence. */
+/**
+ * What every function of the library does first with its options. It removes the outputs of an earlier run, and refuses a misspelt
+ * option, which would leave a check out in silence.
+ */
 import { misspeltName } from '../../model/nearest-name.ts';
+import { removeEarlierOutputs } from '../earlier-outputs.ts';
 import { usageError } from '../input-error.ts';
 import { SUITE_OPTIONS } from './suite-options.ts';
 
@@ -104,11 +108,13 @@ function refuseMisspellingsOf(own: readonly string[], caller: string, options: o
 }
 
 export function refuseMisspeltOptions(caller: keyof typeof OPTIONS_OF, options: object): void {
+  removeEarlierOutputs(options);
   refuseMisspellingsOf(OPTIONS_OF[caller], caller, options);
 }
 
 /** For the options of a suite. An unknown name that is no misspelling gets a warning. */
 export function checkOptionNames(caller: string, options: object, further: readonly string[] = []): void {
+  removeEarlierOutputs(options);
   const known = [...Object.keys(SUITE_OPTIONS), ...further];
   refuseMisspellingsOf(known, caller, options);
   for (const name of Object.keys(options).filter((each) => !known.includes(each)))

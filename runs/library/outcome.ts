@@ -17,7 +17,7 @@ import { EXIT, type ExitCode, exitCode, notWritten } from '../exit-code.ts';
 import { notice } from '../notices.ts';
 import { pageAssets } from '../page-assets.ts';
 import { OpenRun, type RunPlace } from '../store/open-run.ts';
-import { written } from '../store/results.ts';
+import { withoutUnsavedFailures, written } from '../store/results.ts';
 
 export interface Control {
   /** Ends the run early. Its outcome is then `interrupted`, has the exit code 130, and covers what was done. */
@@ -87,7 +87,7 @@ export function finish<R extends Finished>(
   const final = reports.every(Boolean) && run.isKept ? code : notWritten(code);
   return {
     ...summary(report, final),
-    text: format(options.paint ?? PLAIN, options.verbose === true),
+    text: withoutUnsavedFailures(format(options.paint ?? PLAIN, options.verbose === true)),
     record,
     part: null,
   };

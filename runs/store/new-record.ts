@@ -1,11 +1,10 @@
 /** A new file for the record of a run. Two runs never share one, also if the same command starts twice at once. */
-import { openSync } from 'node:fs';
 import { join } from 'node:path';
 import { actDigest } from '../../model/composite/digest.ts';
 import type { RunHeader } from '../../reports/index.ts';
 /** Not by way of its index, which loads every report. */
 import { planKeyOf } from '../../reports/run/lines.ts';
-import { makeFolder } from '../files.ts';
+import { beginFile, makeFolder } from '../files.ts';
 import { EVENTS, RUNS, RUNS_ELSEWHERE, RUNS_OF_THIS_USER } from './run-folders.ts';
 
 export interface NewRecord {
@@ -23,22 +22,27 @@ export function nameOf(header: RunHeader): string {
 /** A job in a container often runs as another user than the one before it. The gate looks into all of these. */
 const OTHERS = [RUNS_OF_THIS_USER, RUNS_ELSEWHERE];
 
-/** `name.events.ndjson`, then `name.2.events.ndjson` and so on. Throws if none of the folders can be written. */
-export function newRecord(name: string, folder = RUNS, [next, ...others]: readonly string[] = OTHERS): NewRecord {
+/** `name.events.ndjson`, then `name.2.events.ndjson` and so on, which begins with `text`. Throws if none of the folders can be written. */
+export function newRecord(
+  name: string,
+  text: string,
+  folder = RUNS,
+  [next, ...others]: readonly string[] = OTHERS,
+): NewRecord {
   try {
-    return newRecordIn(folder, name);
+    return newRecordIn(folder, name, text);
   } catch (error) {
     if (next === undefined) throw error;
-    return newRecord(name, next, others);
+    return newRecord(name, text, next, others);
   }
 }
 
-function newRecordIn(folder: string, name: string): NewRecord {
+function newRecordIn(folder: string, name: string, text: string): NewRecord {
   makeFolder(folder);
   for (let count = 1; ; count++) {
     const path = join(folder, `${count === 1 ? name : `${name}.${count}`}${EVENTS}`);
     try {
-      return { path, descriptor: openSync(path, 'wx') };
+      return { path, descriptor: beginFile(path, text) };
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     }

@@ -11,7 +11,7 @@
  * | an interrupted run of a few cases | all cases of its suite have run |
  */
 import { createHash } from 'node:crypto';
-import { existsSync, lstatSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, lstatSync, readFileSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isObject } from '../../conformance/io/values.ts';
 import { INTERRUPTED_LINE, type Named, type RunHeader, RunReader, type RunRecord } from '../../reports/index.ts';
@@ -35,8 +35,8 @@ export function keepDisplaced(path: string): void {
   const isHarmless = end === null ? units.length === 0 : end.exitCode === 0;
   const text = readFileSync(path, 'utf8');
   if (isHarmless || recordsOfSamePlan(header).some((other) => readFileSync(other, 'utf8') === text)) return;
-  const kept = newRecord(nameOf(header));
-  writeFileSync(kept.descriptor, text);
+  const kept = newRecord(nameOf(header), text);
+  closeSync(kept.descriptor);
   const place = end === null ? kept.path : renameByContent(kept.path, header, text);
   notice(`${path} held a run that ${end === null ? 'was killed' : 'did not hold'}; it is kept as ${place}`);
 }

@@ -1,5 +1,6 @@
 /** An output replaces only an earlier output of its kind: `--events journal.ndjson` must not cost the journal. */
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { OUR_TABLES } from '../earlier-outputs.ts';
 
 /** By option: what its file is, and how such a file begins. A run that was killed may have left half a line. */
 const KINDS = {
@@ -7,7 +8,7 @@ const KINDS = {
   html: { name: 'HTML page', start: /^<(!doctype html|html)/i },
   junit: { name: 'JUnit report', start: /^(<\?xml[^>]*>\s*)?<testsuite/ },
   summary: { name: 'summary of a gate', start: /^## composite-finality / },
-  tables: { name: 'file of transition tables', start: /^\{\s*"format":\s*"composite-finality\/tables"/ },
+  tables: { name: 'file of transition tables', start: OUR_TABLES },
   writePolicy: { name: 'policy', start: /composite-finality\/policy/ },
 } as const;
 

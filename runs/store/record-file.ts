@@ -5,7 +5,7 @@
 import { closeSync, ftruncateSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { headerLine, type RunHeader } from '../../reports/index.ts';
-import { makeFolder, readBytes, systemReason, writeWhole } from '../files.ts';
+import { beginFile, makeFolder, readBytes, systemReason, writeWhole } from '../files.ts';
 import { notice } from '../notices.ts';
 import { nameOf, newRecord } from './new-record.ts';
 import { keepDisplaced } from './other-records.ts';
@@ -28,22 +28,22 @@ export class RecordFile {
     this.isChosen = chosenPath !== undefined;
   }
 
-  /** Creates the file with its header. It throws if that fails. */
+  /** Creates the file with its header. If that fails, it throws and leaves no file. */
   begin(header: RunHeader): void {
+    const firstLine = `${headerLine(header)}\n`;
     if (this.isChosen) {
       makeFolder(dirname(this.path));
       keepDisplaced(this.path);
       /** An old file is removed and not truncated, since the process that began it may still be writing. */
       rmSync(this.path, { force: true });
-      this.descriptor = openSync(this.path, 'w');
+      this.descriptor = beginFile(this.path, firstLine);
     } else {
-      const { path, descriptor } = newRecord(nameOf(header));
+      const { path, descriptor } = newRecord(nameOf(header), firstLine);
       this.path = path;
       this.descriptor = descriptor;
       if (!path.startsWith(RUNS))
         notice(`${RUNS} cannot be written by this user, so the record of this run goes to ${path}`);
     }
-    writeFileSync(this.descriptor, `${headerLine(header)}\n`);
   }
 
   /** Opens the record of a killed run, or throws. Half a line at its end is cut off, since it would spoil the next line. */

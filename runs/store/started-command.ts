@@ -8,7 +8,7 @@
  * 3. `setRuling` is called when that record is complete.
  * 4. `endCommand` closes a placeholder that was never handed over, and returns the exit code.
  */
-import { writeFileSync } from 'node:fs';
+import { closeSync } from 'node:fs';
 import type { Named, RunHeader, RunRecord } from '../../reports/index.ts';
 /** Not by way of its index, which loads every report. */
 import { runLines } from '../../reports/run/lines.ts';
@@ -53,8 +53,8 @@ export function startCommand(args: readonly string[]): void {
   };
   const record = { header, units: [], about, checks: [], end: null };
   try {
-    const { path, descriptor } = newRecord(nameOf(header));
-    writeFileSync(descriptor, `${runLines(record).join('\n')}\n`);
+    const { path, descriptor } = newRecord(nameOf(header), `${runLines(record).join('\n')}\n`);
+    closeSync(descriptor);
     placeholder = { path, record };
   } catch {
     /** The run says so itself when it cannot keep its record. */

@@ -1,13 +1,13 @@
 /** Tests a real program against a role of the user's own system. */
 
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import type { PartyTest } from '../../../extras/own-models/party/stimulus.ts';
 import type { TestedRole } from '../../../extras/own-models/party/tested-role.ts';
 import { bySchema } from '../../../model/files/document.ts';
 import type { Effort } from '../../../properties/results/effort.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { type RunHeader, withOptions } from '../../../reports/index.ts';
-import { FAILURES } from '../../files.ts';
+import { FAILURES, logPath } from '../../files.ts';
 import { asked, digestOfAll, filesOfOptions } from '../../fingerprints/asked-files.ts';
 import { formOfDefinition } from '../../fingerprints/system-form.ts';
 import { filesOfTarget } from '../../fingerprints/target-files.ts';
@@ -97,7 +97,7 @@ export async function testParty(input: PartyTarget, given: PartyOptions): Promis
     });
     const { schedules } = found;
     const logs = conceal(found.logs);
-    if (run.isStored) for (const each of logs) written(join(FAILURES, `${each.id}.log`), logText(each));
+    if (run.isStored) for (const each of logs) written(logPath(each.id), logText(each));
     const again = withOptions({ 'power-loss': powerLoss, 'call-timeout': options.callTimeout?.toString() });
     const result = { ...conceal(found.result), target: naming.shown, ...again };
     return { ...finishTest(run, { result, schedules }, options), logs, schedules };

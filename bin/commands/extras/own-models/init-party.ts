@@ -1,10 +1,8 @@
-/** `finality init party LANGUAGE`: writes a skeleton that speaks the wire, with the events and fields of a role. */
-import { existsSync, writeFileSync } from 'node:fs';
 import { quoted, withOptions } from '../../../../reports/index.ts';
 import { type SystemOptions, systemGiven, testedRoleOf } from '../../../../runs/extras/own-models/tested-role.ts';
-import { systemReason } from '../../../../runs/files.ts';
-import { badInput, usageError } from '../../../../runs/input-error.ts';
+import { usageError } from '../../../../runs/input-error.ts';
 import { PARTY } from '../../../../runs/roles.ts';
+import { writeNewFiles } from '../../../../runs/store/results.ts';
 import { print } from '../../../output/terminal.ts';
 
 export function initParty(name: string | undefined, given: string | undefined, options: SystemOptions): void {
@@ -15,13 +13,7 @@ export function initParty(name: string | undefined, given: string | undefined, o
   const system = systemGiven(options);
   const tested = testedRoleOf(system, options.as);
   const file = given ?? `${tested.name}.${language.extension}`;
-  if (existsSync(file)) throw badInput(`${file} exists already, and is left as it is: name another file`);
-  const skeleton = PARTY.skeletonOf(tested, language);
-  try {
-    writeFileSync(file, skeleton);
-  } catch (error) {
-    throw badInput(`${file} cannot be written: ${systemReason(error)}`);
-  }
+  writeNewFiles([[file, PARTY.skeletonOf(tested, language)]]);
   const filled = (command: string): string =>
     command.replace(/FILE|NAME/g, (word) => quoted(word === 'FILE' ? file : file.replace(/\.\w+$/, '')));
   const target = `${filled(language.run)} ${withOptions({ system: system.name, as: tested.name }).options}`;
