@@ -4,13 +4,13 @@ import { setting, unread } from './store.ts';
 
 /**
  * Every role sees a row for each standby, but only `pg_read_all_stats` sees its state. A standby that is away is known by
- * its slot.
+ * its slot. A running backup is no standby.
  */
 export const SETTINGS = `SELECT
   current_setting('fsync') AS fsync,
   current_setting('full_page_writes') AS pages,
   current_setting('synchronous_standby_names') AS names,
-  ARRAY(SELECT coalesce(sync_state, 'hidden') FROM pg_stat_replication) AS states,
+  ARRAY(SELECT coalesce(sync_state, 'hidden') FROM pg_stat_replication WHERE application_name <> 'pg_basebackup') AS states,
   (SELECT count(*)::int FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active) AS away`;
 
 type Shown = Readonly<Record<'fsync' | 'pages' | 'commit' | 'names', string>> & {
@@ -32,10 +32,23 @@ export function settingsIn(shown: Shown): readonly Setting[] {
   ];
 }
 
+/**
+ * Reads `synchronous_standby_names`, such as `ANY 1 (a, b)`, `FIRST 1 (a, b)`, `1 (a, b)` or `a, b`. Each of these lists two
+ * standbys, and lets a commit wait for one.
+ */
+function standbysIn(names: string): { readonly awaited: number; readonly listed: number } {
+  const [, awaited = '1', list = names] = /^\s*(?:any\s+|first\s+)?(\d+)\s*\((.*)\)\s*$/is.exec(names) ?? [];
+  const listed = list.match(/"(?:[^"]|"")*"|[^\s,]+/g)?.filter((each) => each !== '*') ?? [];
+  return { awaited: names === '' ? 0 : Number(awaited), listed: new Set(listed).size };
+}
+
 function standbysOf({ names, states, away }: Shown): Setting {
   const name = 'asynchronous standbys';
-  /** A `potential` one is not waited for either. */
-  const count = away + states.filter((state) => names === '' || /^(async|potential)$/.test(state)).length;
+  const { awaited, listed } = standbysIn(names);
+  const neverAwaited = away + states.filter((state) => /^(async|potential)$/.test(state)).length;
+  /** A commit waits for only so many members of a quorum, and a failover may promote one of the others. */
+  const beyondAwaited = Math.max(listed, away + states.length) - awaited;
+  const count = Math.max(neverAwaited, beyondAwaited);
   if (count === 0 && states.includes('hidden'))
     return unread(name, 'this role does not see which standbys are waited for', 'GRANT pg_read_all_stats TO the role');
   return setting(
@@ -43,6 +56,6 @@ function standbysOf({ names, states, away }: Shown): Setting {
     String(count),
     count > 0,
     'one that is promoted forgets the decisions that it has not received, and a second writer wins',
-    `name them in synchronous_standby_names, or never promote one${away > 0 ? '; drop the slot of one that is gone' : ''}`,
+    `let synchronous_standby_names wait for every standby, as 'ANY 2 (a, b)' does, or never promote one${away > 0 ? '; drop the slot of one that is gone' : ''}`,
   );
 }

@@ -72,7 +72,8 @@ export const REDIS: Store = {
       async remove() {
         if (written.size > 0) await redis.del(...written);
       },
-      settings: () => Promise.all([...CONFIG.map((each) => configOf(redis, each)), replicasOf(redis)]),
+      settings: () =>
+        Promise.all([...CONFIG.map((each) => configOf(redis, each)), evictionOf(redis), replicasOf(redis)]),
       close: () => Promise.resolve(redis.disconnect()),
     };
   },
@@ -97,7 +98,12 @@ const CONFIG: readonly Config[] = [
   ['appendonly', /^yes$/, 'yes', 'a crash forgets decisions, and a second writer wins'],
   ['appendfsync', /^always$/, 'always', 'a power failure forgets the decisions of the last second'],
   ['no-appendfsync-on-rewrite', /^no$/, 'no', 'a power failure during a background save forgets decisions'],
-  ['maxmemory-policy', /^(?!allkeys)/, 'noeviction', 'decisions are evicted when memory is full'],
+];
+const EVICTION: Config = [
+  'maxmemory-policy',
+  /^(?!allkeys)/,
+  'noeviction',
+  'decisions are evicted when memory is full',
 ];
 
 async function configOf(redis: Redis, [name, right, remedy, risk]: Config): Promise<Setting> {
@@ -109,6 +115,14 @@ async function configOf(redis: Redis, [name, right, remedy, risk]: Config): Prom
   } catch (error) {
     return unread(name, messageOf(error), allow);
   }
+}
+
+/** Without a `maxmemory`, Redis evicts nothing, whatever its policy. */
+async function evictionOf(redis: Redis): Promise<Setting> {
+  const policy = await configOf(redis, EVICTION);
+  if (policy.risk === undefined) return policy;
+  const [, limit] = (await redis.config('GET', 'maxmemory').catch(() => [])) as readonly string[];
+  return limit === '0' ? { name: policy.name, value: `${policy.value}, without a maxmemory` } : policy;
 }
 
 async function replicasOf(redis: Redis): Promise<Setting> {

@@ -70,6 +70,16 @@ if (IS_FULL)
     await node.stop();
   });
 
+test('Redis: allkeys-lru is wrong only with a maxmemory', async () => {
+  const node = await servers.running(
+    await servers.redis('--appendonly yes --appendfsync always --maxmemory-policy allkeys-lru'),
+  );
+  await eventually(node.url);
+  execFileSync('redis-cli', ['-p', `${portOf(node)}`, 'config', 'set', 'maxmemory', '100mb']);
+  await eventually(node.url, /^maxmemory-policy: allkeys-lru/);
+  await node.stop();
+});
+
 test('etcd: --unsafe-no-fsync is seen', async () => {
   const { url, stop } = await servers.running(await servers.etcd('--unsafe-no-fsync'));
   await eventually(url, /^fsync: off/);

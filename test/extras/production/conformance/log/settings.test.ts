@@ -8,6 +8,7 @@ import { throughProxy } from '../../../../../extras/production/conformance/log/c
 import { TcpProxy } from '../../../../../extras/production/conformance/tcp-proxy.ts';
 import { mysqlSettings } from '../../../../../extras/production/log/mysql-settings.ts';
 import { syncSetting } from '../../../../../extras/production/log/nats.ts';
+import { settingsIn } from '../../../../../extras/production/log/postgres-settings.ts';
 import { examined } from './judged.ts';
 
 async function answering<T>(status: number, body: object, work: (port: number) => Promise<T>): Promise<T> {
@@ -66,3 +67,19 @@ test('a network fault is not judged if the client went past the proxy', () =>
     await expect(throughProxy(proxy, ask((await proxy.open()).port))).resolves.toBeUndefined();
     proxy.close();
   }));
+
+test.each([
+  ['ANY 1 (a, b)', ['quorum', 'quorum'], '1'],
+  ['any 1 (a, b)', ['quorum'], '1'],
+  ['ANY 1 (*)', ['hidden', 'hidden', 'hidden'], '2'],
+  ['FIRST 1 (a, b)', ['sync', 'potential'], '1'],
+  ['a, b', ['sync'], '1'],
+  ['2 (a, b)', ['sync', 'async'], '1'],
+  ['ANY 2 (a, b)', ['quorum', 'quorum'], '0'],
+  ['"a, b"', ['sync'], '0'],
+  ['', ['hidden'], '1'],
+  ['', [], '0'],
+])('under synchronous_standby_names = %j, of the standbys %j a commit does not wait for %s', (names, states, value) => {
+  const standbys = settingsIn({ fsync: 'on', pages: 'on', commit: 'on', names, states, away: 0 }).at(-1);
+  expect([standbys?.value, standbys?.risk === undefined]).toEqual([value, value === '0']);
+});
