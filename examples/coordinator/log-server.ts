@@ -3,13 +3,21 @@ import type { IncomingMessage } from 'node:http';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { identityOf, openDecisionLog } from 'composite-finality/log';
+import { CALLER_OPTIONS, demandFrom } from './callers.ts';
 import { type Members, optionsBy, type Plain, RpcError, serve, warn } from './rpc.ts';
 
-const USAGE = 'log-server --store sqlite:FILE|postgres://…|etcd://HOST:PORT [--port PORT]';
+const USAGE = 'log-server --store sqlite:FILE|postgres://…|etcd://HOST:PORT --callers FILE|--under-test [--port PORT]';
 const { values } = optionsBy(USAGE, () =>
-  parseArgs({ options: { store: { type: 'string' }, port: { type: 'string', default: '0' } } }),
+  parseArgs({
+    options: {
+      store: { type: 'string', default: process.env.FINALITY_LOG_STORE ?? '' },
+      port: { type: 'string', default: '0' },
+      ...CALLER_OPTIONS,
+    },
+  }),
 );
-const log = await openDecisionLog(values.store ?? '').catch((error: Error) => {
+const demand = demandFrom(values, ['coordinator', 'service']);
+const log = await openDecisionLog(values.store).catch((error: Error) => {
   warn(`--store: ${error.message}`);
   process.exit(2);
 });
@@ -26,6 +34,8 @@ async function hasCallerGone({ socket }: IncomingMessage): Promise<boolean> {
 
 async function handle(method: string, params: Members, request: IncomingMessage): Promise<object> {
   const { compositeId, compositeDigest, value, writer, role } = params;
+  demand(request, 'coordinator', 'service');
+  if (method === 'log.cas' && value === 'COMMIT') demand(request, 'coordinator');
   if (method === 'initialize') {
     const about = { log: { name: 'log server', version: '1' }, capabilities: { checksWriters: true } };
     return { protocolVersion: '0.1', logId: 'log-server', ...about };

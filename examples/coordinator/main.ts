@@ -1,6 +1,7 @@
 /** The reference coordinator as a process: real time, files, sinks over HTTP, and a real log. See README.md. */
 import { createHash } from 'node:crypto';
 import {
+  chmodSync,
   closeSync,
   fsyncSync,
   mkdirSync,
@@ -13,26 +14,36 @@ import {
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { type Composite, Coordinator, type Join, logOver, type Ports } from 'composite-finality/coordinator';
+import {
+  type Composite,
+  Coordinator,
+  type Join,
+  logOver,
+  type Ports,
+  settingsOver,
+} from 'composite-finality/coordinator';
 import type { DecisionLog } from 'composite-finality/log';
+import { CALLER_OPTIONS, demandFrom } from './callers.ts';
 import { call, type Members, optionsBy, RpcError, serve, warn } from './rpc.ts';
 
 const USAGE =
-  'coordinator --data FOLDER --log URL --sink ID=URL [--sink …] [--ped URL] [--port PORT] [--call-timeout MS] [--alert-after MS]';
+  'coordinator --data FOLDER --log URL --sink ID=URL [--sink …] --callers FILE|--under-test [--accept-setting NAME …] [--ped URL] [--port PORT] [--call-timeout MS] [--alert-after MS]';
 const { values } = optionsBy(USAGE, () =>
   parseArgs({
     options: {
       data: { type: 'string', default: process.env.FINALITY_DATA_DIR ?? '' },
-      log: { type: 'string', default: '' },
-      sink: { type: 'string', multiple: true, default: [] },
+      log: { type: 'string', default: process.env.FINALITY_COORDINATOR_LOG ?? '' },
+      sink: { type: 'string', multiple: true, default: process.env.FINALITY_COORDINATOR_SINKS?.match(/\S+/g) ?? [] },
       ped: { type: 'string' },
+      'accept-setting': { type: 'string', multiple: true, default: [] },
+      ...CALLER_OPTIONS,
       port: { type: 'string', default: '0' },
       'call-timeout': { type: 'string', default: '10000' },
       'alert-after': { type: 'string', default: '60000' },
     },
   }),
 );
-const { data, log: logUrl, ped } = values;
+const { data, log: logUrl, ped = process.env.FINALITY_COORDINATOR_PED } = values;
 const sinks = new Map(values.sink.map((each) => [each.split('=', 1)[0], each.slice(each.indexOf('=') + 1)]));
 if (
   data === '' ||
@@ -42,6 +53,7 @@ if (
   warn('give --data FOLDER, --log http://…, postgres://… or etcd://…, and --sink ID=URL for each sink');
   process.exit(2);
 }
+const demand = demandFrom(values, ['service']);
 
 function msIn(option: 'call-timeout' | 'alert-after'): number {
   if (/^[1-9]\d{0,8}$/.test(values[option])) return Number(values[option]);
@@ -68,8 +80,26 @@ function logInStore(): DecisionLog {
     const log = await opened();
     return { ...(await question(log)), registerId: log.identity };
   }
-  return { write: (...args) => ask((log) => log.write(...args)), read: (register) => ask((log) => log.read(register)) };
+  return {
+    write: (...args) => ask((log) => log.write(...args)),
+    read: (register) => ask((log) => log.read(register)),
+    settings: async () => (await (await opened()).settings?.()) ?? [],
+  };
 }
+
+function logBehindServer(): DecisionLog {
+  const ask = (method: string, params: object) => call(logUrl, method, params, timeoutMs);
+  return { ...logOver(ask), settings: () => settingsOver(ask('log.settings', {})) };
+}
+
+/** Under test the log is the harness's, and shows no settings. */
+function decisionLog(): DecisionLog {
+  const log = logUrl.startsWith('http') ? logBehindServer() : logInStore();
+  return values['under-test'] ? { read: log.read, write: log.write } : log;
+}
+
+/** The files hold handles, and whoever reads a handle can present it. */
+const PRIVATE_FILE = 0o600;
 
 /** One file for each composite, replaced as a whole and synced together with its folder. */
 const store: Ports['store'] = {
@@ -79,7 +109,7 @@ const store: Ports['store'] = {
       .map((name) => JSON.parse(readFileSync(join(data, name), 'utf8')) as [string, Join]),
   save(key, kept) {
     const path = join(data, `${createHash('sha256').update(key).digest('hex')}.join`);
-    writeFileSync(`${path}.new`, JSON.stringify([key, kept]), { flush: true });
+    writeFileSync(`${path}.new`, JSON.stringify([key, kept]), { flush: true, mode: PRIVATE_FILE });
     renameSync(`${path}.new`, path);
     const folder = openSync(data, 'r');
     fsyncSync(folder);
@@ -104,11 +134,13 @@ async function until(time: number): Promise<void> {
   while (left() > 0) await pause(Math.min(left(), LOOK_AT_CLOCK_MS));
 }
 
-if (mkdirSync(data, { recursive: true }) !== undefined)
+if (mkdirSync(data, { recursive: true, mode: 0o700 }) !== undefined)
   warn(`${data} is a new folder. If this coordinator has run before, its composites are not here`);
+for (const name of readdirSync(data)) if (/\.join(\.new)?$/.test(name)) chmodSync(join(data, name), PRIVATE_FILE);
 const coordinator = new Coordinator({
   name: 'coordinator',
-  log: logUrl.startsWith('http') ? logOver((method, params) => call(logUrl, method, params, timeoutMs)) : logInStore(),
+  log: decisionLog(),
+  acceptSettings: values['accept-setting'],
   call: route,
   alert: (alert) => warn(`ALERT ${JSON.stringify(alert)}`),
   alertAfterMs,
@@ -121,7 +153,8 @@ coordinator.resume();
 
 const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null;
 
-serve(Number(values.port), async (method, params) => {
+serve(Number(values.port), async (method, params, request) => {
+  demand(request, 'service');
   const composite = params as unknown as Composite;
   if (method === 'initialize') {
     const capabilities = { mitigation: true, compensation: ped !== undefined };

@@ -7,6 +7,8 @@ export type Members = Readonly<Record<string, unknown>>;
 
 const TIMEOUT_MS = 5_000;
 const MAX_BYTES = 1 << 20;
+/** The code of a call without the right token. It is sent as a definite error, with the status 401. */
+export const UNAUTHORIZED = -32001;
 
 export const warn = (line: string): void => void process.stderr.write(`${line}\n`);
 
@@ -73,7 +75,8 @@ export function answering(handle: Handle, plain?: Plain): RequestListener {
       const { code: given, data } = Object(thrown);
       const code = Number.isInteger(given) && given < 0 ? given : -32011;
       const error = { code, message: thrown instanceof Error ? thrown.message : String(thrown), data };
-      if (!isPlain) send(200, { jsonrpc: '2.0', id, error });
+      if (code === UNAUTHORIZED) send(401, { jsonrpc: '2.0', id, error: { ...error, data: { kind: 'definite' } } });
+      else if (!isPlain) send(200, { jsonrpc: '2.0', id, error });
       /** In plain HTTP a status means that nothing happened, and a broken connection that the outcome is unknown. */ else if (
         code === -32011
       )

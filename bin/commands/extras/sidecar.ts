@@ -13,13 +13,16 @@ const HELP = `
 Exit codes: 0 stopped by SIGTERM or SIGINT; 3 it cannot start, or its journal has failed; 64 usage; 65 a bad file.
 
 Examples:
-  finality sidecar ./hooks --sink-id bank --log https://log.example.org --keys keys.json --callers callers.json
+  finality sidecar ./hooks --sink-id bank --log https://log.example.org --keys keys.json --callers callers.json --journal sqlite:/var/lib/bank/journal.sqlite
   finality sidecar ./hooks --sink-id bank --port {port} --under-test system    # in a file of \`test system\`
 
 docs/extras/production/sidecar.md says what it guarantees, and what stays your duty.`;
 
 export function sidecarCommand(): Command {
-  const journal = new Option('--journal <url>', 'sqlite:FILE or postgres://… (default: sqlite:sink-journal.sqlite)');
+  const journal = new Option(
+    '--journal <url>',
+    'sqlite:FILE or postgres://… (default: sink-journal.sqlite in FINALITY_DATA_DIR)',
+  );
   const log = new Option('--log <url>', 'the decision log: http(s)://…, postgres://… or etcd://…');
   const underTest = new Option('--under-test <role>', 'obey the harness: its keys, log and clock; never in production');
   return new Command('sidecar')
@@ -28,6 +31,11 @@ export function sidecarCommand(): Command {
     .addOption(journal.env('FINALITY_SIDECAR_JOURNAL'))
     .option('--restored', 'the journal comes from a backup, and may lack its latest records')
     .addOption(log.env('FINALITY_SIDECAR_LOG'))
+    .option(
+      '--accept-setting <name>',
+      'promise although this setting of the log or the journal can lose a write; repeat it for several',
+      (name: string, earlier: readonly string[] = []) => [...earlier, name],
+    )
     .option('--keys <file>', 'the public keys of the issuer of handles, as a JWK set')
     .option('--callers <file>', 'the tokens of the coordinator and of your service')
     .option('--host <address>', 'the address to listen on', '127.0.0.1')

@@ -229,7 +229,7 @@ export const SINK_METHODS = {
     result: object({ reservations: z.array(object({ compositeId: nameSchema, childId: nameSchema })) }),
   },
   /**
-   * Send a `handleId` to revoke that handle, or a `generation`, which from then on is the only valid one. The schema demands neither, and
+   * Send a `handleId` to revoke that handle, or a higher `generation`, which from then on is the only valid one. The schema demands neither, and
    * the test suite sends only the first. Respond with `{}` once that is durable (CEF-PRE-11). It ends no promise (CEF-PRE-10).
    */
   'sink.revoke': {

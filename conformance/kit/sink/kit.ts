@@ -18,6 +18,7 @@ import { type Answer, codeOf, INVALID_HANDLE, noMethod, notNow, rejected } from 
 import { Clock } from './clock.ts';
 import { Compensations, originalOf } from './compensations.ts';
 import { Decisions } from './decisions.ts';
+import { Durability } from './durability.ts';
 import { Effects, type ProviderEvent } from './effects.ts';
 import { Handles, handleIdOf, type Presented } from './handles.ts';
 import { type Child, type Entry, Journal } from './journal.ts';
@@ -73,6 +74,7 @@ export class Kit implements Sink {
   readonly unsettled: Unsettled = new Unsettled(this);
   readonly retries: Retries = new Retries(this);
   readonly admission: Admission = new Admission(this);
+  readonly durability: Durability = new Durability(this);
   readonly reservations: Reservations = new Reservations(this);
   readonly effects: Effects = new Effects(this);
   readonly unposted: Unposted = new Unposted(this);
@@ -230,7 +232,7 @@ export class Kit implements Sink {
     return { state: entry.state, ...codeOf(entry.state), handleId: entry.handleId };
   }
 
-  /** A revocation stops later prepares; it does not end a promise (CEF-PRE-10). */
+  /** A revocation stops later prepares; it does not end a promise (CEF-PRE-10). The generation only rises, since retries come late. */
   async revoke({ handleId, generation }: SinkParams<'sink.revoke'>): Promise<object> {
     if (handleId === undefined && generation === undefined)
       throw new Refusal({
@@ -241,11 +243,11 @@ export class Kit implements Sink {
     const { generation: current } = this.handles;
     if (generation !== undefined && generation < current)
       this.outside.warn(
-        'revoked handles are valid again',
+        'a late revocation changes nothing',
         new Error(`generation ${generation} follows ${current}`),
         {},
       );
-    if (generation !== undefined) this.journal.counters.set('generation', generation);
+    else if (generation !== undefined) this.journal.counters.set('generation', generation);
     return {};
   }
 

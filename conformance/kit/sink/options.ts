@@ -1,6 +1,6 @@
 /** What a sink is made from, and what it is. docs/extras/production/sidecar.md explains the fields. */
 import type { VerificationKey } from '../../../model/json/signature.ts';
-import type { DecisionLog } from '../contract/decision-log.ts';
+import type { DecisionLog, Setting } from '../contract/decision-log.ts';
 import type { Hooks } from './hooks.ts';
 
 /** One record of a journal. Key and value are JSON texts. */
@@ -23,6 +23,8 @@ export interface JournalStore {
   readonly lost?: Promise<Error>;
   /** Why rows may be missing, if the store has found a sign of that when it was opened. */
   readonly signOfLoss?: string;
+  /** The settings of its server that decide whether a write is kept. */
+  settings?(): Promise<readonly Setting[]>;
   close?(): Promise<void>;
 }
 
@@ -61,13 +63,15 @@ export interface SinkOptions {
    * A log of `composite-finality/log`, or its URL, or the `http(s)://` URL of a log server. An object of your own must name
    * itself, by `identity` or by a `registerId` in its responses.
    */
-  readonly log: Pick<DecisionLog, 'read' | 'write' | 'identity'> | string;
+  readonly log: Pick<DecisionLog, 'read' | 'write' | 'identity' | 'settings'> | string;
   /** The keys that handles are verified with, as JWKs. */
   readonly keys: readonly VerificationKey[];
   /** It is called with each alert. If it throws, it is called again later. */
   readonly alert: (alert: Alert) => void | Promise<void>;
   /** It is told of failures that the sink copes with by itself, such as a hook that throws. */
   readonly warn?: (what: string, error: unknown, about: { compositeId?: string; childId?: string }) => void;
+  /** The names of settings of the log or the journal that can lose a write, and that you accept. */
+  readonly acceptSettings?: readonly string[];
   /** Another clock than the machine's. */
   readonly clock?: SinkClock;
   /** The pause between two attempts at the log or the provider. The default is 1,000. */

@@ -11,6 +11,7 @@
 import type { Verification } from '../../../model/names.ts';
 import type { Admission } from './admission.ts';
 import { ANOTHER_ACT, type Answer, INVALID_HANDLE, notNow, rejected, STALE_HANDLE, withReceipt } from './answers.ts';
+import type { Durability } from './durability.ts';
 import { fieldsOfHandle, handleIdOf, type Presented } from './handles.ts';
 import { type Child, type Entry, isReserved } from './journal.ts';
 import type { JournalClaim } from './journal-claim.ts';
@@ -39,14 +40,20 @@ export function newEntry(request: PrepareRequest, act: object, reservationId: st
   };
 }
 
-type Guards = { readonly admission: Admission; readonly claim: JournalClaim };
+/** The duplicate of a prepare is answered from such an entry, and promises nothing new. */
+const isPromised = (entry: Entry | undefined): boolean =>
+  entry !== undefined && entry.state !== 'RELEASED' && entry.state !== 'REJECTED';
+
+type Guards = { readonly admission: Admission; readonly claim: JournalClaim; readonly durability: Durability };
 
 export class Prepare extends Part<Ports & Guards & { readonly reservations: Reservations }> {
   async receive(request: PrepareRequest): Promise<Answer> {
-    const { claim, admission, journal, handles } = this.sink;
+    const { claim, admission, durability, journal, handles } = this.sink;
     const needsClaim = !claim.isOwn && journal.get(request) === undefined && handles.isGenuine(request);
     if (needsClaim) await claim.require(request);
     if (admission.applies(request)) await admission.check(request);
+    const wouldPromise = durability.isWatched && !isPromised(journal.get(request));
+    if (wouldPromise) await durability.require(journal.owedBy(request).length === 0);
     return this.ruleOutLoss(request);
   }
 
@@ -98,8 +105,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
 
   /** Whether another handle has promised for this child. A child has one such handle at a time (CEF-DIG-15). */
   isTaken(child: Child): boolean {
-    const state = this.sink.journal.get(child)?.state;
-    return state !== undefined && state !== 'RELEASED' && state !== 'REJECTED';
+    return isPromised(this.sink.journal.get(child));
   }
 
   /**

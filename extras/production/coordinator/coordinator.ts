@@ -4,6 +4,7 @@
  */
 
 import type { FromLog, Register } from '../../../conformance/kit/contract/decision-log.ts';
+import { SettingsWatch, UNSAFE_SETTING } from '../../../conformance/kit/settings-watch.ts';
 import { compositeDigest } from '../../../model/composite/digest.ts';
 import type { CompositeState, Decision } from '../../../model/names.ts';
 import { firstDueTime, named, preparing, promisedIn } from './children.ts';
@@ -11,6 +12,8 @@ import { FIRST_PAUSE_MS } from './pacing.ts';
 import type { Answer, Child, Composite, Join, Listed, Ports, Receipt } from './ports.ts';
 import { type Deadline, type Wait, Waits } from './waits.ts';
 
+export { settingsOver } from '../../../conformance/kit/settings-watch.ts';
+export { type Caller, callersIn } from '../callers.ts';
 export { preparing } from './children.ts';
 export { logOver } from './log-client.ts';
 export type * from './ports.ts';
@@ -37,14 +40,29 @@ export class Coordinator {
   /** From when a promise may be due. A restarted coordinator needs none, since it tries ABORT anyway. */
   private readonly dueTimes = new WeakMap<Join, number>();
   private readonly waits: Waits;
+  /** Undefined if the log shows no settings. */
+  private readonly settings: SettingsWatch | undefined;
 
   constructor(ports: Ports) {
     this.ports = ports;
     this.waits = new Waits(ports, (...alert) => this.alert(...alert));
+    const { log, acceptSettings: accepted = [] } = ports;
+    const ofNoComposite = { compositeId: '', compositeDigest: '', reasonCode: UNSAFE_SETTING };
+    this.settings =
+      log.settings &&
+      new SettingsWatch({
+        store: 'the log',
+        accepted,
+        read: log.settings.bind(log),
+        now: () => ports.clock.now(),
+        alert: (message) => void this.retry(async () => ports.alert({ ...ofNoComposite, message })),
+        warn: (what, error) => ports.warn?.(new Error(`${what}: ${error instanceof Error ? error.message : error}`)),
+      });
   }
 
   /** CEF-COO-18, 22: goes on with what an earlier incarnation has accepted. */
   resume(): void {
+    void this.settings?.check();
     for (const [key, join] of this.ports.store.all()) {
       this.joins.set(key, join);
       if (!join.isDone) void this.run(join, 'RESTART');
@@ -56,6 +74,8 @@ export class Coordinator {
     const reasonCode = this.refusalOf(given);
     if (reasonCode !== undefined) return { accepted: false, reasonCode };
     if (this.joins.has(this.keyOf(given))) return { accepted: true };
+    void this.settings?.check();
+    if (this.settings?.objection !== undefined) return { accepted: false, reasonCode: UNSAFE_SETTING };
     const join: Join = {
       composite: this.kept(given),
       outcome: { state: 'NON_EFFECTIVE' },
@@ -192,6 +212,8 @@ export class Coordinator {
       if (!UNCOMMITTED.includes(join.outcome.state)) return { value: 'COMMIT', reason };
       try {
         if (reason === undefined && !(await this.sharesLog(join))) reason = 'ANOTHER_LOG';
+        /** A lost ABORT harms nobody, since a sink that finds the register empty writes ABORT too. */
+        if (reason === undefined && this.settings && (await this.settings.check())) reason = UNSAFE_SETTING;
         reason ??= this.duePromise(join) ?? (await this.objectionOfPed(join)) ?? this.duePromise(join);
         return { value: await this.write(join, reason === undefined ? 'COMMIT' : 'ABORT'), reason };
       } catch (error) {

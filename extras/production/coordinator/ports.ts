@@ -81,7 +81,10 @@ export type Receipt = Register & Join['outcome'] & { readonly profile: string; r
 export interface Ports {
   /** The writer's name in the log. */
   readonly name: string;
+  /** If it has `settings`, nothing is accepted or committed while one of them can lose a write. */
   readonly log: DecisionLog;
+  /** The names of such settings that the operator accepts. */
+  readonly acceptSettings?: readonly string[];
   /** `sink.*` at the sink `params.sinkId`, and `ped.*`. It rejects on every error, and after a timeout. */
   call(method: string, params: Members): Promise<Answer>;
   /** If it throws, or returns a promise that rejects, it is called again later. */

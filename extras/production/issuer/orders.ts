@@ -11,7 +11,7 @@ const terms = {
   generation: generationSchema
     .default(1)
     .describe(
-      'The generation of the handles. A sink accepts only its current generation, so setting a higher one with `sink.revoke` revokes all earlier handles. Setting a lower one makes the handles of that generation valid again, with a warning.',
+      'The generation of the handles. A sink accepts only its current generation, so setting a higher one with `sink.revoke` revokes all earlier handles. A lower one changes nothing.',
     ),
   validMs: milliseconds.default(3_600_000).describe('How long the handles can be used.'),
 };

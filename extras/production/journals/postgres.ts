@@ -4,6 +4,7 @@
  */
 import type { Client } from 'pg';
 import type { JournalStore, Row } from '../../../conformance/kit/sink/options.ts';
+import { SETTINGS, settingsIn } from '../log/postgres-settings.ts';
 import { connectToPostgres } from '../log/reach.ts';
 import { IN_USE } from './sole-writer.ts';
 
@@ -78,6 +79,14 @@ function storeIn(client: Client, table: string): Store {
     last = result;
     return result;
   };
+  /** Unlike a read or a write, it may fail without ending the journal. */
+  const settings: Store['settings'] = () => {
+    const shown = last.then(() => client.query(`${SETTINGS}, current_setting('synchronous_commit') AS commit`));
+    const before = last;
+    last = shown.catch(() => before);
+    last.catch(() => {});
+    return shown.then(({ rows }) => settingsIn(rows[0]));
+  };
   let heartbeat: NodeJS.Timeout | undefined;
   const lost = new Promise<Error>((resolve) => {
     const lose = ({ message }: Error) => resolve(new Error(`the session that holds the lock has ended: ${message}`));
@@ -86,6 +95,7 @@ function storeIn(client: Client, table: string): Store {
   });
   return {
     lost,
+    settings,
     load: (which) => query(which, which === 'live' ? `${SELECT} WHERE live` : SELECT),
     read: (keys) => query('read', `${SELECT} WHERE key = ANY ($1)`, keys),
     write: async (rows) => void (await query('write', WRITE, JSON.stringify(rows))),

@@ -1,5 +1,5 @@
 /** A journal in an SQLite file on a local disk. */
-import { mkdirSync, statSync } from 'node:fs';
+import { chmodSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setImmediate as breathe } from 'node:timers/promises';
 import type { JournalStore, Row } from '../../../conformance/kit/sink/options.ts';
@@ -37,12 +37,22 @@ function rowOf(stored: unknown): Row {
   return { key, value, isLive: live === 1 };
 }
 
+/** A journal has acts and handles. One that comes from a backup may be open to other users. */
+function keepPrivate(path: string): void {
+  try {
+    chmodSync(path, 0o600);
+  } catch {
+    /** The file is absent, or belongs to another user, who has chosen its mode. */
+  }
+}
+
 export async function openSqliteJournal(named: string): Promise<JournalStore> {
   mkdirSync(dirname(named), { recursive: true });
   const path = createdFile(named);
   const unlock = await becomeSoleWriter(`${path}.writers`);
   let file: SqliteFile | undefined;
   try {
+    for (const suffix of ['', '-wal', '-shm']) keepPrivate(`${path}${suffix}`);
     const [bytes, walBytes] = [path, `${path}-wal`].map((each) => statSync(each, { throwIfNoEntry: false })?.size);
     file = await openSqliteFile(path, 'wal', SCHEMA);
     if (walBytes ? bytes === 0 : bytes === BYTES_WITHOUT_TABLES || hasMark(file)) file.db.exec(NOTE_LOSS);

@@ -27,7 +27,8 @@ export { openJournal } from '../journals/open-journal.ts';
 export { keysSchema } from './keys.ts';
 
 /** What a sink under test is not given by the harness. */
-export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock'> & Partial<Pick<SinkOptions, 'alert'>>;
+export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock' | 'acceptSettings'> &
+  Partial<Pick<SinkOptions, 'alert'>>;
 
 /** The hooks may have the documented names, or those of `Hooks`. */
 type Given<Options, Act = AnyAct> = Omit<Options, 'hooks'> & { readonly hooks: SinkHooks<Act> };
@@ -98,11 +99,13 @@ async function opened<K extends Kit>(options: Given<OwnOptions>, create: () => P
 export function createSink<Act = AnyAct>(options: Given<SinkOptions, Act>): Promise<Sink>;
 export function createSink(options: Given<SinkOptions>): Promise<Sink>;
 export async function createSink(options: Given<SinkOptions>): Promise<Sink> {
+  const { journal, acceptSettings = [] } = options;
+  let log: Callee | undefined;
   const kit = await opened(options, async () => {
     const keys = checkedKeys(options.keys);
     if (typeof options.alert !== 'function')
       throw new Error('alert is missing: give a function that tells an operator');
-    const log = await reachLog(options.log, options.timeoutMs ?? TIMEOUT_MS);
+    log = await reachLog(options.log, options.timeoutMs ?? TIMEOUT_MS);
     const made = new Kit({ ...outsideOf(options, log, options.alert), isLogAnObject: typeof options.log !== 'string' });
     made.handles.keys = keys;
     made.losses.commitProvesPromise = true;
@@ -110,6 +113,8 @@ export async function createSink(options: Given<SinkOptions>): Promise<Sink> {
     return made;
   });
   if (kit.canReserve) void kit.claim.begin();
+  if (kit.canReserve && log?.settings) kit.durability.watch('the log', log.settings, acceptSettings);
+  if (journal.settings) kit.durability.watch('the journal', journal.settings.bind(journal), acceptSettings);
   void kit.resume();
   return { handle: (method, params) => kit.handle(method, params), failed: kit.failed, close: () => kit.close() };
 }

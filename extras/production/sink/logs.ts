@@ -1,12 +1,15 @@
 /** The decision logs that a sink may be given, each as the calls `log.read` and `log.cas`. */
 import type { IncomingMessage } from 'node:http';
 import { json } from 'node:stream/consumers';
-import type { DecisionLog, FromLog, Register } from '../../../conformance/kit/contract/decision-log.ts';
+import type { DecisionLog, FromLog, Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
 import { Refusal, type RpcError } from '../../../conformance/kit/contract/errors.ts';
+import { settingsOver } from '../../../conformance/kit/settings-watch.ts';
 import type { SinkOptions } from '../../../conformance/kit/sink/options.ts';
 
 export interface Callee {
   call(method: string, params: object): Promise<unknown>;
+  /** Absent for a log that is given as an object without settings. */
+  settings?(): Promise<readonly Setting[]>;
   close?(): Promise<void>;
 }
 
@@ -49,6 +52,7 @@ function calleeOf(log: Exclude<SinkOptions['log'], string>): Callee {
     return { ...held, registerId: nameIn(held) };
   }
   return {
+    ...(log.settings && { settings: log.settings.bind(log) }),
     async call(method, params) {
       const { writer: name, compositeId, compositeDigest } = params as Register & { readonly writer: string };
       const register = { compositeId, compositeDigest };
@@ -72,14 +76,16 @@ async function calleeInStore(url: string, timeoutMs: number): Promise<Callee> {
     log ??= await openDecisionLog(url, { timeoutMs });
     return calleeOf(log);
   }
+  function opened(): Promise<Callee> {
+    opening ??= open().catch((error) => {
+      opening = undefined;
+      throw error;
+    });
+    return opening;
+  }
   return {
-    async call(method, params) {
-      opening ??= open().catch((error) => {
-        opening = undefined;
-        throw error;
-      });
-      return (await opening).call(method, params);
-    },
+    call: async (method, params) => (await opened()).call(method, params),
+    settings: async () => (await (await opened()).settings?.()) ?? [],
     close: async () => log?.close?.(),
   };
 }
@@ -87,5 +93,7 @@ async function calleeInStore(url: string, timeoutMs: number): Promise<Callee> {
 /** A log that is given as an object stays open. If it names itself nowhere, it is trusted to be the same one at every start. */
 export async function reachLog(log: SinkOptions['log'], timeoutMs: number): Promise<Callee> {
   if (typeof log !== 'string') return calleeOf(log);
-  return /^https?:\/\//.test(log) ? calleeAt(log, timeoutMs) : calleeInStore(log, timeoutMs);
+  if (!/^https?:\/\//.test(log)) return calleeInStore(log, timeoutMs);
+  const server = await calleeAt(log, timeoutMs);
+  return { ...server, settings: () => settingsOver(server.call('log.settings', {})) };
 }

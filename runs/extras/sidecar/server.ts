@@ -7,8 +7,8 @@ import { losesDigits } from '../../../conformance/io/exact-json.ts';
 import { MAXIMUM_LINE } from '../../../conformance/io/lines.ts';
 import { isTooDeep, MAX_NESTING } from '../../../conformance/io/values.ts';
 import { ERROR_CODES, isDefinite, type RpcError } from '../../../conformance/kit/contract/errors.ts';
+import type { Caller, Recognise } from '../../../extras/production/callers.ts';
 import { hasCallerGone } from './caller-gone.ts';
-import { type Callers, mayCall, recognising } from './callers.ts';
 
 type Members = Readonly<Record<string, unknown>>;
 
@@ -26,7 +26,7 @@ export interface Served {
   /** False while its last alert could not be written. */
   canAlert(): boolean;
   /** Undefined only under test: anyone may call anything. */
-  readonly callers: Callers | undefined;
+  readonly recognise: Recognise | undefined;
   readonly report: Report;
 }
 
@@ -41,6 +41,13 @@ const problem = (status: number, detail: string, members: object = {}, headers: 
   body: { type: 'about:blank', title: STATUS_CODES[status], status, detail, kind: 'definite', ...members },
   headers: { 'content-type': 'application/problem+json', ...headers },
 });
+
+const OF_BOTH = ['initialize', 'sink.status'];
+const OF_THE_SERVICE = ['sink.stage', 'sink.revoke', 'sink.list', 'sink.settle', 'world.event'];
+
+/** The coordinator cannot stage, so it has no say in what the act is (CEF-PRE-02). */
+const mayCall = (caller: Caller, method: string): boolean =>
+  OF_BOTH.includes(method) || OF_THE_SERVICE.includes(method) === (caller === 'service');
 
 const ROUNDED = 'act: a number has more digits than its digest can keep (RFC 8785); write it as a text';
 /** A coordinator retries these. So one that it has given up on is dropped, and a backlog costs no work. */
@@ -89,9 +96,7 @@ function objectIn(bytes: Buffer): Members | undefined {
   }
 }
 
-export function listenerFor({ handle, isServing, canAlert, callers, report }: Served): RequestListener {
-  const recognise = callers && recognising(callers);
-
+export function listenerFor({ handle, isServing, canAlert, recognise, report }: Served): RequestListener {
   function refuse(request: IncomingMessage, reply: Reply): Reply {
     report('warn', 'a call was refused', { status: reply.status, from: request.socket.remoteAddress });
     return reply;

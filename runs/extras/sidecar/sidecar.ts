@@ -2,22 +2,23 @@
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { resolve } from 'node:path';
 import * as z from 'zod';
 import { within } from '../../../conformance/io/clock.ts';
 import { type OpenOptions, openHooks } from '../../../conformance/kit/hooks/open.ts';
+import { type Callers, callersIn } from '../../../extras/production/callers.ts';
 import * as kit from '../../../extras/production/sink/index.ts';
 import { EXIT } from '../../exit.ts';
 import { readBytes } from '../../files.ts';
 import { badInput, InputError, orThrow, usageError } from '../../input-error.ts';
-import { concealing } from '../../secrets.ts';
-import { callersSchema } from './callers.ts';
+import { concealingRun } from '../../run-secrets.ts';
+import { journalUrl } from './journal-url.ts';
 import { listenerFor, type Report } from './server.ts';
 
 export interface SidecarOptions {
   readonly sinkId: string;
   readonly journal?: string;
   readonly restored?: boolean;
+  readonly acceptSetting?: readonly string[];
   readonly log?: string;
   /** Files. */
   readonly keys?: string;
@@ -75,6 +76,15 @@ function fileOf<T>(path: string, schema: z.ZodType<T>): T {
   );
 }
 
+function callersFrom(path: string): Callers {
+  const file = fileOf(path, z.unknown());
+  try {
+    return callersIn(file, ['coordinator', 'service']);
+  } catch (error) {
+    throw badInput(`${path}: ${messageOf(error)}`);
+  }
+}
+
 function checkOptions({ log, keys, callers, tlsCert, tlsKey, host, underTest }: SidecarOptions): void {
   if ((tlsCert === undefined) !== (tlsKey === undefined)) throw usageError('give both --tls-cert and --tls-key');
   if (underTest !== undefined) {
@@ -100,16 +110,13 @@ async function serverFor({ tlsCert, tlsKey }: SidecarOptions): Promise<Server> {
 /** Resolves once it listens. */
 export async function startSidecar(target: string, options: SidecarOptions, write: Report): Promise<Sidecar> {
   checkOptions(options);
-  const { sinkId, log = '', underTest, callTimeout: timeoutMs } = options;
-  const { journal: where = `sqlite:${resolve(process.env.FINALITY_DATA_DIR ?? '', 'sink-journal.sqlite')}` } = options;
-  const callers = options.callers === undefined ? undefined : fileOf(options.callers, callersSchema);
+  const { sinkId, log = '', underTest, acceptSetting: acceptSettings = [], callTimeout: timeoutMs } = options;
+  const callers = options.callers === undefined ? undefined : callersFrom(options.callers);
   const { keys = [] } = options.keys === undefined ? {} : fileOf(options.keys, z.object({ keys: kit.keysSchema }));
-  const secrets = [...Object.values(callers ?? {}).flat(), ...keys.flatMap((key) => ('k' in key ? key.k : []))];
-  const conceal = concealing(
-    [target, where, log],
-    process.env,
-    secrets.map((each) => `Authorization: Bearer ${each}`),
-  );
+  const where = journalUrl(options.journal);
+  const secrets = [...(callers?.tokens ?? []), ...keys.flatMap((key) => ('k' in key ? key.k : []))];
+  const given = { given: [target, where, log], headers: secrets.map((each) => `Authorization: Bearer ${each}`) };
+  let conceal = concealingRun(given);
   /** In the order of closing. */
   const opened: (() => Promise<unknown>)[] = [];
   let isServing = true;
@@ -140,7 +147,11 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
       timeoutMs,
       printed,
       wedged,
-      readFile,
+      readFile: async (path) => {
+        const file = await readFile(path);
+        conceal = concealingRun({ ...given, described: file.spec });
+        return file;
+      },
       ...(providerUrl && { providerUrl }),
     });
     opened.unshift(hooks.close);
@@ -150,7 +161,9 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
       alert,
       warn: (what, error, about) => write('warn', what, { ...about, error: conceal(messageOf(error)) }),
     };
-    const sink = await (underTest ? kit.sinkUnderTest(own, underTest) : kit.createSink({ ...own, log, keys }));
+    const sink = await (underTest
+      ? kit.sinkUnderTest(own, underTest)
+      : kit.createSink({ ...own, log, keys, acceptSettings }));
     opened.unshift(sink.close);
     void sink.failed.then(fail);
     return sink;
@@ -173,7 +186,13 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
     server.keepAliveTimeout = IDLE_MS;
     server.on(
       'request',
-      listenerFor({ handle, isServing: () => isServing, canAlert: () => canAlert, callers, report: write }),
+      listenerFor({
+        handle,
+        isServing: () => isServing,
+        canAlert: () => canAlert,
+        recognise: callers?.recognise,
+        report: write,
+      }),
     );
     await once(server.listen(options.port, options.host), 'listening');
     server.on('error', (error) => write('warn', 'the server failed', { error: error.message }));

@@ -59,10 +59,14 @@ test('a generation that is revoked during the reserve gets no promise', async ()
   expect(provider.held.size).toBe(0);
 });
 
-test('a generation that goes back is warned of, and one that is repeated is not', async () => {
+test('a generation that comes late revives no handle, and is warned of', async () => {
   const warn = vi.fn();
-  const { sink } = await scene(() => ({ warn }));
-  for (const generation of [3, 3, 2]) await sink.handle('sink.revoke', { generation });
+  const { sink, issue } = await scene(() => ({ warn }));
+  for (const generation of [2, 3, 3, 2]) await sink.handle('sink.revoke', { generation });
+  const [revoked, current] = [signedWith(issue(), { generation: 2 }), signedWith(issue(), { generation: 3 })];
+  for (const child of [revoked, current]) await sink.handle('sink.stage', child);
+  expect(await sink.handle('sink.prepare', revoked)).toEqual({ decision: 'REJECTED', reasonCode: 'EF-041' });
+  expect(await sink.handle('sink.prepare', current)).toMatchObject({ decision: 'PREPARED' });
   expect(warn.mock.calls.map(([, error]) => error.message)).toEqual(['generation 2 follows 3']);
 });
 

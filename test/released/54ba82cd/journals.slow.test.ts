@@ -44,18 +44,24 @@ async function startedParties() {
     return LISTENING.exec(own)?.[1] ?? '';
   }
 
-  const log = await started('log-server.js', '--store sqlite:decisions.sqlite');
+  const log = await started('log-server.js', '--store sqlite:decisions.sqlite --callers callers.json');
+  const as = (caller: string, url: string) => url.replace('//', `//${caller}:${tokenOf(caller)}@`);
   const files = '--journal sqlite:journal.sqlite --keys keys.json --callers callers.json';
-  const sink = await started('finality.js', `sidecar module:./hooks.mjs --sink-id bank --log ${log} ${files} --port 0`);
-  const sinkWithLogin = sink.replace('//', `//coordinator:${tokenOf('coordinator')}@`);
-  const coordinator = await started('coordinator.js', `--data joins --log ${log} --sink bank=${sinkWithLogin}`);
+  const sink = await started(
+    'finality.js',
+    `sidecar module:./hooks.mjs --sink-id bank --log ${as('service', log)} ${files} --port 0`,
+  );
+  const parties = `--log ${as('coordinator', log)} --sink bank=${as('coordinator', sink)}`;
+  const coordinator = await started('coordinator.js', `--data joins --callers callers.json ${parties}`);
   const urls: Record<string, string> = { log, sink, coordinator };
 
   async function call(method: string, params: object = {}) {
     const response = await fetch(urls[method.split('.')[0] ?? ''] ?? '', {
       method: 'POST',
       body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
-      headers: { authorization: `Bearer ${tokenOf(/list|settle/.test(method) ? 'service' : 'coordinator')}` },
+      headers: {
+        authorization: `Bearer ${tokenOf(/list|settle|^coordinator/.test(method) ? 'service' : 'coordinator')}`,
+      },
     });
     return Object(Object(await response.json()).result);
   }

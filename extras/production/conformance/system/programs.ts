@@ -4,12 +4,14 @@ import type { OptionalLibrary } from '../../../../conformance/io/libraries/optio
 
 interface Program {
   readonly source: string;
+  /** What the harness adds to its command. */
+  readonly flags?: string;
   readonly needs?: readonly OptionalLibrary[];
 }
 
 export const PROGRAMS: ReadonlyMap<string, Program> = new Map<string, Program>([
-  ['coordinator', { source: 'examples/coordinator/main.ts' }],
-  ['log-server', { source: 'examples/coordinator/log-server.ts' }],
+  ['coordinator', { source: 'examples/coordinator/main.ts', flags: '--under-test' }],
+  ['log-server', { source: 'examples/coordinator/log-server.ts', flags: '--under-test' }],
   ['demo-bank', { source: 'examples/demo/bank.mts', needs: ['@modelcontextprotocol/server'] }],
   ['demo-hotel', { source: 'examples/demo/hotel.mts' }],
   ['demo-probe', { source: 'examples/demo/probe.mts' }],
@@ -32,5 +34,5 @@ export const withBuiltin = (command: string): string =>
   command.replace(BUILTIN, (_, name: string) => {
     const made = commands.get(name) ?? ownProgram(PROGRAMS.get(name)?.source ?? '', name, []);
     commands.set(name, made);
-    return made;
+    return [made, PROGRAMS.get(name)?.flags ?? []].flat().join(' ');
   });

@@ -110,7 +110,7 @@ export class Party {
 
   /** The result, or `{ error }`. It uses the token of the caller who may. */
   async call(method: string, params: object = {}): Promise<Members> {
-    const token = /stage|list|settle/.test(method) ? TOKENS.service : TOKENS.coordinator;
+    const token = /stage|list|settle|^coordinator/.test(method) ? TOKENS.service : TOKENS.coordinator;
     const { body } = await post(this.url, { jsonrpc: '2.0', id: 1, method, params }, token);
     return Object(body.result ?? body);
   }

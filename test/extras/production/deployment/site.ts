@@ -35,6 +35,9 @@ import { Party } from './party.ts';
 const BANK = fileURLToPath(new URL('bank.mjs', import.meta.url));
 const END_MS = 120_000;
 const built = (name: string): string => join(dirname(COMMAND[0]), `${name}.js`);
+/** The URL of a store stays as it is. */
+const withToken = (url: string, caller: keyof typeof TOKENS): string =>
+  url.replace('http://', `http://${caller}:${TOKENS[caller]}@`);
 
 /** What differs from a payment of 100 at the sink that has the child's name. */
 export type Children = Readonly<Record<string, Partial<CompositeOrder['children'][number]>>>;
@@ -75,7 +78,7 @@ export class ProductionSite {
   }
 
   logServer(store = `sqlite:${this.fileOf('log', 'log.sqlite')}`, name = 'log'): Promise<Party> {
-    return this.started(name, [built('log-server'), '--store', store]);
+    return this.started(name, [built('log-server'), '--store', store, '--callers', 'callers.json']);
   }
 
   /** `hooks`: by default `bank.mjs`, which keeps its books in NAME.books. */
@@ -89,7 +92,7 @@ export class ProductionSite {
       '--sink-id',
       name,
       '--log',
-      log,
+      withToken(log, 'service'),
       ...files,
       ...more,
     ]);
@@ -99,12 +102,19 @@ export class ProductionSite {
 
   /** Of the sidecars that were started before. */
   coordinator(log: string, more: readonly string[] = []): Promise<Party> {
-    const sinks = [...this.sinks].flatMap(([name, { url }]) => [
-      '--sink',
-      `${name}=${url.replace('//', `//coordinator:${TOKENS.coordinator}@`)}`,
-    ]);
+    const sinks = [...this.sinks].flatMap(([name, { url }]) => ['--sink', `${name}=${withToken(url, 'coordinator')}`]);
     const data = this.fileOf('coordinator', 'joins');
-    return this.started('coordinator', [built('coordinator'), '--data', data, '--log', log, ...sinks, ...more]);
+    return this.started('coordinator', [
+      built('coordinator'),
+      '--data',
+      data,
+      '--callers',
+      'callers.json',
+      '--log',
+      withToken(log, 'coordinator'),
+      ...sinks,
+      ...more,
+    ]);
   }
 
   /** Issues a composite and stages its acts. `messages` has the params of prepare, commit and abort, by child. */

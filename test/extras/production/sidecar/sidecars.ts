@@ -101,7 +101,7 @@ export class Site {
 
   /** A sidecar as in production. Of two equal options the later one counts. */
   start(options = '', hooks = this.url, sidecar = SIDECAR): Running {
-    const usual = `--sink-id ${SINK_ID} --port 0 --keys keys.json --callers callers.json --log ${this.url}/log`;
+    const usual = `--sink-id ${SINK_ID} --port 0 --keys keys.json --callers callers.json --journal sqlite:sink-journal.sqlite --log ${this.url}/log`;
     const command = `${sidecar} ${shellWord(hooks)} ${usual} ${options}`;
     const running = new Running({ command, kind: 'program', cwd: this.folder });
     this.started.push(running);

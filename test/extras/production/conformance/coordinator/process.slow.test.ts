@@ -31,7 +31,7 @@ async function killed(child: ChildProcess): Promise<void> {
 
 async function started(program: string, ...args: string[]) {
   const file = join(dirname(process.env.FINALITY_COMMAND ?? ''), `${program}.js`);
-  const child = spawn(process.execPath, [file, ...args], { stdio: ['ignore', 'pipe', 'ignore'] });
+  const child = spawn(process.execPath, [file, '--under-test', ...args], { stdio: ['ignore', 'pipe', 'ignore'] });
   cleanups.push(() => killed(child));
   for await (const url of createInterface({ input: child.stdout })) return { url, kill: () => killed(child) };
   throw new Error(`${program} has ended`);

@@ -1,0 +1,45 @@
+/** A sink promises nothing new while a setting of its log or its journal can lose a write. It still settles its open promises. */
+import type { Setting } from '../contract/decision-log.ts';
+import { SettingsWatch, UNSAFE_SETTING } from '../settings-watch.ts';
+import { notNow } from './answers.ts';
+import { Part } from './part.ts';
+import type { Ports } from './ports.ts';
+
+export class Durability extends Part<Ports> {
+  /** Empty under test, where the stores are sandboxes. */
+  private readonly watches: SettingsWatch[] = [];
+
+  get isWatched(): boolean {
+    return this.watches.length > 0;
+  }
+
+  /** Begins to watch one store. Nothing waits for the first reading, so a store that is away delays no start. */
+  watch(store: string, read: () => Promise<readonly Setting[]>, accepted: readonly string[]): void {
+    const { outside, clock, reminders } = this.sink;
+    const alert = (message: string): void => {
+      reminders.cancel(`settings of ${store}`);
+      reminders.set(`settings of ${store}`, clock.now(), () => ({
+        compositeId: '',
+        reasonCode: UNSAFE_SETTING,
+        message,
+      }));
+    };
+    const watch = new SettingsWatch({
+      store,
+      accepted,
+      alert,
+      read: async () => outside.inTime(read()),
+      now: () => clock.now(),
+      warn: (what, error) => outside.warn(what, error, {}),
+    });
+    this.watches.push(watch);
+    void watch.check();
+  }
+
+  /** Throws the response to a prepare, unless the sink may promise. */
+  async require(isDefinite: boolean): Promise<void> {
+    const objections = await Promise.all(this.watches.map((watch) => watch.check()));
+    const objection = objections.find((each) => each !== undefined);
+    if (objection !== undefined) throw notNow(UNSAFE_SETTING, objection, { isDefinite });
+  }
+}

@@ -1,0 +1,29 @@
+/** Where a sidecar keeps its journal. The working folder is no default: the next release would start with an empty journal. */
+import { existsSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { attempt } from '../../../conformance/io/launch/tree.ts';
+import { chunksOf, namesIn } from '../../files.ts';
+import { usageError } from '../../input-error.ts';
+
+const DEFAULT_NAME = 'sink-journal.sqlite';
+
+/** A young journal has its tables only in the WAL, and a copy has no folder for the lock. */
+function isJournal(name: string): boolean {
+  if (name === DEFAULT_NAME || existsSync(`${name}.writers`)) return true;
+  const [start] = statSync(name).isFile() ? chunksOf(name) : [];
+  return start?.indexOf('SQLite format 3') === 0 && start.includes('finality_sink_journal');
+}
+
+export function journalUrl(given: string | undefined): string {
+  const dataDir = process.env.FINALITY_DATA_DIR;
+  if (given !== undefined) return given;
+  if (dataDir) return `sqlite:${resolve(dataDir, DEFAULT_NAME)}`;
+  const found = namesIn('.').filter((name) => attempt(() => isJournal(name)));
+  const flags = found.map((name) => `--journal sqlite:${resolve(name)}`).join(' or ');
+  throw usageError(
+    'a sidecar needs --journal or FINALITY_DATA_DIR, so that it finds its promises and revocations at every start',
+    found.length === 0
+      ? 'Give --journal sqlite:FILE or --journal postgres://….'
+      : `This folder has a journal. To go on with it, give ${flags}.`,
+  );
+}
