@@ -2,7 +2,7 @@
  * How long a provider keeps an idempotency key, a hold and a payment page, and how long the harness may therefore delay a program.
  * Such spans pass only on the virtual clock. The file's `clock`, such as `7d`, says how much time a test may let pass. All are in ms.
  */
-import { HOUR, MINUTE, msOf, SECOND } from './lengths.ts';
+import { HOUR, msOf, SECOND } from './lengths.ts';
 import type { PresetName } from './schema.ts';
 import type { Service, Spec } from './spec.ts';
 
@@ -47,11 +47,6 @@ export function longestDowntimeOf(spec: Spec): number {
   return testsKeyExpiry ? availableMs : Math.min(availableMs, retryWindowOf(spec));
 }
 
-/** This delay outlasts a timeout of five minutes. A backoff that has grown for so long still ends within the run's last ten minutes. */
-const DEFAULT_MESSAGE_DELAY_MS = 6 * MINUTE;
-
 /** Returns for how long the harness may delay one message. The file can set that as `limits.holdMs`. */
 export const longestMessageDelayOf = (spec: Spec): number =>
-  spec.clock === undefined
-    ? (spec.limits.holdMs ?? DEFAULT_MESSAGE_DELAY_MS)
-    : Math.min(longestDowntimeOf(spec), spec.limits.holdMs ?? Infinity);
+  Math.min(longestDowntimeOf(spec), spec.limits.holdMs ?? Infinity);

@@ -273,7 +273,9 @@ export const effectsFileSchema = z.strictObject({
     .describe('Your repair job. It runs beside the server and without faults, before each verdict.'),
   clock: length
     .optional()
-    .describe('How much time passes for the program, such as "2d": more than its longest timeout.'),
+    .describe(
+      'How much time passes for the program, which should be more than its longest timeout. The default is "2d".',
+    ),
   cwd: text
     .optional()
     .describe(
@@ -387,7 +389,7 @@ export const effectsFileSchema = z.strictObject({
         .min(1_000)
         .optional()
         .describe(
-          'The longest time for which `time-passes` holds a message. The default is 6 minutes. Under `clock` it is 23 hours, or the whole of `clock` if a service sets `expires.key`.',
+          'The longest time for which `time-passes` holds a message. The default is 6 minutes. If the file has the field `clock`, it is 23 hours, or the whole of `clock` if a service sets `expires.key`.',
         ),
       rivalMs: z
         .int()

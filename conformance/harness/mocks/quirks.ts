@@ -4,7 +4,7 @@
  * also by `presets/a2a.ts`. `falls-silent` drops calls before they reach the mock.
  */
 import { type FaultName, QUIRKS, type Quirk } from '../../harness/search/faults.ts';
-import { allowed, isCreating, type Spec } from '../effects-file/spec.ts';
+import { allowed, isCreating, type Service, type Spec } from '../effects-file/spec.ts';
 import type { Backend } from './backend.ts';
 import { returnsAtOnce } from './presets/a2a.ts';
 import { PRESETS } from './presets/index.ts';
@@ -66,13 +66,19 @@ const RULES: Readonly<Record<Quirk, QuirkRule>> = {
 
 export const isQuirk = (fault: FaultName | null): fault is Quirk => fault !== null && Object.hasOwn(RULES, fault);
 
+const quirksOfPreset = ({ preset }: Service): readonly Quirk[] => (preset === undefined ? [] : PRESETS[preset].quirks);
+
+/** Whether the file or the preset gives the provider this quirk. `quirksAt` says where it is injected. */
+export const mayHaveQuirk = (service: Service, quirk: Quirk): boolean =>
+  [...(service.has ?? []), ...quirksOfPreset(service)].includes(quirk);
+
 /**
  * Returns the quirks that can be injected at this call. A quirk that the file lists under `without` never is. Of the others, a
  * provider has those that the file lists under `has`, and by default those of its preset and `search-lags`.
  */
 export function quirksAt(call: Call, backend: Backend, spec: Spec): readonly Quirk[] {
   const { service } = backend;
-  const defaults = [...(service.preset === undefined ? [] : PRESETS[service.preset].quirks), 'search-lags'];
+  const defaults = [...quirksOfPreset(service), 'search-lags'];
   // A file that leaves out an ordinary fault also leaves out its harder form, unless the user has selected the faults by name.
   const isOnByDefault = (quirk: Quirk) => {
     const ordinaryFault = RULES[quirk].harderFormOf ?? quirk;

@@ -8,6 +8,7 @@
 
 import { type Parsed, parsed } from '../../../model/input.ts';
 import { allowed } from '../../harness/effects-file/spec.ts';
+import { mayHaveQuirk } from '../../harness/mocks/quirks.ts';
 import { secretsOf } from '../../harness/mocks/webhooks.ts';
 import type { TargetExtras } from '../../harness/role.ts';
 import { restoreSockets } from '../../io/socket-watch.ts';
@@ -128,7 +129,8 @@ function limitsOf(hooks: NamedHooks, options: TargetExtras, { vendorService }: C
   const { file } = hooks.source;
   return {
     allowsFault: (name) => file === undefined || allowed([name], file.spec, file.provided).length > 0,
-    providerHas: (quirk) => file?.provided !== undefined && file.spec.services.some(({ has }) => has?.includes(quirk)),
+    providerHas: (quirk) =>
+      file?.provided !== undefined && file.spec.services.some((each) => mayHaveQuirk(each, quirk)),
     whyNoClock: whyNoClock(hooks),
     timeoutMs: 1000 * Number(options.timeout) || undefined,
     mayBeRemote: vendorService?.remoteHost !== undefined || hooks.isElsewhere === true || options.yesSandbox === true,

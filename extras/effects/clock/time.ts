@@ -1,6 +1,6 @@
 /**
- * The fault `time-passes`, with the points at which it can strike. Every system has the *default wait*, in which one message is slow.
- * A written `clock` adds the other ways to wait, and the file's scheduled jobs, which run while time passes there and at the end.
+ * The fault `time-passes`, with the points at which it can strike, and the file's scheduled jobs, which run while time passes there
+ * and at the end.
  *
  * A point before a second request combines two faults: `time-passes`, and the one that sends that request (`rival`, `followed` or
  * `together`). If either is left out, so is the point.
@@ -51,13 +51,8 @@ export type Wait =
   | 'a pause'
   | 'a slow commit';
 
-export const isDefaultWait = (wait: string | undefined): boolean =>
-  wait === 'a slow request' || wait === 'a slow reply' || wait === 'a slow delivery' || wait === 'a slow commit';
-
 export class Time {
-  /** The file has the field `clock`. */
-  readonly isWritten: boolean;
-  /** That field, or else the length of the default wait. */
+  /** The file's `clock`, in ms. */
   readonly length: number;
   /** Of the fault, once it has struck. */
   jumpMs: number | undefined;
@@ -78,11 +73,10 @@ export class Time {
   private startedJob: ScheduledJob | undefined;
   private passed = 0;
 
-  constructor(run: Host) {
+  constructor(run: Host, clock: string) {
     this.run = run;
     this.stops = run.grain === 'coarse' ? FEW_STOPS : STOPS;
-    this.isWritten = run.spec.clock !== undefined;
-    this.length = run.spec.clock === undefined ? longestMessageDelayOf(run.spec) : msOf(run.spec.clock);
+    this.length = msOf(clock);
   }
 
   get isPassing(): boolean {
@@ -114,7 +108,7 @@ export class Time {
     if (this.run.faults.isRetry('wait', call)) return undefined;
     const mayKill = allowed([call === 'answer' ? 'restart' : 'kill-after'], this.run.spec, effect).length > 0;
     const wait = waits
-      .filter((each) => (this.isWritten ? mayKill || each !== 'downtime' : isDefaultWait(each)))
+      .filter((each) => mayKill || each !== 'downtime')
       .find((each) => this.run.faultAt(withCompanion(call, each), this.faults(effect)) !== undefined);
     this.wait ??= wait;
     return wait;
@@ -181,7 +175,7 @@ export class Time {
     const { run } = this;
     const before = this.passed;
     const running = new Map<string, Program>();
-    const jobs = this.isWritten ? [...new Map(jobsOf(run.spec).map((job) => [job.command, job])).values()] : [];
+    const jobs = [...new Map(jobsOf(run.spec).map((job) => [job.command, job])).values()];
     const stops = [...this.stops.filter((each) => each < ms), ms];
     let turn: number | undefined;
     let reviewedCount: number | undefined;

@@ -102,7 +102,7 @@ export class BackgroundWork {
     if (context.isOvertaking) context.endOvertaking();
     watchdog.stopWatching();
     await context.inBackground<unknown>(() =>
-      time?.isWritten ? time.pass(ms, hooks) : scheduler.advance({ ...hooks, mostMs: ms, shown: 'always' }),
+      time === undefined ? scheduler.advance({ ...hooks, mostMs: ms, shown: 'always' }) : time.pass(ms, hooks),
     );
     watchdog.throwIfHalted();
   }
@@ -111,7 +111,7 @@ export class BackgroundWork {
   async passHorizon(): Promise<void> {
     const { context } = this;
     const { time, spec, events } = context;
-    if (!time?.isWritten) {
+    if (time === undefined) {
       await this.passNearHorizon();
       const eventCount = events.length;
       await deliverLateCalls(context);
@@ -257,7 +257,7 @@ export class BackgroundWork {
   private async advance(wait: Wait, { awaitsJob = false } = {}): Promise<void> {
     const { context } = this;
     const grain = this.grainFor(awaitsJob);
-    const shown = context.time?.isWritten ? 'always' : 'before news';
+    const shown = context.time === undefined ? 'before news' : 'always';
     context.watchdog.stopWatching();
     await context.inBackground(() => context.scheduler.advance({ ...wait, grain, shown }));
     context.watchdog.throwIfHalted();
@@ -270,8 +270,8 @@ export class BackgroundWork {
       const mayBeWrongGuess = spec.isDraft === true && !isQueued(this.context.history(this.observer.recorded()));
       return mayBeWrongGuess ? PATIENCE_WITH_DRAFT_MS : Math.max(spec.limits.repairMs, spec.limits.runMs);
     }
-    if (!time?.isWritten) return horizonOf(spec);
-    /** The scheduled jobs run only in the horizon of a written `clock`. They must not miss their turn, and no key may expire before. */
+    if (time === undefined) return horizonOf(spec);
+    /** The scheduled jobs run only in the horizon of `clock`. They must not miss their turn, and no key may expire before. */
     if (jobsOf(spec).length > 0) return spec.limits.repairMs;
     return faults.injectedCount === 0 ? horizonOf(spec) : nearHorizonOf(spec);
   }
@@ -294,11 +294,11 @@ export class BackgroundWork {
     return this.faultCount + states.size + requests.length;
   }
 
-  /** Tells the reader of a failure that the harness has waited in vain. Under a written `clock`, its steps show that. */
+  /** Tells the reader of a failure that the harness has waited in vain. Under `clock`, its steps show that. */
   private noteWaitInVain(ms: number): void {
     const { log, time, events } = this.context;
     const isNoted = events.some((event) => event.type === 'note' && event.isEndOfWait);
-    if (time?.isWritten || isNoted) return;
+    if (time !== undefined || isNoted) return;
     log.record({
       type: 'note',
       kind: 'other',

@@ -1,5 +1,4 @@
 /** The faults between a successful prepare and its commit, which show whether the program keeps its promise. Only version 3 has them. */
-import { HOUR } from '../../../conformance/harness/effects-file/lengths.ts';
 import { allowed, type Effect } from '../../../conformance/harness/effects-file/spec.ts';
 import { reservationLifetimeOf } from '../file/reservations.ts';
 import { BEFORE_COMMIT } from '../history/points.ts';
@@ -22,18 +21,14 @@ export async function disturbReservationIfDue(session: Session, effect: Effect):
     return true;
   }
 
-  /** Under a written `clock`, `a pause` has the whole length already. */
-  const isPauseEnough = time?.isWritten === true && time.length < reservationLifetimeOf(spec);
-  if (isPauseEnough || time?.at(BEFORE_COMMIT, ['a slow commit'], effect) === undefined) return false;
+  if (time?.at(BEFORE_COMMIT, ['a slow commit'], effect) === undefined) return false;
   await waitWithinReservation(session);
   return true;
 }
 
-/** The client waits for nearly all of `expires.hold`, but without `clock` for at most an hour. Without that field, it takes the default wait. */
+/** The client waits for nearly all of `expires.hold`, and for at most the file's `clock`. */
 export async function waitWithinReservation({ context: { spec, time }, deliveries }: Session): Promise<void> {
   if (time === undefined) return;
-  const lifetimeMs = reservationLifetimeOf(spec);
-  const longestMs = lifetimeMs === Infinity || time.isWritten ? time.length : Math.max(time.length, HOUR);
-  const ms = Math.min(longestMs, Math.floor(SHARE_OF_LIFETIME * lifetimeMs));
+  const ms = Math.min(time.length, Math.floor(SHARE_OF_LIFETIME * reservationLifetimeOf(spec)));
   await time.jumpBy(ms, 'lets the client wait', { atRest: deliveries.tend });
 }

@@ -9,7 +9,6 @@ import { actionsBefore, mayQueueJob, undoesAction } from '../../../conformance/h
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import type { FaultName, FlowFaultName } from '../../../conformance/harness/search/faults.ts';
 import { jobsOf } from '../clock/jobs.ts';
-import { effectsCommittedBy } from '../file/reservations.ts';
 import { gapBefore } from '../history/gaps.ts';
 import { isAtTransaction, parsePoint, withCompanion } from '../history/points.ts';
 import { orderOf } from './client-order.ts';
@@ -124,10 +123,7 @@ export class MeetingPoints {
   private faultsFor(request: ConcurrentRequest, way: FlowFaultName): readonly FaultName[] {
     const { time, spec } = this.session.context;
     const action = this.tested.effect;
-    /** The default wait ends with a rival, or with another customer who may take a reservation over before its commit. */
-    const mayTakeOver =
-      way === 'together' && request.kind === 'other customer' && effectsCommittedBy(action, spec).length > 0;
-    const delays = time !== undefined && (time.isWritten || way === 'rival' || mayTakeOver) ? time.faults(action) : [];
+    const delays = time?.faults(action) ?? [];
     /** A copy that follows at once is the fault `repeat`, so only its delayed form is new. */
     if (!request.faults.includes(way)) return request.kind === 'copy' && way === 'followed' ? delays : [];
     /**

@@ -165,7 +165,7 @@ export class RunContext {
     this.folder = new FolderWatch(deployment.dir, this.nonce);
     this.lookups = new Lookups(spec);
     this.provider = new Provider(this);
-    this.time = followers !== undefined && (spec.isSystem || spec.clock !== undefined) ? new Time(this) : undefined;
+    this.time = followers !== undefined && spec.clock !== undefined ? new Time(this, spec.clock) : undefined;
     const traced = queryFor(options.traced ?? null, spec);
     this.tracer = traced && new Tracer(this, traced, () => this.driver?.sight?.(traced));
     this.takeOverSite(options.watcher);
@@ -295,7 +295,7 @@ export class RunContext {
 
   /** Providers let things expire only under a written `clock`. */
   get expiring(): Provider | undefined {
-    return this.time?.isWritten ? this.provider : undefined;
+    return this.time === undefined ? undefined : this.provider;
   }
 
   /** Called when a job may be waiting: after a response, and at a fault. */

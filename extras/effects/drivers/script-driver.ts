@@ -117,7 +117,7 @@ export class ScriptDriver implements Driver {
       if (faults.injectedCount > faultsBefore) continue;
       if (wasInVain(events.slice(firstEvent))) return;
       const delayMs = retryDelaysOf(spec)[restarts] ?? 0;
-      if (time?.isWritten) await time.pass(delayMs);
+      if (time !== undefined) await time.pass(delayMs);
       else if (scheduler.isVirtual) await scheduler.advance({ mostMs: delayMs, grain, shown: 'always' });
       restarts++;
     }

@@ -4,7 +4,6 @@
  */
 
 import { msOf } from '../../../conformance/harness/effects-file/lengths.ts';
-import { longestMessageDelayOf } from '../../../conformance/harness/effects-file/lifetimes.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { databasesOf } from '../../../conformance/harness/effects-file/spec.ts';
 import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
@@ -19,8 +18,7 @@ export const effortOf = (spec: Spec): Effort => ({
 /** Raising a `harder` limit makes the test stricter, and raising a `laxer` one lets more programs pass. */
 function boundsOf(spec: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
   const { limits, clock } = spec;
-  const ofDefaultWait = spec.isSystem ? { holdMs: longestMessageDelayOf(spec) } : {};
-  const holdMs = clock === undefined ? ofDefaultWait : { holdMs: Math.min(msOf(clock), limits.holdMs ?? Infinity) };
+  const holdMs = clock === undefined ? {} : { holdMs: Math.min(msOf(clock), limits.holdMs ?? Infinity) };
   const { atLeast, atMost } = boundLimits<Record<string, number>>(
     { ...limits, ...holdMs },
     { harder: ['outageTries', 'outageMs', 'slowMs', 'settleMs', 'holdMs'], laxer: ['runMs', 'calls'] },
@@ -28,11 +26,13 @@ function boundsOf(spec: Spec): Pick<Effort, 'atLeast' | 'atMost'> {
   return { atLeast: { ...atLeast, ...(clock && { 'clock in seconds': msOf(clock) / 1000 }) }, atMost };
 }
 
+export const A_CLOCK = 'a clock';
+
 /** The checks and faults that the file asks for. */
 function switchedOn(spec: Spec): string[] {
   const { clock, allOrNone = [], actions, server, books, always } = spec;
   return [
-    ...(clock === undefined ? [] : ['a clock']),
+    ...(clock === undefined ? [] : [A_CLOCK]),
     ...allOrNone.map((name) => `${name} in allOrNone`),
     ...actions.map(({ name }) => `the action ${name}`),
     ...(databasesOf(spec).length > 0 ? ['faults at statements'] : []),

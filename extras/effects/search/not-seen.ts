@@ -40,6 +40,8 @@ function stillHolds({ code, facts }: Unseen, nodes: readonly Node<Run>[]): boole
       return !nodes.some(({ run }) => hasSeenTransactions(run));
     case 'counted-sleeps':
     case 'default-wait':
+    case 'long-timers':
+    case 'long-waits':
       return !isRealTime;
     case 'late-work':
     case 'no-wait':

@@ -128,10 +128,11 @@ export class EffectsPlayer {
     const whyRealTime = this.whyRealTime();
     const run = await playOnce(false);
     if (run === undefined) return undefined;
-    if (whyRealTime !== undefined) return { ...run, whyRealTime, ...(spec.clock && { unclocked: whyRealTime }) };
+    if (whyRealTime !== undefined)
+      return { ...run, whyRealTime, ...(spec.written.clock && { unclocked: whyRealTime }) };
 
     /** A file that does not ask for the clock must not be left without a verdict because of it. */
-    const isClockOptional = spec.clock === undefined;
+    const isClockOptional = spec.written.clock === undefined;
     if (isClockOptional && this.processor.isAlwaysBusy) this.knownWhyRealTime ??= RESTLESS;
     /** Once a process is seen to ignore the clock, this schedule and all later ones are run without it. */
     if (this.whyRealTime() !== undefined) return this.play(schedule, root, purpose, traced);

@@ -1,12 +1,14 @@
 /** When a search cannot use the clock, and runs in real time. Each reason completes the sentence "It ran in real time, since …". */
 
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { remark } from '../../../properties/results/remarks/index.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { whyNatsIsDeaf } from '../brokers/index.ts';
 import { hasPassed, type Run } from './run.ts';
 
 export const BY_FLAG = '--real-time was given';
 export const FOR_POWER_LOSS = '--power-loss needs it';
+const OWN_DATABASE = 'your own database server';
+const FOR_ONE_SCHEDULE = 'a schedule works only in real time';
 
 /** The program relies on a server that the harness does not start. */
 export function whyClockCannotWork({ installed, server, services, allow = [] }: Spec): string | undefined {
@@ -15,7 +17,7 @@ export function whyClockCannotWork({ installed, server, services, allow = [] }: 
   if (whyDeaf) return `${nats.name} does not follow the clock: ${whyDeaf}. The nats-server of Debian would`;
   const external = services.find(({ upstream, run }) => upstream !== undefined && run === undefined);
   const outsider =
-    (installed.find((each) => each.server)?.server && 'your own database server') ??
+    (installed.find((each) => each.server)?.server && OWN_DATABASE) ??
     (server?.url && 'a server that is running already') ??
     (external && `the upstream of ${external.name}`) ??
     (allow.length > 0 ? `the server at ${allow[0]} ("allow")` : undefined);
@@ -41,7 +43,20 @@ export function betterOf(underClock: Run, real: Run | undefined, isRoot: boolean
   const gap = `under the clock, ${subject} went wrong: ${unjudged ?? `${harms[0]?.harm}: ${harms[0]?.cause}`}`;
   return {
     ...real,
-    whyRealTime: `${subject} works only in real time`,
+    whyRealTime: isRoot ? `${subject} works only in real time` : FOR_ONE_SCHEDULE,
     warnings: [...real.warnings, remark('real-time', gap)],
   };
+}
+
+/**
+ * The warning of a search in which no time could pass. A single schedule that needs real time raises none, since a busy machine
+ * can cause that.
+ */
+export function warningOfRealTime(runs: readonly Run[]): readonly Remark[] {
+  const why = runs
+    .map(({ whyRealTime }) => whyRealTime)
+    .find((each) => each !== undefined && each !== FOR_ONE_SCHEDULE);
+  if (why === undefined) return [];
+  const text = `the search ran in real time, so no release on a timeout was tested: ${why}`;
+  return [remark('clock-not-moved', text, { subject: why.startsWith(OWN_DATABASE) ? 'store' : 'service' })];
 }

@@ -31,11 +31,13 @@ import { parseCaseId, RULE, RULES, type RuleId } from '../check/rules/index.ts';
 import { parsePoint } from '../history/points.ts';
 import { inOrderOfReport, isGeneral, unseen, unseenText } from '../history/unseen.ts';
 import { type Gap, gapsIn, unexercised } from './coverage.ts';
+import { A_CLOCK } from './effort.ts';
 import { failedCase, failureIdOf } from './failed-case.ts';
 import { withJump } from './jumps.ts';
 import { isAtPort, isOfWorkerTimer, isUnreached, notJudged, type Stop, verdictOnLevel } from './levels.ts';
 import { notSeenIn } from './not-seen.ts';
 import { type EffectsPlan, ROLE, type SavedFailure } from './plan.ts';
+import { warningOfRealTime } from './real-time.ts';
 import { hasPassed, type Run } from './run.ts';
 import { edgesIn, whatToCheck } from './seen-edges.ts';
 import type { Node } from './tree/tree.ts';
@@ -119,7 +121,12 @@ export function resultOf(
     ...notSeenIn(plan, nodes),
     ...(blocker === undefined ? gaps.flatMap(({ note }) => note ?? []) : []),
   ]);
+  const asksForTime =
+    plan.effort?.with?.includes(A_CLOCK) === true && plan.effort.without?.includes('time-passes') !== true;
+  /** A file that has the field `clock` gets the case `clock` in place of the warning. */
+  const mayWarnOfRealTime = asksForTime && !isReplay && unclocked === undefined;
   const remarks = [
+    ...(mayWarnOfRealTime ? warningOfRealTime(nodes.map(({ run }) => run)) : []),
     ...missed.filter((miss) => mayConcernFailure(miss) || !hasFailure).map(remarkOnMiss),
     ...replayedCases.flatMap((each) => each.remarks ?? []),
     ...unrepeated

@@ -171,9 +171,8 @@ function excludedFaultsOf(spec: Spec, cutsPower: boolean): readonly Unseen[] {
 
 function limitsOfClock(spec: Spec): readonly Unseen[] {
   const { clock } = spec;
-  const wait = lengthText(longestMessageDelayOf(spec));
-  if (clock === undefined && spec.isSystem) return [unseen('default-wait', { wait }), unseen('no-wait')];
   if (clock === undefined) return [unseen(hasWorker(spec) || jobsOf(spec).length > 0 ? 'timers' : 'timeouts')];
+  const wait = lengthText(longestMessageDelayOf(spec));
   const repeat = lengthText(Math.min(retryWindowOf(spec), msOf(clock)));
   return [unseen('long-timers', { clock }), unseen('long-waits', { wait, repeat })];
 }

@@ -74,11 +74,11 @@ export function secondsLeft(times: readonly number[], planned: number, jobs: num
 }
 
 /** The program under which `--power-loss` runs the tested one, or why it cannot be used. */
-function supervisorFor({ clock }: Spec): Supervisor {
+function supervisorFor({ written: { clock } }: Spec): Supervisor {
   return clock === undefined ? supervisorProgram() : { whyNot: 'it does not work in a file with "clock"' };
 }
 
-function whyRealTimeFor({ realTime, powerLoss }: EffectsPlan, { clock }: Spec): string | undefined {
+function whyRealTimeFor({ realTime, powerLoss }: EffectsPlan, { written: { clock } }: Spec): string | undefined {
   if (realTime === true) return BY_FLAG;
   return powerLoss === true && clock === undefined ? FOR_POWER_LOSS : undefined;
 }

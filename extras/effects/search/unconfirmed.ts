@@ -21,14 +21,17 @@ export function sightingText({ label, schedule, run }: Sighting<Run>): string {
   return `with ${scheduleText(schedule)}: ${harm}${cause ? `: ${cause}` : ''}`;
 }
 
-/** A busy machine can make an effect late, and so break most rules. It cannot make one effect too many. */
 const RULES_AGAINST_SURPLUS: readonly RuleId[] = ['SAGA-DOUBLE', 'EFFECT-OVERSOLD', 'EFFECT-EXCLUSIVE'];
 
-/** The remark on a run that has failed the case `label`, and has passed when it was repeated. */
+/** A timeout alone can break these rules, and they say nothing about money or stock. */
+const RULES_AGAINST_DELAY: readonly RuleId[] = ['EFFECT-ENDS', 'EFFECT-WORKS'];
+
+/** The remark on a run that has failed the case `label`, or has got no verdict, and has passed when it was repeated. */
 export function remarkOnSingleFailure(label: string | undefined, text: string): Remark {
   const rule = label === undefined ? undefined : parseCaseId(label).rule;
-  if (rule === undefined || !RULES_AGAINST_SURPLUS.includes(rule)) return remark('failed-once', text);
-  return remark('doubled-once', text, { subject: label, rules: [rule] });
+  if (rule === undefined || RULES_AGAINST_DELAY.includes(rule)) return remark('late-once', text);
+  const name = RULES_AGAINST_SURPLUS.includes(rule) ? 'doubled-once' : 'failed-once';
+  return remark(name, text, { subject: label, rules: [rule] });
 }
 
 export function remarkOnUnrepeated(sighting: Sighting<Run>): Remark {

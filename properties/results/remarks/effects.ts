@@ -35,7 +35,8 @@ export const EFFECTS_REMARKS = {
   'process-died': warning('A server or a worker ends by itself.'),
   'later-order-fails': warning('An order without faults fails after the program has served other orders.'),
   'doubled-once': warning('One run has made an effect too many, and its repetition has not. The subject is the case.'),
-  'failed-once': notTested('One run has failed in a way that a busy machine can cause, and its repetition has passed.'),
+  'failed-once': warning('One run has broken a rule, and its repetition has not. The subject is the case.'),
+  'late-once': notTested('One run has failed in a way that a timeout alone explains, and its repetition has passed.'),
   'stored-error': notTested(
     'A provider repeats a stored error at every retry, so that no program can learn the outcome.',
   ),

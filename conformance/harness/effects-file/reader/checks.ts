@@ -1,7 +1,6 @@
 /** Finds the mistakes that a schema cannot: parts of an effects file that do not fit together. `problem` reports if its condition is true. */
 import { nearestName } from '../../../../model/nearest-name.ts';
 import { pointedAt } from '../../../io/values.ts';
-import { horizonOf } from '../horizon.ts';
 import type { Problem } from '../problem.ts';
 import { SUBJECT_KINDS, type SubjectKind } from '../schema.ts';
 import {
@@ -105,11 +104,8 @@ function checkClock(spec: Spec, problem: Problem): void {
     'Version 1 has no "clock".',
     'Write "version": 2.',
   );
-  // `holdMs` is the longest delay of a message. Without a `clock`, time passes only in version 3, and only up to the horizon.
-  const availableMs = spec.isSystem ? horizonOf(spec) : 0;
-  const isDelayTooLong = spec.clock === undefined && (spec.limits.holdMs ?? 0) > availableMs;
-  const reason = spec.isSystem ? 'It is longer than the horizon.' : 'No time passes.';
-  problem(isDelayTooLong, ['limits', 'holdMs'], reason, 'Add "clock", or remove it.');
+  const isDelayIdle = spec.clock === undefined && spec.limits.holdMs !== undefined;
+  problem(isDelayIdle, ['limits', 'holdMs'], 'No time passes.', 'Add "clock", or remove it.');
 }
 
 /** Reports the fields that would do nothing for this kind of program, and runs the checks of that kind. */

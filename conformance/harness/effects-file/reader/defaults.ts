@@ -1,6 +1,7 @@
 /** Fills in what an effects file leaves to defaults and presets. */
 
 import { PRESETS, presetAt } from '../../mocks/presets/index.ts';
+import { MINUTE } from '../lengths.ts';
 import type { EffectsFile, PresetName, WrittenEffect } from '../schema.ts';
 import {
   type CoreFile,
@@ -87,6 +88,9 @@ function effectFrom(name: string, written: WrittenEffect, file: CoreFile): Effec
 /** The sandbox that a service's `run` starts has no address yet. This one only marks it as an upstream: the harness connects to it directly. */
 const UPSTREAM_OF_RUN = 'http://localhost';
 
+/** Six minutes outlast a timeout of five. No right design may assume that a call is faster than that. */
+const DEFAULT_TIME = { clock: '2d', holdMs: 6 * MINUTE } as const;
+
 /** Later spreads override earlier ones: first come the defaults, then what the file writes, then the completed lists. */
 export function specOf(asWritten: EffectsFile | SystemFile): Spec {
   const { core: file, ...parts } = translated(asWritten);
@@ -106,8 +110,10 @@ export function specOf(asWritten: EffectsFile | SystemFile): Spec {
     };
   });
   const urls = parts.installed.flatMap(({ name, env }) => (env === undefined ? [] : [[env, `{${name}.url}`]]));
+  const hasDefaultTime = file.version === 3 && file.clock === undefined;
   return {
     ...file,
+    ...(hasDefaultTime && { clock: DEFAULT_TIME.clock }),
     ...flowsOf(file),
     ...(urls.length === 0 ? {} : { env: { ...Object.fromEntries(urls), ...file.env } }),
     allow: file.allow?.map((each) => (typeof each === 'object' ? each.port : each)),
@@ -119,6 +125,10 @@ export function specOf(asWritten: EffectsFile | SystemFile): Spec {
     ...parts,
     services,
     effects,
-    limits: { ...LIMITS, ...(file.limits as Partial<typeof LIMITS>) },
+    limits: {
+      ...LIMITS,
+      ...(hasDefaultTime && { holdMs: DEFAULT_TIME.holdMs }),
+      ...(file.limits as Partial<typeof LIMITS>),
+    },
   };
 }

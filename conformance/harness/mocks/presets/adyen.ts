@@ -213,7 +213,7 @@ const modification = (verb: Verb, end: string) =>
 export const ADYEN: Preset = {
   key: 'header:Idempotency-Key',
   dialect: DIALECT,
-  quirks: ['key-busy'],
+  quirks: ['key-busy', 'needs-action'],
   kinds: [
     {
       name: 'pay',

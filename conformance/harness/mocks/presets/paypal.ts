@@ -134,7 +134,7 @@ const signatureOf = (secret: unknown, time: unknown, event: unknown): string =>
 export const PAYPAL: Preset = {
   key: 'header:PayPal-Request-Id',
   dialect: DIALECT,
-  quirks: ['key-busy'],
+  quirks: ['key-busy', 'needs-action'],
   kinds: [
     {
       name: 'pay',

@@ -270,7 +270,7 @@ export const STRIPE: Preset = {
   key: 'header:Idempotency-Key',
   dialect: DIALECT,
   webhooks: STRIPE_WEBHOOKS,
-  quirks: ['error-stored', 'key-busy'],
+  quirks: ['error-stored', 'key-busy', 'needs-action'],
   kinds: [
     { name: 'pay', path: INTENTS, routes: INTENT_ROUTES, optionalRoutes: OPTIONAL_ROUTES, defaults: MONEY },
     { name: 'refund', path: REFUNDS, routes: REFUND_ROUTES, defaults: MONEY },

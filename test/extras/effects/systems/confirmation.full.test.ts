@@ -42,27 +42,27 @@ test.each([
   expect([exitCode, starts, result.search?.levels[1]?.ran, result.oddities], text).toEqual([0, 1, 6, []]);
 });
 
-describe('a failure that does not repeat is named', () => {
+describe('a failure that does not repeat is a warning', () => {
   test.each([
     ['the run without faults', '1', 'no fault', 3],
     ['a schedule', '3', 'reply-lost at', 2],
   ])('with its run, if it was in %s', async (_, LOSES, schedule, expectedStarts) => {
     const { exitCode, starts, money, text } = await searched({ FIXED: '1', LOSES });
-    expect([exitCode, starts], text).toEqual([0, expectedStarts]);
-    expect(text).toMatch(new RegExp(`Not tested a run failed once.* with ${schedule}.*sum money`));
+    expect([exitCode, starts], text).toEqual([2, expectedStarts]);
+    expect(text).toMatch(new RegExp(`Warning a run failed once.* with ${schedule}.*sum money`));
     expect(money?.schedule.map((step) => step.text).join()).toContain('POST /debit');
   });
 
   test('also if it was in an order between two schedules', async () => {
     const { exitCode, starts, text } = await searched({ FIXED: '1', LOSES: '2' });
-    expect([exitCode, starts], text).toEqual([0, 1]);
-    expect(text).toMatch(/Not tested an order without faults failed once.*sum money/);
+    expect([exitCode, starts], text).toEqual([2, 1]);
+    expect(text).toMatch(/Warning an order without faults failed once.*sum money/);
   });
 });
 
 test('harm that is done to every order but the first is a warning', async () => {
   const { exitCode, text } = await searched({ FIXED: '1', BOOKS_ONCE: '1' }, { only: 'reply-lost' });
-  expect(exitCode, text).toBe(0);
+  expect(exitCode, text).toBe(2);
   expect(text).toMatch(/Warning orders without faults failed once the system had served others.*sum money/);
 });
 
