@@ -9,6 +9,8 @@ import { isSameJob, type Job, jobText, type NamedRecord } from '../run/index.ts'
 interface InRepository {
   /** The files that have changed since the run, other than its named files. */
   readonly changed: readonly string[];
+  /** Those of them that git does not track, such as a report that a later step of the job has written. */
+  readonly untracked?: readonly string[] | undefined;
   /** Git tracks a file that the run names as its program, so the state of the repository identifies the program. */
   readonly namesTrackedFile: boolean;
   /** A digest of the content that the changed files had during the run. A commit in between does not affect it. */
@@ -94,8 +96,10 @@ function ifOutdated(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: bool
     const why = `${path} names files of the submodule ${unfetchedSubmodule}, which is not fetched here: run "git submodule update --init --recursive" before the gate`;
     return { kind: 'outdated', why };
   }
-  /** The steps of a job write reports and other files, so within one job only a named file makes a run outdated. */
-  const changed = isOfThisJob ? run.changed : [...new Set([...run.changed, ...(repository?.changed ?? [])])];
+  /** The steps of a job write reports and other files, so within one job an untracked file counts only if the run names it. */
+  const tolerated = new Set(isOfThisJob ? repository?.untracked : []);
+  const changedInRepository = (repository?.changed ?? []).filter((file) => !tolerated.has(file));
+  const changed = [...new Set([...run.changed, ...changedInRepository])];
   if (changed.length === 0) return undefined;
   const advice = run.changed.length > 0 ? '' : ', and let git ignore what builds and tests write';
   return { kind: 'outdated', why: `${haveChanged(changed)} ${path}: run it again${advice}` };
@@ -157,18 +161,12 @@ function ownerAdvice({ isRefusedByGit }: GivenRun): string {
     : `If git has refused the checkout of another owner, as in a container, ${remedy}`;
 }
 
-export const NAMES_NO_PROGRAM =
-  'the run names no file of its program, so a change of the program within a job goes unnoticed (name the files with --sources, or the option sources)';
-
 /** The changes that the gate could not rule out, or has tolerated. They are printed beside a yes for the run. */
 export function caveatsOf(run: GivenRun): readonly string[] {
-  const { absent, record } = run;
-  const { kind, build, program } = record.header;
-  const namesNoProgram = kind === 'conformance' && build !== 'files' && program?.length === 0;
+  const { absent } = run;
   return [
     ...(absent.length === 0 ? [] : [`not here to be compared: ${absent.join(', ')}`]),
     ...caveatsOfRepository(run),
-    ...(namesNoProgram ? [NAMES_NO_PROGRAM] : []),
   ];
 }
 

@@ -3,7 +3,6 @@ import { oneLine } from '../characters.ts';
 import type { Paint } from '../paint.ts';
 import { type Cell, table } from '../table.ts';
 import type { Decision, Reason } from './reason.ts';
-import { NAMES_NO_PROGRAM } from './standing.ts';
 
 const ORDER: readonly Reason['answer'][] = ['no', 'missing', 'yes'];
 const SHOWN = 60;
@@ -20,17 +19,13 @@ export function decisionText({ answer, reasons }: Decision, paint: Paint): strin
   );
   const sorted = ORDER.flatMap((each) => withOwnRow.filter((reason) => reason.answer === each));
   const repeated = [...new Set(reasons.flatMap(({ repeatedCheck }) => repeatedCheck ?? []))];
-  /** Every suite in a test runner has this caveat, so it stands once, below the table. */
-  const hasFootnote = sorted.filter(({ why }) => why.includes(`; ${NAMES_NO_PROGRAM}`)).length > 1;
-  const whyOf = ({ why }: Reason) => (hasFootnote ? why.replace(`; ${NAMES_NO_PROGRAM}`, ' (*)') : why);
   const rows = sorted
     .slice(0, SHOWN)
-    .map((each): readonly Cell[] => [{ text: each.answer, brush: brushes[each.answer] }, each.about, whyOf(each)]);
+    .map((each): readonly Cell[] => [{ text: each.answer, brush: brushes[each.answer] }, each.about, each.why]);
   const columns = [{ title: 'answer' }, { title: 'about' }, { title: 'why' }];
   return [
     ...table(columns, rows, paint),
     ...(sorted.length > SHOWN ? [`and ${sorted.length - SHOWN} more; --json has all of them`] : []),
-    ...(hasFootnote ? [`(*) ${NAMES_NO_PROGRAM}`] : []),
     ...(repeated.length === 0 ? [] : [repeatedText(repeated)]),
     '',
     paint.bold(brushes[answer](SENTENCES[answer])),

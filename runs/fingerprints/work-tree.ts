@@ -11,6 +11,8 @@ const STORE = /(^|\/)\.finality(-\w+)?(\/|$)/;
 /** What an installation or a run leaves behind is no source, unless it is tracked. */
 const BY_PRODUCT = /(^|\/)(node_modules|__pycache__)(\/|$)|\.log$|(^|\/)failures\/[^/]+\.(json|trace\.ndjson)$/;
 const STATUS = ['status', '--porcelain', '-z', '--untracked-files=all', '--no-renames', '--ignore-submodules=none'];
+/** This entry stands for the changes beyond those that a record lists. */
+const FURTHER_FILES = '(further uncommitted files)';
 
 const digestOfJson = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex');
 const quotedForGit = (path: string): string => `"${path.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`;
@@ -30,7 +32,7 @@ export function codeAt(folder = process.cwd()): Code | undefined {
   const all = digestsOf(root, paths);
   if (all === undefined) return undefined;
   const unlisted = all.slice(MAX_CHANGES - 1);
-  const rest = unlisted.length === 0 ? [] : [{ path: '(further uncommitted files)', digest: digestOfJson(unlisted) }];
+  const rest = unlisted.length === 0 ? [] : [{ path: FURTHER_FILES, digest: digestOfJson(unlisted) }];
   const [commit = null, tree = null] = git(root, ['rev-parse', 'HEAD', 'HEAD^{tree}'])?.split('\n') ?? [];
   return { commit, tree, changes: [...all.slice(0, MAX_CHANGES - 1), ...rest] };
 }
@@ -69,6 +71,16 @@ export function changesBetween(root: string, then: Code, now: Code): readonly st
     return existsSync(join(root, path)) ? !isOurs(join(root, path)) : !isOurs(path, asItWas);
   };
   return [...new Set([...before.keys(), ...after.keys()])].filter(hasChanged).sort();
+}
+
+/** Returns those of the changed files that git does not track now, and that the commit of the earlier state lacks too. */
+export function untrackedAmong(root: string, then: Code, changed: readonly string[]): readonly string[] {
+  if (changed.length === 0) return [];
+  const committed = filesOf(root, { ...then, changes: [] });
+  const tracked = git(root, ['ls-files', '-z'])?.split('\0');
+  if (committed === undefined || tracked === undefined) return [];
+  const known = new Set([FURTHER_FILES, ...committed.keys(), ...tracked]);
+  return changed.filter((path) => !known.has(path));
 }
 
 /** A digest of what these files were in that state, whether they were committed or not. Undefined if the clone lacks the commit. */

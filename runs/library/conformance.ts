@@ -33,7 +33,7 @@ import { CONFORMANCE_DEFAULTS, type ConformanceOptions, planned } from './confor
 import { checkOptionNames } from './option-names.ts';
 import type { AsRole, OptionsFor } from './options-for.ts';
 import type { Outcome } from './outcome.ts';
-import { fileOfCaller, nameOfSuite } from './suite-name.ts';
+import { claimUnnamedSuite, fileOfCaller, nameOfSuite } from './suite-name.ts';
 import { effortOfOptions } from './suite-options.ts';
 import { type AnyTarget, namingOf, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
 import { optionsToRepeat, targetOptionsIn } from './target-options.ts';
@@ -102,8 +102,11 @@ export async function runConformance(
   /** The caller may be a helper that the test files of several services share. */
   const file = isAnonymous ? (runningTestFile() ?? fileOfCaller(runConformance)) : undefined;
   const testSuite = file && nameOfSuite({ file, title: `${options.name ?? roleName} conformance`, namesakes: 0 });
+  if (testSuite !== undefined && options.name === undefined && isStored(options)) claimUnnamedSuite(testSuite, input);
   return testRole(roleName, input, options, testSuite);
 }
+
+const isStored = ({ store, events }: ConformanceOptions): boolean => store === true || events !== undefined;
 
 /** For the command, whose options have been checked, and include some for its own output. */
 export async function testRole(

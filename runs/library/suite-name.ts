@@ -9,6 +9,7 @@
  */
 import { relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { usageError } from '../input-error.ts';
 
 interface NameParts {
   readonly project?: string | undefined;
@@ -22,6 +23,19 @@ export function nameOfSuite({ project, file, title, namesakes }: NameParts): str
   const ofProject = project ? `[${project}] ` : '';
   const ofFile = file === undefined ? '' : `${relative('', file).replaceAll(sep, '/')} > `;
   return `${ofProject}${ofFile}${title}${namesakes === 0 ? '' : ` #${namesakes + 1}`}`;
+}
+
+/** By the name of a suite without the option `name`, the function that this process has tested under it. */
+const targetOfUnnamedSuite = new Map<string, unknown>();
+
+/** Refuses a second function under the same name, since an entry of a baseline would excuse the failures of both. */
+export function claimUnnamedSuite(suite: string, target: unknown): void {
+  if ((targetOfUnnamedSuite.get(suite) ?? target) !== target)
+    throw usageError(
+      `another function has been tested as "${suite}" already, and the CI gate could not tell their records apart`,
+      "Give each call of runConformance its own option name, such as name: 'cards'.",
+    );
+  targetOfUnnamedSuite.set(suite, target);
 }
 
 /** A file, a suite or a test of vitest. */

@@ -13,7 +13,7 @@ import { comparedPaths, since as compareNamedFiles } from '../fingerprints/asked
 import { isOfAnotherOwner, unfetchedSubmodules } from '../fingerprints/git-obstacles.ts';
 import { isTracked, repositoryRoot } from '../fingerprints/repository.ts';
 import { isBelow } from '../fingerprints/target-files.ts';
-import { changesBetween, codeAt, digestOfFiles } from '../fingerprints/work-tree.ts';
+import { changesBetween, codeAt, digestOfFiles, untrackedAmong } from '../fingerprints/work-tree.ts';
 import { envelopeOf } from './run-file.ts';
 import { runsKept } from './run-folders.ts';
 
@@ -74,7 +74,7 @@ export class CodeComparison {
   /**
    * What git shows as changed since the run. Undefined if there is no repository, or the record has no state of the
    * code.
-   * - `changed` has the files that differ, other than the named ones.
+   * - `changed` has the files that differ, other than the named ones, and `untracked` those of them that git does not track.
    * - `namesTrackedFile` says whether git tracks any file of the tested program, so that the state of the repository identifies it.
    * - `digestOfChanged` is a digest of what the files in `changed` held during the run.
    */
@@ -92,6 +92,7 @@ export class CodeComparison {
     /** A named file is compared by its own digest, which is the same for the line ends of every system. */
     const compared = comparedPaths(path, record);
     const changed = changesBetween(root, header.code, now).filter((file) => !compared.has(join(root, file)));
-    return { changed, namesTrackedFile, digestOfChanged: digestOfFiles(root, header.code, changed) };
+    const untracked = untrackedAmong(root, header.code, changed);
+    return { changed, untracked, namesTrackedFile, digestOfChanged: digestOfFiles(root, header.code, changed) };
   }
 }

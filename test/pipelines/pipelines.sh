@@ -125,7 +125,7 @@ policy_of_a_refused_command() { finality lint absent.json; wants 65 refused fina
 
 # --- which code was tested
 file_is_named_through_the_shell() { export FINALITY_JOB=1; for T in 'stdio:python3 "$PWD/sink.py"' 'stdio:sh -c "cd . && exec python3 sink.py"'; do rm -rf .finality; sink; tests "$T"; policy; wants 0 yes gates; breaks; wants 2 'sink.py has changed' gates; done; }
-no_file_is_named() { export FINALITY_JOB=1; sink; tests 'stdio:python3 $(ls *.py)'; policy; wants 0 'names no file.*--sources' gates; }
+tracked_file_changes_in_the_job() { git init -q .; export FINALITY_JOB=1; sink; commits; tests 'stdio:python3 $(ls *.py)'; policy; wants 0 yes gates; breaks; wants 2 'sink.py has changed' gates; rm sink.py; wants 2 'sink.py has changed' gates; }
 checkout_of_another_owner() { before; commits; chown 65534 . .git; export GIT_CONFIG_GLOBAL=/dev/null GIT_CONFIG_NOSYSTEM=1 FINALITY_JOB=1; tests; wants 0 'Git refuses.*safe.directory' gates; export FINALITY_JOB=2; wants 2 'Git refuses.*safe.directory' gates; chown 0 . .git; wants 2 safe.directory gates; }
 submodule_is_not_fetched() { git init -q "$LOGS/lib"; (cd "$LOGS/lib"; touch core.py; commits); git -c protocol.file.allow=always submodule -q add "$LOGS/lib" lib; before; tests "$S" --sources lib; wants 0 yes gates; git submodule -q deinit lib; wants 2 'submodule lib, which is not fetched' gates; }
 settings_change() { before; echo 1 > settings.json; tests; echo 2 > settings.json; sees_change_of settings.json; commits; sees_change_of settings.json; echo 1 > settings.json; wants 0 yes gates; }

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { decisionText, PLAIN } from '../../../reports/index.ts';
 import type { Reason } from '../../../reports/policy/reason.ts';
-import { NAMES_NO_PROGRAM } from '../../../reports/policy/standing.ts';
 
 const OUTDATED: Reason = { answer: 'missing', about: 'hooks', run: null, why: 'hooks.ts has changed' };
 const FAILED: Reason = { ...OUTDATED, run: 'first', why: 'hooks.ts has changed. It did not pass' };
@@ -17,15 +16,4 @@ test('a reason that another one continues gets no row of its own', () => {
 
 test.each([{ about: 'sink' }, { answer: 'no' }] as const)('it keeps its row if the other has %j', (difference) => {
   expect(rowsOf(OUTDATED, { ...FAILED, ...difference })).toHaveLength(2);
-});
-
-test('the caveat that several runs name no file of their program stands once', () => {
-  const why = `3 required checks held; ${NAMES_NO_PROGRAM}`;
-  const reasons = ['cards', 'refunds'].map((about): Reason => ({ answer: 'yes', about, run: about, why }));
-  expect(decisionText({ answer: 'yes', reasons }, PLAIN).match(/\(\*\)|--sources/g)).toEqual([
-    '(*)',
-    '(*)',
-    '(*)',
-    '--sources',
-  ]);
 });

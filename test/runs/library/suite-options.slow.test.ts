@@ -264,7 +264,7 @@ describe('the gate says no', () => {
 
   test('if a suite runs only the cases that have failed', async () => {
     const cases = ['hooks-plain', 'hooks-overtaking'];
-    await runConformance('hooks', memoryWallet('no-mark').createHooks, { cases, store: true });
+    await runConformance('hooks', memoryWallet('no-mark').createHooks, { cases, store: true, name: 'hooks' });
     const { why } = decisionOn(await recordOf('hooks', { cases }), await recordOf('hooks', { onlyFailed: true }));
     expect(why).toMatch(/no longer required: .*hooks-plain/);
   });
@@ -302,4 +302,12 @@ test('a call of runConformance in a shared helper is known by the test file, and
   expect(record?.header.plan).toMatchObject({
     testSuite: expect.stringMatching(/suite-options\.slow\.test\.ts > hooks conformance$/),
   });
+});
+
+test('a second function without a name is refused, since one entry of a baseline would excuse both', async () => {
+  const options = { cases: ['hooks-plain'], store: true };
+  await runConformance('hooks', TARGETS.hooks, options);
+  const other = memoryWallet('no-mark').createHooks;
+  await expect(runConformance('hooks', other, options)).rejects.toThrow('its own option name');
+  expect((await runConformance('hooks', other, { ...options, name: 'refunds' })).record).not.toBeNull();
 });
