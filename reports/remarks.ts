@@ -113,6 +113,10 @@ export function warningCount(remarks: readonly Remark[]): string | undefined {
   return `${counted(warnings.length, 'warning')}${accepted === 0 ? '' : ` (${grouped(accepted)} accepted)`}`;
 }
 
+/** Returns the gaps of a run, without those that a warning states already. */
+export const gapsWithoutWarning = (gaps: readonly string[], remarks: readonly Remark[]): readonly string[] =>
+  gaps.filter((gap) => !remarks.some((each) => isWarning(each) && each.text.endsWith(gap)));
+
 /** The clauses and properties that no text may list as kept, since a remark puts them in doubt. */
 export const rulesInDoubt = (remarks: readonly Remark[]): ReadonlySet<string> =>
   new Set(remarks.flatMap(({ rules = [] }) => rules));

@@ -13,6 +13,7 @@ export function killTablePage(
     judged: all.map(({ id }) => id),
     failed: [],
     unjudged: [],
+    inapplicable: [],
     hasVirtualClock: true,
     probe: undefined,
   };

@@ -54,8 +54,9 @@ export function testCommand(): Command {
     )
     .option(
       '--power-loss',
-      'a kill also loses what was not synced in the data folder (Linux; docs/reference/power-loss.md)',
+      'every kill also loses what was not synced in the data folder (Linux; docs/reference/power-loss.md)',
     )
+    .option('--no-power-loss', 'no kill does, not even in the one case in which that is the default')
     .option('--timeout <s>', 'end after so many seconds; cases that are not done by then count as not judged')
     .option('--jobs <n>', 'the most cases that run at once, if the target can be started several times', DEFAULTS.jobs)
     .option(

@@ -10,6 +10,10 @@ export interface CaseRow {
   readonly hint: string;
   /** It belongs to a run only with `--power-loss`. */
   readonly needsPowerLoss?: true;
+  /** Once the case has passed, it is played again with a loss of power at each kill, if the target writes to its data folder. */
+  readonly hasDefaultPowerCut?: true;
+  /** The case moves the clocks of real processes ahead. Its kills stay plain ones under `--power-loss`. */
+  readonly skipsTime?: boolean;
 }
 
 /** Whether a run has this case. `named` has the ids that the user chose, if any. */

@@ -82,13 +82,13 @@ export interface StartedProvider {
   /** The command. It must listen on 127.0.0.1, at the port in the variable `PORT`. */
   readonly run: string;
   /**
-   * With `true`, all processes of the service are killed and started again: at its writes, and between two calls. That needs a `database`
-   * and a `ledger`.
+   * All processes of the service are killed and started again: between two calls, and with a `database` and a `ledger` also at its writes.
+   * `false` switches that off. By default, a service that survives no restart gets a warning, and with `true` it fails.
    */
   readonly kills?: boolean | undefined;
   /**
    * How many copies of the command run at once, each with its own `PORT`. Concurrent calls go to different replicas, and the calls of one order
-   * alternate. The default is 1, and more need a `database` and a `ledger`.
+   * alternate. More than one need a `database` and a `ledger`, and with those the default is 2.
    */
   readonly replicas?: number | undefined;
 }
@@ -98,7 +98,7 @@ export interface HooksOptions {
   readonly ledger?: Ledger | undefined;
   /** For hooks: the URL of the HTTP service that they call, or its command. The requests of the hooks meet races and faults. */
   readonly provider?: string | StartedProvider | undefined;
-  /** For hooks: how many processes of a module or a command run at once. Concurrent calls go to different ones. The default is 1. */
+  /** For hooks: how many processes of a module or a command run at once. Concurrent calls go to different ones. The default is 2 with a `database` and a `ledger`, and else 1. */
   readonly replicas?: number | undefined;
   /**
    * For hooks: the URL of their store, with one host and a port, or a server to start, or several of those by name. What the hooks, or

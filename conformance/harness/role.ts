@@ -183,6 +183,8 @@ export interface SummaryInput {
   readonly failed: readonly string[];
   /** Ids of the cases that apply and have no verdict. */
   readonly unjudged: readonly string[];
+  /** Ids of the cases that the run has, and that do not apply to the target. */
+  readonly inapplicable: readonly string[];
   readonly hasVirtualClock: boolean;
   readonly probe: string | undefined;
   /** Only of a short run. */

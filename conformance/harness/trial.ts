@@ -5,6 +5,7 @@ import type { Reason } from '../../properties/results/reasons/index.ts';
 import { type Remark, type RemarkDetails, type RemarkName, remark } from '../../properties/results/remarks/index.ts';
 import type { ConformanceResult, ScheduleStep } from '../../properties/results/result.ts';
 import type { Timeline } from '../../properties/results/timeline.ts';
+import { NotJudged } from '../io/could-not-run.ts';
 import type { PowerLoss, PowerSupply } from './power/supply.ts';
 import type { Target, TargetBase } from './process/targets/target.ts';
 import type { Transcript } from './process/transcript.ts';
@@ -30,8 +31,10 @@ export interface TrialSettings<Tested extends TargetBase = TargetBase> {
   readonly compositeCache?: KnownComposites;
   /** It is aborted if the run must end early. Its reason is a phrase for the report. */
   readonly signal?: AbortSignal;
-  /** The settings of `--power-loss` for the whole run. They are absent without that flag, and if the power of this target cannot be cut. */
+  /** The settings of `--power-loss` for the whole run. Without that flag, only the trial with the default power cut has them. */
   readonly powerLoss?: PowerLoss | undefined;
+  /** The user has switched the default power cut off. */
+  readonly skipsPowerCut?: boolean;
   /** Gets the messages of each trial that has failed or could not run. */
   readonly onTranscript?: (id: string, transcript: Transcript) => void;
 }
@@ -42,8 +45,10 @@ export interface TrialOptions<Tested extends TargetBase = Target> extends TrialS
   readonly transcript?: Transcript;
   /** The factor on the time that the target gets for its work in real time. It is 1 by default, and more in a retry. It does not stretch `responseTimeoutMs`. */
   readonly timeoutFactor?: number;
-  /** Only in a retry: the trial of the same case that has just ended, from which a role can take what that trial has seen. */
+  /** The trial of the same case that has just ended, if there is one. A role can take from it what that trial has seen. */
   readonly previousTrial?: Trial | undefined;
+  /** The set-up that an earlier trial of this case has asked for by `PlayAgain`. */
+  readonly play?: object | undefined;
   /** The time at which the trial's clock begins. The default is 0. */
   readonly clockStartMs?: number;
   /** True if an earlier trial has shown that the target has no virtual clock. */
@@ -55,6 +60,25 @@ export interface TrialOptions<Tested extends TargetBase = Target> extends TrialS
   readonly reuse?: ReuseSlot;
   /** This trial's simulated power, under `--power-loss`. It must be told of each kill, and then drops what was not synced in `dataDir`. */
   readonly power?: PowerSupply | undefined;
+}
+
+/**
+ * Ends a trial that needs another set-up, which is called a *play*, and whose fields only the role knows. The runner then makes a trial
+ * with that play. If the case has tried the play already, it ends without a verdict, and `why` is its message.
+ */
+export class PlayAgain<Play extends object = object> extends NotJudged {
+  readonly play: Play;
+  /** The play of the trial that has ended. */
+  readonly endedPlay: Play;
+  /** What the trial has found out for all later cases. It counts even if the target has not started. */
+  readonly learnt: object;
+
+  constructor(why: string, endedPlay: Play, changes: Partial<Play>, learnt: object = {}) {
+    super(why);
+    this.play = { ...endedPlay, ...changes };
+    this.endedPlay = endedPlay;
+    this.learnt = learnt;
+  }
 }
 
 /** One thing that was looked at, and whether it was as its rule says. */
@@ -140,6 +164,14 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   /** Whether real time has had no part in the trial, so that no check can have failed for being late. */
   get isFreeOfRealTime(): boolean {
     return false;
+  }
+
+  /**
+   * Call this for a check that `mayBeLate`. Returns whether lateness alone explains its failure, as it does for a timeout. If it does not, a
+   * retry that passes leaves a warning.
+   */
+  isExplainedByLateness(_check: Check): boolean {
+    return true;
   }
 
   /**

@@ -7,11 +7,13 @@
  */
 
 import { FREE_NOT_TESTED } from '../../properties/results/ledger-effort.ts';
+import { type Remark, remark } from '../../properties/results/remarks/index.ts';
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
-import type { Omissions } from '../harness/role.ts';
+import type { Omissions, SummaryInput } from '../harness/role.ts';
 import { addressText, remoteHostOf } from '../io/address.ts';
 import type { Contact } from '../io/socket-watch.ts';
-import { gapOfService, insideGap, mayEnterService } from './cases/inside-service.ts';
+import { gapOfService, insideGap } from './cases/inside-service.ts';
+import { serviceNotKilled } from './cases/service-restart.ts';
 import { gapOfShortRun } from './cases/short-run.ts';
 import { CHECK_SLOW_CALLS_YOURSELF, WITHOUT_SLOW_CALL } from './cases/slow-call.ts';
 import { WITHOUT_TIME } from './cases/time.ts';
@@ -19,6 +21,7 @@ import { REQUEST_FAULTS, STORE_FAULTS } from './interruptions/table.ts';
 import { addressOf } from './provider/vendor-service.ts';
 import type { Records } from './record/history.ts';
 import type { Learnt } from './record/learnt.ts';
+import { mayEnterService } from './trial/first-play.ts';
 import type { HooksTrial } from './trial/trial.ts';
 
 const ERRORS_OF_FILES = 'an error when the hooks read from the data folder: check that lookup throws then';
@@ -29,7 +32,7 @@ const ONE_INSTANCE =
 const ONE_CONNECTION =
   'a concurrent call that overtakes the held call on a shared connection, as in gRPC: give a module or a command `replicas: 2`';
 
-const NO_KILLS = 'a crash of your service, so a mark in its memory passes: give it `kills: true`';
+const NO_KILLS = 'a crash of your service, so a mark in its memory passes: leave out `kills: false`';
 
 const ONE_REPLICA =
   'a second process of your service, so a lock or a cache in its memory passes: give it `replicas: 2`';
@@ -98,12 +101,12 @@ function bypassLine(contact: Contact, trial: HooksTrial): string {
 export function learntIn(trial: HooksTrial): Partial<Learnt> {
   const { records, accounts, fixture, hasSentRequests, canReverse } = trial.driver;
   const { setup } = trial;
-  const isReplicated = setup.program.replicas > 1 || setup.program.runsAlready;
+  const isReplicated = setup.replicas.usual.ofHooks > 1 || setup.program.runsAlready;
   const hasServer = fixture.stores.length > 0 || fixture.service !== undefined;
   /** Hooks whose books are on a server may run as several processes in production, and this run has had only one. */
   const isOneOfPossiblyMany = !isReplicated && hasServer;
   const mayShareConnection = !isReplicated && fixture.relay?.asStore !== undefined;
-  const { kills, replicas } = (mayEnterService(setup) && setup.backends.vendorService) || {};
+  const hasOneReplica = mayEnterService(setup) && setup.replicas.usual.ofService === 1;
   const lacksDeposit = accounts?.hasFree === true && trial.driver.topUps === undefined;
   return {
     records,
@@ -119,8 +122,12 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     holdsService: fixture.storesOfService.length > 0,
     whyServiceIsDirect: trial.findings.whyServiceIsDirect,
     gapOfService: gapOfService(setup),
-    hasOneReplica: replicas === 1,
-    serviceHasWorkers: replicas === 1 && fixture.service?.process?.hasWorkers() === true,
+    hasOneReplica,
+    needsOneProcess: trial.findings.needsOneProcess,
+    hasMovedAllClocks: trial.jobs.hasMovedAllClocks === true,
+    hasSeenSkew: trial.jobs.hasMovedAllClocks === false,
+    hasMeasuredFunds: trial.freeFunds !== undefined,
+    serviceHasWorkers: hasOneReplica && fixture.service?.process?.hasWorkers() === true,
     callsOtherMachine: fixture.hasRemoteBypass,
     hasFiles: fixture.hasFiles,
     relayed: [...(hasSentRequests ? ['request'] : []), ...fixture.stores.map(({ kind }) => kind)],
@@ -132,7 +139,7 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     unseen: [
       ...trial.findings.gaps,
       ...(isOneOfPossiblyMany ? [ONE_INSTANCE] : []),
-      ...(kills === false ? [NO_KILLS] : []),
+      ...(setup.backends.vendorService?.kills === false ? [NO_KILLS] : []),
       ...(lacksDeposit ? [NO_DEPOSIT] : []),
       ...(mayShareConnection ? [ONE_CONNECTION] : []),
     ],
@@ -177,6 +184,20 @@ function slowCallLeftOut({ relayed, records, hasLedger }: Learnt, judged: readon
   return [`${WITHOUT_SLOW_CALL}: ${remedy}`];
 }
 
+/** Returns a line for a service that survives no restart, unless the case `hooks-restarts` has warned of that. */
+const killsLeftOut = ({ whyServiceIsNotKilled: why }: Learnt, judged: readonly string[]): readonly string[] =>
+  why === null || judged.includes('hooks-restarts') ? [] : [serviceNotKilled(why)];
+
+/** Returns the warning for hooks that keep the funds themselves, if the case `hooks-balance` could neither read nor measure those. */
+export function warningsOfBooks(learnt: Learnt, { judged, failed, inapplicable }: SummaryInput): readonly Remark[] {
+  const keepsFunds = learnt.records === 'list' || learnt.records === 'answers';
+  const hasPassed = judged.includes('hooks-balance') && !failed.includes('hooks-balance');
+  const isBlind = inapplicable.includes('hooks-balance') || (hasPassed && !learnt.hasMeasuredFunds);
+  return keepsFunds && !learnt.hasLedger && isBlind
+    ? [remark('books-not-seen', `the suite could not test ${NO_MONEY}`)]
+    : [];
+}
+
 /** Returns all lines, with the largest gap first. `judged` has the ids of the cases that have a verdict. */
 export function notTested(learnt: Learnt, judged: readonly string[], omissions?: Omissions): readonly string[] {
   if (omissions === undefined) return gapsOfCases(learnt, judged);
@@ -201,6 +222,7 @@ function gapsOfCases(learnt: Learnt, judged: readonly string[]): readonly string
     ...bypasses.toSorted(),
     ...largest.toSpliced(1, 0, ...learnt.ofFile),
     ...insideLeftOut(learnt, judged),
+    ...killsLeftOut(learnt, judged),
     ...(learnt.hasJobs && !learnt.interruptsJobs ? [WITHOUT_JOBS] : []),
     ...(learnt.hasOneReplica ? [learnt.serviceHasWorkers ? ONE_REPLICA_WITH_WORKERS : ONE_REPLICA] : []),
     ...(learnt.lacksFree ? [withoutFree(canReverse)] : []),

@@ -11,8 +11,9 @@ import { refused } from '../../model/input.ts';
 import { defineRole } from '../harness/role.ts';
 import { ANY_TARGET } from '../harness/runner/role-options.ts';
 import type { Check, TrialOptions } from '../harness/trial.ts';
+import { NotApplicable } from '../io/could-not-run.ts';
 import { REQUIREMENTS } from '../sink/requirements.ts';
-import { whyNotApplicable } from './cases/case.ts';
+import { type HooksCase, whyNotApplicable } from './cases/case.ts';
 import { HOOKS_CASES } from './cases/cases.ts';
 import { isInShortRun } from './cases/short-run.ts';
 import { prepareClockForJobs } from './cases/time.ts';
@@ -21,7 +22,7 @@ import { learnHost } from './causes/host-control.ts';
 import { ruleOutRelay } from './causes/relay-control.ts';
 import { explainByReplicas } from './causes/replica-control.ts';
 import { explainByStartUp } from './causes/start-up-control.ts';
-import { learntIn, notTested } from './not-tested.ts';
+import { learntIn, notTested, warningsOfBooks } from './not-tested.ts';
 import type { Records } from './record/history.ts';
 import { learntSchema } from './record/learnt.ts';
 import { HOOK_RULES } from './record/violation.ts';
@@ -29,6 +30,7 @@ import { KIT_GENERATOR } from './schedules/kit-run.ts';
 import { resolveSetup } from './setup/resolve.ts';
 import type { HooksTarget } from './setup/setup.ts';
 import { fileOfHooks, hooksGiven, hooksNamed } from './setup/target.ts';
+import { playAgainOnOneProcess, warnOfReplicas } from './trial/one-process.ts';
 import { HooksTrial } from './trial/trial.ts';
 
 /** What `finality doctor` says for each way of seeing the holds and effects. */
@@ -50,12 +52,26 @@ async function compareAtEnd(trial: HooksTrial): Promise<void> {
   trial.remark('money-missing-once', text);
 }
 
+/** Runs the case. What goes wrong on the default replicas is tried again on one process. */
+async function runAndCompare(hooksCase: HooksCase, trial: HooksTrial): Promise<void> {
+  try {
+    await prepareClockForJobs(trial);
+    await hooksCase.run(trial);
+    await compareAtEnd(trial);
+  } catch (error) {
+    playAgainOnOneProcess(trial, error);
+    if (error instanceof NotApplicable) warnOfReplicas(trial);
+    throw error;
+  }
+  warnOfReplicas(trial);
+}
+
 /** The first case, `hooks-plain`, which makes ordinary calls without any fault. */
 const [PLAIN] = HOOKS_CASES;
 
 export const HOOKS = defineRole({
   name: 'hooks',
-  suite: '0.8',
+  suite: '0.9',
   cases: HOOKS_CASES,
   requirements: REQUIREMENTS,
   rules: HOOK_RULES,
@@ -93,8 +109,7 @@ export const HOOKS = defineRole({
   notApplicable: ({ needs }, trial) => whyNotApplicable(needs, trial),
   /** Runs the case, and compares all balances once more. The control runs then look for the cause of any violation. */
   async run(hooksCase, trial) {
-    const running = prepareClockForJobs(trial).then(() => hooksCase.run(trial));
-    await trial.watchForFatalError(running.then(() => compareAtEnd(trial))).finally(async () => {
+    await trial.watchForFatalError(runAndCompare(hooksCase, trial)).finally(async () => {
       await explainViolation(trial);
       await explainByReplicas(trial);
       await explainByStartUp(trial);
@@ -123,8 +138,9 @@ export const HOOKS = defineRole({
   },
   learn: learntIn,
   isInShortRun,
-  summary: (learnt, { judged, omissions }) => ({
+  summary: (learnt, run) => ({
     profile: learnt.records === null ? null : learnt.canReserve ? 'strict' : 'mitigation',
-    limitations: notTested(learnt, judged, omissions),
+    remarks: warningsOfBooks(learnt, run),
+    limitations: notTested(learnt, run.judged, run.omissions),
   }),
 });

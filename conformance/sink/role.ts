@@ -29,7 +29,7 @@ import { sinkDoctor } from './doctor.ts';
 import { REQUIREMENTS } from './requirements.ts';
 import { SINK_GENERATOR } from './search/generator.ts';
 import { Trial } from './trial.ts';
-import { unseenAt } from './unseen.ts';
+import { unseenAt, warningsOfClock } from './unseen.ts';
 import type { Variant } from './variant.ts';
 
 /** Why a case for the strict or the mitigation profile does not apply to this sink, or null. A case without a `profile` is strict. */
@@ -123,7 +123,10 @@ export const SINK = defineRole({
     profile: capabilities === null ? null : capabilities.prepare ? 'strict' : 'mitigation',
     // `judged` has the cases that have passed or failed.
     coverage: pathCoverage(run.judged),
-    remarks: unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+    remarks: [
+      ...unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
+      ...(capabilities === null ? [] : warningsOfClock(capabilities, run)),
+    ],
     limitations: capabilities === null ? [] : unseenAt(capabilities, sight, run),
   }),
 });

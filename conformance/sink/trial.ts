@@ -88,6 +88,15 @@ export class Trial extends AdapterTrial<SinkMethods> {
     else this.remark('foreign-effect', `the real system has ${saw}`);
   }
 
+  /**
+   * The monitors report what the sink has done or said, which no delay excuses. Only the states that a response may have, and the effects
+   * that a probe shows, depend on the moment.
+   */
+  override isExplainedByLateness({ byMonitor, clause }: Check): boolean {
+    const dependsOnMoment = byMonitor !== true || clause === 'CONTRACT-STATES' || this.options.probe !== undefined;
+    return dependsOnMoment && this.driver.time.mayBeLate;
+  }
+
   // ---- starts -------------------------------------------------------------------------------------------------------
 
   override start(): Promise<SinkResult<'initialize'>> {

@@ -1,8 +1,19 @@
 /** What the suite cannot see of a sink, and what the harness put in the place of something real. */
 
+import { type Remark, remark } from '../../properties/results/remarks/index.ts';
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
 import type { SummaryInput } from '../harness/role.ts';
 import type { Capabilities } from '../kit/contract/sink-methods.ts';
+import { LONG_TIME_CASES } from './cases/long-times.ts';
+
+/** Returns the warning for a sink whose promises could not be tested for a release on a timeout, if the run has a case of that duty. */
+export function warningsOfClock({ prepare }: Capabilities, run: SummaryInput): readonly Remark[] {
+  const lacksLongPromises = LONG_TIME_CASES.some(({ id }) => run.inapplicable.includes(id));
+  if (!prepare || run.hasVirtualClock || !lacksLongPromises) return [];
+  const text =
+    'a release on a timeout was not tested, since the sink has no virtual clock, and its promises lasted only seconds: give it the capability virtualClock (docs/adapter.md)';
+  return [remark('clock-not-moved', text, { subject: 'sink' })];
+}
 
 export function unseenAt(
   { world, reservesAt, compensation }: Capabilities,

@@ -13,7 +13,7 @@ import { type Check, checksOf, conclusionOf } from '../checks.ts';
 import { clauseWhy } from '../conformance-checks.ts';
 import { outcomeOf } from '../explanation/index.ts';
 import type { Paint } from '../paint.ts';
-import { remarksOf, rulesInDoubt } from '../remarks.ts';
+import { gapsWithoutWarning, remarksOf, rulesInDoubt } from '../remarks.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { blindSpots, checksLeftByEarlyEnd, effectsFacts } from './effects-facts.ts';
 import { indented, labelled, packed, wrapped } from './layout.ts';
@@ -38,7 +38,7 @@ export function conformanceText(result: ConformanceResult, paint: Paint, isVerbo
     ...factsWithLabel('Delegators', result.posture ?? []),
     /** `unseen` says what a pass does not cover. */
     ...(search === undefined
-      ? factsWithLabel(isTestOfSink(result) ? 'Not tested' : 'Not seen', unseen)
+      ? factsWithLabel(isTestOfSink(result) ? 'Not tested' : 'Not seen', gapsWithoutWarning(unseen, remarks))
       : blindSpots(unseen, search, { hasFailed })),
     ...factsWithLabel('Not reached', search?.unreached ?? []),
     ...factsWithLabel(

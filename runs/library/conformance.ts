@@ -270,6 +270,7 @@ export class ConformanceRun {
     return {
       ...this.question,
       responseTimeoutMs,
+      skipsPowerCut: options.powerLoss === false,
       jobs,
       target,
       version: VERSION,

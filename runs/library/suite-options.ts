@@ -80,15 +80,17 @@ const effortOfPastOrders: EffortOf = ({ ledger, yesSandbox }) =>
 const effortOfFunds: EffortOf = ({ ledger }) =>
   ledger ? { atLeast: { 'ledger.maxFunds': Math.min(ledger.maxFunds ?? USUAL_FUNDS, USUAL_FUNDS) } } : {};
 
-const effortOfReplicas: EffortOf = ({ replicas = 1 }) =>
-  replicas === 1 ? {} : { with: ['replicas'], atLeast: { 'processes (see replicas)': Number(replicas) } };
+/** The roles with a case whose power is cut by default. */
+const WITH_POWER_CUT: readonly string[] = ['hooks', 'sink', 'coordinator'];
 
-function effortOfServiceReplicas({ provider }: HooksOptions): Effort {
-  const { replicas = 1 } = typeof provider === 'object' ? provider : {};
-  return replicas === 1
-    ? {}
-    : { with: ['provider.replicas'], atLeast: { 'processes (see provider.replicas)': replicas } };
-}
+const effortOfPowerLoss: EffortOf = ({ powerLoss }, role) => {
+  const ofDefault = powerLoss !== false && WITH_POWER_CUT.includes(role) ? ['a loss of power'] : [];
+  const features = [...ofDefault, ...(powerLoss === true ? ['--power-loss'] : [])];
+  return features.length === 0 ? {} : { with: features };
+};
+
+/** The default depends on the whole set-up, so the target says what it has got. */
+const IN_EFFORT_OF_TARGET = { comparedThrough: 'effort' } as const;
 
 /** The harness can move the clock of a service only if the test starts the service. */
 function effortOfProvider({ provider }: HooksOptions): Effort {
@@ -121,7 +123,7 @@ export const SUITE_OPTIONS: OptionTable<ConformanceOptions> = {
   healCmd: ifGiven('healCmd', '--heal-cmd'),
   failoverCmd: ifGiven('failoverCmd', '--failover-cmd'),
   cardKey: ifGiven('cardKey', '--card-key'),
-  powerLoss: feature('--power-loss', ({ powerLoss }) => powerLoss === true),
+  powerLoss: adds(effortOfPowerLoss),
   leftStanding: feature('--left-standing fail', ({ leftStanding }) => leftStanding === 'fail'),
   order: adds(effortOfOrder),
   probe: { comparedThrough: 'probe' },
@@ -146,12 +148,12 @@ export const SUITE_OPTIONS: OptionTable<ConformanceOptions> = {
     ...adds(effortOfProvider),
     members: {
       run: UNDER_TEST,
-      kills: feature('provider.kills', ({ provider }) => typeof provider === 'object' && provider.kills === true),
-      replicas: adds(effortOfServiceReplicas),
+      kills: IN_EFFORT_OF_TARGET,
+      replicas: IN_EFFORT_OF_TARGET,
     },
   },
   database: { ...adds(effortOfStores), members: { kind: UNDER_TEST, setup: UNDER_TEST } },
-  replicas: adds(effortOfReplicas),
+  replicas: IN_EFFORT_OF_TARGET,
   always: ifGiven('always'),
 
   cases: AS_CHECKS,

@@ -9,7 +9,13 @@ import { asksForShortRun } from '../../properties/results/short-run.ts';
 import { conformanceChecks } from '../../reports/conformance-checks.ts';
 import { type Cause, causesOf, isSameCause } from '../../reports/explanation/causes.ts';
 import { type Check, oneLine } from '../../reports/index.ts';
-import { checksOfWarnings, failingWarnings, remarksOf, warningText } from '../../reports/remarks.ts';
+import {
+  checksOfWarnings,
+  failingWarnings,
+  gapsWithoutWarning,
+  remarksOf,
+  warningText,
+} from '../../reports/remarks.ts';
 import { causeMessage, openMessages, withOptionNames } from '../../reports/text/test-failure.ts';
 import { InputError } from '../input-error.ts';
 import { KEEPS_ITS_VERDICT, type Ruling } from '../store/gating.ts';
@@ -164,7 +170,7 @@ export class SuiteTests {
     const result = run.described(suite.result(run.shown));
     const remarks = remarksOf({ kind: 'conformance', result });
     const textsOfKind = (kind: Remark['kind']) => textsOf(remarks.filter((each) => each.kind === kind));
-    const allGaps = [...result.unseen, ...textsOfKind('not tested')];
+    const allGaps = [...gapsWithoutWarning(result.unseen, remarks), ...textsOfKind('not tested')];
     /** The first gap of a short run says that it is one, which each suite must say for itself. */
     const ownGaps = result.isShortRun === true ? allGaps.slice(0, 1) : [];
     const gaps = [...ownGaps, ...withoutRepeats(allGaps.slice(ownGaps.length), title, place)];

@@ -43,7 +43,7 @@ export type TargetOptions = HooksOptions & {
   readonly leftStanding?: string;
   /** Confirms that a target behind HTTP, or a `provider` or `database` on another machine, is no production system. */
   readonly yesSandbox?: boolean;
-  /** Each kill is also a loss of power in the data folder. */
+  /** With `true`, each kill is also a loss of power in the data folder. By default only those of one case are, and with `false` none. */
   readonly powerLoss?: boolean;
   /** `Name: value`, for every request to an agent. */
   readonly headers?: readonly string[];

@@ -123,7 +123,7 @@ export interface OwnService extends Pick<ServerSpec, 'ready' | 'headers'> {
   /** If false, the service represents another party's machine, which no kill or power cut hits. */
   readonly hasFaults: boolean;
   /** The suite for hooks may kill this service, which the hooks call. */
-  readonly kills?: true;
+  readonly kills?: boolean;
 }
 
 /** A store or a broker, which the harness starts. */

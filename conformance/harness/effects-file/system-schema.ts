@@ -56,7 +56,7 @@ const ownService = z.strictObject({
   kills: z
     .boolean()
     .optional()
-    .describe('Only for the service that hooks call: with `true`, it is killed at its writes and between two calls.'),
+    .describe('Only for the service that hooks call: `false` says that it must not be killed.'),
   // A gateway only forwards requests to the other services, and has no state that a kill could put to the test.
   faults: z
     .boolean()

@@ -3,8 +3,9 @@ import * as z from 'zod';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import type { DiskUse } from '../../io/power/disk.ts';
 
-/** For a role's limitations. A run with the flag replaces it. */
-export const WITHOUT_POWER_LOSS = 'what a missing fsync loses at a power cut: run a command with --power-loss';
+export const MISSING_SYNC = 'what a missing fsync loses at a power cut';
+/** For a role's limitations. A run that has tried to cut the power replaces it. */
+export const WITHOUT_POWER_LOSS: string = `${MISSING_SYNC}: run a command with --power-loss`;
 
 const SAME_BOOT =
   'a new boot_id after a cut, since this system allows no mount namespace: a store that asks for it, as LMDB does, may fail wrongly';
@@ -136,8 +137,7 @@ export class PowerCoverage {
   /** In place of `WITHOUT_POWER_LOSS`. */
   get limitations(): readonly string[] {
     const { cuts, cutsAtSyncs, writtenOutside, syncedOutside, impliedNames, keptBootId } = this.totals;
-    if (this.whyUntested !== null)
-      return ['what a missing fsync loses at a power cut: --power-loss has tested nothing'];
+    if (this.whyUntested !== null) return [`${MISSING_SYNC}: --power-loss has tested nothing`];
     const elsewhere = fewOf(syncedOutside, writtenOutside);
     const outside = elsewhere.length === 0 ? '' : `, such as ${elsewhere.join(', ')}`;
     const implied = `a file system that loses a new name unless its folder is synced: ${impliedNames.join(', ')} had no such sync`;

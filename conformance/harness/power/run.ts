@@ -23,11 +23,25 @@ export async function refuseDaemonOfSetup(folder: string): Promise<void> {
     );
 }
 
-/** Undefined if it cannot. The coverage then says why, and the suite runs with plain kills. */
-export function powerLossFor(target: TargetBase, coverage: PowerCoverage): PowerLoss | undefined {
-  const whyNot = whyNotFor(target);
+type WhyNot = { readonly whyNot: string };
+
+function supervisedPower(whyNot: string | null, coverage: PowerCoverage): PowerLoss | WhyNot {
   const supervisor = whyNot === null ? supervisorProgram() : { whyNot };
-  if ('path' in supervisor) return { program: supervisor.path, coverage, culprits: new Set() };
-  coverage.noteWhyNot(`--power-loss cannot run: ${supervisor.whyNot}`);
+  return 'path' in supervisor ? { program: supervisor.path, coverage, culprits: new Set() } : supervisor;
+}
+
+/** For `--power-loss`. Returns undefined if the power cannot be cut. The coverage then says why, and the suite runs with plain kills. */
+export function powerLossFor(target: TargetBase, coverage: PowerCoverage): PowerLoss | undefined {
+  const powerLoss = supervisedPower(whyNotFor(target), coverage);
+  if (!('whyNot' in powerLoss)) return powerLoss;
+  coverage.noteWhyNot(`--power-loss cannot run: ${powerLoss.whyNot}`);
   return undefined;
+}
+
+const OF_SERVER = 'a server that outlives its cases must be supervised from its start: run with --power-loss';
+
+/** For the one case whose power is cut by default. */
+export function defaultPowerLossFor(target: TargetBase, coverage: PowerCoverage): PowerLoss | WhyNot {
+  const powerLoss = supervisedPower(whyNotFor(target) ?? (target.server === undefined ? null : OF_SERVER), coverage);
+  return 'whyNot' in powerLoss ? powerLoss : { ...powerLoss, isDefault: true };
 }

@@ -23,6 +23,8 @@ export interface PowerLoss {
   readonly coverage: PowerCoverage;
   /** The files whose loss was shown to cause a failure. */
   readonly culprits: Set<string>;
+  /** The run has no `--power-loss`, and these are the cuts of its one case with `hasDefaultPowerCut`. */
+  readonly isDefault?: true;
 }
 
 /** A failed case is run again with less loss, to find its cause. */
@@ -106,6 +108,11 @@ export class PowerSupply {
   /** What the folder holds now was set up long before the trial, and is durable. It may be that of a server. */
   settle(folder: string): void {
     this.adoptDisk(folder)?.syncAll();
+  }
+
+  /** Kills the target, and takes all that the folder holds for durable, also what the harness itself has written there. */
+  async startOver(folder: string): Promise<void> {
+    await this.adoptDisk(folder)?.startOver();
   }
 
   committed(folder: string, text: string): void {

@@ -35,6 +35,8 @@ export class TrialTime {
   /** The value of `calls` when `pass` last began to let more than 0 ms pass. */
   private callsBeforePass = 0;
   private lastCallAt = 0;
+  /** The case has waited for a timer or for other work of the sink. */
+  private hasWaited = false;
 
   constructor(startMs: number, pace: Pace, onTimePassed: () => void) {
     this.clock = new VirtualClock(startMs);
@@ -58,6 +60,11 @@ export class TrialTime {
 
   now(): number {
     return this.clock.now();
+  }
+
+  /** False if the case has neither waited for the sink, nor lasted so long that a reservation or a call could have run out of time. */
+  get mayBeLate(): boolean {
+    return this.hasVirtualClock || this.hasWaited || this.now() > this.pace.ttlMs / 2;
   }
 
   /** The present time as the sink's own clock shows it. */
@@ -95,6 +102,7 @@ export class TrialTime {
     if (!Number.isSafeInteger(ms) || ms < 0) throw new CouldNotRun('harness', `time cannot pass by ${ms} ms`);
     if (!this.hasVirtualClock && ms > Math.max(LONGEST_TTL_MS, this.pace.ttlMs))
       throw new NotApplicable(`it has no virtual clock, and its promises last ${ms} ms: too long to wait for`);
+    this.hasWaited = true;
     if (ms > 0) this.callsBeforePass = this.calls;
     if (this.clock instanceof VirtualClock) this.clock.pass(ms);
     else await sleep(ms);
@@ -133,6 +141,7 @@ export class TrialTime {
       }
       return;
     }
+    this.hasWaited = true;
     const allowedMs = Math.max(WALL_CLOCK_LIMIT_MS, MIN_RETRIES * retryMs);
     const deadline = this.now() + Math.min(limitMs, allowedMs) + this.pace.slackMs;
     do await sleep(POLL_MS);

@@ -54,6 +54,8 @@ const recordSchema = z.strictObject({
     hopeless: text.nullable(),
     now: z.number(),
     oddities: z.array(storedRemarkSchema).max(MAX_ITEMS),
+    hasCutPower: z.literal(true).optional(),
+    whyNoPowerCut: text.optional(),
   }),
   /** The role has the schema of this field. */
   learnt: z.unknown(),
@@ -75,6 +77,8 @@ export function writeCaseRecord({ result, facts }: RecordedCase): z.infer<typeof
     hopeless: facts.fatalReason,
     now: facts.clockMs,
     oddities: [...facts.remarks],
+    ...(facts.hasCutPower && { hasCutPower: true as const }),
+    ...(facts.whyNoPowerCut !== null && { whyNoPowerCut: facts.whyNoPowerCut }),
   };
   return { result, notes, learnt: facts.learnt };
 }
@@ -90,6 +94,8 @@ export function readCaseRecord(role: Role, id: string, value: unknown): Recorded
     hasVirtualClock: notes.isDriven,
     fatalReason: notes.hopeless,
     hasPassedCase: result.verdict.verdict === 'passed',
+    hasCutPower: notes.hasCutPower === true,
+    whyNoPowerCut: notes.whyNoPowerCut ?? null,
     clockMs: notes.now,
     remarks: notes.oddities,
     learnt: learnt.data,

@@ -1,22 +1,63 @@
 /**
- * Runs one test case against the target to its final result. A case may need several trials, which three layers make. Each layer is a
+ * Runs one test case against the target to its final result. A case may need several trials, which five layers make. Each layer is a
  * function that returns a `TrialOutcome`, and changes nothing that other cases can see.
  *
  * 1. `runTrial` (`one-trial.ts`) makes one trial, and turns its checks and errors into a verdict.
- * 2. `runWithRetries` (`retries.ts`) repeats the trial with longer timeouts, if a slow machine could explain its failure.
- * 3. `runCase` repeats a case that has failed under `--power-loss` with less loss of data, to find the missing sync. Such a repetition is a
- *    *control run*, as in an experiment.
+ * 2. `runPlays` (`plays.ts`) repeats the trial with another set-up, if the trial asks for that.
+ * 3. `runWithRetries` (`retries.ts`) repeats that with longer timeouts, if a slow machine could explain its failure.
+ * 4. `runWithControls` repeats a case that has failed after a power cut with less loss of data, to find the missing sync. Such a repetition
+ *    is a *control run*, as in an experiment.
+ * 5. `runCase` repeats a passed case of crashes with power cuts in place of its kills.
  *
  * For example, the target releases a reservation 2 s late, and the first trial fails. The second trial allows four times as long, and
  * passes. The case then passes, and the report gets a remark about the first trial.
  */
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { blamed } from '../power/blame.ts';
+import { PowerCoverage } from '../power/coverage.ts';
+import { defaultPowerLossFor } from '../power/run.ts';
 import type { Control } from '../power/supply.ts';
 import type { CaseContext, CaseSettings, RunnableCase, TrialOutcome } from './one-trial.ts';
-import { type CaseSource, type OtherCases, runWithRetries } from './retries.ts';
+import type { CaseSource } from './plays.ts';
+import { type OtherCases, runWithRetries } from './retries.ts';
+import { mergeFacts } from './target-facts.ts';
 
 export async function runCase(source: CaseSource, context: CaseContext, others: OtherCases): Promise<TrialOutcome> {
+  const outcome = await runWithControls(source, context, others);
+  const { powerLoss, skipsPowerCut = false } = context.settings;
+  const hasPassed = outcome.result.verdict.verdict === 'passed';
+  const getsPowerCut = hasPassed && outcome.hasWrittenFiles && powerLoss === undefined && !skipsPowerCut;
+  return getsPowerCut ? runWithPowerCuts(source, context, others, outcome) : outcome;
+}
+
+/** Nobody has asked for these cuts, so whatever keeps them from testing anything is a gap, and the case keeps its pass. */
+async function runWithPowerCuts(
+  source: CaseSource,
+  context: CaseContext,
+  others: OtherCases,
+  passed: TrialOutcome,
+): Promise<TrialOutcome> {
+  const withGap = (whyNoPowerCut: string, facts = passed.facts): TrialOutcome => ({
+    ...passed,
+    facts: mergeFacts(facts, { whyNoPowerCut }),
+  });
+  const coverage = new PowerCoverage();
+  const powerLoss = defaultPowerLossFor(context.settings.target, coverage);
+  if ('whyNot' in powerLoss) return withGap(powerLoss.whyNot);
+
+  const again = { first: source.again(), again: () => source.again() };
+  const settings = { ...context.settings, powerLoss };
+  const cut = await runWithControls(again, { ...context, settings, facts: passed.facts, previous: passed }, others);
+  const { verdict, failed } = cut.result;
+  const wasCut = (cut.power?.cuts.length ?? 0) > 0;
+  if ((verdict.verdict === 'failed' && wasCut) || settings.signal?.aborted === true) return cut;
+  const facts = mergeFacts(passed.facts, { remarks: cut.facts.remarks });
+  if (verdict.verdict === 'failed') return withGap(`the target does not work under the supervisor: ${failed[0]?.saw}`);
+  const whyNot = verdict.verdict === 'passed' ? coverage.whyUntested : verdict.why;
+  return whyNot === null ? { ...passed, facts: mergeFacts(facts, { hasCutPower: true }) } : withGap(whyNot, facts);
+}
+
+async function runWithControls(source: CaseSource, context: CaseContext, others: OtherCases): Promise<TrialOutcome> {
   const outcome = await runWithRetries(source, context, others);
   const { result, power, facts } = outcome;
   const { powerLoss } = context.settings;

@@ -1,7 +1,8 @@
 /**
  * Makes one *trial*, which is one attempt at a case with a fresh data folder, and turns its checks and errors into a verdict.
- * This is the innermost of the three layers that `one-case.ts` describes.
+ * This is the innermost of the layers that `one-case.ts` describes.
  */
+import { existsSync, readdirSync } from 'node:fs';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import {
@@ -19,7 +20,7 @@ import type { TargetBase } from '../process/targets/target.ts';
 import { Transcript } from '../process/transcript.ts';
 import type { CaseRow, Role } from '../role.ts';
 import type { Injector } from '../search/injector.ts';
-import type { Trial, TrialOptions, TrialSettings } from '../trial.ts';
+import { PlayAgain, type Trial, type TrialOptions, type TrialSettings } from '../trial.ts';
 import { buildCaseResult } from './case-result.ts';
 import { mergeFacts, type TargetFacts } from './target-facts.ts';
 
@@ -34,8 +35,12 @@ export interface CaseContext {
   readonly settings: CaseSettings;
   /** What was known about the target before this trial. */
   readonly facts: TargetFacts;
-  /** Set only in a retry, which gets longer timeouts. It is the trial of the same case that has just ended. */
-  readonly previousTrial?: Trial;
+  /** The trial of the same case that has just ended, if there is one. */
+  readonly previous?: TrialOutcome;
+  /** True in a retry, which gets longer timeouts. */
+  readonly hasMoreTime?: boolean;
+  /** The set-up that an earlier trial of this case has asked for. */
+  readonly play?: object | undefined;
 }
 
 /** A case that comes from a generated schedule has that schedule's fault injector, which also chooses the power cuts. */
@@ -45,12 +50,18 @@ export interface TrialOutcome {
   readonly testCase: RunnableCase;
   /** The trial has ended. */
   readonly trial: Trial;
+  /** Counts the trials of the case, from 1. */
+  readonly number: number;
   readonly result: CaseResult;
   /** The facts of the context, with what this trial has added. */
   readonly facts: TargetFacts;
   /** True if the trial may have gone wrong only for lack of time, so that a retry with longer timeouts could pass. */
   readonly mayBeLate: boolean;
-  /** The record of the trial's power cuts. It exists only under `--power-loss`. */
+  /** Present if the trial has asked for another set-up. */
+  readonly playAgain: PlayAgain | undefined;
+  /** True if the target has left files in a data folder. It is only looked up for a case with `hasDefaultPowerCut`. */
+  readonly hasWrittenFiles: boolean;
+  /** The record of the trial's power cuts, if its kills were such cuts. */
   readonly power: PowerSupply | undefined;
   /** The messages of a trial that has failed or could not run, unless the whole run was aborted. */
   readonly transcript: Transcript | undefined;
@@ -62,9 +73,17 @@ type CaseEnding = { readonly facts: TargetFacts } & ({ readonly verdict: CheckVe
 export async function runTrial(testCase: RunnableCase, context: CaseContext): Promise<TrialOutcome> {
   const { role, settings } = context;
   const transcript = new Transcript();
-  const power = settings.powerLoss && new PowerSupply(settings.powerLoss, testCase.injector, settings.control);
-  const options = { ...trialOptionsOf(testCase, context, power), transcript };
-  const trial = role.open(options, context.facts.learnt, testCase);
+  const powerLoss = testCase.skipsTime === true ? undefined : settings.powerLoss;
+  const power = powerLoss && new PowerSupply(powerLoss, testCase.injector, settings.control);
+  const number = (context.previous?.number ?? 0) + 1;
+  const options = trialOptionsOf(nameOfTrial(testCase, number), context, power);
+  const folders: string[] = [];
+  const dataDir = (): string => {
+    const folder = options.dataDir();
+    folders.push(folder);
+    return folder;
+  };
+  const trial = role.open({ ...options, dataDir, transcript }, context.facts.learnt, testCase);
 
   let hasEndedWell = false;
   const isTranscriptWanted = (): boolean => !hasEndedWell && settings.signal?.aborted !== true;
@@ -73,7 +92,9 @@ export async function runTrial(testCase: RunnableCase, context: CaseContext): Pr
     const ending = await startAndRun(testCase, trial, context);
     const verdict = 'verdict' in ending ? ending.verdict : judgeError(ending.error, trial, context);
     hasEndedWell = verdict.verdict === 'passed' || verdict.verdict === 'not applicable';
+    const playAgain = 'error' in ending && ending.error instanceof PlayAgain ? ending.error : undefined;
     const facts = mergeFacts(ending.facts, {
+      learnt: playAgain?.learnt ?? {},
       hasPassedCase: verdict.verdict === 'passed',
       clockMs: trial.now(),
       fatalReason: trial.fatalReason,
@@ -84,10 +105,13 @@ export async function runTrial(testCase: RunnableCase, context: CaseContext): Pr
     outcome = {
       testCase,
       trial,
+      number,
       // A pass does not count if the power cuts were unable to roll anything back.
       result: power === undefined ? result : unlessInDoubt(result, power),
       facts,
       mayBeLate: couldMoreTimeHelp(trial, verdict, ending),
+      playAgain: verdict.verdict === 'failed' ? undefined : playAgain,
+      hasWrittenFiles: testCase.hasDefaultPowerCut === true && folders.some(hasFiles),
       power,
     };
   } finally {
@@ -97,20 +121,26 @@ export async function runTrial(testCase: RunnableCase, context: CaseContext): Pr
   return { ...outcome, transcript: isTranscriptWanted() ? transcript : undefined };
 }
 
+const hasFiles = (folder: string): boolean => existsSync(folder) && readdirSync(folder).length > 0;
+
+/** A server that outlives a trial must not see the same ids twice, so each trial of a case has its own name. */
+const nameOfTrial = ({ id }: CaseRow, number: number): string => (number === 1 ? id : `${id}-trial-${number}`);
+
 function trialOptionsOf(
-  { id }: CaseRow,
-  { settings, facts, previousTrial }: CaseContext,
+  name: string,
+  { settings, facts, previous, hasMoreTime, play }: CaseContext,
   power: PowerSupply | undefined,
 ): TrialOptions<TargetBase> {
   // A target that cannot be restarted has lived through the earlier cases, so its clock goes on from where they ended.
   const canRestart = settings.target.cannotCrash === null;
   return {
     ...(power === undefined ? settings : withPowerCuts(settings, power)),
-    name: previousTrial === undefined ? id : `${id}-${SLOWER}-times-slower`,
+    name,
     clockStartMs: canRestart ? 0 : facts.clockMs,
-    timeoutFactor: previousTrial === undefined ? 1 : SLOWER,
+    timeoutFactor: hasMoreTime === true ? SLOWER : 1,
     isInRealTime: !facts.hasVirtualClock,
-    previousTrial,
+    previousTrial: previous?.trial,
+    play,
   };
 }
 
@@ -172,9 +202,9 @@ function judgeError(error: unknown, trial: Trial, context: CaseContext): CheckVe
 }
 
 /** A target that does not work usually gets no verdict. This returns the text of a failure in the two situations in which it fails instead. */
-function contractViolationIn(error: unknown, trial: Trial, { facts, previousTrial }: CaseContext): string | undefined {
+function contractViolationIn(error: unknown, trial: Trial, { facts, hasMoreTime }: CaseContext): string | undefined {
   // First, the target responds in other cases, but in no trial of this one.
-  const isRetryOfWorkingTarget = facts.hasPassedCase && previousTrial !== undefined;
+  const isRetryOfWorkingTarget = facts.hasPassedCase && hasMoreTime === true;
   if (isRetryOfWorkingTarget && error instanceof Unanswered) return error.message;
 
   // Second, the target has stopped working after a power cut took some of its data.

@@ -1,6 +1,6 @@
 /**
- * Makes up to three trials of a case, so that a busy machine causes no false alarm. The last trial counts. This is the middle one of the
- * three layers that `one-case.ts` describes.
+ * Makes up to three attempts at a case, so that a busy machine causes no false alarm. The last one counts, but a violation in an earlier one
+ * is a warning unless lateness alone explains it. `one-case.ts` describes the layers around this one.
  *
  * | The first trial | The retry, with longer timeouts and a fresh process |
  * | --- | --- |
@@ -8,19 +8,15 @@
  * | The trial may have gone wrong only for lack of time. | It runs beside other trials. If it may be late too, and the harness itself has stalled meanwhile, a third trial runs alone. |
  * | anything else | There is none. |
  */
-import { remark } from '../../../properties/results/remarks/index.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { watchLateness } from '../../io/clock.ts';
 import type { ReadWriteLock } from '../../io/read-write-lock.ts';
 import { TOO_LATE_MS } from '../process/pace.ts';
-import { type CaseContext, type RunnableCase, runTrial, type TrialOutcome } from './one-trial.ts';
+import { rulesBrokenIn } from './case-result.ts';
+import type { CaseContext, TrialOutcome } from './one-trial.ts';
+import { type CaseSource, runPlays } from './plays.ts';
 import { mergeFacts, type TargetFacts } from './target-facts.ts';
-
-/** A generated schedule needs a fresh fault injector for each trial, so each retry gets its case from `again`. */
-export interface CaseSource {
-  readonly first: RunnableCase;
-  again(): RunnableCase;
-}
 
 /** What a case can see of the other cases, which run side by side with it. */
 export interface OtherCases {
@@ -42,21 +38,23 @@ export async function runWithRetries(
   const { reuse, ...settings } = context.settings;
   const withFactsOfOthers = (facts: TargetFacts): TargetFacts =>
     mergeFacts(facts, { hasPassedCase: others.facts.hasPassedCase, learnt: others.facts.learnt });
-  const retryAfter = async ({ facts, trial: previousTrial }: TrialOutcome): Promise<TrialOutcome> => {
+  const retryAfter = async (previous: TrialOutcome): Promise<TrialOutcome> => {
     await reuse?.end();
-    return runTrial(source.again(), { ...context, settings, facts: withFactsOfOthers(facts), previousTrial });
+    const facts = withFactsOfOthers(previous.facts);
+    const { play } = previous.trial.options;
+    const again = { first: source.again(), again: () => source.again() };
+    return runPlays(again, { ...context, settings, facts, previous, hasMoreTime: true, play });
   };
 
-  const first = await lock.shared(() =>
-    runTrial(source.first, { ...context, facts: withFactsOfOthers(context.facts) }),
-  );
+  const first = await lock.shared(() => runPlays(source, { ...context, facts: withFactsOfOthers(context.facts) }));
   if (others.facts.hasPassedCase && hasBrokenDown(first.result)) return lock.exclusive(() => retryAfter(first));
   if (!first.mayBeLate) return first;
 
   const { outcome: second, hasStalled } = await lock.shared(() => watchForStall(() => retryAfter(first)));
   const last = hasStalled && second.mayBeLate ? await lock.exclusive(() => retryAfter(second)) : second;
   const isAborted = context.settings.signal?.aborted === true;
-  return first.result.verdict.verdict === 'failed' ? accountForFailure(first.result, last, isAborted) : last;
+  const failures = [first, second].filter((each) => each !== last && each.result.verdict.verdict === 'failed');
+  return accountForFailures(failures, last, isAborted);
 }
 
 /** True if the target did not start or respond. */
@@ -72,16 +70,27 @@ async function watchForStall(
   return { outcome, hasStalled: eventLoopDelay.end() > TOO_LATE_MS };
 }
 
-/**
- * Only a retry that passes excuses the failure of the first trial, and the report then has a remark about that failure. After a retry that
- * has never come to its checks, the case counts as one that the target could not run.
- */
-function accountForFailure(failure: CaseResult, last: TrialOutcome, isAborted: boolean): TrialOutcome {
-  const { verdict } = last.result;
-  if (verdict.verdict === 'passed') {
-    const text = `${failure.id} failed in real time, and did not with more time: ${describeFailure(failure)}`;
-    return { ...last, facts: mergeFacts(last.facts, { remarks: [remark('passed-with-more-time', text)] }) };
+/** Returns the gap or the warning for a failure that a retry has not shown again. */
+function remarkOn({ trial, result }: TrialOutcome): Remark {
+  const unexplained = trial.failures.find((check) => !trial.isExplainedByLateness(check));
+  if (unexplained === undefined) {
+    const text = `${result.id} failed in real time, and did not with more time: ${describeFailure(result)}`;
+    return remark('passed-with-more-time', text);
   }
+  const text = `${result.id} failed in a way that lateness does not explain, and passed when it was repeated: ${describeFailure(result)}`;
+  return remark('violated-once', text, { subject: unexplained.clause, rules: rulesBrokenIn(result) });
+}
+
+/**
+ * After a retry that passes, the report has a remark about each earlier failure. After a retry that has never come to its checks, the case
+ * counts as one that the target could not run.
+ */
+function accountForFailures(failures: readonly TrialOutcome[], last: TrialOutcome, isAborted: boolean): TrialOutcome {
+  const failure = failures[0]?.result;
+  if (failure === undefined) return last;
+  const { verdict } = last.result;
+  if (verdict.verdict === 'passed')
+    return { ...last, facts: mergeFacts(last.facts, { remarks: failures.map(remarkOn) }) };
   const hasMissedItsChecks =
     verdict.verdict === 'not applicable' ||
     (verdict.verdict === 'could not run' && verdict.fault === 'limit' && !isAborted);

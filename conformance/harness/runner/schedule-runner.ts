@@ -16,8 +16,8 @@ import type { Failure } from '../search/tally.ts';
 import type { Calls } from '../search/walks.ts';
 import type { TrialSettings } from '../trial.ts';
 import { runCase } from './one-case.ts';
-import { type CaseContext, type RunnableCase, runTrial } from './one-trial.ts';
-import type { CaseSource } from './retries.ts';
+import type { CaseContext, RunnableCase } from './one-trial.ts';
+import { type CaseSource, runPlays } from './plays.ts';
 import type { RunState } from './run-state.ts';
 
 export interface ScheduleOutcome {
@@ -70,7 +70,7 @@ export class ScheduleRunner {
     const source = this.caseSourceOf(id, schedule, options.drawingInjector);
     const { testCase, result, facts, transcript } =
       options.skipsRetries === true
-        ? await state.lock.shared(() => runTrial(source.first, context))
+        ? await state.lock.shared(() => runPlays(source, context))
         : await runCase(source, context, state);
 
     // Later schedules need to know only whether the target works, whether they are still worth running, and how far its clock has come.

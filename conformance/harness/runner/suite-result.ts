@@ -4,7 +4,7 @@ import type { CaseResult, ConformanceResult, RandomResult } from '../../../prope
 import { asksForShortRun } from '../../../properties/results/short-run.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import { ruleNamed } from '../contract/rules.ts';
-import { WITHOUT_POWER_LOSS } from '../power/coverage.ts';
+import { MISSING_SYNC, WITHOUT_POWER_LOSS } from '../power/coverage.ts';
 import type { Omissions, Summary } from '../role.ts';
 import { rulesBrokenIn } from './case-result.ts';
 import { clausesOf } from './clause-results.ts';
@@ -49,11 +49,17 @@ export function buildSuiteResult(target: string, progress: SuiteProgress): Confo
     ...remarksField(remarks),
     unseen: [
       ...(powerCoverage?.limitations ?? []),
-      ...limitations.filter((each) => powerCoverage === undefined || each !== WITHOUT_POWER_LOSS),
+      ...limitations.flatMap((each) => (each === WITHOUT_POWER_LOSS ? gapsOfPowerCut(progress) : each)),
       ...(search?.limitations ?? []),
     ],
     ...(posture === undefined ? {} : { posture }),
   };
+}
+
+/** Returns what takes the place of a role's line about power cuts. Under `--power-loss`, the coverage has lines of its own. */
+function gapsOfPowerCut({ powerCoverage, state: { facts } }: SuiteProgress): readonly string[] {
+  if (powerCoverage !== undefined || facts.hasCutPower) return [];
+  return [facts.whyNoPowerCut === null ? WITHOUT_POWER_LOSS : `${MISSING_SYNC}: ${facts.whyNoPowerCut}`];
 }
 
 function summaryOfRole(progress: SuiteProgress, cases: readonly CaseResult[]): Summary {
@@ -64,6 +70,7 @@ function summaryOfRole(progress: SuiteProgress, cases: readonly CaseResult[]): S
     judged: idsWith('passed', 'failed'),
     failed: idsWith('failed'),
     unjudged: idsWith('could not run'),
+    inapplicable: idsWith('not applicable'),
     hasVirtualClock: state.facts.hasVirtualClock,
     probe: request.probe,
     omissions: asksForShortRun(request.only) ? omissionsOfShortRun(progress) : undefined,

@@ -15,6 +15,10 @@ export interface TargetFacts {
   readonly fatalReason: string | null;
   /** True once the target has passed a case, which proves that it is able to respond to calls. */
   readonly hasPassedCase: boolean;
+  /** True once the target has passed the default power cut. */
+  readonly hasCutPower: boolean;
+  /** Why the default power cut has tested nothing, if a case has tried to make it. */
+  readonly whyNoPowerCut: string | null;
   /** The time on the clock of the latest trial when that trial ended. */
   readonly clockMs: number;
   /** The warnings and notes that the report lists once for the whole run. No two have the same text. */
@@ -29,6 +33,8 @@ export const initialFacts = (role: Role): TargetFacts => ({
   hasVirtualClock: true,
   fatalReason: null,
   hasPassedCase: false,
+  hasCutPower: false,
+  whyNoPowerCut: null,
   clockMs: 0,
   remarks: [],
   learnt: role.learnt.parse({}),
@@ -45,6 +51,8 @@ export function mergeFacts(known: TargetFacts, added: Partial<TargetFacts>): Tar
     hasVirtualClock: added.hasVirtualClock ?? known.hasVirtualClock,
     fatalReason: known.fatalReason ?? added.fatalReason ?? null,
     hasPassedCase: known.hasPassedCase || added.hasPassedCase === true,
+    hasCutPower: known.hasCutPower || added.hasCutPower === true,
+    whyNoPowerCut: known.whyNoPowerCut ?? added.whyNoPowerCut ?? null,
     clockMs: added.clockMs ?? known.clockMs,
     remarks: [...remarksByText.values()],
     learnt: mergeLearnt(known.learnt, added.learnt ?? {}),

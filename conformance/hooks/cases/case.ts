@@ -59,6 +59,7 @@ const NEEDS = {
 } as const satisfies Record<string, Need>;
 
 export interface HooksCase extends CaseRow, CaseDemands {
+  readonly id: string;
   readonly needs: readonly (keyof typeof NEEDS)[];
   run(trial: HooksTrial): Promise<unknown>;
 }

@@ -23,7 +23,7 @@ import { skippingSilences } from './skipped-silence.ts';
 import { slowCalls } from './slow-call.ts';
 import { tryStoreFaults } from './store-faults.ts';
 import { callAsStranger } from './stranger.ts';
-import { letTimePass } from './time.ts';
+import { letTimePass, noteThatNoTimeIsSkipped } from './time.ts';
 
 const HOOKS = ['reserve', 'post', 'release', 'lookUp'] as const;
 
@@ -99,7 +99,16 @@ export const HOOKS_CASES: readonly HooksCase[] = [
   defineCase('lookup-meets-post', 'A look-up comes while the post is at work.', [], lookUpMeetsPost),
   defineCase('reverse', 'Effects are reversed, with repeats, kills and faults.', ['reverse'], reversals),
   defineCase('repeats', 'Every call is repeated.', [], repeatEveryCall),
-  defineCase('restarts', 'The hooks are killed between calls, which are repeated.', ['kills'], repeatAfterRestarts),
+  {
+    ...defineCase(
+      'restarts',
+      'The hooks are killed between calls, which are repeated.',
+      ['kills'],
+      repeatAfterRestarts,
+    ),
+    killsService: true,
+    hasDefaultPowerCut: true,
+  },
   defineCase('at-once', 'Every call is sent several times at once.', [], copiesAtOnce),
   defineCase('side-by-side', 'Several orders go their ways at the same time.', [], ordersSideBySide),
   defineCase(
@@ -151,16 +160,16 @@ export const HOOKS_CASES: readonly HooksCase[] = [
     ['balance'],
     balances,
   ),
-  alsoInService(
-    skippingTime(
-      defineCase(
-        'time',
-        'A reservation is posted just before its time is over, and its key is still known a day later.',
-        [],
-        letTimePass,
-      ),
+  alsoInService({
+    ...defineCase(
+      'time',
+      'A reservation is posted just before its time is over, and its key is still known a day later.',
+      [],
+      letTimePass,
     ),
-  ),
+    skipsTime: true,
+    onUnusableClock: noteThatNoTimeIsSkipped,
+  }),
   alsoInService(
     skippingTime(
       defineCase(

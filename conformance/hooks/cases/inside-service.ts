@@ -9,12 +9,13 @@
  */
 
 import { preciseTime } from '../../io/clock.ts';
-import { NotReached } from '../../io/could-not-run.ts';
 import type { Order } from '../record/history.ts';
 import type { HooksSetup } from '../setup/setup.ts';
+import { mayEnterService } from '../trial/first-play.ts';
 import { callUnchecked, heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { untilBooked } from './job-faults.ts';
+import { learnWhetherServiceSurvives } from './restart-experiment.ts';
 
 /** A call must still end before its timeout after it has been held, and has waited for a concurrent call. */
 const SLOWEST_CALL_MS = 2_000;
@@ -31,13 +32,6 @@ const WHY_DIRECT = {
 } as const;
 
 export const insideGap = (whyDirect: string): string => `${INSIDE}, since ${whyDirect}`;
-
-/**
- * True if the suite starts the service, knows its store, and has a ledger. Without a ledger, the further orders would come out of the
- * vendor's stock.
- */
-export const mayEnterService = ({ backends, books }: HooksSetup): boolean =>
-  backends.vendorService?.isStarted === true && backends.stores.size > 0 && books.hasLedger;
 
 /** The line under `Not tested` for a run that has not tried to hold the statements of this service. */
 export function gapOfService(setup: HooksSetup): string | null {
@@ -88,7 +82,7 @@ async function problemOfNewOrder(trial: HooksTrial): Promise<keyof typeof WHY_DI
 /**
  * Starts the service anew behind the relays. Returns why it cannot stay there.
  *
- * With `kills`, the user has said that the service survives a restart. If it then pays a new order rightly, the relays work, and a wrong
+ * If the service may be killed, it is known to survive a restart. If it then pays a new order rightly, the relays work, and a wrong
  * balance of an earlier order is due to the restart itself. That gives a warning, and the cases go on to look for the bug.
  */
 async function problemBehindRelays(trial: HooksTrial, paid: Order, reserved: Order): Promise<string | undefined> {
@@ -96,7 +90,7 @@ async function problemBehindRelays(trial: HooksTrial, paid: Order, reserved: Ord
     await trial.driver.fixture.serviceControl.restart(true);
     if (!(await knowsEarlierOrders(trial, paid, reserved))) return WHY_DIRECT.fails;
     const difference = (await lastingDifference(trial, paid)) ?? (await lastingDifference(trial, reserved));
-    if (difference !== undefined && trial.setup.backends.vendorService?.kills !== true) return WHY_DIRECT.fails;
+    if (difference !== undefined && !trial.mayKillService) return WHY_DIRECT.fails;
     const problem = await problemOfNewOrder(trial);
     if (difference !== undefined && problem !== 'fails')
       trial.remark(
@@ -121,12 +115,9 @@ async function tryRelays(trial: HooksTrial): Promise<void> {
   if (problem === undefined) return;
   trial.findings.whyServiceIsDirect = problem;
   driver.accounts?.forgetFailure();
-  /**
-   * Some services start only on empty tables. `NotReached` then makes the runner play the case once more, with new stores and without a
-   * restart.
-   */
+  /** Some services start only on empty tables. The next play has new stores, and no restart. */
   await driver.fixture.serviceControl.restart(false).catch((error: Error) => {
-    throw new NotReached(`after a restart, ${error.message}`);
+    trial.playAgain(`after a restart, ${error.message}`, { relaysService: 'no' });
   });
   /** The hooks may have a login that the service has lost. */
   await driver.fixture.connection.kill();
@@ -134,8 +125,9 @@ async function tryRelays(trial: HooksTrial): Promise<void> {
 
 /** Call this first in a case with `holdsService`. Afterwards the pause points of the service are among those of the stores. */
 export async function enterService(trial: HooksTrial): Promise<void> {
-  const { fixture, setup } = trial.driver;
-  if (!mayEnterService(setup) || trial.findings.whyServiceIsDirect !== null) return;
+  const { fixture } = trial.driver;
+  await learnWhetherServiceSurvives(trial);
+  if (trial.play.relaysService === 'no' || trial.findings.whyServiceIsDirect !== null) return;
   if (fixture.storesOfService.length === 0) await tryRelays(trial);
   for (const store of fixture.storesOfService) await store.learnJobs?.();
 }

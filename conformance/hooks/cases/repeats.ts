@@ -7,6 +7,8 @@ import type { HookName } from '../../kit/sink/hooks.ts';
 import type { Order } from '../record/history.ts';
 import { endOrder, expectReleased, furtherHeldOrder, heldOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { cutPowerAfterEachWrite } from './power-cuts.ts';
+import { learnWhetherServiceSurvives } from './restart-experiment.ts';
 import { restartServiceBetweenCalls } from './service-restart.ts';
 
 /** How long `hooks-hold-lasts` waits, in real time. */
@@ -71,6 +73,8 @@ export async function repeatEveryCall(trial: HooksTrial, between?: () => unknown
 
 /** `hooks-restarts`: the calls of `hooks-repeats`, with a kill and a new start between them. The service is killed afterwards, if it may be. */
 export async function repeatAfterRestarts(trial: HooksTrial): Promise<void> {
+  if (trial.options.powerLoss?.isDefault === true) return cutPowerAfterEachWrite(trial);
+  await learnWhetherServiceSurvives(trial);
   await repeatEveryCall(trial, () => trial.driver.kill());
   await restartServiceBetweenCalls(trial);
 }

@@ -1,5 +1,5 @@
 /**
- * The part of `hooks-restarts` for `provider: { run, kills: true }`: the vendor's service is killed and started again between two calls.
+ * The part of `hooks-restarts` for `provider: { run }`: the vendor's service is killed and started again between two calls.
  * That finds a hold or a mark that is only in its memory, and a start-up routine that frees or books too much.
  *
  * A start is costly, so there is only one. Before it, one order is brought into each state, and afterwards each order goes on.
@@ -9,6 +9,9 @@ import { endOrder, expectReleased, furtherHeldOrder, postedOrder } from '../tria
 import type { HooksTrial } from '../trial/trial.ts';
 
 const AFTER_RESTART = 'After the service was killed and started again';
+
+export const serviceNotKilled = (why: string): string =>
+  `a crash of your service was not tested, since the service does not survive a restart: ${why}. If it is a test double, give it \`kills: false\`. Otherwise let it keep its books across a start, and \`kills: true\` shows what it loses`;
 
 /** The orders that only hooks with holds have. */
 interface Reservations {
@@ -35,9 +38,14 @@ async function goOnWith(trial: HooksTrial, { toRelease, released, overtaken }: R
   await expectReleased(trial, overtaken, 'hooks/overtaken');
 }
 
+function warnIfServiceIsNotKilled(trial: HooksTrial): void {
+  const why = trial.findings.whyServiceIsNotKilled;
+  if (why !== null) trial.remark('service-not-killed', serviceNotKilled(why));
+}
+
 export async function restartServiceBetweenCalls(trial: HooksTrial): Promise<void> {
   const { driver, calls } = trial;
-  if (!driver.mayKillService) return;
+  if (!trial.mayKillService) return warnIfServiceIsNotKilled(trial);
   const paid = await postedOrder(trial);
   const reservations = trial.canReserve ? await makeReservations(trial) : undefined;
   const toPost = await furtherHeldOrder(trial);

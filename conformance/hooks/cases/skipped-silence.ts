@@ -6,8 +6,8 @@
  * counts on the moved clock. After any other end, the runner plays the case again, in real time.
  */
 
+import { PlayAgain } from '../../harness/trial.ts';
 import { sleep } from '../../io/clock.ts';
-import { playAgain } from '../causes/host-control.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { areBooksRelayed } from '../trial/may-skip.ts';
 import { callUnchecked, postedOrder } from '../trial/steps.ts';
@@ -57,14 +57,14 @@ async function runOnMovedClock({ run }: HooksCase, trial: HooksTrial, clock: Hoo
     await run(trial);
     await trial.money.compareAll();
   } catch (error) {
+    if (error instanceof PlayAgain) throw error;
     if (clock.skippedMs === 0 || driver.fixture.problem !== undefined || (await areBooksBroken(trial))) throw error;
     const [failure] = trial.failures;
     const saw = failure?.saw ?? driver.fixture.withoutSecrets(String(error));
     const isHarmful =
       failure !== undefined && failure.mayBeLate !== true && !NO_DEFINITE_RESPONSE.includes(failure.reason?.code);
     trial.findings.withdrawnFailure = { saw, isHarmful };
-    trial.verdict.dropControlRuns();
-    playAgain(trial, NEEDS_REAL_TIME);
+    trial.playAgain(NEEDS_REAL_TIME, { clock: 'real' });
   }
   if (hasLastingState(trial) && clock.skippedMs > 0) await driver.offRecord(() => returnToRealTime(trial, clock));
 }
@@ -83,8 +83,8 @@ export const skippingSilences = (hooksCase: HooksCase): HooksCase => ({
   skipsSilences: true,
   run(trial) {
     /** A case that is played again may have a clock for the retries of jobs, which is not for its silences. */
-    const { clock, needs } = trial.driver.fixture;
-    return clock === undefined || needs.skipsSilences !== true
+    const { clock, play } = trial.driver.fixture;
+    return clock === undefined || play.clock !== 'hooks'
       ? runInRealTime(hooksCase, trial)
       : runOnMovedClock(hooksCase, trial, clock);
   },

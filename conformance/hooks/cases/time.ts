@@ -13,9 +13,8 @@
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import { isDefinite, type Order } from '../record/history.ts';
 import type { Suspect } from '../record/violation.ts';
-import type { HooksClock } from '../time/hooks-clock.ts';
+import type { ClockGap, HooksClock } from '../time/hooks-clock.ts';
 import { whyJobsMustNotRunEarly, whyNoClockIn } from '../trial/may-skip.ts';
-import { isFirstPlay } from '../trial/start.ts';
 import { callUnchecked, endOrder, expectReleased, furtherHeldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { tryFaultsInTimedJobs, untilBooked, watchBalance, writesDuring } from './job-faults.ts';
@@ -61,12 +60,26 @@ export async function clockOrWhyNot(trial: HooksTrial): Promise<HooksClock | str
 
 /** Call this first in every case. If the case has a clock only for the retries of jobs, this finds out whether it may skip time. */
 export async function prepareClockForJobs(trial: HooksTrial): Promise<void> {
-  if (trial.driver.fixture.needs.isClockForJobs === true && !trial.findings.callsOtherMachine)
-    await clockOrWhyNot(trial);
+  if (trial.play.isClockForJobs && !trial.findings.callsOtherMachine) await clockOrWhyNot(trial);
+}
+
+/**
+ * A clock that the set-up keeps from moving is a warning, since a release on a timeout would pass. That needs hooks with holds, and a program
+ * of the vendor. A generated schedule that skips time adds no warning.
+ */
+function noteGap(trial: HooksTrial, { line, unmovedClock }: ClockGap): void {
+  const mayReleaseOnTimeout = trial.canReserve && !trial.setup.limits.hasNoProgram;
+  trial.findings.unmovedClocks.add(line);
+  if (unmovedClock !== undefined && mayReleaseOnTimeout && trial.caseId === 'hooks-time')
+    trial.remark('clock-not-moved', `the suite could not test ${line}`, { subject: unmovedClock });
+}
+
+export function noteThatNoTimeIsSkipped(trial: HooksTrial, why: string): void {
+  noteGap(trial, { line: `${WITHOUT_TIME}: no time could be skipped, since ${why}`, unmovedClock: 'hooks' });
 }
 
 function withoutVerdict(trial: HooksTrial, why: string): NotApplicable {
-  trial.findings.unmovedClocks.add(`${WITHOUT_TIME}: no time could be skipped, since ${why}`);
+  noteThatNoTimeIsSkipped(trial, why);
   return new NotApplicable(`no time can be skipped, since ${why}`);
 }
 
@@ -115,7 +128,7 @@ async function skipAndCheckClocks(trial: HooksTrial, clock: HooksClock, end: num
   if (meanwhile.some((event) => event.type === 'note' && event.kind === 'crash'))
     trial.findings.unmovedClocks.add(KILLED_IN_SKIP);
   trial.jobs.noteSkew();
-  for (const line of clock.gaps) trial.findings.unmovedClocks.add(line);
+  for (const gap of clock.gaps) noteGap(trial, gap);
   /** The clock of the simulated provider never moves. */
   const isSkewed = clock.isSkewed || driver.hasProviderRecords;
   if (isSkewed && !(await driver.offRecord(() => worksDespiteSkew(trial))))
@@ -127,10 +140,10 @@ async function skipAndCheckClocks(trial: HooksTrial, clock: HooksClock, end: num
  * Restarts the hooks, and their service if it may be killed, since many clean up when they start. It does so only with a ledger, whose
  * balances show what the start has done. Returns whether it has restarted them.
  */
-async function restartIfBalancesShow({ driver, canKill }: HooksTrial): Promise<boolean> {
+async function restartIfBalancesShow({ driver, canKill, mayKillService }: HooksTrial): Promise<boolean> {
   if (driver.accounts === undefined || !canKill) return false;
   await driver.kill();
-  if (driver.mayKillService) await driver.killService();
+  if (mayKillService) await driver.killService();
   await driver.prepare();
   await driver.fixture.clock?.untilJobsEnd();
   return true;
@@ -214,8 +227,8 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
   const clock = await clockOrWhyNot(trial);
   if (typeof clock === 'string') throw withoutVerdict(trial, clock);
   /** Another suite of this process has moved the clock of a store. The runner plays the case again, which then begins at that time. */
-  if (clock.beganBehindStores && trial.jobs.movesAllClocks && isFirstPlay(trial.options))
-    throw new NotReached('a store may hold due times of the future, so the case must begin at a later time');
+  if (clock.beganBehindStores && trial.jobs.movesAllClocks && !trial.play.resumesTime)
+    trial.playAgain('a store may hold due times of the future, so the case must begin later', { resumesTime: true });
   const since = clock.now;
   trial.driver.beginTrace();
   const order = await furtherHeldOrder(trial, { holdMs: HOLD_MS });

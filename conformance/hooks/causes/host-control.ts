@@ -6,7 +6,6 @@
  * service's own address works, the relay sends that from then on, and the trial is played again. `../provider/host-choice.ts` keeps the
  * result.
  */
-import { NotReached } from '../../io/could-not-run.ts';
 import type { CallRecord } from '../record/history.ts';
 import { triesOwnHost } from '../trial/either-host.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -56,15 +55,8 @@ export async function learnHost(trial: HooksTrial): Promise<boolean> {
   return false;
 }
 
-/**
- * Withdraws the verdict of a trial, by default because it has had the wrong `Host`, and lets later cases run again. The runner plays a
- * trial that ends with `NotReached` once more.
- */
-export function playAgain(trial: HooksTrial, why = NEEDS_OWN_HOST): never {
-  trial.withdrawFailures();
-  trial.fatalReason = null;
-  throw new NotReached(why);
-}
+/** Call this once the relay has changed its `Host`. The verdict of the trial is then withdrawn. */
+export const playAgainWithOwnHost = (trial: HooksTrial): never => trial.playAgain(NEEDS_OWN_HOST, { ownHost: true });
 
 /** Call this once the trial has ended. If the service has served no order of the run, `Host` may be the reason. */
 export async function ruleOutHost(trial: HooksTrial): Promise<void> {
@@ -72,5 +64,5 @@ export async function ruleOutHost(trial: HooksTrial): Promise<void> {
   const host = setup.backends.vendorService?.host;
   if (host === undefined || !hasSentRequests || host.known === 'of the hooks') return;
   if (history.calls.some(isServed)) host.keepHostOfHooks();
-  else if (await learnHost(trial)) playAgain(trial);
+  else if (await learnHost(trial)) playAgainWithOwnHost(trial);
 }

@@ -12,7 +12,7 @@ import { triesOwnHost } from '../trial/either-host.ts';
 import { callUnchecked } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, prepareControl, repeat, Twins } from './control-run.ts';
-import { playAgain, ruleOutHost } from './host-control.ts';
+import { playAgainWithOwnHost, ruleOutHost } from './host-control.ts';
 
 /**
  * Returns the advice for hooks that fail only through the relay. `keepsHost` is true if the relay passes the `Host` header of the hooks on.
@@ -82,10 +82,10 @@ export async function ruleOutRelay(trial: HooksTrial): Promise<void> {
   if (!failsOnlyAtRelay) return;
   const passesAtRelay = (): Promise<boolean> => control.passesAt(relay.url).finally(() => control.releaseAll());
   /** The service may only need its own address in the `Host` header. If that helps, the runner plays the case again. */
-  if (await triesOwnHost(driver, passesAtRelay)) playAgain(trial);
+  if (await triesOwnHost(driver, passesAtRelay)) playAgainWithOwnHost(trial);
   trial.withdrawFailures();
   /** This makes the runner skip the remaining cases. */
-  trial.fatalReason = `the hooks do not work through the relay: see the message of ${trial.options.name}`;
+  trial.fatalReason = `the hooks do not work through the relay: see the message of ${trial.caseId}`;
   throw new NotJudged(
     `a call fails through the relay at \`providerUrl\`, and works without the relay. Through the relay, ${failed.saw} ${whatToDo(relay.http.keepsHost)}`,
   );

@@ -14,7 +14,7 @@ import type { HooksFile } from './file.ts';
 
 // biome-ignore format: each row is a list of names
 export const OBEYED_FIELDS = {
-  file: ['$schema', 'format', 'version', 'guessed', 'run', 'serve', 'setup', 'cwd', 'env', 'passEnv', 'services', 'database', 'redis', 'effects', 'always', 'without', 'ledger'],
+  file: ['$schema', 'format', 'version', 'guessed', 'run', 'serve', 'setup', 'cwd', 'env', 'passEnv', 'services', 'database', 'redis', 'effects', 'always', 'without', 'ledger', 'failOnWarnings', 'acceptWarnings'],
   program: ['run', 'port', 'url', 'env', 'cwd', 'replicas', 'kills'],
   database: ['kind', 'env', 'setup', 'server', 'ignore'],
   redis: ['kind', 'env', 'password'],

@@ -87,7 +87,8 @@ export function withoutSamples({ spec, binding, urlIn }: HooksFile): Described {
   const { run, server, env, passEnv, cwd } = spec;
   const services = spec.services.map(({ name, env }) => ({ name, env }));
   const [database] = databasesOf(spec).map(({ name, env }) => ({ name, env }));
-  return { spec: { run, server, env, passEnv, cwd, services, database }, binding, urlIn };
+  const programName = spec.isSystem ? spec.ownServices[0].name : undefined;
+  return { spec: { run, server, env, passEnv, cwd, programName, services, database }, binding, urlIn };
 }
 
 /** The fields at the top of a file that only `finality test effects` has a use for. */
@@ -116,10 +117,10 @@ function withSidecarAsProgram(file: unknown): object | undefined {
  * Version 3 of the format (`isSystem`) lists several services, each with its own folder and variables. The kit knows one program and one
  * database, so this moves those of the first service to the top.
  */
-function asOneProgram(spec: Spec): Spec & Pick<Described['spec'], 'database'> {
+function asOneProgram(spec: Spec): Spec & Pick<Described['spec'], 'database' | 'programName'> {
   if (!spec.isSystem) return spec;
-  const [{ env, cwd = spec.cwd }] = spec.ownServices;
-  return { ...spec, env: { ...spec.env, ...env }, cwd, database: databasesOf(spec)[0] };
+  const [{ name: programName, env, cwd = spec.cwd }] = spec.ownServices;
+  return { ...spec, env: { ...spec.env, ...env }, cwd, programName, database: databasesOf(spec)[0] };
 }
 
 /** True if a command or a variable has a placeholder such as `{NAME.url}`, without which no program could find that store or service. */

@@ -300,7 +300,7 @@ const killOfService = (name: string, { fault }: FaultRow, text: string): Interru
   before: 'each lasting write',
   fault,
   killsService: true,
-  applies: ({ driver }) => driver.mayKillService,
+  applies: ({ mayKillService }) => mayKillService,
 });
 
 const SERVICE_KILLED_BEFORE = killOfService('service-killed-before', CONNECTION_CUT, 'the service is killed');
@@ -321,7 +321,7 @@ const OTHER_WORKER = rival({
   text: 'the jobs of another replica of the service run meanwhile',
   at: ['job'],
   delayMs: 5_000,
-  applies: ({ driver, jobs }) => jobs.movesAllClocks && (driver.setup.backends.vendorService?.replicas ?? 1) > 1,
+  applies: ({ driver, jobs }) => jobs.movesAllClocks && driver.fixture.replicas.ofService > 1,
 });
 
 /**

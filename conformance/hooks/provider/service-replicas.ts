@@ -1,6 +1,6 @@
 /**
- * The *replicas* of a service that the harness starts: the same command, run once for each port. With `provider: { run, replicas: 2 }` there
- * are two, and otherwise there is one. A replica may have further processes of its own, such as workers.
+ * The *replicas* of a service that the harness starts: the same command, run once for each port. A replica may
+ * have further processes of its own, such as workers.
  */
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Launch } from '../../io/launch/process.ts';
@@ -12,7 +12,7 @@ const HOW_TO_LISTEN = 'it must listen on 127.0.0.1, at the port in the variable 
 
 function startError(index: number, { message }: Error): CouldNotRun {
   if (index === 0) return new CouldNotRun('adapter', `the service did not start: ${message}`);
-  const remedy = 'Let it start on the tables of the first, and take no fixed port or lock, or leave out `replicas`';
+  const remedy = 'Let it start on the tables of the first, and take no fixed port or lock, or give it `replicas: 1`';
   return new CouldNotRun('adapter', `replica ${index + 1} of the service did not start: ${message}. ${remedy}`);
 }
 

@@ -6,6 +6,7 @@
  * - `sharedService`, for `provider: { run: 'node server.js' }`: the harness starts the service once, and the cases share it.
  * - `serviceForEachCase`, for a service in an effects file: each case starts its own process.
  */
+import { MAX_REPLICAS } from '../../harness/effects-file/system-schema.ts';
 import { isListening, remoteHostOf, type TcpAddress } from '../../io/address.ts';
 import { CannotStart, CouldNotRun } from '../../io/could-not-run.ts';
 import { freePort } from '../../io/free-port.ts';
@@ -21,9 +22,10 @@ export type LaunchOf = (command: string, port: number) => Launch;
 /** What the user has said about a service that the harness starts. */
 export interface ServiceCommand {
   readonly run: string;
-  /** The suite may kill the service while a case is under way. */
-  readonly kills: boolean;
-  readonly replicas: number;
+  /** Whether the suite kills the service while a case is under way. By default, it does so if the service survives a restart. */
+  readonly kills?: boolean | undefined;
+  /** `../setup/replicas.ts` has the default. */
+  readonly replicas?: number | undefined;
 }
 
 /** The processes of a service that the harness has started. Their ports stay the same. */
@@ -59,9 +61,10 @@ export interface VendorService {
 export interface ServiceRequest {
   readonly launchOf: LaunchOf;
   readonly skipsTime: boolean;
+  readonly replicas: number;
 }
 
-export interface ServiceSource extends Pick<VendorService, 'isStarted'>, Partial<Omit<ServiceCommand, 'run'>> {
+export interface ServiceSource extends Pick<VendorService, 'isStarted'>, Omit<ServiceCommand, 'run'> {
   /** The name of the lock that keeps a case which skips time apart from all other cases of this service. */
   readonly lockName: string;
   /** The harness starts the service once for all cases. */
@@ -131,8 +134,8 @@ class StartedService {
     this.isShared = isShared;
   }
 
-  async open({ launchOf: firstLaunchOf, skipsTime }: ServiceRequest): Promise<VendorService> {
-    let ports = await this.ports;
+  async open({ launchOf: firstLaunchOf, skipsTime, replicas }: ServiceRequest): Promise<VendorService> {
+    let ports = (await this.ports).slice(0, replicas);
     let launchOf = firstLaunchOf;
     let isClosed = false;
     const launchAt = (port: number): Launch => launchOf(this.command, port);
@@ -194,14 +197,14 @@ export const serviceForEachCase = (
   lockName: run,
   host: new HostChoice(),
   open(request) {
-    const ports = fixedPort === undefined ? freePorts(replicas) : Promise.resolve([fixedPort]);
+    const ports = fixedPort === undefined ? freePorts(request.replicas) : Promise.resolve([fixedPort]);
     return new StartedService(run, ports, false).open(request);
   },
 });
 
 const sharedServices = new Map<string, StartedService>();
 
-/** All suites of this process that have the same command and as many replicas share one `StartedService`. */
+/** All suites of this process that have the same command share one `StartedService`. */
 export const sharedService = ({ run, kills, replicas }: ServiceCommand): ServiceSource => ({
   isStarted: true,
   kills,
@@ -210,9 +213,8 @@ export const sharedService = ({ run, kills, replicas }: ServiceCommand): Service
   lockName: `${run} in ${process.cwd()}`,
   host: new HostChoice(),
   open(request) {
-    const key = `${replicas} of ${run}`;
-    const service = sharedServices.get(key) ?? new StartedService(run, freePorts(replicas), true);
-    sharedServices.set(key, service);
+    const service = sharedServices.get(run) ?? new StartedService(run, freePorts(MAX_REPLICAS), true);
+    sharedServices.set(run, service);
     return service.open(request);
   },
 });

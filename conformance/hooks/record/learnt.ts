@@ -24,6 +24,18 @@ export interface Learnt {
   readonly hasJobs: boolean;
   /** The writes of such a job have met faults. */
   readonly interruptsJobs: boolean;
+  /** The hooks do not start on the harness's clock. */
+  readonly isClockUnusable: boolean;
+  /** A case could move the clocks of the hooks, their service and their stores together, and a case could move only some of them. */
+  readonly hasMovedAllClocks: boolean;
+  readonly hasSeenSkew: boolean;
+  /** The free funds of an account were measured, for lack of a ledger. */
+  readonly hasMeasuredFunds: boolean;
+  /** The vendor's service has survived the experiment of a restart, or else this says what it has lost. */
+  readonly serviceSurvivesRestart: boolean;
+  readonly whyServiceIsNotKilled: string | null;
+  /** A case has failed on the default replicas, and passed on one process. */
+  readonly needsOneProcess: boolean;
   /** The vendor's service refuses the relay's address in the HTTP header `Host`, so the relay sends the service's own. */
   readonly needsOwnHost: boolean;
   /** The vendor's service has worked through relays to its stores, so calls can be held at its SQL statements. */
@@ -72,6 +84,13 @@ export const learntSchema: z.ZodType<Learnt> = z
     lacksFree: z.boolean().default(false),
     hasJobs: z.boolean().default(false),
     interruptsJobs: z.boolean().default(false),
+    isClockUnusable: z.boolean().default(false),
+    hasMovedAllClocks: z.boolean().default(false),
+    hasSeenSkew: z.boolean().default(false),
+    hasMeasuredFunds: z.boolean().default(false),
+    serviceSurvivesRestart: z.boolean().default(false),
+    whyServiceIsNotKilled: z.string().nullable().default(null),
+    needsOneProcess: z.boolean().default(false),
     holdsService: z.boolean().default(false),
     whyServiceIsDirect: z.string().nullable().default(null),
     gapOfService: z.string().nullable().default(null),

@@ -23,6 +23,7 @@ import { LEAST_FUNDS } from '../money/scale.ts';
 import { runningService, type ServiceSource, serviceForEachCase, sharedService } from '../provider/vendor-service.ts';
 import { sourceOfOption, sourceOfService, variableOfStore } from '../stores/sources.ts';
 import type { StoreSource } from '../stores/store.ts';
+import { replicasInFile } from './replicas.ts';
 import type { NamedHooks } from './target.ts';
 
 const LEDGER_FUNCTIONS = ['open', 'balance', 'act', 'deposit'] as const;
@@ -112,8 +113,9 @@ function serviceOf(
   if (provider === undefined) {
     if (file?.upstream !== undefined) return serviceAt(file.upstream, '"upstream"');
     if (file?.service === undefined) return parsed(undefined);
-    const { run, port, replicas, kills = false } = file.service;
-    if (replicas > 1 && port !== undefined) return atOnePort();
+    const { name, run, port, kills } = file.service;
+    const replicas = replicasInFile(file, name);
+    if ((replicas ?? 1) > 1 && port !== undefined) return atOnePort();
     return parsed(serviceForEachCase({ run, kills, replicas }, port));
   }
   if (isElsewhere === true) return runsAlready('provider');
@@ -136,27 +138,32 @@ function startedServiceOf(provider: StartedProvider): Parsed<ServiceSource> {
     const meant = misspeltName(unknown, PROVIDER_FIELDS);
     return refused('', `\`provider\` has no field "${unknown}"`, meant ? `write "${meant}"` : PROVIDER_FORMS);
   }
-  const { run, kills = false, replicas = 1 } = provider ?? {};
+  const { run, kills, replicas } = provider ?? {};
   const withoutRun = run === undefined ? fields.find((name) => name !== 'run') : undefined;
   if (withoutRun !== undefined)
     return refused('', `\`provider.${withoutRun}\` needs a service that the test starts`, "add run: 'COMMAND'");
   if (typeof run !== 'string' || run.trim() === '')
     return refused('', '`provider` is neither a URL nor has a command', PROVIDER_FORMS);
-  if (typeof kills !== 'boolean') return refused('', '`provider.kills` is no boolean', 'write kills: true');
-  if (!isNumberOfReplicas(replicas))
+  if (kills !== undefined && typeof kills !== 'boolean')
+    return refused('', '`provider.kills` is no boolean', 'write kills: true or kills: false');
+  if (replicas !== undefined && !isNumberOfReplicas(replicas))
     return refused('', `\`provider.replicas\` is no whole number from 1 to ${MAX_REPLICAS}`, 'two are enough');
   return parsed(sharedService({ run, kills, replicas }));
 }
 
 /**
- * Returns how many processes of the hooks run at once. More than one needs hooks that the harness starts as processes, each on a port of
+ * Returns how many processes of the hooks the user has asked for, if any. More than one needs hooks that the harness starts as processes, each on a port of
  * its own.
  */
-function replicasOf({ source: { file }, create, isElsewhere }: NamedHooks, option: number | undefined): Parsed<number> {
-  const ofFile = file?.spec.ownServices[0].replicas ?? 1;
+function replicasOf(
+  { source: { file }, create, isElsewhere }: NamedHooks,
+  option: number | undefined,
+): Parsed<number | undefined> {
+  const ofFile = file && replicasInFile(file, file.spec.ownServices[0].name);
   const replicas = option ?? ofFile;
-  if (option !== undefined && ofFile > 1)
+  if (option !== undefined && (ofFile ?? 1) > 1)
     return refused('', 'the file has "replicas" already', 'leave out the option `replicas`');
+  if (replicas === undefined) return parsed(undefined);
   if (!isNumberOfReplicas(replicas))
     return refused('', `\`replicas\` is no whole number from 1 to ${MAX_REPLICAS}`, 'two are enough');
   if (replicas === 1) return parsed(replicas);
@@ -183,7 +190,8 @@ function refusalOfRemote(what: string, host: string): Parsed<never> {
 export interface CheckedOptions {
   readonly stores: ReadonlyMap<string, StoreSource>;
   readonly vendorService: ServiceSource | undefined;
-  readonly replicas: number;
+  /** How many processes of the hooks the user has asked for, if any. */
+  readonly replicas: number | undefined;
 }
 
 /** Refuses an `always` or a `ledger` that has the wrong form, or that the file has too. */
@@ -199,24 +207,21 @@ function refusalOfBooks({ source }: NamedHooks, { ledger, always }: HooksOptions
   return undefined;
 }
 
-/** A service that is killed or has replicas must keep its books in a store, and only a ledger shows what becomes of them. */
+/** The replicas of a service must share their books in a store, and only a ledger shows what becomes of those. */
 function refusalOfServiceOptions(
   { source: { file } }: NamedHooks,
   { ledger }: HooksOptions,
   { stores, vendorService }: CheckedOptions,
 ): Parsed<never> | undefined {
-  const { kills = false, replicas = 1 } = vendorService ?? {};
-  if (!kills && replicas === 1) return undefined;
-  const field = kills ? 'kills' : 'replicas';
-  const title =
-    file?.service === undefined ? `\`provider.${field}\`` : `"${field}" of the service ${file.service.name}`;
+  if ((vendorService?.replicas ?? 1) === 1) return undefined;
+  const title = file?.service === undefined ? '`provider.replicas`' : `"replicas" of the service ${file.service.name}`;
   if (stores.size === 0) {
     const remedy =
       file?.service === undefined ? 'give it as `database`' : 'add it to the file as a service with "kind"';
-    return refused('', `${title} needs the store of the service`, `${remedy}, or leave out \`${field}\``);
+    return refused('', `${title} needs the store of the service`, `${remedy}, or leave out \`replicas\``);
   }
   if ((ledger ?? file?.spec.ledger) !== undefined) return undefined;
-  return refused('', `${title} needs a ledger`, `give \`ledger\`, or leave out \`${field}\``);
+  return refused('', `${title} needs a ledger`, 'give `ledger`, or leave out `replicas`');
 }
 
 /** A simulated loss of power rolls the data folder back. So it is refused if others than the hooks write to that folder. */

@@ -7,6 +7,7 @@
  */
 
 import { type Parsed, parsed } from '../../../model/input.ts';
+import { combinedEffort, type Effort } from '../../../properties/results/effort.ts';
 import { allowed } from '../../harness/effects-file/spec.ts';
 import { mayHaveQuirk } from '../../harness/mocks/quirks.ts';
 import { secretsOf } from '../../harness/mocks/webhooks.ts';
@@ -23,7 +24,8 @@ import { Webhooks } from '../provider/webhooks.ts';
 import type { Records } from '../record/history.ts';
 import { invariantsOfFile, ledgerOfFile, listingOfFile } from './file-books.ts';
 import { type CheckedOptions, checkOptions } from './options.ts';
-import type { Advice, BackendsSetup, BooksSetup, HooksTarget, ProgramSetup, RunLimits } from './setup.ts';
+import { effortOfReplicas, howToRunOneProcess, replicasOf } from './replicas.ts';
+import type { Advice, BackendsSetup, BooksSetup, HooksSetup, HooksTarget, ProgramSetup, RunLimits } from './setup.ts';
 import type { NamedHooks } from './target.ts';
 
 /** Checks the options, and returns the hooks with their set-up. Nothing is started yet. */
@@ -32,14 +34,22 @@ export function resolveSetup(hooks: NamedHooks, options: TargetExtras): Parsed<H
   if (!result.ok) return result;
   const checked = result.value;
   const { source, create: _, ...target } = hooks;
+  const books = booksOf(source, options, checked);
+  const replicas = replicasOf(hooks, {
+    ofHooks: checked.replicas,
+    service: checked.vendorService,
+    hasStoreAndLedger: checked.stores.size > 0 && books.hasLedger,
+  });
   return parsed({
     ...target,
+    effort: effortWithDefaults(hooks, checked, replicas),
     setup: {
-      program: programOf(hooks, checked),
+      program: programOf(hooks),
+      replicas,
       backends: backendsOf(source, checked),
-      books: booksOf(source, options, checked),
+      books,
       limits: limitsOf(hooks, options, checked),
-      advice: adviceFor(hooks, checked),
+      advice: adviceFor(hooks, checked, replicas),
     },
     severalAtOnce: hooks.severalAtOnce && !mustRunOneByOne(source, options, checked),
     async end() {
@@ -47,6 +57,20 @@ export function resolveSetup(hooks: NamedHooks, options: TargetExtras): Parsed<H
       for (const store of checked.stores.values()) await store.end?.();
     },
   });
+}
+
+/** Adds the kills and the replicas to the effort of the file, so that a policy of the CI gate sees it if the user switches those off. */
+function effortWithDefaults(
+  { effort = {} }: NamedHooks,
+  { vendorService }: CheckedOptions,
+  replicas: HooksSetup['replicas'],
+): Effort {
+  const isKilled = vendorService?.isStarted === true && vendorService.kills !== false;
+  const total = [isKilled ? { with: ['provider.kills'] } : {}, effortOfReplicas(replicas)].reduce(
+    combinedEffort,
+    effort,
+  );
+  return total.with === undefined ? total : { ...total, with: [...new Set(total.with)] };
 }
 
 /** Cases cannot run side by side if they would share data or a port. */
@@ -59,7 +83,7 @@ function mustRunOneByOne({ file }: Source, { always }: TargetExtras, checked: Ch
   return sharesStore || hasFixedPort || hasInvariantOnSharedBooks;
 }
 
-function programOf({ source, create, isElsewhere }: NamedHooks, { replicas }: CheckedOptions): ProgramSetup {
+function programOf({ source, create, isElsewhere }: NamedHooks): ProgramSetup {
   const { file, ...partsOfName } = source;
   return {
     ...partsOfName,
@@ -67,7 +91,6 @@ function programOf({ source, create, isElsewhere }: NamedHooks, { replicas }: Ch
     connect: (setting) => connect(source, setting),
     webhookSecrets: () => (file === undefined ? {} : secretsOf(file.spec)),
     setupCommand: file?.spec.setup,
-    replicas,
     mayReserve: canReserve(source),
     speaksStdio: (file?.spec.run ?? source.where).startsWith('stdio:'),
     runsAlready: isElsewhere === true,
@@ -132,6 +155,7 @@ function limitsOf(hooks: NamedHooks, options: TargetExtras, { vendorService }: C
     providerHas: (quirk) =>
       file?.provided !== undefined && file.spec.services.some((each) => mayHaveQuirk(each, quirk)),
     whyNoClock: whyNoClock(hooks),
+    hasNoProgram: file?.urlIn !== undefined,
     timeoutMs: 1000 * Number(options.timeout) || undefined,
     mayBeRemote: vendorService?.remoteHost !== undefined || hooks.isElsewhere === true || options.yesSandbox === true,
   };
@@ -142,7 +166,7 @@ function whyNoClock({ source, isElsewhere }: NamedHooks): string | undefined {
   return isElsewhere === true ? 'the hooks run already' : undefined;
 }
 
-function adviceFor(hooks: NamedHooks, checked: CheckedOptions): Advice {
+function adviceFor(hooks: NamedHooks, checked: CheckedOptions, replicas: HooksSetup['replicas']): Advice {
   const { file } = hooks.source;
   const binding = file?.binding;
   return {
@@ -151,13 +175,14 @@ function adviceFor(hooks: NamedHooks, checked: CheckedOptions): Advice {
     howToUseRelay: howToUseRelay(hooks, checked),
     howToStartService: `let the test start the service, by ${file ? '"run"' : '`provider: { run }`'}`,
     howToAddStore: file ? 'add its store to the file' : 'give its store as `database`',
+    howToRunOneProcess: howToRunOneProcess(hooks, replicas),
   };
 }
 
-function howToUseRelay({ isElsewhere, runsInHarness }: NamedHooks, { vendorService }: CheckedOptions): string {
+function howToUseRelay({ isElsewhere, create, source }: NamedHooks, { vendorService }: CheckedOptions): string {
   if (vendorService !== undefined) return 'let the hooks call `providerUrl`';
   if (isElsewhere === true) return 'name it in an effects file, with the command of the hooks';
-  return runsInHarness === true
+  return create !== undefined || source.where.startsWith('module:')
     ? 'give it as `provider` or `database`'
     : 'name it by "upstream" or "kind" in an effects file, or give it to a test as `provider` or `database`';
 }

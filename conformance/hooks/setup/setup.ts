@@ -25,9 +25,18 @@ export interface HooksTarget extends TargetBase {
 export interface HooksSetup {
   readonly program: ProgramSetup;
   readonly backends: BackendsSetup;
+  /** `usual` has the defaults, and `asked` has 1 wherever the user has given no number. */
+  readonly replicas: { readonly usual: Replicas; readonly asked: Replicas };
   readonly books: BooksSetup;
   readonly limits: RunLimits;
   readonly advice: Advice;
+}
+
+/** How many processes run at once. */
+export interface Replicas {
+  readonly ofHooks: number;
+  /** It is 1 unless the test starts a service. */
+  readonly ofService: number;
 }
 
 /** How the hooks themselves are started and called. */
@@ -40,8 +49,6 @@ export interface ProgramSetup extends Pick<Source, 'where' | 'isPostOnly' | 'isR
   webhookSecrets(): Readonly<Record<string, string>>;
   /** The command that prepares the data folder before the hooks start. */
   readonly setupCommand: string | undefined;
-  /** How many processes of the hooks run at once. */
-  readonly replicas: number;
   /** False for post-only hooks. A function may still turn out to lack `reserve` when it starts. */
   readonly mayReserve: boolean;
   /** The hooks are a command that takes its calls on stdin. */
@@ -104,6 +111,8 @@ export interface RunLimits {
   providerHas(quirk: Quirk): boolean;
   /** Why the hooks cannot get a clock that the suite moves. It is undefined if they can. */
   readonly whyNoClock: string | undefined;
+  /** The hooks are the routes of a provider's preset, so no timer of the vendor could end a hold. */
+  readonly hasNoProgram: boolean;
   /** The option `timeout`. */
   readonly timeoutMs: number | undefined;
   /** The user has said that the hooks reach another machine, or may do so. The suite then makes few payments. */
@@ -120,4 +129,6 @@ export interface Advice {
   readonly howToUseRelay: string;
   readonly howToStartService: string;
   readonly howToAddStore: string;
+  /** Says how to switch off the replicas that the user has not asked for. */
+  readonly howToRunOneProcess: string;
 }

@@ -81,7 +81,6 @@ export function hooksNamed(name: string, source: Source = sourceOf(name)): Parse
     commands: commandsOf(source),
     ...(file && { effort: effortOf(file) }),
     cannotCrash: runsAlready ? 'the hooks run already, so they cannot be killed: give their command' : null,
-    runsInHarness: where.startsWith('module:'),
     isElsewhere: runsAlready,
     severalAtOnce: !runsAlready && !hasFixedPort,
   });

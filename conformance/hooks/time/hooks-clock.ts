@@ -77,6 +77,14 @@ const MOST_ROUNDS_OF_JOB = 4;
 /** A relay through which a job of the hooks may work. */
 type Relay = Traffic & Pick<Store, 'untilJobEnds'>;
 
+/** What a skip has left out. */
+export interface ClockGap {
+  /** The line under `Not tested`. */
+  readonly line: string;
+  /** Whose clock the set-up keeps from moving. It is absent for any other gap, such as one that a busy machine can cause. */
+  readonly unmovedClock?: 'hooks' | 'service' | 'store';
+}
+
 export interface ClockSetting {
   /** The hooks are a function in this process. */
   readonly isOfFunction: boolean;
@@ -148,16 +156,20 @@ export class HooksClock {
     return this.whyNotOfHooks !== undefined || this.gapsOfServers.length > 0;
   }
 
-  /** The lines under `Not tested` for the clocks and jobs that a skip has left out. */
-  get gaps(): readonly string[] {
+  /** The clocks and jobs that a skip has left out. */
+  get gaps(): readonly ClockGap[] {
     const { whyNotOfHooks } = this;
-    const outside = this.setting.isOfFunction ? [OUTSIDE_FUNCTION] : [];
+    const ofHooks: ClockGap = {
+      line: `the clock and the timers of the hooks, since ${whyNotOfHooks}`,
+      unmovedClock: 'hooks',
+    };
+    const outside = this.setting.isOfFunction ? [{ line: OUTSIDE_FUNCTION }] : [];
     return [
-      ...(this.isJobUnfinished ? [UNFINISHED] : []),
-      ...(this.hasOnlyJumped ? [ONLY_JUMPED] : []),
-      ...(this.beganBehindStores ? [BEHIND_STORES] : []),
+      ...(this.isJobUnfinished ? [{ line: UNFINISHED }] : []),
+      ...(this.hasOnlyJumped ? [{ line: ONLY_JUMPED }] : []),
+      ...(this.beganBehindStores ? [{ line: BEHIND_STORES }] : []),
       ...this.gapsOfServers,
-      ...(whyNotOfHooks === undefined ? outside : [`the clock and the timers of the hooks, since ${whyNotOfHooks}`]),
+      ...(whyNotOfHooks === undefined ? outside : [ofHooks]),
     ];
   }
 
@@ -277,7 +289,7 @@ export class HooksClock {
     return this.setting.stores.find(({ followers }) => followers !== undefined)?.followers;
   }
 
-  private get gapsOfServers(): readonly string[] {
+  private get gapsOfServers(): readonly ClockGap[] {
     const { stores, service } = this.setting;
     const whyNotOfService = service && (service.isStarted ? this.followers?.whyNot : ONLY_IF_STARTED);
     const ofStores = stores.flatMap(({ followers, gapIfClockIsReal }) => {
@@ -285,7 +297,11 @@ export class HooksClock {
       const { whyNot } = followers.clock;
       return whyNot === undefined ? [] : `expiry by the store's own clock, which was not moved: ${whyNot}`;
     });
-    return [...(whyNotOfService === undefined ? [] : [`${OF_SERVICE}: ${whyNotOfService}`]), ...ofStores];
+    const ofService = whyNotOfService === undefined ? [] : [`${OF_SERVICE}: ${whyNotOfService}`];
+    return [
+      ...ofService.map((line): ClockGap => ({ line, unmovedClock: 'service' })),
+      ...ofStores.map((line): ClockGap => ({ line, unmovedClock: 'store' })),
+    ];
   }
 
   private get nextTimerMs(): number {

@@ -6,10 +6,8 @@
  */
 
 import { waitUntil, wallTime } from '../../io/clock.ts';
-import { NotReached } from '../../io/could-not-run.ts';
 import { applyResponse, type CompletedCall, type Order } from '../record/history.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
-import type { HooksSetup } from '../setup/setup.ts';
 import { furthestSkipOf } from '../time/furthest-skips.ts';
 import { growingSteps } from '../time/growing-steps.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
@@ -21,19 +19,8 @@ export const LONGEST_RETRY_MS: number = 25 * 3_600_000;
 const LEFT_OF_HOLD_MS = 10 * 60_000;
 const LAST_MINUTES_MS = 5 * 60_000;
 
-/** A clock is `needed` if the hooks have jobs, and `worth a try` if money is missing that an unknown job might still move. */
-type ClockForJobs = 'needed' | 'worth a try' | 'unusable';
-
-/** What the cases of a run have found out about the clock for jobs. A case that is played again needs that before `Learnt` has it. */
-const clocksOfRuns = new WeakMap<HooksSetup, ClockForJobs>();
-
-export const clockForJobsIn = (setup: HooksSetup): ClockForJobs | undefined => clocksOfRuns.get(setup);
-export const noteUnusableClock = (setup: HooksSetup): void => void clocksOfRuns.set(setup, 'unusable');
-
-/** The runs in which the latest case with a clock could move all clocks. A later case can then begin at any time without skew. */
-const runsWithoutSkew = new WeakSet<HooksSetup>();
-
-export const hasMovedAllClocks = (setup: HooksSetup): boolean => runsWithoutSkew.has(setup);
+/** Ends the trial, and asks for a play with a clock. `resumesTime` is true if the hooks are known to have jobs. */
+type PlayOnClock = (resumesTime: boolean) => never;
 
 type Condition = () => boolean | Promise<boolean>;
 
@@ -42,23 +29,26 @@ export class BackgroundJobs {
   areKnown: boolean;
   /** A write of a job that follows a response has met a fault. */
   wereInterrupted = false;
+  /** Whether all clocks have moved together so far. It is undefined while the case has no clock. */
+  hasMovedAllClocks: boolean | undefined;
   /** It is undefined until `allowSkips` is called. */
   private clock: HooksClock | undefined;
   private readonly driver: HooksDriver;
   /** The wrong balance for which this case is run again in search of a job. */
   private missingMoney: string | undefined;
-  private readonly mayPlayAgainOnClock: boolean;
+  /** It is undefined if the case has a clock, or can get none. */
+  private readonly playOnClock: PlayOnClock | undefined;
   /** For each order that may have a hold, the time on the clock at which that hold may expire. */
   private readonly expiries = new Map<Order, number>();
   /** How many processes the hooks and their service have while all workers are alive. */
   private usualProcesses = { ofHooks: 0, ofService: 0 };
 
-  /** `previous` belongs to the trial before, if this trial is a retry of the same case. */
-  constructor(driver: HooksDriver, areKnown: boolean, mayPlayAgainOnClock: boolean, previous?: BackgroundJobs) {
+  /** `previous` belongs to the trial before, if the case is being played again. */
+  constructor(driver: HooksDriver, areKnown: boolean, playOnClock: PlayOnClock | undefined, previous?: BackgroundJobs) {
     this.driver = driver;
     this.missingMoney = previous?.missingMoney;
     this.areKnown = areKnown;
-    this.mayPlayAgainOnClock = mayPlayAgainOnClock;
+    this.playOnClock = playOnClock;
   }
 
   get hasClock(): boolean {
@@ -91,8 +81,7 @@ export class BackgroundJobs {
 
   /** Tells the later cases whether all clocks move. Call this after a skip too, since only a skip shows some waits that ignore the clock. */
   noteSkew(): void {
-    if (this.movesAllClocks) runsWithoutSkew.add(this.driver.setup);
-    else runsWithoutSkew.delete(this.driver.setup);
+    this.hasMovedAllClocks = this.movesAllClocks;
   }
 
   countWorkers(): void {
@@ -101,15 +90,12 @@ export class BackgroundJobs {
 
   /** Ends the case if it has no clock and can get one. The runner then plays it again. */
   demandClock(): void {
-    if (!this.mayPlayAgainOnClock) return;
-    const { setup } = this.driver;
-    if (clockForJobsIn(setup) !== 'needed') clocksOfRuns.set(setup, this.areKnown ? 'needed' : 'worth a try');
-    throw new NotReached('a job may finish the work of the calls, so the case needs a clock that it can move');
+    this.playOnClock?.(this.areKnown);
   }
 
   /** Like `demandClock`, for a wrong balance that only a job could excuse. `difference` says what the account shows. */
   demandClockToExplain(difference: string): void {
-    if (this.mayPlayAgainOnClock) this.missingMoney = difference;
+    if (this.playOnClock !== undefined) this.missingMoney = difference;
     this.demandClock();
   }
 

@@ -14,8 +14,9 @@ import { Unanswered } from '../../io/could-not-run.ts';
 import { callWithTimeout, formOf, type HookResponse, type Transport } from '../../kit/hooks/wire.ts';
 import { type HookCall, type HookName, type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { keyOf } from '../../kit/sink/provider-key.ts';
-import { Fixture, type FixtureNeeds } from '../fixture/fixture.ts';
+import { Fixture } from '../fixture/fixture.ts';
 import { KILLED } from '../fixture/instances.ts';
+import type { Play } from '../fixture/play.ts';
 import { Accounts, type Charge, CURRENCY } from '../money/accounts.ts';
 import { TopUps } from '../money/top-ups.ts';
 import type { ProviderServer } from '../provider/provider-server.ts';
@@ -116,11 +117,12 @@ export class HooksDriver {
    * `options.name` begins the ids of the orders. A schedule of the random search takes over the running hooks of the schedule before it,
    * which are in `options.spare`.
    */
-  constructor(setup: HooksSetup, options: TrialOptions<HooksTarget>, records: Records | null, needs: FixtureNeeds) {
+  constructor(setup: HooksSetup, options: TrialOptions<HooksTarget>, records: Records | null, play: Play) {
     this.setup = setup;
     this.options = options;
     this.records = records;
-    this.fixture = (needs.skipsTime ? undefined : options.reuse?.take(Fixture)) ?? new Fixture(setup, options, needs);
+    this.fixture =
+      (play.clock === 'all' ? undefined : options.reuse?.take(Fixture)) ?? new Fixture(setup, options, play);
     this.fixture.namesOfOrders = () => this.history.orders.slice(-RECENT_ORDERS).flatMap(namesOf);
     this.fixture.onUncaughtError = () => {
       for (const called of this.pending) this.openAtDeath.add(called);
@@ -375,11 +377,6 @@ export class HooksDriver {
       this.killing = undefined;
     });
     return this.killing;
-  }
-
-  /** The user has given the vendor's service the option `kills`. */
-  get mayKillService(): boolean {
-    return this.setup.backends.vendorService?.kills === true;
   }
 
   /** Kills the vendor's service, as SIGKILL would, and starts it again. `whileDead` runs between the two. The hooks live on. */

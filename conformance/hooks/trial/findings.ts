@@ -9,6 +9,13 @@ interface WithdrawnFailure {
   readonly isHarmful: boolean;
 }
 
+/** What has gone wrong in a play with the default replicas. */
+interface TroubleOnReplicas {
+  readonly saw: string;
+  /** The processes have not all started. */
+  readonly isOfStart: boolean;
+}
+
 export class Findings {
   /** What this case could not look for, as lines under `Not tested`. */
   readonly gaps = new Set<string>();
@@ -20,11 +27,20 @@ export class Findings {
   readonly speaksOnlyHttp: boolean;
   /** What an earlier trial of this case has seen on the moved clock, before the case was run again in real time. */
   withdrawnFailure: WithdrawnFailure | undefined;
+  /** What an earlier trial of this case has seen, before the case was played again on one process. */
+  troubleOnReplicas: TroubleOnReplicas | undefined;
+  /** That trouble has not come again on one process. */
+  needsOneProcess = false;
+  /** What the vendor's service has lost in the experiment of a restart. */
+  readonly whyServiceIsNotKilled: string | null;
   private readonly wasSeenRemote: boolean;
   private readonly driver: HooksDriver;
 
-  /** `previous` belongs to the trial before, if this trial is a retry of the same case. */
-  constructor({ whyServiceIsDirect, relayed, callsOtherMachine }: Learnt, driver: HooksDriver, previous?: Findings) {
+  /** `previous` belongs to the trial before, if the case is being played again. */
+  constructor(learnt: Learnt, driver: HooksDriver, previous?: Findings) {
+    const { whyServiceIsDirect, relayed, callsOtherMachine } = learnt;
+    this.troubleOnReplicas = previous?.troubleOnReplicas;
+    this.whyServiceIsNotKilled = learnt.whyServiceIsNotKilled;
     this.withdrawnFailure = previous?.withdrawnFailure;
     this.whyServiceIsDirect = whyServiceIsDirect;
     this.speaksOnlyHttp = relayed.includes('request') && !relayed.includes('store write');

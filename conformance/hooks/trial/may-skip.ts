@@ -10,7 +10,7 @@ import { lookUpInEmptyFolder } from './empty-folder.ts';
 export function whyNoClockIn({ target, power }: TrialOptions<HooksTarget>): string | undefined {
   const { whyNoClock } = target.setup.limits;
   if (whyNoClock !== undefined) return whyNoClock;
-  return power === undefined ? undefined : 'the run has --power-loss';
+  return power === undefined ? undefined : 'this case has power cuts';
 }
 
 /** Watches a payment. Returns its order, and whether the hooks have reached their books through the relays. */

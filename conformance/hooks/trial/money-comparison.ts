@@ -199,6 +199,13 @@ export class MoneyComparison {
     this.isStopped = true;
   }
 
+  /** Runs the work without reading a balance or checking an invariant. The next comparison covers its calls. */
+  async withoutComparing(work: () => Promise<void>): Promise<void> {
+    this.isStopped = true;
+    await work();
+    this.isStopped = false;
+  }
+
   /**
    * Returns what is wrong with this account or with the invariant, as a clause, without failing the case. It returns undefined if nothing
    * is, or if a call is still uncertain.

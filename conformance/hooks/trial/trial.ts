@@ -10,22 +10,25 @@
 
 import type { ScheduleStep } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
-import { type Check, type Identity, Trial, type TrialOptions } from '../../harness/trial.ts';
-import { NotApplicable } from '../../io/could-not-run.ts';
+import { type Check, type Identity, PlayAgain, Trial, type TrialOptions } from '../../harness/trial.ts';
+import { CannotStart, NotApplicable } from '../../io/could-not-run.ts';
 import type { Hooks } from '../../kit/sink/hooks.ts';
 import { CaseLocks } from '../fixture/case-locks.ts';
+import type { Play } from '../fixture/play.ts';
 import { nameOf } from '../record/history.ts';
 import type { Learnt } from '../record/learnt.ts';
 import { scheduleOf, timelineOf } from '../record/narration.ts';
 import type { Violation } from '../record/violation.ts';
 import type { HooksSetup, HooksTarget } from '../setup/setup.ts';
-import { BackgroundJobs, clockForJobsIn } from './background-jobs.ts';
+import { BackgroundJobs } from './background-jobs.ts';
 import { CheckedCalls } from './checked-calls.ts';
 import { HooksDriver } from './driver.ts';
 import { Findings } from './findings.ts';
+import { firstPlayOf, mayHaveClockForJobs, resumesTimeAfter, type StartDemands } from './first-play.ts';
 import { BROKEN_BEFORE, MoneyComparison } from './money-comparison.ts';
+import { playAgainOnOneProcess, warnOfReplicas } from './one-process.ts';
 import { PausePointChoice } from './pause-point-choice.ts';
-import { fixtureNeedsOf, mayPlayAgainOnClock, type StartDemands, startHooks, whyFatal } from './start.ts';
+import { startHooks, whyFatal } from './start.ts';
 import { TimeBudget } from './time-budget.ts';
 import { Verdict } from './verdict.ts';
 
@@ -41,13 +44,20 @@ export interface FreeFunds {
 export interface CaseDemands extends StartDemands {
   /** Returns why the case does not apply, as far as that is known without a start, or else null. */
   whyNotStarted?(trial: HooksTrial): string | null;
+  /** Is told why the hooks cannot have the clock that the case needs, just before the case ends for that reason. */
+  onUnusableClock?(trial: HooksTrial, why: string): void;
 }
+
+const NEEDS_CLOCK = 'a job may finish the work of the calls, so the case needs a clock that it can move';
 
 export class HooksTrial extends Trial<HooksTarget> {
   /** The name in reports. It must not change, since a user's baseline of known failures has it. */
   readonly identity: Identity = { name: "the sink kit on the vendor's hooks", version: this.options.version };
   /** What the user has said about the hooks. */
   readonly setup: HooksSetup = this.options.target.setup;
+  readonly play: Play;
+  /** The name of the case in messages. */
+  readonly caseId: string;
   readonly canKill: boolean = this.options.target.cannotCrash === null;
   /** Makes orders, calls and kills the hooks, and records the history. It checks nothing. */
   readonly driver: HooksDriver;
@@ -75,15 +85,22 @@ export class HooksTrial extends Trial<HooksTarget> {
     super(options);
     /** An earlier case may have run in another process, so its result about the `Host` header is applied here. */
     if (learnt.needsOwnHost) this.setup.backends.vendorService?.host.noteOwnHost();
-    const needs = fixtureNeedsOf(options, learnt, demands);
-    const driver = new HooksDriver(this.setup, { ...options, name: this.name }, learnt.records, needs);
+    /** The runner passes on only the plays that a trial of this role has asked for. */
+    const play = (options.play as Play | undefined) ?? firstPlayOf(options, learnt, demands);
+    this.play = play;
+    this.caseId = demands.id ?? options.name;
+    const driver = new HooksDriver(this.setup, { ...options, name: this.name }, learnt.records, play);
     this.driver = driver;
     this.demands = demands;
     const previous = options.previousTrial instanceof HooksTrial ? options.previousTrial : undefined;
     this.findings = new Findings(learnt, driver, previous?.findings);
     this.verdict = new Verdict(driver, this);
-    const hasJobs = learnt.hasJobs || clockForJobsIn(this.setup) === 'needed';
-    this.jobs = new BackgroundJobs(driver, hasJobs, mayPlayAgainOnClock(options, demands, needs), previous?.jobs);
+    const playOnClock = (hasJobs: boolean): never => {
+      const resumesTime = resumesTimeAfter({ ...learnt, hasJobs });
+      this.playAgain(NEEDS_CLOCK, { clock: 'all', isClockForJobs: true, resumesTime });
+    };
+    const mayGetClock = play.clock !== 'all' && mayHaveClockForJobs(options, learnt, demands);
+    this.jobs = new BackgroundJobs(driver, learnt.hasJobs, mayGetClock ? playOnClock : undefined, previous?.jobs);
     this.money = new MoneyComparison(driver, this.jobs, this.findings.gaps, (violation, order) =>
       this.verdict.reportBalance(violation, order),
     );
@@ -101,18 +118,55 @@ export class HooksTrial extends Trial<HooksTarget> {
     const hasStartedBefore = this.driver.records !== null;
     const whyNot = hasStartedBefore ? this.demands.whyNotStarted?.(this) : null;
     if (whyNot) throw new NotApplicable(whyNot);
-    const { skipsTime, skipsSilences } = this.driver.fixture.needs;
-    const movesClock = skipsTime === true || skipsSilences === true;
-    await this.locks.acquire(this.setup.backends, movesClock);
-    await startHooks(this.driver, this.money);
+    await this.locks.acquire(this.setup.backends, this.needsServiceAlone);
+    await startHooks(this.driver, this.money).catch((error: unknown) => {
+      playAgainOnOneProcess(this, error, { isOfStart: true });
+      this.endIfClockIsUnusable(error, hasStartedBefore);
+      throw error;
+    });
+    if (this.findings.troubleOnReplicas?.isOfStart === true) warnOfReplicas(this);
     if (this.money.wasBrokenBefore) this.findings.gaps.add(BROKEN_BEFORE);
+  }
+
+  /** A moved clock, a kill, or a play with fewer replicas would hit the other cases of a shared service too. */
+  private get needsServiceAlone(): boolean {
+    const { play, setup } = this;
+    const mayStopService = play.killsService !== 'no' || setup.replicas.usual.ofService > 1;
+    return play.clock !== 'real' || (mayStopService && setup.backends.vendorService?.isShared === true);
+  }
+
+  /** The harness moves a process's clock by a preloaded library. Hooks that have started without that library are not blamed. */
+  private endIfClockIsUnusable(error: unknown, hasStartedBefore: boolean): void {
+    if (!(error instanceof CannotStart) || this.driver.fixture.clock?.variables.LD_PRELOAD === undefined) return;
+    const why = `the hooks do not start on the harness's clock: ${error.message}`;
+    if (this.demands.skipsTime !== true)
+      this.playAgain(why, { clock: 'real', isClockForJobs: false, resumesTime: false }, { isClockUnusable: true });
+    if (!hasStartedBefore) return;
+    this.demands.onUnusableClock?.(this, why);
+    throw new NotApplicable(why);
+  }
+
+  /**
+   * Withdraws the verdict of this trial, and asks the runner for another trial with these changes to the play. `learnt` is what all later
+   * cases must know.
+   */
+  playAgain(why: string, changes: Partial<Play>, learnt: Partial<Learnt> = {}): never {
+    this.verdict.dropControlRuns();
+    this.withdrawFailures();
+    this.fatalReason = null;
+    throw new PlayAgain<Play>(why, this.play, changes, learnt);
+  }
+
+  get mayKillService(): boolean {
+    return this.play.killsService === 'yes';
   }
 
   /** Passes on the result of the work. If its error would repeat in every further case, `fatalReason` tells the runner to skip those cases. */
   watchForFatalError<T>(work: Promise<T>): Promise<T> {
     return work.catch((error: unknown) => {
       if (error instanceof Error) error.message = this.driver.fixture.withoutSecrets(error.message);
-      this.fatalReason = whyFatal(error, this.driver, this.options.name) ?? this.fatalReason;
+      this.fatalReason =
+        error instanceof PlayAgain ? null : (whyFatal(error, this.driver, this.caseId) ?? this.fatalReason);
       throw error;
     });
   }

@@ -191,6 +191,14 @@ export class Disk implements Supervision {
     return losses ?? [];
   }
 
+  /** Kills every supervised process, and turns the disk off without a loss. It does not matter who has written to the folder so far. */
+  async startOver(): Promise<void> {
+    this.watched?.close();
+    this.watched = undefined;
+    this.use.doubt = undefined;
+    await this.kill();
+  }
+
   /** Kills every supervised process, and leaves the folder as it is. */
   async close(): Promise<void> {
     SUPERVISIONS.delete(this.folder);

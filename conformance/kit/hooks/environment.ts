@@ -23,7 +23,7 @@ function launchOfFile(
   port: number,
 ): Launch {
   const { providerUrl, dataDir = process.env.FINALITY_DATA_DIR ?? resolve() } = setting;
-  const { database, server, env, passEnv = [], cwd = '' } = spec;
+  const { programName, database, server, env, passEnv = [], cwd = '' } = spec;
   /** The services that the program calls. Under test, the harness's provider stands in for each of them. */
   const services = spec.services.map(({ name, env: variable = '' }) => ({
     name,
@@ -32,7 +32,8 @@ function launchOfFile(
   }));
   const ofServices = Object.fromEntries(services.map(({ name, url }) => [`${name}.url`, url]));
   const ofStores = setting.placeholders ?? (database && databaseValues(database));
-  const values = { dir: dataDir, here: folder, port, ...ofServices, ...ofStores };
+  const ofProgram = programName === undefined ? {} : placeholdersOfStore(programName, `http://127.0.0.1:${port}`);
+  const values = { dir: dataDir, here: folder, port, ...ofProgram, ...ofServices, ...ofStores };
   const placeholderValue = (name: string) => Reflect.get(values, name);
   const fill = (text: string): string => filledText(text, placeholderValue);
   /** Under test, the program inherits only what the file names, so that it finds no key of a real provider. */

@@ -20,6 +20,8 @@ type Command = { run: string; env: Readonly<Record<string, string>> };
 export interface Described {
   /** How their program is started. */
   readonly spec: Optional<Command & { cwd: string; passEnv: readonly string[] }> & {
+    /** The name of the program in `{NAME.url}`, if the file gives it one. */
+    readonly programName?: string | undefined;
     readonly server: Optional<Command & { url: string; port: string | number }> | undefined;
     readonly services: readonly { readonly name: string; readonly env?: string | undefined }[];
     readonly database?: { readonly name?: string; readonly env?: string | undefined } | undefined;

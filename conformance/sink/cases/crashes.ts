@@ -110,6 +110,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     clauses: ['CEF-PRE-08'],
     hint: 'PREPARED may be answered only once it is on disk, and a restart does not use up what it reads there',
     needs: ['crashes'],
+    hasDefaultPowerCut: true,
     steps: [is.promised(), repeat(2, sink.restart), must.survive('CEF-PRE-08')],
     ends: [send.decision('COMMIT'), must.post('CEF-PRE-08')],
   },

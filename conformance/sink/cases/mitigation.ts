@@ -45,6 +45,7 @@ const killed = (at: (typeof CRASH_POINTS)[number]): SinkCase => ({
   clauses: ['CEF-DIG-23', 'CEF-PRE-14'],
   hint: 'record the intent before the post, and use one idempotency key for all attempts',
   needs: ['crashes'],
+  ...(at === 'effect' && { hasDefaultPowerCut: true }),
   given: [isDue, fault.kills('world.post', at)],
   steps: [send.commit, fault.awaitInjected('world.post'), sink.restart, send.commit, actsOnce],
 });

@@ -19,11 +19,14 @@ export const SUITE_REMARKS = {
   'failed-on-moved-clock': warning(
     'Hooks break a rule while their clock is some seconds ahead, and not in a second play in real time. The subject is the case.',
   ),
+  'violated-once': warning(
+    'A case has failed in a way that lateness does not explain, and has passed when it was repeated. The subject is the rule.',
+  ),
   'money-missing-once': warning(
     'Money of hooks is missing after a fault in a store. A second play, which looks for a job that moves the money, does not repeat that.',
   ),
   'balance-after-restart': warning(
-    'A service with `kills` has a wrong balance after the restart that puts it behind the relays to its stores.',
+    'A service that may be killed has a wrong balance after the restart that puts it behind the relays to its stores.',
   ),
   'webhook-refused': warning('The service refuses a webhook of its provider at every try.'),
   'outside-contract': warning('The program sends a message that its contract does not define.'),
@@ -40,7 +43,9 @@ export const SUITE_REMARKS = {
   misdelivered: warning("A party's log has a message that the network of its model cannot deliver."),
   'balance-not-read': notTested('After many orders of one account, the balance could not be read.'),
   'reverse-not-tested': notTested('The suite could not see what `reverse` does.'),
-  'passed-with-more-time': notTested('A case failed in real time, and passed when it got more time.'),
+  'passed-with-more-time': notTested(
+    'A case failed in a way that lateness explains, and passed when it got more time.',
+  ),
   'schedules-without-verdict': notTested('Some generated schedules came to no verdict.'),
   'call-timed-out': notTested('A call or a task took longer than `--call-timeout`.'),
   'late-hold': note(

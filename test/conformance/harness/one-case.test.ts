@@ -5,7 +5,7 @@ import { inProcessTarget } from '../../../conformance/harness/process/targets/in
 import { defineRole } from '../../../conformance/harness/role.ts';
 import { runCase } from '../../../conformance/harness/runner/one-case.ts';
 import { RunState } from '../../../conformance/harness/runner/run-state.ts';
-import type { Check } from '../../../conformance/harness/trial.ts';
+import { type Check, PlayAgain } from '../../../conformance/harness/trial.ts';
 import { CouldNotRun, NotApplicable, NotJudged, NotReached } from '../../../conformance/io/could-not-run.ts';
 import { refused } from '../../../model/input.ts';
 import { EmptyTrial } from './empty-trial.ts';
@@ -45,7 +45,8 @@ async function verdictOf(...seen: readonly Seen[]) {
   const waiting = [...seen];
   const role = defineRole({
     ...TOY,
-    open: (options) => new EmptyTrial(options),
+    open: (options) =>
+      Object.assign(new EmptyTrial(options), { isExplainedByLateness: ({ clause }: Check) => clause !== 'SAFETY' }),
     async run({ id }, trial) {
       const sees = id === 'beside' || (waiting.shift() ?? new Error('no more trials were expected'));
       if (sees instanceof Error) throw sees;
@@ -127,6 +128,31 @@ test('a failure that is not seen with more time is excused, and the result says 
       text: 'a-case failed in real time, and did not with more time: RULE: two effects',
     },
   ]);
+});
+
+test('a violation that lateness does not explain is a warning, although the retry passes', async () => {
+  const { verdict, facts } = await verdictOf([LATE, { ...LATE, clause: 'SAFETY' }], true);
+  expect(verdict).toEqual({ verdict: 'passed' });
+  expect(facts.remarks).toMatchObject([{ id: 'violated-once:SAFETY', kind: 'warning', rules: ['RULE', 'SAFETY'] }]);
+});
+
+const asksFor = (from: string, to: string) => new PlayAgain(`it needs the clock ${to}`, { clock: from }, { clock: to });
+
+test('a trial that asks for another set-up gets it, under a new name and with the same timeouts', async () => {
+  const { verdict, trial, facts } = await verdictOf(asksFor('real', 'hooks'), asksFor('hooks', 'all'), true);
+  expect([verdict, facts.remarks]).toEqual([{ verdict: 'passed' }, []]);
+  expect(trial.options).toMatchObject({ play: { clock: 'all' }, timeoutFactor: 1, name: 'a-case-trial-3' });
+});
+
+test('a change of set-up does not use up the retry with more time, which keeps that set-up', async () => {
+  const { verdict, trial } = await verdictOf(asksFor('real', 'all'), false, true);
+  expect(verdict).toEqual({ verdict: 'passed' });
+  expect(trial.options).toMatchObject({ play: { clock: 'all' }, timeoutFactor: 4 });
+});
+
+test('no set-up is tried twice', async () => {
+  const { verdict } = await verdictOf(asksFor('real', 'all'), asksFor('all', 'real'));
+  expect(verdict).toEqual({ verdict: 'could not run', fault: 'limit', why: 'it needs the clock real' });
 });
 
 test('a failure is not excused by a repetition that does not come to its checks', async () => {

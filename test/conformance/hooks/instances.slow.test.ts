@@ -128,6 +128,7 @@ test.each([
   const { result, ok } = await runConformance('hooks', () => ({ ...cardsOn(books), release }), {
     cases: ['hooks-balance'],
     always,
+    acceptWarnings: ['books-not-seen'],
   });
   expect([ok, blamedIn(result)]).toEqual([!creditsTwice, blamed]);
 });

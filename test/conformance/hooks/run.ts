@@ -31,6 +31,11 @@ export function blamedIn({ cases, random }: ConformanceResult): readonly string[
   return [...new Set(all.flatMap(({ reasons = [] }) => reasons.map(({ code, facts }) => `${facts.hook} ${code}`)))];
 }
 
+/** The ids of the warnings of a run, each once. */
+export const warningsIn = ({ remarks = [] }: ConformanceResult): readonly string[] => [
+  ...new Set(remarks.filter(({ kind }) => kind === 'warning').map(({ id }) => id)),
+];
+
 export const PROGRAMS: string = fileURLToPath(new URL('programs', import.meta.url));
 
 /** Runs the suite on an effects file with these members, whose commands start in `programs/`. */

@@ -5,9 +5,13 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { LedgerAccount } from '../../../conformance/harness/hooks-options.ts';
 import type { Schedule } from '../../../conformance/harness/search/saved.ts';
+import { resolveSetup } from '../../../conformance/hooks/setup/resolve.ts';
+import { hooksNamed } from '../../../conformance/hooks/setup/target.ts';
 import { runConformance } from '../../../index.ts';
+import { combinedEffort } from '../../../properties/results/effort.ts';
 import { decided, EMPTY_BASELINE, policyOf, type RunRecord } from '../../../reports/index.ts';
 import { sinkSchedules } from '../../../runs/fast-check/index.ts';
+import { orThrow } from '../../../runs/input-error.ts';
 import { packaged } from '../../../runs/inputs/examples.ts';
 import { type ConformanceOptions, planned } from '../../../runs/library/conformance-plan.ts';
 import { effortOfOptions, type OptionTable } from '../../../runs/library/suite-options.ts';
@@ -190,15 +194,31 @@ const IN_PLANS: readonly Weakening[] = [
     weak: fc.constantFrom({}, { provider: 'http://127.0.0.1:1' }),
   },
   without('provider', 'hooks', 'http://127.0.0.1:1', 'without provider'),
-  ...Object.entries({ kills: true, replicas: 2 }).map(
+  ...(['hooks', 'sink', 'coordinator'] as const).map(
+    (role): Weakening => ({
+      option: 'powerLoss',
+      role,
+      strong: {},
+      weak: only({ powerLoss: false }),
+      reason: 'without a loss of power',
+    }),
+  ),
+  ...Object.entries({ kills: false, replicas: 1 }).map(
     ([member, value]): Weakening => ({
       option: `provider.${member}`,
       role: 'hooks',
-      strong: { provider: { run: 'true', [member]: value } },
-      weak: only({ provider: { run: 'true' } }),
+      strong: { ledger, database: STARTED, provider: { run: 'true' } },
+      weak: only({ ledger, database: STARTED, provider: { run: 'true', [member]: value } }),
       reason: `without provider.${member}`,
     }),
   ),
+  {
+    option: 'replicas',
+    role: 'hooks',
+    strong: { ledger, database: STARTED },
+    weak: only({ ledger, database: STARTED, replicas: 1 }),
+    reason: 'without replicas',
+  },
   {
     option: 'ledger.deposit',
     role: 'hooks',
@@ -249,6 +269,12 @@ async function expectRefusals(
   await fc.assert(isRefused, { seed: 1, numRuns, endOnFailure: true });
 }
 
+/** Returns what the set-up of a module of hooks adds to the effort. Nothing is started. */
+function effortOfModule(options: ConformanceOptions) {
+  const hooks = orThrow('hooks', hooksNamed('hooks:module:hooks.ts'));
+  return orThrow('hooks', resolveSetup(hooks, options)).effort ?? {};
+}
+
 describe('the gate says no', () => {
   beforeAll(() => {
     for (const role of ['hooks', 'sink'] as const) {
@@ -274,7 +300,7 @@ describe('the gate says no', () => {
     const role = roleFrom(weakening.role);
     async function withPlanOf(options: ConformanceOptions): Promise<RunRecord> {
       const { plan } = planned(role, namingOf(role, 'builtin:reference', options), null, options).header(
-        effortOfOptions(role.name, options),
+        combinedEffort(effortOfOptions(role.name, options), role.name === 'hooks' ? effortOfModule(options) : {}),
       );
       return { ...passed, header: { ...passed.header, plan } };
     }

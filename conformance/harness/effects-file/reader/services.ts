@@ -106,7 +106,7 @@ function translatedSystem(file: SystemFile): Translation {
       headers,
       replicas,
       hasFaults: faults,
-      ...(written.kills === true && { kills: true }),
+      ...(written.kills !== undefined && { kills: written.kills }),
       ...(written.expires && { expires: written.expires }),
       ...(ports && { ports }),
       ...(aliases && { aliases }),

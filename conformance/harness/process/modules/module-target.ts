@@ -25,6 +25,7 @@ export function withIsolation(inProcess: Target, file: string, factory: string):
   const isolation: Isolation = { hasAnswered: false, whyNot: undefined };
   const isolated: Target = {
     ...inProcess,
+    runsInHarness: false,
     async start(dataDir) {
       const disk = disks.get(dataDir) ?? new Map<string, unknown>();
       disks.set(dataDir, disk);

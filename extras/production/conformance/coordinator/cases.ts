@@ -138,6 +138,7 @@ export const CASES: readonly CoordinatorCase[] = [
     clauses: cef('COO-18 COO-19 COO-20 COO-22'),
     hint: 'keep a composite before you accept it; after a restart ask the log, and drive what it holds',
     kills: true,
+    hasDefaultPowerCut: true,
     schedules: [
       ...CALLS.map((call) => schedule(one(), { [call]: call === 'cas' ? 'kill-after' : 'kill-before' })),
       schedule(one(), { cas: 'kill-late' }),

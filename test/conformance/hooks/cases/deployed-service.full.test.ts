@@ -1,9 +1,9 @@
-/** A service that the suite starts is killed, runs as two replicas, and gets top-ups. Each bug passes without its option. */
+/** A service that the suite starts is killed, runs as two replicas, and gets top-ups. Each bug passes if its check is switched off. */
 import { expect, test } from 'vitest';
 import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
 import { flat } from '../provider/adapter.ts';
-import { blamedIn, PROGRAMS, testFile } from '../run.ts';
+import { blamedIn, inFolder, PROGRAMS, testFile, warningsIn } from '../run.ts';
 
 const { connect } = await import(`${PROGRAMS}/../one-verdict/wallet/books/inside.mjs`);
 const createHooks: CreateHooks = (setting) => connect(setting).hooks;
@@ -17,18 +17,21 @@ const ledger: Ledger = {
 };
 
 interface Options {
-  readonly kills?: boolean;
-  readonly replicas?: number;
+  readonly kills?: boolean | undefined;
+  readonly replicas?: number | undefined;
   readonly ledger?: Ledger;
 }
 const ALL: Options = { kills: true, replicas: 2, ledger };
 
-function tested(design: string, ids: readonly string[], { ledger = withoutDeposit, ...ofProvider }: Options) {
+const DEFAULTS: Options = { kills: undefined, replicas: undefined };
+
+function tested(design: string, ids: readonly string[], { ledger = withoutDeposit, ...options }: Options) {
+  const ofProvider = { kills: false, replicas: 1, ...options };
   /** Each run has a `setup` of its own, and so a database that no other design has written to. */
   const database: ConformanceOptions['database'] = { kind: 'postgres', setup: () => {} };
   const provider = { run: `DESIGN='${design}' node '${PROGRAMS}/deployed-service.mjs'`, ...ofProvider };
   const cases = ids.map((id) => `hooks-${id}`);
-  return runConformance('hooks', createHooks, { ledger, database, provider, cases, failOnWarnings: true });
+  return runConformance('hooks', createHooks, { ledger, database, provider, cases });
 }
 
 test.each<[design: string, id: string, options: Options, blamed: string, cause: string]>([
@@ -107,6 +110,37 @@ test.each([
   expect([run.exitCode, blamedIn(run.result)], run.text).toEqual([blamed.length, blamed]);
 });
 
+test.each([
+  ['mark in memory', 'restarts', 'release'],
+  ['frees at start', 'restarts', 'reserve'],
+  ['retry in memory', 'post-statements', 'post'],
+])('the design "%s" fails hooks-%s by default', KNOWN, async (design, id, hook) => {
+  const run = await tested(design, [id], DEFAULTS);
+  expect([run.exitCode, blamedIn(run.result)], run.text).toEqual([1, [expect.stringMatching(`^${hook} `)]]);
+});
+
+test.each([
+  ['mutex', 'last-funds'],
+  ['cache', 'plain'],
+])('by default, the design "%s" is asked for one replica, and is not blamed', KNOWN, async (design, id) => {
+  const run = await tested(design, [id], DEFAULTS);
+  expect([run.exitCode, warningsIn(run.result)], run.text).toEqual([2, ['needs-one-replica']]);
+  expect(flat(run)).toContain('write `replicas: 1` into the option `provider`');
+});
+
+test('a service whose second process cannot start is asked for one replica', KNOWN, async () => {
+  const run = await inFolder((folder) =>
+    runConformance('hooks', createHooks, {
+      ledger,
+      database: { kind: 'postgres', setup: () => {} },
+      provider: { run: `flock --nonblock '${folder}/lock' node '${PROGRAMS}/deployed-service.mjs'` },
+      cases: ['hooks-plain', 'hooks-repeats'],
+    }),
+  );
+  expect([run.exitCode, warningsIn(run.result)], run.text).toEqual([2, ['needs-one-replica']]);
+  expect(run.result.cases).toMatchObject([{ verdict: { verdict: 'passed' } }, { verdict: { verdict: 'passed' } }]);
+});
+
 test('a violation that does not repeat on two replicas is not blamed on them', async () => {
   let deposits = 0;
   // The first deposit only tries the ledger out.
@@ -134,11 +168,13 @@ test('a deposit that adds nothing is a mistake of the set-up', async () => {
 
 test('a pass names each missing option, and knows a service with workers', async () => {
   const gapsOf = async (design: string, options: Options): Promise<readonly string[]> =>
-    (await tested(design, ['plain'], options)).result.unseen.filter((line) => /give it `|deposit/.test(line));
+    (await tested(design, ['plain'], options)).result.unseen.filter((line) =>
+      /`replicas: 2`|`kills|deposit/.test(line),
+    );
   expect(await gapsOf('', ALL)).toEqual([]);
   expect(await gapsOf('', {})).toEqual([
     expect.stringMatching(/^a second process of your service.*`replicas: 2`$/),
-    expect.stringContaining('`kills: true`'),
+    expect.stringContaining('`kills: false`'),
     expect.stringContaining('`ledger.deposit`'),
   ]);
   expect(await gapsOf('workers', { kills: true, ledger })).toEqual([
@@ -147,7 +183,9 @@ test('a pass names each missing option, and knows a service with workers', async
 });
 
 test.each([
-  ['mark in memory', 'restarts', { kills: true }, 'release'],
+  ['mark in memory', 'restarts', {}, 'release'],
+  ['mark in memory', 'restarts', { kills: false }, undefined],
+  ['mutex', 'last-funds', { replicas: 1 }, undefined],
   ['mutex', 'last-funds', { replicas: 2 }, 'reserve'],
   ['advisory lock', 'reserve-statements', {}, 'reserve'],
   ['', 'post-statements', { kills: true, replicas: 2 }, undefined],
@@ -156,7 +194,11 @@ test.each([
   const file = {
     version: 3,
     services: {
-      hooks: { run: 'stdio:node over-stdio.mjs ./wallet-service-hooks.mjs', env: { WALLET_URL: '{wallet.url}' } },
+      hooks: {
+        run: 'stdio:node over-stdio.mjs ./wallet-service-hooks.mjs',
+        replicas: 1,
+        env: { WALLET_URL: '{wallet.url}' },
+      },
       wallet: { run: 'node deployed-service.mjs', port: 'env:PORT', env, ...fields },
       db: { kind: 'postgres' },
     },

@@ -51,11 +51,11 @@ test.each([
   ['50 orders a day', 'reserve answers refused', 'refusal-after-many-orders:reserve', 2],
   ['ledger reads one page', 'reads only one page', 'balance-after-many-orders', 2],
   ['ledger has a rate limit', 'the balance was not checked', 'balance-not-read', 0],
-])('the trait "%s" is only a remark', KNOWN, async (trait, remark, id, exitCodeIfWarningsFail) => {
+])('the trait "%s" is only a remark', KNOWN, async (trait, remark, id, expectedExitCode) => {
   const { exitCode, result, text } = await tested([trait]);
-  expect([exitCode, result.oddities], text).toEqual([0, [expect.stringContaining(remark)]]);
+  expect([exitCode, result.oddities], text).toEqual([expectedExitCode, [expect.stringContaining(remark)]]);
   expect(result.remarks?.map((each) => each.id)).toEqual([id]);
-  expect((await tested([trait], {}, { failOnWarnings: true })).exitCode).toBe(exitCodeIfWarningsFail);
+  expect((await tested([trait], {}, { acceptWarnings: expectedExitCode === 0 ? [] : [id] })).exitCode).toBe(0);
 });
 
 test('hooks that call another machine get no past orders, also if the case runs alone', async () => {

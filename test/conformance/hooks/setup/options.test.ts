@@ -23,7 +23,7 @@ test.each<[object, string]>([
   [{ provider: { run: './service', kills: 'yes' } }, '`provider.kills` is no boolean'],
   [{ provider: { run: './service', replicas: 1.5 } }, '`provider.replicas` is no whole number from 1'],
   [{ provider: { run: './service', replicas: 2 }, ledger }, '`provider.replicas` needs the store of the service'],
-  [{ provider: { run: './service', kills: true }, database: { kind: 'redis' } }, '`provider.kills` needs a ledger'],
+  [{ provider: { run: './service', replicas: 2 }, database: { kind: 'redis' } }, '`provider.replicas` needs a ledger'],
   [{ ledger: { ...ledger, deposit: 5 } }, '`ledger.deposit` is no function'],
   [{ ledger: { ...ledger, deposite() {} } }, 'no field "deposite"'],
   [{ replicas: 0 }, 'no whole number from 1'],

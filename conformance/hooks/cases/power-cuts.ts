@@ -1,0 +1,75 @@
+/**
+ * The second play of `hooks-restarts`, for hooks that write to their data folder: the power is cut right after each kind of response, which
+ * must still be true afterwards. For example, `reserve` returns "done" before its file is synced, and `post` then finds no hold.
+ *
+ * A `ledger` of the test writes to that folder from outside, and such a write cannot be taken back. So all accounts are opened before the
+ * folder is watched, and the balances are read only after the last cut.
+ */
+import { NotApplicable } from '../../io/could-not-run.ts';
+import type { Order } from '../record/history.ts';
+import { endOrder, expectReleased } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+
+/** The service of an effects file may keep its own files in the data folder, so it loses its power too. */
+const sharesFolderWithService = ({ setup }: HooksTrial): boolean => setup.backends.namedService !== undefined;
+
+/** Ends all processes that use the data folder. `whileDead` runs before any of them starts again. */
+function stopAll(trial: HooksTrial, whileDead: () => Promise<unknown>): Promise<unknown> {
+  return sharesFolderWithService(trial) ? trial.driver.killService(whileDead) : whileDead();
+}
+
+const cutPower = (trial: HooksTrial): Promise<unknown> => stopAll(trial, () => trial.driver.kill());
+
+/** Opens the accounts of all orders so far, and makes the folder durable as it is. */
+async function openAccounts(trial: HooksTrial, firstOrder: Order): Promise<void> {
+  const { driver, options } = trial;
+  if (driver.accounts === undefined) return;
+  await driver.prepare();
+  /** The hooks may still be creating their tables, which the kill must not break off. */
+  await trial.calls.untilDefinite('lookUp', firstOrder);
+  await stopAll(trial, async () => {
+    await driver.fixture.connection.kill();
+    await options.power?.startOver(driver.fixture.dataDir);
+  });
+}
+
+async function payAcrossCuts(trial: HooksTrial, order: Order): Promise<void> {
+  if (trial.canReserve) {
+    await trial.calls.untilDefinite('reserve', order);
+    await cutPower(trial);
+  }
+  await endOrder(trial, order, 'post');
+  await cutPower(trial);
+  await trial.calls.untilDefinite('lookUp', order);
+}
+
+/** The key must stay closed for a late `reserve`. */
+async function releaseBeforeCut(
+  trial: HooksTrial,
+  order: Order,
+  code: 'hooks/revived' | 'hooks/overtaken',
+): Promise<void> {
+  await endOrder(trial, order, 'release');
+  await cutPower(trial);
+  await trial.calls.untilDefinite('lookUp', order);
+  await trial.calls.once('reserve', order);
+  await expectReleased(trial, order, code);
+}
+
+export async function cutPowerAfterEachWrite(trial: HooksTrial): Promise<void> {
+  const { driver, money } = trial;
+  if (sharesFolderWithService(trial) && !trial.mayKillService)
+    throw new NotApplicable('the service may keep its files in the data folder too, and must not be killed');
+  const [paid, released, overtaken] = [driver.newOrder(), driver.furtherOrder(), driver.furtherOrder()];
+  await openAccounts(trial, paid);
+  await money.withoutComparing(async () => {
+    driver.beginTrace();
+    await payAcrossCuts(trial, paid);
+    if (!trial.canReserve) return;
+    driver.beginTrace();
+    await trial.calls.untilDefinite('reserve', released);
+    await releaseBeforeCut(trial, released, 'hooks/revived');
+    driver.beginTrace();
+    await releaseBeforeCut(trial, overtaken, 'hooks/overtaken');
+  });
+}

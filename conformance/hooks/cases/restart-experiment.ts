@@ -1,0 +1,58 @@
+/**
+ * Finds out whether the vendor's service may be killed, if the user has not said so by `kills`. A test double that keeps its books in
+ * memory, or a command that empties its tables at each start, survives no restart, and the hooks must not be blamed for that.
+ *
+ * The experiment pays one order, reserves another, and restarts the service. It checks no duty: a service that keeps its payments and loses
+ * something else does survive, and the cases then find what it loses.
+ */
+
+import { sleep } from '../../io/clock.ts';
+import { type CompletedCall, isDefinite, type Order } from '../record/history.ts';
+import { RETRY_DELAYS_MS } from '../record/retries.ts';
+import { callUnchecked, heldOrder, postedOrder } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { untilBooked } from './job-faults.ts';
+
+/** A client of the hooks may need some tries until it has connected again. */
+async function lookUpAfterRestart({ driver }: HooksTrial, order: Order): Promise<CompletedCall> {
+  for (const delayMs of RETRY_DELAYS_MS) {
+    const called = await driver.call('lookUp', order);
+    if (isDefinite(called.outcome)) return called;
+    await sleep(delayMs);
+  }
+  return driver.call('lookUp', order);
+}
+
+/**
+ * Returns why the service does not count as surviving, or undefined if it does. The hooks may know the payment from a store of their own,
+ * so two of three further signs must show that the service has kept its books.
+ */
+async function lossInRestart(trial: HooksTrial, paid: Order, reserved: Order): Promise<string | undefined> {
+  await trial.driver.killService();
+  const { outcome, sent } = await lookUpAfterRestart(trial, paid);
+  if (outcome !== 'done') return `lookup returns "${outcome}" for a payment from before the restart`;
+  const isKnownToService = sent.some(({ status = 500 }) => status < 300);
+  const outcomeOfPost = await callUnchecked(trial, 'post', reserved);
+  const difference = await trial.money.lastingDifference(paid).catch(() => 'cannot be read');
+  const signs = [isKnownToService, outcomeOfPost === 'done', difference === undefined];
+  if (signs.filter(Boolean).length >= 2) return undefined;
+  return difference === undefined
+    ? `post returns "${outcomeOfPost}" for an order from before the restart`
+    : `the account of a payment from before the restart ${difference}`;
+}
+
+/** Call this first in a case that kills the service. If the experiment is due, the case is then played again with its result. */
+export async function learnWhetherServiceSurvives(trial: HooksTrial): Promise<void> {
+  const { driver, play } = trial;
+  if (play.killsService !== 'if it works') return;
+  const [paid, reserved] = [await postedOrder(trial), await heldOrder(trial)];
+  /** The restart must not kill a job that is still booking one of these orders. */
+  for (const order of [paid, reserved]) await untilBooked(trial, order);
+  const whyServiceIsNotKilled = await lossInRestart(trial, paid, reserved).catch((error: Error) =>
+    driver.fixture.withoutSecrets(error.message),
+  );
+  if (whyServiceIsNotKilled !== undefined)
+    trial.playAgain(whyServiceIsNotKilled, { killsService: 'no' }, { whyServiceIsNotKilled });
+  /** The next play begins with a history that has no kill, so that no report names this one as a cause. */
+  trial.playAgain('the service survives a restart', { killsService: 'yes' }, { serviceSurvivesRestart: true });
+}

@@ -1,0 +1,74 @@
+/** Chooses the play with which a case begins, from what the case demands and what the earlier cases of the run have found out. */
+import type { TrialOptions } from '../../harness/trial.ts';
+import type { Play } from '../fixture/play.ts';
+import type { Learnt } from '../record/learnt.ts';
+import type { HooksSetup, HooksTarget } from '../setup/setup.ts';
+import { whyNoClockIn } from './may-skip.ts';
+
+/** What a case asks for that must be arranged before the hooks start. */
+export interface StartDemands {
+  /** It is absent for `finality doctor`, whose checkup is never played again. */
+  readonly id?: string;
+  /** The case moves the clocks ahead. */
+  readonly skipsTime?: boolean;
+  /** The case moves the clock of the hooks through its silences. */
+  readonly skipsSilences?: boolean;
+  /** The case also holds calls at the SQL statements of the vendor's service. */
+  readonly holdsService?: boolean;
+  /** The case kills the vendor's service between two calls. */
+  readonly killsService?: boolean;
+  /** If the hooks have jobs, the case gets a clock for their retries: from its start, or only when it is played again for that. */
+  readonly clockForJobs?: 'from the start' | 'on demand';
+}
+
+/** True if the case could have a clock for the retries of jobs. */
+export const mayHaveClockForJobs = (
+  options: TrialOptions<HooksTarget>,
+  learnt: Learnt,
+  { clockForJobs }: StartDemands,
+): boolean => clockForJobs !== undefined && whyNoClockIn(options) === undefined && !learnt.isClockUnusable;
+
+/** A sweep lets no balance lag, so a store may hold the due time of a job although no job is known. */
+export const resumesTimeAfter = ({ hasJobs, hasMovedAllClocks, hasSeenSkew }: Learnt): boolean =>
+  hasJobs || (hasMovedAllClocks && !hasSeenSkew);
+
+/**
+ * True if the suite starts the service, knows its store, and has a ledger. Without a ledger, the further orders would come out of the
+ * vendor's stock.
+ */
+export const mayEnterService = ({ backends, books }: HooksSetup): boolean =>
+  backends.vendorService?.isStarted === true && backends.stores.size > 0 && books.hasLedger;
+
+function relaysServiceIn(setup: HooksSetup, learnt: Learnt, demands: StartDemands): Play['relaysService'] {
+  if (demands.holdsService !== true || !mayEnterService(setup) || learnt.whyServiceIsDirect !== null) return 'no';
+  return learnt.holdsService ? 'yes' : 'if it works';
+}
+
+function killsServiceIn(setup: HooksSetup, learnt: Learnt, demands: StartDemands): Play['killsService'] {
+  const service = setup.backends.vendorService;
+  const hasUseForKills = demands.killsService === true || (demands.holdsService === true && mayEnterService(setup));
+  if (!hasUseForKills || service?.isStarted !== true || service.kills === false) return 'no';
+  if (service.kills === true || learnt.serviceSurvivesRestart) return 'yes';
+  return learnt.whyServiceIsNotKilled === null ? 'if it works' : 'no';
+}
+
+export function firstPlayOf(options: TrialOptions<HooksTarget>, learnt: Learnt, demands: StartDemands): Play {
+  const { setup } = options.target;
+  const mayHaveClock = whyNoClockIn(options) === undefined;
+  const wantsClockForJobs = demands.clockForJobs === 'from the start' && learnt.hasJobs;
+  const isClockForJobs =
+    demands.skipsTime !== true && wantsClockForJobs && mayHaveClockForJobs(options, learnt, demands);
+  const skipsTime = isClockForJobs || (demands.skipsTime === true && mayHaveClock);
+  const skipsSilences = demands.skipsSilences === true && mayHaveClock && !learnt.isClockUnusable;
+  const clockWithoutSkips = skipsSilences ? 'hooks' : 'real';
+  return {
+    clock: skipsTime ? 'all' : clockWithoutSkips,
+    isClockForJobs,
+    resumesTime: skipsTime && resumesTimeAfter(learnt),
+    relaysService: relaysServiceIn(setup, learnt, demands),
+    killsService: killsServiceIn(setup, learnt, demands),
+    ownHost: setup.backends.vendorService?.host.needsOwnHost === true,
+    isOneProcess: learnt.needsOneProcess || demands.id === undefined || options.powerLoss?.isDefault === true,
+    watchesSockets: learnt.records === null,
+  };
+}
