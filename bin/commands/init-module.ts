@@ -1,6 +1,5 @@
 /** `finality init hooks typescript --module`: writes hooks as a module on SQLite, and their test for vitest. */
 import { readFileSync } from 'node:fs';
-import { basename } from 'node:path';
 import { literal } from '../../reports/regression-test.ts';
 import { usageError } from '../../runs/input-error.ts';
 import { packaged } from '../../runs/inputs/examples.ts';
@@ -12,11 +11,7 @@ const starter = (name: string): string => readFileSync(packaged(`starters/hooks/
 export function initModule(file = 'hooks.ts'): void {
   const testFile = file.replace(/\.m?ts$/, '.test$&');
   if (testFile === file) throw usageError(`${file}: the name of a TypeScript module must end in .ts or .mts`);
-  const values: Readonly<Record<string, string>> = {
-    IMPORT: `./${basename(file).replace(/ts$/, 'js')}`,
-    MODULE: `hooks:module:${file}`,
-  };
-  const test = starter('test.ts.template').replace(/IMPORT|MODULE/g, (name) => literal(values[name]));
+  const test = starter('test.ts.template').replace('MODULE', () => literal(`hooks:module:${file}`));
   writeNewFiles([
     [file, starter('hooks.ts')],
     [testFile, test],

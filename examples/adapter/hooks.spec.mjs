@@ -6,9 +6,10 @@ import { createHooks } from './hooks.mjs';
 import { ledger } from './ledger.mjs';
 
 // The test starts the service, so it can move the service's clock. For a service that runs already, give its URL.
-const options = { ledger, provider: { run: 'node service.mjs' } };
+// This service keeps its books in memory, so it must not be killed. Leave `kills` out for a real one.
+const options = { ledger, provider: { run: 'node service.mjs', kills: false } };
 
-describeConformance('hooks', createHooks, { describe, it, ...options });
+describeConformance('hooks', 'hooks:module:hooks.mjs', { describe, it, ...options });
 
 it('survives the faults that fast-check draws', { timeout: 300_000 }, () =>
   fc.assert(
