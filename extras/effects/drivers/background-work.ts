@@ -1,6 +1,6 @@
 /**
  * The long waits of a run, in which a worker, or the server itself, works without a request. The harness knows no queue library, so
- * it cannot ask whether jobs are left. It waits for three things, which docs/extras/effects/effects-checks.md explains:
+ * it cannot ask whether jobs are left. It waits for three things:
  * - for the effects that the responses so far have promised (`awaitPromises`);
  * - for some turns of the program, before the client's next step (`awaitGap`);
  * - for the horizon, at the end (`passHorizon`).
