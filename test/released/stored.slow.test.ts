@@ -14,8 +14,8 @@ import { runWithChoices } from '../../sims/run/run.ts';
 import { type Folder, folder } from '../bin/folder.ts';
 import { byLevel, fullRows, fullTest, sample, unlessCostly } from '../level.ts';
 import { ASSETS } from '../reports/html/assets.ts';
+import { keysOfValue } from './json-keys.ts';
 import { RELEASES, type Release, shardedRuns, storedFiles, unpack, VERSION_OF } from './stored.ts';
-import { keysOfValue } from './surface.ts';
 
 const folders = Object.fromEntries(RELEASES.map((release) => [release, folder()])) as Record<Release, Folder>;
 for (const release of RELEASES) unpack(release, folders[release].path);
@@ -91,7 +91,10 @@ describe.each(RELEASES)('the shards and policies of %s', (release) => {
 
   test.each(filesOf(release, /^(policy|baseline).*\.json$/))('%s is read whole', (name) => {
     const schema = name.startsWith('policy') ? policySchema : baselineSchema;
-    expect(schema.parse(json(name))).toMatchObject(json(name));
+    /** The gate demands `--fail-on-warnings` of every run, so a policy need not. */
+    const withoutFlag = (key: string, value: unknown) =>
+      key === 'with' && Array.isArray(value) ? value.filter((each) => each !== '--fail-on-warnings') : value;
+    expect(schema.parse(json(name))).toMatchObject(JSON.parse(JSON.stringify(json(name), withoutFlag)));
   });
 });
 
