@@ -67,12 +67,11 @@ runs:
         verdicts=$(mktemp -d "$RUNNER_TEMP/finality-verdicts-XXXXXX")
         absolute() { case $1 in '' | /*) echo "$1" ;; *) echo "$PWD/$1" ;; esac; }
         if [ -n "$FINALITY_POLICY" ]; then
-          # The package 0.8.0 knows only FINALITY_GATED, and leaves every failure to the gate.
-          FINALITY_GATED=true FINALITY_VERDICTS=$verdicts \
+          FINALITY_VERDICTS=$verdicts \
             FINALITY_GATE_POLICY=$(absolute "$FINALITY_POLICY") FINALITY_GATE_BASELINE=$(absolute "$FINALITY_BASELINE") \
             bash -e -o pipefail -c ". \"\$FINALITY_RUN_LINES\"; $FINALITY_RUN" || code=$?
         else
-          FINALITY_GATED='' bash -e -o pipefail -c "$FINALITY_RUN" || code=$?
+          FINALITY_GATED=false bash -e -o pipefail -c "$FINALITY_RUN" || code=$?
         fi
         shopt -s nullglob
         runs=(.finality/runs/*.events.ndjson .finality-*/runs/*.events.ndjson)

@@ -298,17 +298,14 @@ function gatedFolder(name: string) {
   return { 'working-directory': name, policy: 'policy.json' };
 }
 
-fullTest('tests and gates with the copy that its lines install, if that is of 0.8.0 or later', () => {
+fullTest('tests and gates with the copy that its lines install', () => {
   const inputs = gatedFolder('upgraded');
-  const installs = (version: string) => `copy=node_modules/composite-finality
+  const installs = `copy=node_modules/composite-finality
     mkdir -p $copy/dist/bin
-    echo '{ "version": "${version}" }' > $copy/package.json
     echo 'console.error("own copy:", ...process.argv.slice(2)); import("${COMMAND[0]}")' > $copy/dist/bin/finality.js
     ${HOLDS.run}`;
-  const own = job({ ...inputs, run: installs('0.10.1') }, { actionPath: unbuilt('false') });
+  const own = job({ ...inputs, run: installs }, { actionPath: unbuilt('false') });
   expect([own.code, own.out]).toEqual([0, expect.stringMatching(/own copy: test .*own copy: --ci github gate/s)]);
-  const older = job({ ...inputs, run: installs('0.7.0') });
-  expect([older.code, older.out.includes('own copy')]).toEqual([0, false]);
 });
 
 fullTest('is red for a failure in another folder and for a smaller run, and says why in an annotation', () => {
@@ -365,13 +362,3 @@ fullTest('accepts the baseline of another service only if a gate is given that b
   expect(job({ ...inputs, run }).code).toBe(1);
   expect(job({ ...inputs, run: `${run}\n${gate}` })).toMatchObject({ code: 0 });
 });
-
-fullTest(
-  'is red for a failure that an earlier step has left to it, in a container with its own temporary files',
-  () => {
-    const policy = 'after-a-container.json';
-    expect(job({ run: `${HOLDS.run}\nfinality gate latest --write-policy ${policy}` }).code).toBe(0);
-    expect(job({ run: `FINALITY_GATED=true ${FAILS}` }).code).toBe(0);
-    expect(job({ ...HOLDS, policy })).toMatchObject({ code: 1, out: expect.stringContaining('is violated') });
-  },
-);

@@ -62,7 +62,6 @@ export function gateCommand(): Command {
 The answer is no if
   - a required check is violated, and the baseline does not accept it;
   - a run that the policy asks for is missing, was killed or refused, or is of other code or another release;
-  - a test in any folder has left a failure to this CI gate, under FINALITY_GATED=true;
   - something required was not exercised or not judged, or is no longer required;
   - a run is weaker than the policy asks for: less depth, more faults left out, other limits, fewer schedules run;
   - an entry of the baseline has expired, or its check holds again.
@@ -126,7 +125,7 @@ function gate(given: GivenRuns, options: GateOptions): number {
     runs.filter((run) => standingOf(run, job).kind !== 'outdated' && run.otherRelease === undefined),
   );
   const today = dayFrom('--today', options.today ?? new Date().toISOString().slice(0, 10));
-  const all = given.all(today);
+  const all = given.all();
   const decision = decided(policy, baseline, all, today, job);
   print(options.json === true ? decisionJson(decision) : decisionText(decision, paint()));
   if (dryRun) return 0;

@@ -1,7 +1,6 @@
 /** When a failure still counts, although its run was set aside or a retry has passed. */
 
 import { isOfSameCode } from '../run/index.ts';
-import type { Baseline } from './baseline.ts';
 import { type Excuses, type Gate, isSameBuild, type SetAsideRun } from './gate.ts';
 import { areOtherSuites } from './place.ts';
 import { matchesEntry, testsSameSubject } from './policy.ts';
@@ -44,16 +43,11 @@ export function reasonsForRunSetAside({ run, standing }: SetAsideRun, gate: Gate
   }
 }
 
-/** A run without an end has failed only if a failed test has left it for the gate. */
 function unexcusedFailures(run: GivenRun, about: string, excuses: Excuses): readonly Reason[] {
   const { end } = run.record;
-  const hasFailed = end === null ? run.isPending === true : end.conclusion !== 'held';
+  const hasFailed = end !== null && end.conclusion !== 'held';
   return hasFailed ? reasonsForRun(entryWithoutDemands(run, about), run, excuses).filter(isObjection) : [];
 }
-
-/** Whether the baseline excuses every failure of the run. */
-export const isExcused = (run: GivenRun, baseline: Baseline, today: string): boolean =>
-  unexcusedFailures(run, '', { baseline, today }).length === 0;
 
 /** Whether both runs began on the same code. A file that a job writes after the second run has repaired nothing. */
 function isRetryOnSameCode(first: GivenRun, second: GivenRun): boolean {

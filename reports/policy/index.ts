@@ -5,7 +5,6 @@
 
 export { type Baseline, baselineSchema, EMPTY_BASELINE, updated } from './baseline.ts';
 export { decided } from './decision.ts';
-export { isExcused } from './earlier-failures.ts';
 export { isMerged } from './gate.ts';
 export { policyOf, policySchema, testsSameSubject } from './policy.ts';
 export type { Decision } from './reason.ts';

@@ -49,11 +49,6 @@ export type GivenRun = NamedRecord &
     readonly isRefusedByGit?: boolean;
     /** A submodule that has files of the run, and that the gate's checkout lacks. */
     readonly unfetchedSubmodule?: string | undefined;
-    /**
-     * If a gate follows, a failed test may exit with 0, and leave its record in `.finality/pending` for the gate. This
-     * record was left there, so the run has failed even if the record has no end.
-     */
-    readonly isPending?: boolean;
     /** The test relied on this very gate to fail the job, so its failure counts even if the code has changed since. */
     readonly isLeftToGate?: boolean;
   };

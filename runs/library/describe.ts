@@ -1,9 +1,6 @@
 /** A suite as tests of a test runner, which can select, time and report them. */
 
-import { type CreateTarget, inProcessTarget } from '../../conformance/harness/process/targets/in-process.ts';
-import type { Target } from '../../conformance/harness/process/targets/target.ts';
 import type { Role } from '../../conformance/harness/role.ts';
-import { withSharedState } from '../../conformance/harness/runner/named-target.ts';
 import { candidatesOf } from '../../conformance/harness/runner/selection.ts';
 import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
@@ -19,12 +16,7 @@ import { type RunnerTest, registerSuite, type TestRunner } from './test-runner.t
 /** These are about one whole run; the test runner has its own. */
 type OfWholeRun = 'resume' | 'shard' | 'onlyFailed' | 'failFast' | 'jobs';
 
-export interface DescribeOptions extends TestRunner, Omit<ConformanceOptions, OfWholeRun> {
-  /** @deprecated Use `cases`. */
-  readonly only?: readonly string[];
-  /** @deprecated Use `callTimeout`. */
-  readonly patienceMs?: number;
-}
+export interface DescribeOptions extends TestRunner, Omit<ConformanceOptions, OfWholeRun> {}
 
 /**
  * The limits of a test: of one case; of a case in a group, or of the default search; and of a search whose size the caller sets.
@@ -75,15 +67,12 @@ export function describeConformance<Act = AnyAct>(
 export function describeConformance(role: RoleName, target: TargetInput, options: DescribeOptions): void;
 export function describeConformance(roleName: RoleName, target: AnyTarget, options: DescribeOptions): void {
   checkOptionNames('describeConformance', options, Object.keys(RUNNER_OPTIONS));
-  const { describe, it, only, patienceMs, ...others } = options;
+  const { describe, it, ...asked } = options;
   const role = roleFrom(roleName, target);
-  const isCase = (id: string): boolean => role.cases.some((each) => each.id === id);
   const problem = problemOfCases(role, options.cases);
   if (problem !== undefined) throw new RangeError(problem);
   const unknown = unknownCaseIn(role, options.cases);
   if (unknown !== undefined) throw new RangeError(`the role ${role.name} has no case ${unknown}`);
-  const { cases = only?.filter(isCase), callTimeout = patienceMs } = others;
-  const asked = { ...others, ...(cases && { cases }), ...(callTimeout !== undefined && { callTimeout }) };
   const tests = [...testsOfCases(role, asked), ...testOfSearch(role, asked)];
   if (tests.length === 0) throw new RangeError('no case has one of these ids');
   /** Options that several suites share may have some for a search that this one does not have. */
@@ -93,7 +82,7 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   const ofRunner = runnerTestsOf(suite, tests);
   const title = `${options.name ?? role.name} conformance`;
   const conclusion: RunnerTest = {
-    name: asksForShortRun(cases) ? 'some case of the short run applies' : 'some case applies',
+    name: asksForShortRun(asked.cases) ? 'some case of the short run applies' : 'some case applies',
     /** A runner may start it together with the others, and it waits for them. */
     seconds: Math.max(...ofRunner.map(({ seconds }) => seconds)),
     async run({ note, place }) {
@@ -102,17 +91,6 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
     },
   };
   registerSuite({ describe, it }, title, [...ofRunner, conclusion]);
-}
-
-/**
- * Registers the suite for a sink that calls only its host.
- *
- * @deprecated Use `describeConformance('sink', createSink, options)`.
- */
-export function describeSinkConformance(sink: CreateTarget | Target, options: DescribeOptions): void {
-  const inProcess = (create: CreateTarget): Target =>
-    withSharedState({ ...inProcessTarget(`the ${options.name ?? 'sink'}`, create), needsFolder: true }, 'module:FILE');
-  describeConformance('sink', typeof sink === 'function' ? inProcess(sink) : sink, { patienceMs: 10_000, ...options });
 }
 
 /** A test of several cases has each of their ids in its name, with the colon that ends an id in every name. So any filter by id selects it. */

@@ -1,17 +1,15 @@
 /**
  * Decides whether a test fails its CI job by itself, or exits with 0 because `finality gate` follows. Commands and
- * suites in test runners both ask here. There are three modes, of which the second has an exception:
+ * suites in test runners both ask here. A gate follows if the test is given its policy or its baseline.
  *
- * | Mode | A failed test |
+ * | Situation | A failed test |
  * | --- | --- |
  * | No gate follows | keeps its verdict |
- * | A gate follows, and the test has its policy or baseline | passes if these accept it, and is refused otherwise |
+ * | A gate follows | passes if the policy and the baseline accept it, and is refused otherwise |
  * | The same, in the Action, and only a baseline in the test's own folder accepts it | is left to a later gate with that baseline |
- * | A gate follows, and the test has neither file | passes once its record is pending, unless it could not run |
  *
- * In the second mode, the files may also refuse a test that has passed. A record that is refused or left to the gate is
- * *deposited*: copied to where the gate or our GitHub Action looks for it. In the second mode that is the Action's folder
- * of *verdicts* (`verdicts.ts`), and in the third the gate's *pending* records (`pending.ts`).
+ * The policy may also refuse a test that has passed. In our GitHub Action, a record that is refused or left to the gate is
+ * *deposited*: copied into the Action's folder of *verdicts* (`verdicts.ts`).
  */
 import { randomUUID } from 'node:crypto';
 import { realpathSync } from 'node:fs';
@@ -35,11 +33,9 @@ import {
 } from '../../reports/policy/single-run.ts';
 import { InputError } from '../input-error.ts';
 import { jsonFrom } from '../inputs/documents.ts';
-import { notice } from '../notices.ts';
 import { baselinesIn } from './folder-baselines.ts';
-import { currentJob, type GateFiles, gateFiles, isGated } from './job.ts';
+import { type GateFiles, gateFiles } from './job.ts';
 import { nameOf } from './new-record.ts';
-import { leavePending } from './pending.ts';
 import { isInAction, leaveVerdict } from './verdicts.ts';
 
 /** A run whose record is on disk. */
@@ -47,8 +43,6 @@ export interface WrittenRun {
   readonly header: RunHeader;
   /** Undefined until the run has ended. */
   readonly record: RunRecord | undefined;
-  /** Of the record in the store. Undefined if `--events` has named a file. */
-  readonly storedPath: string | undefined;
 }
 
 export type Ruling =
@@ -67,14 +61,10 @@ export class Gating {
    * test of a suite. Without it, the ruling is about the whole run, which has ended.
    */
   rule(run: WrittenRun, failedTest?: readonly Check[]): Ruling {
-    if (!isGated()) return KEEPS_ITS_VERDICT;
-    const hasFailed = failedTest !== undefined || run.record?.end?.exitCode !== 0;
     const files = gateFiles();
-    if (files !== undefined) return this.ruleByTerms(files, run, hasFailed, failedTest);
-    if (!hasFailed) return KEEPS_ITS_VERDICT;
-    const isDeposited = this.deposit(run);
-    const couldNotRun = (failedTest ?? run.record?.checks ?? []).some(({ errorOf }) => errorOf !== undefined);
-    return isDeposited && !couldNotRun ? { kind: 'left to the gate' } : KEEPS_ITS_VERDICT;
+    if (files === undefined) return KEEPS_ITS_VERDICT;
+    const hasFailed = failedTest !== undefined || run.record?.end?.exitCode !== 0;
+    return this.ruleByTerms(files, run, hasFailed, failedTest);
   }
 
   /**
@@ -84,10 +74,7 @@ export class Gating {
     if (this.needsDeposit) this.deposit(run);
   }
 
-  /**
-   * The second mode. The *terms* are the policy and the baseline, and an *objection* is a reason why they refuse the
-   * run.
-   */
+  /** The *terms* are the policy and the baseline, and an *objection* is a reason why they refuse the run. */
   private ruleByTerms(files: GateFiles, run: WrittenRun, hasFailed: boolean, failedTest?: readonly Check[]): Ruling {
     const terms = termsFrom(files);
     if (terms instanceof InputError) {
@@ -117,17 +104,12 @@ export class Gating {
     return { kind: 'refused', why: `The CI gate will refuse this run: ${oneLine(objection)}` };
   }
 
-  /** Puts the record where a gate will find it, and returns whether that has worked. */
-  private deposit({ header, record, storedPath }: WrittenRun): boolean {
+  /** Puts the record where the Action will find it, and returns whether that has worked. */
+  private deposit({ header, record }: WrittenRun): boolean {
     this.needsDeposit = true;
     const name = `${nameOf(header)}.${this.id}`;
     const text = `${(record === undefined ? [headerLine(header)] : runLines(record)).join('\n')}\n`;
-    if (gateFiles() !== undefined) return leaveVerdict(name, text);
-    /** Outside of a CI job, the pending entry is a link, so that it ends when the user removes the record. */
-    const isLinked = currentJob() === null && storedPath !== undefined;
-    const obstacle = leavePending(name, isLinked ? { linkTo: storedPath } : { text });
-    if (obstacle !== undefined) notice(`FINALITY_GATED: this test fails by itself, since ${obstacle}`);
-    return obstacle === undefined;
+    return leaveVerdict(name, text);
   }
 }
 

@@ -51,18 +51,14 @@ export interface GateFiles {
   readonly baseline: string | undefined;
 }
 
-/** Undefined if the test was given neither file. Our GitHub Action of 0.8.0 sets `FINALITY_POLICY` for itself, so that name is taken. */
+/** Undefined if no gate follows: the test was given neither file, or `FINALITY_GATED=false` sets both aside. */
 export function gateFiles(): GateFiles | undefined {
   const { FINALITY_GATE_POLICY: policy, FINALITY_GATE_BASELINE: baseline, FINALITY_VERDICTS: ofAction } = process.env;
+  if (process.env.FINALITY_GATED === 'false') return undefined;
   /** A container may get the variables of the action without its files. */
   if (ofAction && !existsSync(ofAction)) return undefined;
   return policy || baseline ? { policy: policy || undefined, baseline: baseline || undefined } : undefined;
 }
 
-/** Whether a later `finality gate` judges the record of this test. Any unclear value of `FINALITY_GATED` means no. */
-export function isGated(): boolean {
-  const { FINALITY_GATED: said, FINALITY_VERDICTS: ofAction } = process.env;
-  /** The action sets the variable, so a line that has unset it wants no gate. */
-  if (said === undefined) return !ofAction && gateFiles() !== undefined;
-  return /^(true|1|yes|on)$/i.test(said.trim());
-}
+/** Whether a later `finality gate` judges the record of this test. */
+export const isGated = (): boolean => gateFiles() !== undefined;

@@ -124,7 +124,7 @@ export class OpenRun implements Journal {
   }
 
   private get written(): WrittenRun {
-    return { header: this.header, record: this.complete, storedPath: this.file.isChosen ? undefined : this.file.path };
+    return { header: this.header, record: this.complete };
   }
 
   /**

@@ -7,8 +7,7 @@
  */
 
 import { closeSync, existsSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
+import { join, resolve } from 'node:path';
 import { utf8Of } from '../../model/files/encoding.ts';
 import { JsonLines } from '../../model/files/json-lines.ts';
 import { LineSplitter } from '../../model/files/line-splitter.ts';
@@ -18,7 +17,7 @@ import { type ReadRun, type RunEnvelope, RunReader, readEnvelope, type TimedRun 
 import { readBytes, STDIN, systemReason } from '../files.ts';
 import { isFolder } from '../fingerprints/target-files.ts';
 import { InputError } from '../input-error.ts';
-import { EVENTS, envelopePath, PENDING, RUNS, runsKept } from './run-folders.ts';
+import { EVENTS, envelopePath, RUNS, runsKept } from './run-folders.ts';
 
 /** Matches the file of a record, also one that `--events` has named. It does not match the file of a trace. */
 const RECORD = /(?<!\.trace)\.ndjson(?:\.gz)?$/;
@@ -38,7 +37,7 @@ export function runFrom(name: string): KeptRun {
 
 /** A folder stands for all records in it and below, as artifacts of several jobs are unpacked. */
 export function runsFrom(names: readonly string[]): readonly KeptRun[] {
-  const runs = names
+  return names
     .flatMap((name) => {
       /** The usual folder is made by the first run, so it is no wrong path if it is missing. */
       if (!isFolder(name) && resolve(name) !== resolve(RUNS)) return [name];
@@ -49,10 +48,6 @@ export function runsFrom(names: readonly string[]): readonly KeptRun[] {
       return refuse(name, [{ pointer: '', reason: 'no record of a run lies in this folder', remedy }]);
     })
     .map(runFrom);
-  const isPending = ({ path }: KeptRun): boolean => basename(dirname(path)) === basename(PENDING);
-  const hasOriginal = (copy: KeptRun) =>
-    runs.some((run) => !isPending(run) && isDeepStrictEqual(run.record, copy.record));
-  return runs.filter((run) => !(isPending(run) && hasOriginal(run)));
 }
 
 function refuse(name: string, problems: readonly InputProblem[]): never {

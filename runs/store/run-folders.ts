@@ -9,11 +9,8 @@ import { basename, join } from 'node:path';
 import { namesIn } from '../files.ts';
 
 export const RUNS = join('.finality', 'runs');
-/** For copies of the records that tests have left to the gate. */
-export const PENDING = join('.finality', 'pending');
 /** For records of a user who may not write into `.finality`. */
 export const RUNS_OF_THIS_USER = join(`.finality-${process.getuid?.() ?? 'user'}`, 'runs');
-export const PENDING_OF_THIS_USER = join(RUNS_OF_THIS_USER, '..', basename(PENDING));
 const FOLDER = /^\.finality(-\w+)?$/;
 /** For records of a user who may not write into the working directory either: one folder for each directory and user. */
 const ELSEWHERE = `finality-${createHash('sha256').update(process.cwd()).digest('hex').slice(0, 16)}-`;
@@ -22,7 +19,7 @@ export const RUNS_ELSEWHERE = join(tmpdir(), `${ELSEWHERE}${process.getuid?.() ?
 export const EVENTS = '.events.ndjson';
 
 /** The `.finality` of a folder, and those of single users beside it. */
-export const storesIn = (folder: string): readonly string[] =>
+const storesIn = (folder: string): readonly string[] =>
   namesIn(folder)
     .filter((name) => FOLDER.test(name))
     .map((name) => join(folder, name));

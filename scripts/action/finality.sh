@@ -3,15 +3,10 @@
 # the package. It chooses at each call, since the lines of `run` may install that copy.
 set -e
 
-# Releases before 0.8.0 have a gate that writes no annotations, and that does not look for failures in other folders.
-is_usable() {
-  [ -e "$1/dist/bin/finality.js" ] && grep -Eqs '"version": *"([1-9]|0\.([89]|[1-9][0-9]))' "$1/package.json"
-}
-
 for folder in "$PWD" "${FINALITY_PROJECT:-}"; do
   while [[ $folder == */* ]]; do
     copy="$folder/node_modules/composite-finality"
-    if is_usable "$copy"; then exec node "$copy/dist/bin/finality.js" "$@"; fi
+    if [ -e "$copy/dist/bin/finality.js" ]; then exec node "$copy/dist/bin/finality.js" "$@"; fi
     folder=${folder%/*}
   done
 done

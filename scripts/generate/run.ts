@@ -23,8 +23,6 @@ const GENERATORS = new Map<string, string>([
   script('child-paths'),
   ['signed-examples', 'tsx scripts/sign-examples.ts'],
   script('history'),
-  script('surface'),
-  script('types'),
   script('draws'),
 
   script('trial'),

@@ -63,7 +63,7 @@ describe('hostile input', () => {
   });
 
   it('a trace with a duplicated or missing line is refused with its line', () => {
-    const lines = finality(['trace', strict, '--run', '3']).out.trimEnd().split('\n');
+    const lines = finality(['sim', strict, '--trace', '3']).out.trimEnd().split('\n');
     const duplicated = [...lines.slice(0, 6), lines[5], ...lines.slice(6)].join('\n');
     const missing = [...lines.slice(0, 6), ...lines.slice(7)].join('\n');
     for (const trace of [duplicated, missing]) {

@@ -111,7 +111,7 @@ describe('the TypeScript starter', () => {
 
   test('is written, and is well', () => {
     expect(finality('init', 'typescript').code).toBe(0);
-    const { code, out } = finality('doctor', target, '--patience', '20000');
+    const { code, out } = finality('doctor', target, '--call-timeout', '20000');
     expect(out).not.toContain('BAD');
     expect(code).toBe(0);
   });

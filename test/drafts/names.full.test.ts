@@ -6,14 +6,17 @@ import { createJiti } from 'jiti';
 import { describe, expect, test } from 'vitest';
 import * as xstate from 'xstate';
 import * as finality from '../../index.ts';
-import type { Draft } from '../../model/composite/draft.ts';
+import { type Draft, REFERENCE } from '../../model/composite/draft.ts';
 import { BUILT, MACHINES } from '../../model/composite/machines.ts';
 import { STATE_NAMES } from '../../model/composite/state-names.ts';
 import type { Parsed } from '../../model/input.ts';
 import { type NewState, statesIn } from '../../model/machine/redraw.ts';
 import { draftFromValue } from '../../runs/inputs/drafts/draft-file.ts';
 import { NOTICES } from '../../runs/notices.ts';
+import { SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
+import type { Scenario } from '../../sims/composite/scenario.ts';
 import { Recorder } from '../../sims/run/observations/recorder.ts';
+import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { sizeOf } from '../search.ts';
 import { actOf } from '../sims/model-checker/acts.ts';
 import { simulated } from './verdicts.ts';
@@ -180,8 +183,8 @@ describe('what is new is played', () => {
     ['timers: { nudge: { ttls: 3 } },', 3_000],
   ])('a timer with %j fires after %i ms', (length, at) => {
     const code = "s.COLLECTING.entry.push(start('nudge')); chart.on['TIMER.nudge'] = { actions: tell('RESEND') }";
-    const system = new finality.CompositeSystem(draftOf(edit('head', code, length)));
-    const simulation = system.simulation(actOf(2), finality.SCENARIOS[0] as finality.Scenario);
+    const system = new CompositeSystem(draftOf(edit('head', code, length)));
+    const simulation = system.simulation(actOf(2), SCENARIOS[0] as Scenario);
     simulation.recorder = new Recorder();
     simulation.run({ pick: () => 0 });
     const fired = system.trace(simulation.recorder, actOf(2)).filter((each) => each.timer === 'nudge');
@@ -233,7 +236,7 @@ test('the types of redraw name the states of the charts', () => {
   const paths = (names: object, above = ''): readonly string[] =>
     Object.entries(names).flatMap(([name, inside]) => [`${above}${name}`, ...paths(inside, `${above}${name}.`)]);
   for (const kind of MACHINES) {
-    const states = [...statesIn(BUILT[kind](finality.REFERENCE.rules).machine.config as NewState)].slice(1);
+    const states = [...statesIn(BUILT[kind](REFERENCE.rules).machine.config as NewState)].slice(1);
     expect(paths(STATE_NAMES[kind])).toEqual(states.map(([, path]) => path.join('.')));
   }
 });

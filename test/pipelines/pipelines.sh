@@ -83,37 +83,13 @@ monorepo_gated_within_each_service() { services a b; for s in a b; do (cd servic
 monorepo_as_a_worktree() { git init -q main; cd main; sink; git add .; git -c user.name=a -c user.email=a@b commit -qm a; git worktree add -q ../other 2> /dev/null; cd ../other; mkdir s; mv sink.py s; cd s; tests; policy; wants 0 yes gates; }
 monorepo_shared_library_changed() { git init -q .; mkdir -p lib a; sink lib/core.py; printf 'import sys, runpy\nsys.path.insert(0, "../lib")\nrunpy.run_path("../lib/core.py", run_name="__main__")\n' > a/sink.py; cd a; tests; policy; wants 0 yes gates; breaks True ../lib/core.py; wants 2 changed gates; }
 
-# --- failures that are left to the gate
-# A job of GitLab that gives its tests no policy.
-gated() { export FINALITY_GATED=true GITLAB_CI=true CI_PIPELINE_ID=1 CI_JOB_ID=1 CI_PROJECT_DIR=$PWD; }
-fails_in() { mkdir -p "$1"; (cd "$1"; sink; breaks; wants "${2:-0}" - tests); }
-left_in_a_subfolder() { before; gated; tests; fails_in services/b; wants 1 CEF-TIM-06 gates; wants 1 CEF-TIM-06 gate latest; }
-left_in_a_subfolder_without_a_job() { git init -q .; before; export FINALITY_GATED=true; fails_in b; tests; wants 1 CEF-TIM-06 gates; rm -rf b/.finality; wants 0 yes gates; }
-left_beside_the_gate() { gated; fails_in b; mkdir a; cd a; before; tests; wants 1 CEF-TIM-06 gates; }
-left_in_a_submodule() { before; export FINALITY_GATED=true FINALITY_JOB=1; git init -q b; fails_in b; tests; wants 1 CEF-TIM-06 gates; }
-left_and_removed() { before; gated; fails_in b; rm -rf .finality b; tests; wants 1 CEF-TIM-06 gates; wants 1 CEF-TIM-06 gates; }
-left_and_repaired_in_the_same_job() { before; gated; fails_in .; sink; tests; wants 1 CEF-TIM-06 gates; wants 1 CEF-TIM-06 gates; export CI_JOB_ID=2; tests; wants 0 yes gates; }
-left_in_a_named_record() { before; gated; tests; wants 0 - tests builtin:reference+takesALostCasForCommit --events aside.ndjson; wants 1 CEF-TIM-06 gates; }
-left_to_a_later_stage() { before; gated; fails_in b; tests; rm -rf b/.finality "$TMPDIR"/finality-pending-*; CI_JOB_ID=2 wants 1 CEF-TIM-06 gates; }
-left_by_an_earlier_pipeline() { before; gated; fails_in b; export CI_PIPELINE_ID=2; tests; wants 0 yes gates; }
-left_to_the_baseline_of_its_service() { git init -q .; mkdir a b; (cd a; before); (cd b; known); gated; for s in a b; do (cd $s; wants 0 - tests); done
-  (cd a; wants 1 CEF-TIM-06 gates --today 2100-01-01; wants 0 yes gates); cd b; wants 0 yes gates --baseline b.json; }
-left_where_no_gate_can_read_it() { gated; touch .finality ".finality-$(id -u)"; fails_in b 1; }
-left_beside_the_gate_without_a_workspace() { rm -rf .git; export FINALITY_GATED=true FINALITY_JOB=1; WITHOUT_GIT=1; fails_in b; mkdir a; cd a; before; tests; wants 1 CEF-TIM-06 gates; wants 1 CEF-TIM-06 gates; export FINALITY_JOB=2; tests; wants 0 yes gates; }
-left_by_a_container_that_mounts_one_folder() { before; gated; mkdir b "$LOGS/tmp"; CI_PROJECT_DIR=$PWD/b TMPDIR=$LOGS/tmp fails_in b; tests; wants 1 CEF-TIM-06 gates; }
-left_where_another_user_owns_the_store() { known; gated; mkdir .finality; chmod 777 .; wants 0 - unprivileged node "$FINALITY_COMMAND" test sink "$S" $ONE; wants 1 CEF-TIM-06 gate latest; wants 0 yes gate latest --baseline b.json; }
-# A suite that was filtered leaves only the first line of its record.
-left_unfinished_to_a_later_stage() { before; gated; fails_in b; sed -i '2,$d' .finality/pending/*; touch coverage.xml; export CI_JOB_ID=2; tests; wants 2 'did not pass|no end' gates; }
+# --- a suite that was filtered leaves only the first line of its record
+fails_in() { mkdir -p "$1"; (cd "$1"; sink; breaks; wants "$2" - tests); }
 policy_of_a_filtered_suite() { sink; tests; sed -i '2,$d' $RUNS; wants 65 'remove that file, and run the whole test' finality gate $RUNS --write-policy p.json; }
-left_unfinished_beside_a_baseline() { git init -q .; before; gated; fails_in b; sed -i '2,$d' .finality/pending/*; rm -rf "$TMPDIR"/finality-pending-*
-  echo '{ "format": "composite-finality/baseline", "version": 1, "accepted": [] }' > b/b.json; tests; wants 2 'no end' gates; }
-not_left_without_a_repository_and_a_job() { rm -rf .git; sink; breaks; FINALITY_GATED=true wants 1 'by itself.*FINALITY_JOB' finality test sink "$S" $ONE; }
-not_left_if_the_variable_is_false() { FINALITY_GATED=false fails_in . 1; }
-not_left_if_it_could_not_run() { before; gated; echo 'raise SystemExit(1)' > sink.py; wants 3 - tests; wants 2 'could not run' gates; }
 
 # --- tests that are given the policy and the baseline
 given() { export FINALITY_JOB=1 FINALITY_GATE_POLICY=$PWD/p.json FINALITY_GATE_BASELINE=${1:+$PWD/$1}; }
-given_no_baseline() { before; given; wants 0 - tests; breaks; wants 1 - tests; FINALITY_GATED=true wants 1 - tests; wants 1 CEF-TIM-06 gates; }
+given_no_baseline() { before; given; wants 0 - tests; breaks; wants 1 - tests; wants 1 CEF-TIM-06 gates; }
 given_a_baseline() { known; given b.json; wants 0 'baseline accepts' finality test sink "$S" $ONE; wants 0 yes gates --baseline b.json; FINALITY_GATED=false wants 1 - tests; }
 given_a_baseline_for_another_bug() { known; given b.json; sed -i 's/^            if value != "EMPTY":/&\n                value = "COMMIT"/' sink.py; wants 1 'will refuse' finality test sink "$S" $ONE timer-log-abort; }
 given_an_expired_baseline() { known 2001-01-01; given b.json; wants 1 'accepted only until' finality test sink "$S" $ONE; }
@@ -140,7 +116,7 @@ smaller_run_ends_no_failure() { sink; finality test sink "$S" --case timer-log-a
 installed_command_counts_only_in_its_job() { sink; printf '#!/bin/sh\nexec python3 sink.py\n' > "$LOGS/pay"; chmod +x "$LOGS/pay"; PATH=$LOGS:$PATH; export FINALITY_JOB=1; tests stdio:pay; policy; wants 0 yes gates; FINALITY_JOB=2 wants 2 'in this job' gates; }
 ignored_build_counts_only_in_its_job() { before; echo sink.py >> .gitignore; FINALITY_JOB=1 tests; FINALITY_JOB=2 wants 2 'in this job' gates; }
 task_runner_filters_the_environment() { before; tests; gated; counts_in_another_job; }
-shards_with_another_imported_file() { git init -q .; whole; shards 1/2; touch core.py; shards 2/2; wants 65 'other code' finality merge part-*.ndjson; }
+shards_with_another_imported_file() { git init -q .; whole; shards 1/2; touch core.py; shards 2/2; wants 65 'other code' finality runs merge part-*.ndjson; }
 findings_of_two_services() { git init -q .; fails_in a 1; fails_in b 1; for order in 'a/.finality b/.finality' 'b/.finality a/.finality'; do for text in '"uri": "b/sink.py"' startLine 'conformance/b/sink.py/"'; do wants 0 "$text" finality report $order --format sarif; done; done; }
 findings_of_a_folder_of_sources() { mkdir src; sink src/sink.py; breaks True src/sink.py; tests 'stdio:sh -c "exec python3 src/sink.py"' --sources src; wants 0 'error file=src/sink.py' finality report --format annotations; }
 
@@ -188,14 +164,14 @@ folder_instead_of_records() { before; tests; wants '0|65' 'yes|folder' gate .fin
 # --- shards
 shards() { for i in "$@"; do finality test sink "$S" --case cas-lost-to-abort timer-log-empty timer-log-commit timer-log-abort --shard $i --events part-${i%/*}.ndjson >> "$LOGS/test" 2>&1; done; }
 whole() { sink; finality test sink "$S" --case cas-lost-to-abort timer-log-empty timer-log-commit timer-log-abort > /dev/null 2>&1; policy; cp "$(record)" whole.ndjson; rm -rf .finality; }
-shards_in_another_order() { whole; shards 2/2 1/2; wants 0 held finality merge part-2.ndjson part-1.ndjson --events m.ndjson; wants 0 - cmp m.ndjson whole.ndjson; wants 0 yes gate m.ndjson part-*.ndjson; }
-shard_missing() { whole; shards 1/2; wants 65 '2/2|missing|2 of 2' finality merge part-1.ndjson; wants 2 'merge|shard|part' gate part-1.ndjson; }
-shard_doubled() { whole; shards 1/2; cp part-1.ndjson part-2.ndjson; wants 65 'twice|missing|2/2|2 of 2' finality merge part-*.ndjson; }
-shards_of_two_divisions() { whole; shards 1/2 2/3; wants 65 . finality merge part-*.ndjson; }
+shards_in_another_order() { whole; shards 2/2 1/2; wants 0 held finality runs merge part-2.ndjson part-1.ndjson --events m.ndjson; wants 0 - cmp m.ndjson whole.ndjson; wants 0 yes gate m.ndjson part-*.ndjson; }
+shard_missing() { whole; shards 1/2; wants 65 '2/2|missing|2 of 2' finality runs merge part-1.ndjson; wants 2 'merge|shard|part' gate part-1.ndjson; }
+shard_doubled() { whole; shards 1/2; cp part-1.ndjson part-2.ndjson; wants 65 'twice|missing|2/2|2 of 2' finality runs merge part-*.ndjson; }
+shards_of_two_divisions() { whole; shards 1/2 2/3; wants 65 . finality runs merge part-*.ndjson; }
 shards_never_merged() { whole; shards 1/2 2/2; wants 2 merge gate part-*.ndjson; }
-shard_is_red() { whole; breaks; shards 1/2 2/2; wants 1 CEF-TIM-06 finality merge part-*.ndjson --events m.ndjson; wants 1 CEF-TIM-06 gate m.ndjson; wants 1 CEF-TIM-06 gate m.ndjson part-*.ndjson; }
-shard_of_another_build() { whole; shards 1/2; echo '#' >> sink.py; shards 2/2; wants 65 . finality merge part-*.ndjson; }
-shard_tried_again_after_a_red_one() { whole; breaks '__import__("os").environ["D"] == "1"'; export D=1; shards 1/2 2/2; cp part-1.ndjson red-1.ndjson; cp part-2.ndjson red-2.ndjson; export D=2; shards 1/2 2/2; wants 0 held finality merge part-*.ndjson --events m.ndjson; wants 1 CEF-TIM-06 gate m.ndjson red-*.ndjson; }
+shard_is_red() { whole; breaks; shards 1/2 2/2; wants 1 CEF-TIM-06 finality runs merge part-*.ndjson --events m.ndjson; wants 1 CEF-TIM-06 gate m.ndjson; wants 1 CEF-TIM-06 gate m.ndjson part-*.ndjson; }
+shard_of_another_build() { whole; shards 1/2; echo '#' >> sink.py; shards 2/2; wants 65 . finality runs merge part-*.ndjson; }
+shard_tried_again_after_a_red_one() { whole; breaks '__import__("os").environ["D"] == "1"'; export D=1; shards 1/2 2/2; cp part-1.ndjson red-1.ndjson; cp part-2.ndjson red-2.ndjson; export D=2; shards 1/2 2/2; wants 0 held finality runs merge part-*.ndjson --events m.ndjson; wants 1 CEF-TIM-06 gate m.ndjson red-*.ndjson; }
 
 # --- folders and disks
 unprivileged() { setpriv --reuid=65534 --regid=65534 --clear-groups env HOME=/tmp "$@"; }
@@ -261,12 +237,12 @@ secret_in_last_words() { printf 'import sys\nsys.exit("cannot reach postgres://a
 # --- other evidence
 two_roles_of_one_target() { finality test agent builtin:reference --case card > /dev/null; finality test delegator builtin:reference --case canceled > /dev/null; policy $RUNS; wants 0 yes gates
   rm -rf .finality; for c in canceled completed; do finality test delegator builtin:reference --case $c > /dev/null; done; wants 2 'conformance agent' gates; }
-trace_from_standard_input() { cp "$HERE/examples/invoice-strict.composite.json" act.json; export FINALITY_JOB=1; finality trace act.json --run 1 > t.trace.ndjson; finality check - < t.trace.ndjson > /dev/null 2>&1; policy; wants 0 yes gates; FINALITY_JOB=2 wants 2 . gates; }
+trace_from_standard_input() { cp "$HERE/examples/invoice-strict.composite.json" act.json; export FINALITY_JOB=1; finality sim act.json --trace 1 > t.trace.ndjson; finality check - < t.trace.ndjson > /dev/null 2>&1; policy; wants 0 yes gates; FINALITY_JOB=2 wants 2 . gates; }
 document_changes_after_its_lint() { cp "$HERE/examples/invoice-strict.composite.json" act.json; finality lint act.json > /dev/null 2>&1; policy; wants 0 yes gates; sed -i 's/500/501/' act.json; echo >> act.json; echo ' ' >> act.json; wants 2 changed gates; }
 comparison_where_a_case_no_longer_runs() { sink; many --events a.ndjson > /dev/null 2>&1; finality test sink "$S" $ONE --events b.ndjson > /dev/null 2>&1; wants 2 timer-log-empty finality runs diff a.ndjson b.ndjson; wants 0 . finality runs diff b.ndjson a.ndjson; }
 report_of_a_killed_run_is_red() { before; tests; sed -i '$d' "$(record)"; wants 0 '<(error|failure)' finality report "$(record)" --format junit; }
 
-all=$(sed -n 's/^\([a-z_]*\)() {.*/\1/p' "$0" | sed -n '/^one_of_three_databases_fails$/,$p' | grep -vx 'gated\|given\|fails_in\|services\|record\|shards\|whole\|unprivileged\|edit\|known\|slow\|many\|starts_many\|still_running\|hides')
+all=$(sed -n 's/^\([a-z_]*\)() {.*/\1/p' "$0" | sed -n '/^one_of_three_databases_fails$/,$p' | grep -vx 'given\|fails_in\|services\|record\|shards\|whole\|unprivileged\|edit\|known\|slow\|many\|starts_many\|still_running\|hides')
 ROOT=$(mktemp -d); chmod 755 "$ROOT"; trap 'rm -rf "$ROOT"' EXIT
 export TMPDIR=$ROOT/tmp; mkdir -m 1777 "$TMPDIR"
 count=0

@@ -97,10 +97,6 @@ const WITHOUT_GIT = [
   'second_attempt_left_nothing',
   'cache_has_yesterdays_green',
   'package_of_several_files',
-  'left_in_a_subfolder',
-  'left_beside_the_gate',
-  'left_to_a_later_stage',
-  'left_unfinished_to_a_later_stage',
   'tested_file_is_deleted_in_the_job',
   'program_after_a_migration',
 ];

@@ -51,7 +51,6 @@ function greenJobsOf(history: readonly Job[]): readonly boolean[] {
   const TOLD = {
     nothing: {},
     'the policy': { FINALITY_GATE_POLICY: join(root, 'policy.json') },
-    FINALITY_GATED: { FINALITY_GATED: 'true' },
   };
 
   return history.map(({ keepsRecords, told, usesCache, steps }, job) => {
@@ -77,6 +76,8 @@ function greenJobsOf(history: readonly Job[]): readonly boolean[] {
       if (step.kind === 'edit') {
         edit(step.file, step.version);
         versions[step.file] = step.version;
+        // In the model every file is tracked.
+        if (step.file === 'new.sql') commit();
       } else if (step.kind === 'commit') commit();
       else if (!testSucceeds(step.folder, step.result)) hasFailed = true;
     }
@@ -87,11 +88,10 @@ function greenJobsOf(history: readonly Job[]): readonly boolean[] {
 
 const isGreen = (state: State) => outcomeOf(state) === 'green';
 const withoutRefunds = (state: State) => ({ ...state, runs: state.runs.filter((run) => ASKED.includes(run.folder)) });
-const isGated = ({ runs }: State) => runs.every((run) => run.told === 'FINALITY_GATED');
 const hasNoOwnRun = ({ job, runs }: State) => runs.every((run) => run.job !== job);
 
 const SITUATIONS: Readonly<Record<string, (state: State) => boolean>> = {
-  'only the unknown service fails': (state) => isGated(state) && !isGreen(state) && isGreen(withoutRefunds(state)),
+  'only the unknown service fails': (state) => !isGreen(state) && isGreen(withoutRefunds(state)),
   'the runs of an earlier job count': (state) => isGreen(state) && hasNoOwnRun(state),
   'a kept failure is repaired': (state) => isGreen(state) && withoutRefunds(state).runs.some((run) => !run.passes),
   'a kept failure stands': (state) => outcomeOf(state) === 'this code has failed before',

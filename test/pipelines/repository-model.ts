@@ -14,7 +14,7 @@ type Versions = Readonly<Record<string, number>>;
 
 type Result = 'passes' | 'fails' | 'cannot run';
 /** What a job tells its tests of the gate. */
-type Told = 'nothing' | 'the policy' | 'FINALITY_GATED';
+type Told = 'nothing' | 'the policy';
 
 type Step =
   | { kind: 'edit'; file: string; version: number }
@@ -53,7 +53,7 @@ const steps = fc
   .tuple(few, mostly, few)
   .map(([before, tests, after]) => [...before, ...(tests ? USUAL_TESTS : []), ...after]);
 
-const told = fc.constantFrom<Told>('the policy', 'the policy', 'FINALITY_GATED', 'FINALITY_GATED', 'nothing');
+const told = fc.constantFrom<Told>('the policy', 'the policy', 'nothing');
 const jobs = fc.record({ keepsRecords: mostly, told, usesCache: fc.boolean(), steps });
 
 export const histories: fc.Arbitrary<readonly Job[]> = fc
@@ -85,9 +85,8 @@ export interface State {
   isRerun: boolean;
 }
 
-/** There is no baseline, so only a pipeline that sets nothing but `FINALITY_GATED` takes the exit code from a failure. */
-const shouldSucceed = ({ result, told }: Run): boolean =>
-  result === 'passes' || (result === 'fails' && told === 'FINALITY_GATED');
+/** There is no baseline, so a failed test keeps its exit code. */
+const shouldSucceed = ({ result }: Run): boolean => result === 'passes';
 
 export const cacheKeyOf = (folder: string, files: Versions): string => JSON.stringify([folder, files]);
 
@@ -120,8 +119,7 @@ export const changedSince = (run: Run, { files }: State) => FILES.filter((file) 
 /** `green`, or the first rule that makes the job red. */
 export function outcomeOf(state: State) {
   const { job, runs } = state;
-  const counts = (run: Run) =>
-    run.job === job ? !changedSince(run, state).includes(programIn(run.folder)) : changedSince(run, state).length === 0;
+  const counts = (run: Run) => changedSince(run, state).length === 0;
   if (runs.some((run) => run.job === job && !run.passes)) return 'a test of this job has failed';
   const counting = runs.filter((run) => ASKED.includes(run.folder) && counts(run));
   if (counting.some((run) => !run.passes)) return 'this code has failed before';

@@ -3,7 +3,6 @@ import { cpSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { projectOf, VITEST } from '../released/installed.ts';
-import { inRepository } from '../released/surface.ts';
 
 const { path, written, textOf, expectResult, expectExitOfNode } = projectOf('a1b72475', ['cards.cjs']);
 const remove = (name: string) => rmSync(join(path, name), { recursive: true, force: true });
@@ -11,7 +10,7 @@ const remove = (name: string) => rmSync(join(path, name), { recursive: true, for
 /** A test file with one suite for each service. The variable BUGGY lists the services that have the bug. */
 function writeSuites(file: string, runner: string, services: readonly string[]): void {
   mkdirSync(join(path, dirname(file)), { recursive: true });
-  cpSync(inRepository('test/runs/library/memory-wallet.mjs'), join(path, dirname(file), 'wallet.mjs'));
+  cpSync(new URL('../runs/library/memory-wallet.mjs', import.meta.url), join(path, dirname(file), 'wallet.mjs'));
   const lines = [
     "import { describeConformance } from 'composite-finality';",
     `import { describe, it } from '${runner}';`,

@@ -4,8 +4,10 @@ import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { type Folder, folder } from '../bin/folder.ts';
+import { keysOfValue } from './json-keys.ts';
 import { type Release, unpack } from './stored.ts';
-import { inRepository, keysOfValue } from './surface.ts';
+
+export const inRepository = (path: string): URL => new URL(`../../${path}`, import.meta.url);
 
 export const VITEST = 'node_modules/vitest/vitest.mjs run';
 export const TSC =

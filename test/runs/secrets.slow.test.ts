@@ -68,7 +68,7 @@ const leaksIn = (all: string): readonly string[] =>
 
 test('no header and no password of a command is in any output of a failed test', async () => {
   const reports = ['--events', 'run.ndjson', '--html', 'run.html', '--junit', 'run.xml', '--verbose'];
-  const asked = ['--yes-sandbox', '--order', 'x', '--case', 'cancel', '--patience', '2000'];
+  const asked = ['--yes-sandbox', '--order', 'x', '--case', 'cancel', '--call-timeout', '2000'];
   const commands = ['--start-cmd', 'true', '--kill-cmd', 'true redis://:SECRET4@127.0.0.1'];
   const { code, all } = await outputsOf([
     'test',
@@ -93,7 +93,7 @@ test('nor in what doctor says', async () => {
     url,
     '--order',
     'x',
-    '--patience',
+    '--call-timeout',
     '500',
     '--header',
     ...HEADERS,

@@ -24,7 +24,6 @@ export type { HookAnswer, HookCall, Hooks, Outcome } from '../../../conformance/
 export type { Alert, JournalStore, Row, Sink, SinkClock, SinkOptions } from '../../../conformance/kit/sink/options.ts';
 export type { VerificationKey } from '../../../model/json/signature.ts';
 export { openJournal } from '../journals/open-journal.ts';
-export { keysSchema } from './keys.ts';
 
 /** What a sink under test is not given by the harness. */
 export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock' | 'acceptSettings'> &

@@ -1,4 +1,5 @@
 /** Puts journal, hooks, kit and server together, and takes them apart in the right order. */
+
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -7,6 +8,7 @@ import { within } from '../../../conformance/io/clock.ts';
 import { type OpenOptions, openHooks } from '../../../conformance/kit/hooks/open.ts';
 import { type Callers, callersIn } from '../../../extras/production/callers.ts';
 import * as kit from '../../../extras/production/sink/index.ts';
+import { keysSchema } from '../../../extras/production/sink/keys.ts';
 import { EXIT } from '../../exit.ts';
 import { readBytes } from '../../files.ts';
 import { badInput, InputError, orThrow, usageError } from '../../input-error.ts';
@@ -112,7 +114,7 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
   checkOptions(options);
   const { sinkId, log = '', underTest, acceptSetting: acceptSettings = [], callTimeout: timeoutMs } = options;
   const callers = options.callers === undefined ? undefined : callersFrom(options.callers);
-  const { keys = [] } = options.keys === undefined ? {} : fileOf(options.keys, z.object({ keys: kit.keysSchema }));
+  const { keys = [] } = options.keys === undefined ? {} : fileOf(options.keys, z.object({ keys: keysSchema }));
   const where = journalUrl(options.journal);
   const secrets = [...(callers?.tokens ?? []), ...keys.flatMap((key) => ('k' in key ? key.k : []))];
   const given = { given: [target, where, log], headers: secrets.map((each) => `Authorization: Bearer ${each}`) };

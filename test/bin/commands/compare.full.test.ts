@@ -19,7 +19,7 @@ const finality = (...args: readonly string[]) => run(process.execPath, ...COMMAN
 
 describe('finality compare', () => {
   it('shows what a change breaks, by the shortest schedule, up to the step where the drafts part', () => {
-    const { status, stdout } = finality('compare', 'reference', 'reference+M-17', '--most-states', '200', '--json');
+    const { status, stdout } = finality('compare', 'reference', 'reference+M-17', '--max-states', '200', '--json');
     expect(status).toBe(1);
     const { properties, schedules } = JSON.parse(stdout) as ComparisonResult;
     const i2w = properties.find(({ property }) => property === 'I2w');
@@ -57,7 +57,7 @@ describe('finality compare', () => {
       'compare',
       './mine.json@HEAD',
       './mine.json',
-      '--most-states',
+      '--max-states',
       '300',
       '--verbose',
     );

@@ -137,9 +137,9 @@ export const createSink = async (host) => {
     finality([...TEST, 'timer-log-empty', '--shard', `${index}/2`, '--events', `part-${index}.ndjson`], { VERSION })
       .code;
   expect([part(1, '1'), part(2, '1')]).toEqual([0, 0]);
-  expect(finality(['merge', 'part-1.ndjson', 'part-2.ndjson']).code).toBe(0);
+  expect(finality(['runs', 'merge', 'part-1.ndjson', 'part-2.ndjson']).code).toBe(0);
   expect(part(2, '2')).toBe(0);
-  expect(finality(['merge', 'part-1.ndjson', 'part-2.ndjson'])).toMatchObject({
+  expect(finality(['runs', 'merge', 'part-1.ndjson', 'part-2.ndjson'])).toMatchObject({
     code: 65,
     err: expect.stringContaining('several versions of the sink: 1, 2'),
   });
@@ -251,20 +251,13 @@ it('does not go on with a killed run that was edited, and does with one that was
 
 fullTest('lets a shard whose target could not run exit with 3, as its merge does', () => {
   const shard = ['test', 'sink', 'stdio:false', '--case', 'cas-lost-to-abort', '--shard', '1/1'];
-  const ways: Record<string, string>[] = [
-    {},
-    { FINALITY_GATE_POLICY: join(cwd, 'policy.json') },
-    { FINALITY_GATED: 'true', FINALITY_JOB: cwd, TMPDIR: cwd },
-  ];
+  const ways: Record<string, string>[] = [{}, { FINALITY_GATE_POLICY: join(cwd, 'policy.json') }];
   for (const env of ways) expect(finality([...shard, '--events', 'part.ndjson'], env).code).toBe(3);
   expect(finality(['runs', 'merge', 'part.ndjson']).code).toBe(3);
 });
 
-it('leaves a verdict to the gate under FINALITY_GATED, and nothing else', () => {
-  const gated = { FINALITY_GATED: 'true', GITHUB_WORKSPACE: cwd };
-  expect(finality(TEST, { ...gated, DB: 'mysql' }).code).toBe(0);
-  expect(gate(records(), gated).code).toBe(1);
-  expect(finality([...TEST, '--no-such-option'], gated).code).toBe(64);
+it('keeps the exit code of a failed test that has no policy, whatever FINALITY_GATED says', () => {
+  expect(finality(TEST, { FINALITY_GATED: 'true', GITHUB_WORKSPACE: cwd, DB: 'mysql' }).code).toBe(1);
 });
 
 it('takes no evidence from a run whose target changed meanwhile, also if it was changed back', () => {

@@ -80,10 +80,10 @@ describe.each(KINDS)('%s', (name, args) => {
       expect([0, 1]).toContain(finality([...args, '--shard', `${index}/3`, '--events', events]).code);
       return events;
     });
-    const gap = finality(['merge', ...parts.slice(1)]);
+    const gap = finality(['runs', 'merge', ...parts.slice(1)]);
     expect([gap.code, gap.out]).toEqual([65, '']);
     expect(gap.err).toContain('part 1 of 3 is missing');
-    const sum = finality(['merge', ...parts, '--events', merged]);
+    const sum = finality(['runs', 'merge', ...parts, '--events', merged]);
     expect([sum.code, sum.out]).toEqual([whole.code, whole.out]);
     expect(file(merged)).toBe(file(one));
   });

@@ -16,7 +16,7 @@ describe('finality mutate', () => {
   });
 
   it('is not green where not every schedule was seen', () => {
-    const { status, stdout } = finality('--only', 'M-17', '--most-states', '30');
+    const { status, stdout } = finality('--only', 'M-17', '--max-states', '30');
     expect(stdout).toMatch(/Not whole\n +M-17: every schedule of up to \d steps/);
     expect(status).toBe(2);
   });

@@ -91,7 +91,7 @@ describe('compare', () => {
     const dropped = run('compare hasty.ts silent.ts');
     expect([dropped.code, dropped.out]).toEqual([2, expect.stringContaining('not judged: it has no such property')]);
     expect(dropped.out).toMatch(/repairs nothing that was seen; it is NOT JUDGED by\sagree/);
-    expect(run('compare right.ts hasty.ts --most-states 5').code).toBe(2);
+    expect(run('compare right.ts hasty.ts --max-states 5').code).toBe(2);
   });
 
   it('refuses a system beside a draft', () => {

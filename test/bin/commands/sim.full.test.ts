@@ -135,11 +135,11 @@ describe('finality sim and replay', () => {
     expect(err).toContain('no prevention is claimed');
     const quiet = finality(['sim', mitigation, '--runs', '200', '--draft', 'reference+profile=mitigation_nocdl']);
     expect(quiet.err).not.toContain('no prevention is claimed');
-    const trace = finality(['trace', mitigation, '--run', '3']);
+    const trace = finality(['sim', mitigation, '--trace', '3']);
     expect(finality(['check', '-'], trace.out).code).toBe(0);
   });
 
-  it.each([['lint'], ['sim'], ['verify'], ['trace'], ['export', 'promela']])(
+  it.each([['lint'], ['sim'], ['verify'], ['export', 'promela']])(
     'a document that the lint refuses is a violation for `%s` too, in the same words',
     (...command) => {
       const { code, out, err } = finality([...command, mail]);

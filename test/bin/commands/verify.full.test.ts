@@ -48,7 +48,7 @@ describe('finality verify', () => {
   });
 
   it.each([
-    ['--most-states', '1000', 'more than 1000 states'],
+    ['--max-states', '1000', 'more than 1000 states'],
     ['--memory', '1', 'more than 1 MiB'],
   ])('says that it is bounded where %s is %s, holds nothing, and exits 2', (option, value, why) => {
     const { code, out } = finality('verify', '--children', '3', option, value, '--json');

@@ -4,8 +4,8 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { folder } from '../../bin/folder.ts';
+import { keysOfValue } from '../json-keys.ts';
 import { unpack } from '../stored.ts';
-import { keysOfValue } from '../surface.ts';
 
 const { path, finality, remove } = folder();
 unpack('170d170e', path);

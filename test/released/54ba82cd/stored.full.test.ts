@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { folder } from '../../bin/folder.ts';
+import { keysOfValue } from '../json-keys.ts';
 import { unpack } from '../stored.ts';
-import { keysOfValue } from '../surface.ts';
 
 const { path, finality, remove } = folder();
 unpack('54ba82cd', path);

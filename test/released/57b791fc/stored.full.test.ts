@@ -4,8 +4,9 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { folder } from '../../bin/folder.ts';
+import { inRepository } from '../installed.ts';
+import { keysOfValue } from '../json-keys.ts';
 import { unpack } from '../stored.ts';
-import { inRepository, keysOfValue } from '../surface.ts';
 
 /** A git repository with the stored files. What the tests write goes to `new/`. */
 function project() {

@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { projectOf, TSC, VITEST } from '../installed.ts';
+import { projectOf, VITEST } from '../installed.ts';
 
 /** The files of the tree that the records name. The other documents are inputs of the shards. */
 const COMMITTED = [
@@ -92,9 +92,4 @@ test('an entry of the baseline excuses its own folder, and no other', () => {
   expectResult(gate, 0, 'accepted by the baseline');
   testIn('west', { hasBug: true });
   expectResult(gate, 1, 'no:');
-});
-
-test('a program compiles against the built package, and runs', () => {
-  expectExitOfNode(`${TSC} --outDir built program.mts`, 0);
-  expectExitOfNode('built/program.mjs', 0);
 });

@@ -5,20 +5,19 @@ import {
   type DecisionLog,
   type DescribeOptions,
   describeConformance,
-  describeSinkConformance,
   type RoleName,
   type TargetInput,
 } from '../../../index.ts';
 import { withoutWorld } from '../../conformance/capabilities.ts';
 
-const only = ['good-handle-is-prepared', 'timer-log-empty', 'crash-keeps-the-promise'];
+const cases = ['good-handle-is-prepared', 'timer-log-empty', 'crash-keeps-the-promise'];
 
-describeSinkConformance(referenceSink(), { describe, it, only });
+describeConformance('sink', referenceSink(), { describe, it, cases });
 
 describe('a sink with a fault', () => {
   it('fails the test of its case, with clause, schedule and fix', async () => {
     const tests = new Map<string, () => Promise<void>>();
-    describeSinkConformance(referenceSink('takesALostCasForCommit'), {
+    describeConformance('sink', referenceSink('takesALostCasForCommit'), {
       describe: (_, body) => body(),
       it: (name, body) => tests.set(name.split(':')[0] ?? '', body),
     });
@@ -29,17 +28,17 @@ describe('a sink with a fault', () => {
   });
 
   it('is not tested by cases that do not exist', () => {
-    expect(() => describeSinkConformance(referenceSink(), { describe, it, only: ['no-such-case'] })).toThrow(
+    expect(() => describeConformance('sink', referenceSink(), { describe, it, cases: ['no-such-case'] })).toThrow(
       RangeError,
     );
   });
 
   it('is not green where no case applies to it', async () => {
     const tests = new Map<string, () => Promise<void>>();
-    describeSinkConformance(referenceSink(), {
+    describeConformance('sink', referenceSink(), {
       describe: (_, body) => body(),
       it: (name, body) => tests.set(name, body),
-      only: ['provider-expiry'],
+      cases: ['provider-expiry'],
     });
     for (const [name, body] of tests) if (name !== 'some case applies') await body();
     await expect(tests.get('some case applies')?.()).rejects.toThrow('nothing was judged');
@@ -47,7 +46,7 @@ describe('a sink with a fault', () => {
 
   it('is not green where its effects cannot be seen', async () => {
     const tests = new Map<string, () => Promise<void>>();
-    describeSinkConformance(withoutWorld('sink.effects'), {
+    describeConformance('sink', withoutWorld('sink.effects'), {
       describe: (_, body) => body(),
       it: (name, body) => tests.set(name.split(':')[0] ?? '', body),
     });

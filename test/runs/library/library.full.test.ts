@@ -8,7 +8,7 @@ import {
   check,
   type DecisionLog,
   type DraftDefinition,
-  describeSinkConformance,
+  describeConformance,
   type Held,
   InputError,
   LintError,
@@ -131,7 +131,7 @@ test('a record that was asked for is one that the command reads', async () => {
 
 searchTest('the reference sink passes or skips every test of its suite, each in a run of its own', async () => {
   const bodies: ((context?: object) => Promise<void>)[] = [];
-  describeSinkConformance(referenceSink(), {
+  describeConformance('sink', referenceSink(), {
     runs: 0,
     describe: (_, body) => body(),
     it: (_, body) => bodies.push(body),

@@ -1,5 +1,5 @@
 /** The tests of a suite as a runner shows them, and the one record that they leave for the gate. */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { HOOKS_CASES } from '../../../conformance/hooks/cases/cases.ts';
@@ -177,21 +177,6 @@ test('a suite leaves one record, which counts only if it is whole and its source
   expect(judged().code).toBe(1);
 });
 
-test('under FINALITY_GATED only a stored suite leaves its failures to the gate', async () => {
-  vi.stubEnv('FINALITY_GATED', 'true').stubEnv('GITHUB_WORKSPACE', project.path);
-  expect((await shown(cards(leavesNoMark), FEW)).failed).toHaveLength(2);
-  expect((await shown(cards(leavesNoMark), { ...FEW, events: 'aside.ndjson' })).failed).toHaveLength(2);
-  const { failed, skipped } = await shown(cards(leavesNoMark), { ...FEW, ...STORED, html: 'run.html' });
-  expect([failed, skipped]).toEqual([[], Array(2).fill(expect.stringMatching(/^left to the gate/))]);
-  expect(readFileSync('run.html', 'utf8')).toContain('Rules that are broken');
-});
-
-test('under FINALITY_GATED a suite that could not run fails by itself', async () => {
-  vi.stubEnv('FINALITY_GATED', 'true').stubEnv('GITHUB_WORKSPACE', project.path);
-  const { failed } = await shown(() => expect.unreachable('the database is down'), { ...FEW, ...STORED });
-  expect(failed[0]).toContain('the database is down');
-});
-
 fullTest('a suite that is given the baseline skips the tests of an accepted bug, and fails for any other', async () => {
   await shown(cards(leavesNoMark), STORED);
   gate('--write-policy', 'policy.json');
@@ -228,7 +213,7 @@ fullTest('a baseline accepts a bug that a case and the search find, and refuses 
     '--expires=2099-01-01',
   );
   expect(code, out).toBe(0);
-  vi.stubEnv('FINALITY_GATED', 'true').stubEnv('GITHUB_WORKSPACE', project.path);
+  vi.stubEnv('FINALITY_GATE_BASELINE', 'known.json');
   await anew(cards(leavesNoMark));
   expect(report('markdown')).toContain('| random schedules | 24 |');
   expect(judged('--baseline', 'known.json').code).toBe(0);

@@ -27,9 +27,13 @@ test('FINALITY_JOB is stronger than the variables of the system, and without eit
   expect([jobOf({}), jobOf({ FINALITY_JOB: ' ', GITHUB_RUN_ID: '' })]).toEqual([null, null]);
 });
 
-test('only a clear yes in FINALITY_GATED leaves a verdict to the gate', () => {
+test('a gate follows if the test has its policy, unless FINALITY_GATED is false', () => {
   onTestFinished(() => void vi.unstubAllEnvs());
-  const isYes = (value: string) => vi.stubEnv('FINALITY_GATED', value) && isGated();
-  const values = ['true', 'True', '1', 'yes', '', 'false', '0', 'no', 'off', 'ture', '$GATED'];
-  expect(values.filter(isYes)).toEqual(['true', 'True', '1', 'yes']);
+  const follows = (policy: string, gated: string) =>
+    vi.stubEnv('FINALITY_GATE_POLICY', policy).stubEnv('FINALITY_GATED', gated) && isGated();
+  expect([follows('policy.json', ''), follows('policy.json', 'false'), follows('', 'true')]).toEqual([
+    true,
+    false,
+    false,
+  ]);
 });

@@ -82,7 +82,7 @@ test.each([
   ['hangs', 'no answer to coordinator.effectuate'],
 ])('a coordinator that %s gets a sentence and exit 3, and nothing is left running', async (how, sentence) => {
   const target = `stdio:node '${file('broken.mjs')}' ${how} ${how}.pids`;
-  const patience = how === 'hangs' ? ['--patience', '5000'] : [];
+  const patience = how === 'hangs' ? ['--call-timeout', '5000'] : [];
   const { code, out } = here.finality(['test', 'coordinator', target, '--case', 'composite-closes', ...patience]);
   expect([code, out.replace(/\s+/g, ' ')]).toEqual([3, expect.stringContaining(sentence)]);
   const pids = readFileSync(join(here.path, `${how}.pids`), 'utf8')
