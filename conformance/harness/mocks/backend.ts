@@ -70,6 +70,8 @@ export class Backend {
 
   /** Handles a request for an effect. */
   async handle(call: Call, fault?: MockFault): Promise<BackendResult> {
+    const invalid = this.invalid(call);
+    if (invalid !== undefined) return { reply: invalid, changes: [], isReplay: false };
     const key = this.keyOf(call);
     const stored = this.storedByKey.get(key ?? '');
     // An upstream replays its own responses, so the retry is forwarded. It does not know the responses that were made here.
@@ -117,7 +119,7 @@ export class Backend {
   /** Whether the request would change something: it is a write, its key is unknown, and the state allows it. */
   isNew(call: Call): boolean {
     if (isRead(call.route.verb) || this.storedByKey.has(this.keyOf(call) ?? '')) return false;
-    return obstacleTo(call, this.ledger, this.dialect) === undefined;
+    return (this.invalid(call) ?? obstacleTo(call, this.ledger, this.dialect)) === undefined;
   }
 
   /** Returns a message if the request uses a feature that the preset lacks. With an upstream, or a `reply` in the file, none is lacking. */
@@ -173,6 +175,12 @@ export class Backend {
   /** Returns the response as it goes on the wire. */
   encoded(raw: RawRequest, reply: Reply): RawReply {
     return this.service.mcp === true && !isFromUpstream(reply) ? toolReply(raw, reply) : httpReply(reply);
+  }
+
+  /** An upstream checks its own limits. */
+  private invalid(call: Call): Reply | undefined {
+    const isForMock = this.service.upstream === undefined && call.request.method !== 'GET';
+    return isForMock ? this.dialect.invalid?.(call, this.keyOf(call)) : undefined;
   }
 
   private replay(call: Call, stored: Stored): BackendResult {

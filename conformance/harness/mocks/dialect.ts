@@ -49,6 +49,8 @@ export interface Dialect {
   formatId?(id: string): string;
 
   // What a request means.
+  /** Returns the error for a request that breaks a documented limit, such as the length of its `key`. It has no effect, and is not stored. */
+  invalid?(call: Call, key: string | null): Reply | undefined;
   /** Names a feature that the request uses and the mock does not model, such as "several purchase units". */
   unsupportedFeature?(call: Call): string | undefined;
   /** Only for an agent: starts, polls or cancels the resource's task, before the request moves the resource. Returns false if the request must change nothing else. */

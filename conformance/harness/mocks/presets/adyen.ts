@@ -13,6 +13,7 @@ import type { LedgerEvent } from '../ledger.ts';
 import type { Call, Reply } from '../request.ts';
 import { aliasOf, type Resource } from '../resource.ts';
 import { hmac } from '../signatures.ts';
+import { noInteger, tooLong, tooMuchMetadata } from './limits.ts';
 import type { Preset } from './preset.ts';
 
 const PAYMENTS = '/:version/payments';
@@ -100,6 +101,24 @@ function failure(kind: Failure, call: Call, resource?: Resource): Reply {
   return { status, json, headers: status === 409 ? { 'transient-error': 'true' } : {} };
 }
 
+const MAX_KEY_LENGTH = 64;
+const MAX_REFERENCE_LENGTH = 80;
+const METADATA = { entries: 20, name: 20, value: 80 };
+
+/** Adyen documents the code 177 for too much metadata. The preset gives 702, that of an unreadable request, for the other limits. */
+function invalid({ fields }: Call, key: string | null): Reply | undefined {
+  const violation = [
+    tooLong('Idempotency-Key', key, MAX_KEY_LENGTH),
+    noInteger(fields, MONEY.amount, 0),
+    tooLong('reference', fields.reference, MAX_REFERENCE_LENGTH),
+    tooMuchMetadata(fields, 'metadata', METADATA),
+  ].find(Boolean);
+  if (violation === undefined) return undefined;
+  const { rule, message } = violation;
+  const [status, errorCode] = rule === 'metadata' ? [422, '177'] : [400, '702'];
+  return { status, gist: message, json: { status, errorCode, message, errorType: 'validation' } };
+}
+
 /** A payment waits for its capture if the request says so, or if the account does. A file describes such an account by writing `prepare`. */
 const initialState: Dialect['initialState'] = ({ effect }, fields) =>
   routeOf(effect, 'prepare') !== undefined || asText(fieldOf(fields, 'additionalData.manualCapture')) === 'true'
@@ -115,6 +134,7 @@ const DIALECT: Dialect = {
   target: (call, ledger) =>
     ledger.of(call).find((resource) => [resource.id, aliasOf(resource, 'psp')].includes(call.id ?? '')),
   money: ({ fields }) => moneyIn(fields, MONEY),
+  invalid,
   initialState,
   mayDecline: (call) => isCreating(call.route.verb) && !isSession(call),
   awaitsCustomer: isSession,

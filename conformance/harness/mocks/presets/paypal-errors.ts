@@ -1,9 +1,11 @@
 /** PayPal's error responses. Each has an `issue`, which is PayPal's name for what is wrong. */
+import { asText, fieldOf } from '../../../io/values.ts';
 import type { Failure } from '../../events/events.ts';
 import { isOtherCurrency } from '../../events/money.ts';
 import type { Call, Reply } from '../request.ts';
 import type { Resource } from '../resource.ts';
-import { hasAuthorizeIntent, moneyOf, ORDERS } from './paypal-objects.ts';
+import { tooLong } from './limits.ts';
+import { hasAuthorizeIntent, isAt, MONEY, moneyOf, ORDERS, unitOf } from './paypal-objects.ts';
 
 /** Whether the request captures an order whose intent is AUTHORIZE, or authorizes one whose intent is CAPTURE. */
 export const isAgainstIntent = ({ route }: Call, resource: Resource): boolean =>
@@ -44,6 +46,46 @@ const ERRORS: Readonly<Partial<Record<Failure, readonly [issue: string, status?:
 
 export function failure(kind: Failure, call: Call, resource?: Resource): Reply {
   const [issue, status = 422, name = 'UNPROCESSABLE_ENTITY'] = ERRORS[kind] ?? [issueOf(kind, call, resource)];
-  const message = issue.toLowerCase().replaceAll('_', ' ');
+  return errorOf(status, name, issue);
+}
+
+function errorOf(
+  status: number,
+  name: string,
+  issue: string,
+  message = issue.toLowerCase().replaceAll('_', ' '),
+): Reply {
   return { status, json: { name, message, debug_id: '0', details: [{ issue, description: message }] } };
+}
+
+/** Only the API for orders documents a longest key. */
+const MAX_KEY_LENGTH = 108;
+const MAX_LENGTHS = { invoice_id: 127, reference_id: 256, note_to_payer: 255 };
+const WITHOUT_DECIMALS = /^(HUF|JPY|TWD)$/;
+
+/** Returns the `issue` with an amount that is a number. */
+function amountIssue(value: string, currency: string): string | undefined {
+  const [, decimals = ''] = value.split('.');
+  if (Number(value) <= 0) return 'CANNOT_BE_ZERO_OR_NEGATIVE';
+  if (WITHOUT_DECIMALS.test(currency) && /[1-9]/.test(decimals)) return 'DECIMALS_NOT_SUPPORTED';
+  return decimals.length > 2 ? 'DECIMAL_PRECISION' : undefined;
+}
+
+export function invalid(call: Call, key: string | null): Reply | undefined {
+  const unit = unitOf(call.fields) ?? call.fields;
+  const refusal = (status: 400 | 422, issue: string, message: string): Reply => ({
+    ...errorOf(status, status === 400 ? 'INVALID_REQUEST' : 'UNPROCESSABLE_ENTITY', issue, message),
+    gist: message,
+  });
+  const long = [
+    isAt(call, ORDERS) ? tooLong('PayPal-Request-Id', key, MAX_KEY_LENGTH) : undefined,
+    ...Object.entries(MAX_LENGTHS).map(([name, maxLength]) => tooLong(name, fieldOf(unit, name), maxLength)),
+  ].find(Boolean);
+  if (long !== undefined) return refusal(400, 'INVALID_STRING_LENGTH', long.message);
+  const [value, currency = ''] = [MONEY.amount, MONEY.currency].map((name) => asText(fieldOf(unit, name)));
+  if (value === undefined) return undefined;
+  if (!/^-?(\d+|\d*\.\d+)$/.test(value))
+    return refusal(400, 'INVALID_PARAMETER_SYNTAX', `the amount "${value}" is no decimal number`);
+  const issue = amountIssue(value, currency);
+  return issue === undefined ? undefined : refusal(422, issue, `${value} is no valid amount of ${currency}`);
 }

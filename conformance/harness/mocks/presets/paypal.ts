@@ -13,7 +13,7 @@ import type { Ledger, LedgerEvent } from '../ledger.ts';
 import type { Call, Reply } from '../request.ts';
 import type { Resource } from '../resource.ts';
 import { digestOf, hmac } from '../signatures.ts';
-import { failure, isAgainstIntent } from './paypal-errors.ts';
+import { failure, invalid, isAgainstIntent } from './paypal-errors.ts';
 import {
   AUTHORIZATIONS,
   aliasOf,
@@ -100,6 +100,7 @@ const DIALECT: Dialect = {
   unsupportedFeature: ({ fields }) =>
     fieldOf(fields, 'purchase_units.1') === undefined ? undefined : 'several purchase units',
   target,
+  invalid,
   keepsRest: ({ fields }) => fields.final_capture !== true,
   money: ({ fields }) => moneyOf(fields),
   initialState,

@@ -13,6 +13,7 @@ import type { Call, Reply } from '../request.ts';
 import { aliasOf, type Resource } from '../resource.ts';
 import type { Preset } from './preset.ts';
 import { STRIPE_WEBHOOKS } from './stripe-events.ts';
+import { invalid } from './stripe-limits.ts';
 import { filterOf, pageOf, searchFor, unknownFilterIn } from './stripe-lists.ts';
 import {
   CHARGES,
@@ -248,6 +249,7 @@ const DIALECT: Dialect = {
     return isAt(call, CHARGES) ? 'ch' : isAt(call, SESSIONS) ? 'cs' : 'pi';
   },
   target,
+  invalid,
   unsupportedFeature,
   money,
   initialState,

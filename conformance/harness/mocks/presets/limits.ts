@@ -1,0 +1,50 @@
+/**
+ * Checks of the limits that providers document for their requests. Each returns what is wrong, or undefined. A preset turns the
+ * first such violation into its own error response, which comes before the key is looked up.
+ */
+import { asText, fieldOf, isObject } from '../../../io/values.ts';
+
+export interface Violation {
+  /** The field, as a path such as `amount.value`, or the header. */
+  readonly field: string;
+  readonly rule: 'length' | 'integer' | 'metadata';
+  readonly message: string;
+}
+
+export function tooLong(field: string, value: unknown, maxLength: number): Violation | undefined {
+  const { length } = [...(asText(value) ?? '')];
+  if (length <= maxLength) return undefined;
+  return { field, rule: 'length', message: `${field} has ${length} characters, and may have ${maxLength}` };
+}
+
+/** An amount in the smallest unit of its currency, if the request has that field. */
+export function noInteger(fields: unknown, field: string, least: number): Violation | undefined {
+  const text = asText(fieldOf(fields, field));
+  if (text === undefined || (/^\d+$/.test(text) && Number(text) >= least)) return undefined;
+  return { field, rule: 'integer', message: `${field} is "${text}", and must be an integer from ${least}` };
+}
+
+/** The most entries that `metadata` may have, and the most characters of a name and of a value. */
+export interface MetadataLimits {
+  readonly entries: number;
+  readonly name: number;
+  readonly value: number;
+}
+
+export function tooMuchMetadata(fields: unknown, field: string, limits: MetadataLimits): Violation | undefined {
+  const metadata = fieldOf(fields, field);
+  const entries = Object.entries(isObject(metadata) ? metadata : {});
+  if (entries.length > limits.entries)
+    return {
+      field,
+      rule: 'metadata',
+      message: `${field} has ${entries.length} entries, and may have ${limits.entries}`,
+    };
+  const tooLongPart = entries
+    .flatMap(([name, value]) => [
+      tooLong(`a name in ${field}`, name, limits.name),
+      tooLong(`${field}.${name}`, value, limits.value),
+    ])
+    .find(Boolean);
+  return tooLongPart && { ...tooLongPart, field, rule: 'metadata' };
+}

@@ -1,0 +1,27 @@
+/** What Stripe refuses before it carries a request out. */
+import type { Call, Reply } from '../request.ts';
+import { noInteger, tooLong, tooMuchMetadata } from './limits.ts';
+import { itemsOf } from './stripe-objects.ts';
+
+const MAX_KEY_LENGTH = 255;
+const METADATA = { entries: 50, name: 40, value: 500 };
+
+export function invalid({ fields }: Call, key: string | null): Reply | undefined {
+  const violation = [
+    tooLong('Idempotency-Key', key, MAX_KEY_LENGTH),
+    noInteger(fields, 'amount', 1),
+    noInteger(fields, 'amount_to_capture', 0),
+    ...itemsOf(fields.line_items).flatMap((item) =>
+      ['price_data.unit_amount', 'quantity'].map((name) => noInteger(item, name, 0)),
+    ),
+    ...['metadata', 'payment_intent_data.metadata'].map((name) => tooMuchMetadata(fields, name, METADATA)),
+  ].find(Boolean);
+  if (violation === undefined) return undefined;
+  const { field, rule, message } = violation;
+  const code = rule === 'integer' ? { code: 'parameter_invalid_integer' } : {};
+  return {
+    status: 400,
+    gist: message,
+    json: { error: { type: 'invalid_request_error', ...code, message, param: field } },
+  };
+}
