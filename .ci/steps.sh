@@ -61,13 +61,22 @@ library_page() {
   bash scripts/try-package.sh "$work"/composite-finality-*.tgz
 }
 
+# The newer major versions need Node 22.12.
+library_page_on_newest() {
+  PATH=$(node_folder 22):$PATH bash scripts/try-package.sh "$work"/composite-finality-*.tgz vitest@5.1.2 fast-check@5.0.1 @types/node@22
+}
+
+# node_folder MAJOR: installs that version of Node, and prints the folder of its program.
+node_folder() {
+  [ -d "$work/node$1" ] || (mkdir "$work/node$1" && cd "$work/node$1" && npm init -y && npm install --engine-strict=false "node@$1") >/dev/null
+  echo "$work/node$1/node_modules/node/bin"
+}
+
 # same_bytes MAJOR…: the installed package gives the committed traces on these versions of Node.
 same_bytes() {
   local major
   for major in "$@"; do
-    mkdir "$work/node$major"
-    (cd "$work/node$major" && npm init -y >/dev/null && npm install --engine-strict=false "node@$major" >/dev/null)
-    "$work/node$major/node_modules/node/bin/node" scripts/compare-traces.mjs \
+    "$(node_folder "$major")/node" scripts/compare-traces.mjs \
       "$work/empty/node_modules/composite-finality/dist/bin/finality.js"
   done
 }

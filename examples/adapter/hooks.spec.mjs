@@ -1,6 +1,6 @@
 import { describeConformance } from 'composite-finality';
 import { hooksSchedules, runSchedule } from 'composite-finality/fast-check';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { createHooks } from './hooks.mjs';
 import { ledger } from './ledger.mjs';

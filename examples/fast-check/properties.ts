@@ -1,11 +1,11 @@
 /**
  * Theorem 1, closure and "no release on a timeout" as fast-check properties of a composite. In a test:
  *
- *   fc.assert(theorem1('reference'), { numRuns: 1000 });         // passes
- *   fc.assert(theorem1('reference+M-17'), { numRuns: 1000 });    // throws, with a short schedule
+ *   await fc.assert(theorem1('reference'), { numRuns: 1000 });         // passes
+ *   await fc.assert(theorem1('reference+M-17'), { numRuns: 1000 });    // throws, with a short schedule
  */
 import { compositeSchedules } from 'composite-finality/fast-check';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const INVOICE = new URL('../invoice-strict.composite.json', import.meta.url);
 

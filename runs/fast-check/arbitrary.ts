@@ -2,7 +2,7 @@
  * The arbitrary of schedules. A tape is drawn by running the simulator, so each choice has the range and the weights of its site, as in
  * `finality sim`. Shrinking depends on the value and its context alone, so fast-check's `seed` and `path` replay a failure.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type * as z from 'zod';
 import { type ChoiceSequence, choiceSequenceSchema } from '../../sims/run/choices.ts';
 import { lowerThan } from '../../sims/run/shrinking/delta-debugging.ts';
@@ -28,6 +28,11 @@ const PASSES: readonly Pass[] = [
     for (const [at, choice] of choices.entries()) for (const lower of lowerThan(choice)) yield choices.with(at, lower);
   },
 ];
+
+/** What `shrink` returns: a `Stream` in fast-check 4, and any iterator in fast-check 5, which has no `stream`. */
+type Shrinks<Value> = ReturnType<fc.Arbitrary<Value>['shrink']>;
+const asShrinks: <Value>(values: Generator<fc.Value<Value>>) => Shrinks<Value> =
+  Reflect.get(fc, 'stream') ?? ((values) => values);
 
 export class Schedules<Id extends string, Scenario extends AnyScenario> extends fc.Arbitrary<Schedule<Id, Scenario>> {
   readonly #players: Players;
@@ -74,8 +79,8 @@ export class Schedules<Id extends string, Scenario extends AnyScenario> extends 
   }
 
   /** The context is the pass that gave the schedule. Shrinking goes on there, and then goes round all others. */
-  shrink(schedule: Schedule<Id, Scenario>, context: unknown): fc.Stream<fc.Value<Schedule<Id, Scenario>>> {
-    return fc.stream(this.#smaller(schedule, typeof context === 'number' ? context : 0));
+  shrink(schedule: Schedule<Id, Scenario>, context: unknown): Shrinks<Schedule<Id, Scenario>> {
+    return asShrinks(this.#smaller(schedule, typeof context === 'number' ? context : 0));
   }
 
   *#smaller({ scenario, tape }: Schedule<Id, Scenario>, first: number): Generator<fc.Value<Schedule<Id, Scenario>>> {

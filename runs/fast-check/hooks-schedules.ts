@@ -1,6 +1,6 @@
 /** The arbitrary of schedules for hooks. The real kit makes the calls, so no schedule has a call that the contract rules out. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type HooksOptions, storesIn } from '../../conformance/harness/hooks-options.ts';
 import type { Injection } from '../../conformance/harness/search/faults.ts';
 import { SCHEDULED_IN_STORES, SCHEDULED_REQUEST_FAULTS } from '../../conformance/hooks/interruptions/table.ts';

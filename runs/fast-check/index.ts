@@ -44,7 +44,7 @@ export const runSchedule = onDemand(async () => (await import('./run-schedule.ts
  * are easier to read.
  *
  * @example
- * fc.assert(fc.property(compositeSchedules('invoice.composite.json'), (schedule) => schedule.play().assertHolds()));
+ * await fc.assert(fc.property(compositeSchedules('invoice.composite.json'), (schedule) => schedule.play().assertHolds()));
  */
 export function compositeSchedules(
   document: Input,
@@ -58,7 +58,7 @@ export function compositeSchedules(
  * are easier to read.
  *
  * @example
- * fc.assert(fc.property(taskSchedules('booking.task.json'), (schedule) => schedule.play().assertHolds()));
+ * await fc.assert(fc.property(taskSchedules('booking.task.json'), (schedule) => schedule.play().assertHolds()));
  */
 export function taskSchedules(
   document: Input,

@@ -1,5 +1,5 @@
 /** Lists that are often empty, and that fast-check can always shrink to empty. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export type Lists<Item> = fc.Arbitrary<readonly Item[]>;
 

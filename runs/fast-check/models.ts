@@ -1,5 +1,5 @@
 /** A model for fast-check: an arbitrary of fault plans, and a function that runs one. */
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type { DelegationPropertyName } from '../../model/delegation/property-names.ts';
 import type { CompositePropertyId } from '../../properties/property.ts';
 import type { SystemKind } from '../../sims/run/systems/kind.ts';
@@ -30,7 +30,7 @@ export interface Model<Id extends string, Entry> {
  *
  * @example
  * const { plans, run } = compositeModel('invoice.composite.json', { draft: 'my-change.ts' });
- * fc.assert(fc.property(plans, (plan) => run(plan).assertHolds('T1')), { numRuns: 1_000 });
+ * await fc.assert(fc.property(plans, (plan) => run(plan).assertHolds('T1')), { numRuns: 1_000 });
  */
 export function compositeModel(
   document: Input,
@@ -44,7 +44,7 @@ export function compositeModel(
  *
  * @example
  * const { plans, run } = taskModel('booking.task.json');
- * fc.assert(fc.property(plans, (plan) => run(plan).assertHolds()), { numRuns: 1_000 });
+ * await fc.assert(fc.property(plans, (plan) => run(plan).assertHolds()), { numRuns: 1_000 });
  */
 export function taskModel(document: Input, options: ModelOptions = {}): Model<DelegationPropertyName, TaskPlanEntry> {
   return modelOf('delegated task', document, options);

@@ -1,5 +1,5 @@
 /** The arbitrary of fault plans. It is made of fast-check's own combinators, so fast-check also shrinks it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { EntryKind, Field } from '../../sims/simulator/plan-language.ts';
 import { concatenated, inPercent, type Lists, plainRecord, upTo } from './lists.ts';
 

@@ -1,5 +1,5 @@
 /** Runs one drawn schedule against a real sink or hooks, with the trial and the rules of `finality test`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { HOOKS_OPTIONS } from '../../conformance/harness/hooks-options.ts';
 import type { ScheduleOutcome } from '../../conformance/harness/runner/schedule-runner.ts';
 import { runSuite } from '../../conformance/harness/runner/suite.ts';

@@ -2,7 +2,7 @@
  * The arbitrary of schedules for a sink. The harness leaves out a step or a fault that the contract does not allow at its moment, such
  * as COMMIT before every child has promised. So every list of steps is a valid schedule, however fast-check has shrunk it.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Injection } from '../../conformance/harness/search/faults.ts';
 import { WRONG_HANDLES } from '../../conformance/sink/cases/wrong-handles.ts';
 import { SIBLINGS, TWINS } from '../../conformance/sink/search/confusable-names.ts';

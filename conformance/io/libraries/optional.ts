@@ -16,7 +16,7 @@ export const OPTIONAL_VERSIONS = {
   '@nats-io/kv': '3',
   '@nats-io/transport-node': '3',
   express: '5+',
-  'fast-check': '4',
+  'fast-check': '4+',
   ioredis: '5+',
   jose: '6+',
   kysely: '0.28+',

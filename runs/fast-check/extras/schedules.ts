@@ -13,7 +13,7 @@ import { type ScheduleOptions, schedulesOf } from '../tapes.ts';
  * Draws runs of a saga as tapes, the sequences of choices that `finality sim` saves.
  *
  * @example
- * fc.assert(fc.property(sagaSchedules('trip.workflow.json'), (schedule) => schedule.play().assertHolds()));
+ * await fc.assert(fc.property(sagaSchedules('trip.workflow.json'), (schedule) => schedule.play().assertHolds()));
  */
 export function sagaSchedules(
   document: Input,
@@ -27,7 +27,7 @@ export function sagaSchedules(
  * `defineSystem` returns. `play` also accepts another system with the same parties.
  *
  * @example
- * fc.assert(fc.property(systemSchedules('payment.ts'), (schedule) => schedule.play().assertHolds()));
+ * await fc.assert(fc.property(systemSchedules('payment.ts'), (schedule) => schedule.play().assertHolds()));
  */
 export function systemSchedules(
   system: Input,

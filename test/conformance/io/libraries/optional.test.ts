@@ -22,7 +22,8 @@ test.each([
   ['kysely', '0.9.0', false],
   ['kysely', '0.28.0', true],
   ['kysely', '1.0.0-beta.1', true],
-  ['fast-check', '5.0.0', false],
+  ['fast-check', '5.0.0', true],
+  ['@nats-io/kv', '4.0.0', false],
 ] as const)('%s %s is supported: %s', (name, version, expected) => {
   expect(isSupported(name, version)).toBe(expected);
 });

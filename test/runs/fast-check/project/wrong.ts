@@ -1,12 +1,26 @@
-/** Two properties that fail. scripts/try-package.sh copies this folder into an empty project with the packed package. */
-import { compositeModel, runSchedule, sinkSchedules } from 'composite-finality/fast-check';
-import fc from 'fast-check';
+/** Properties that fail. scripts/try-package.sh copies this folder into an empty project with the packed package. */
+import { compositeModel, compositeSchedules, runSchedule, sinkSchedules } from 'composite-finality/fast-check';
+import * as fc from 'fast-check';
 
 const INVOICE = 'node_modules/composite-finality/examples/invoice-strict.composite.json';
 const { plans, run } = compositeModel(INVOICE, { draft: 'reference+M-17' });
 
-export const model = fc.property(plans, (plan) => run(plan).assertHolds('T1'));
+const schedules = compositeSchedules(INVOICE, { draft: 'reference+M-17' });
 
-export const adapter = fc.asyncProperty(sinkSchedules(), async (schedule) => {
-  await runSchedule('sink', 'builtin:reference+takesALostCasForCommit', schedule);
-});
+export const properties = {
+  model: fc.asyncProperty(plans, async (plan) => run(plan).assertHolds('T1')),
+  tapes: fc.asyncProperty(schedules, async (schedule) => schedule.play().assertHolds('T1')),
+  adapter: fc.asyncProperty(sinkSchedules(), (schedule) =>
+    runSchedule('sink', 'builtin:reference+takesALostCasForCommit', schedule),
+  ),
+};
+
+/** What fast-check reports, with the error of the property. It is empty if the property holds. */
+export const failureOf = <Drawn>(
+  property: ReturnType<typeof fc.asyncProperty<[Drawn]>>,
+  parameters: fc.Parameters<[Drawn]>,
+): Promise<string> =>
+  fc.assert(property, parameters).then(
+    () => '',
+    (error: Error) => `${error.message}\n${error.cause}`,
+  );
