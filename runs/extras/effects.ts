@@ -16,7 +16,7 @@ import { type Count, filesOf, integerFrom } from '../inputs/documents.ts';
 import { isBeingTerminated } from '../interrupt.ts';
 import type { ConformanceOptions } from '../library/conformance-plan.ts';
 import { pathOf } from '../library/given.ts';
-import { refuseMisspeltOptions } from '../library/option-names.ts';
+import { beginWithOptions } from '../library/option-names.ts';
 import type { Outcome, RunOptions } from '../library/outcome.ts';
 import { concealed } from '../library/target.ts';
 import { finishTest, limitsOf, openTest, untilEnded } from '../library/test-run.ts';
@@ -71,7 +71,7 @@ const DEPTH = 2;
 const SAMPLES = 200;
 
 export async function testEffects(file: string | URL, options: EffectsOptions = {}): Promise<EffectsTested> {
-  refuseMisspeltOptions('testEffects', options);
+  beginWithOptions('testEffects', options);
   const path = pathOf(file);
   refuseOverwriting(path, options);
   const { budgetMs, seconds, jobs, shard } = limitsOf(options);

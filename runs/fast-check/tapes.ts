@@ -6,7 +6,7 @@ import { usageError } from '../input-error.ts';
 import { simulationInputFrom } from '../kinds/index.ts';
 import type { SimulationInput } from '../kinds/kind.ts';
 import { type DraftInput, given, type Input } from '../library/given.ts';
-import { refuseMisspeltOptions } from '../library/option-names.ts';
+import { beginWithOptions } from '../library/option-names.ts';
 import { Schedules } from './arbitrary.ts';
 import type { ModelOptions } from './models.ts';
 import { Player } from './player.ts';
@@ -21,7 +21,7 @@ export function schedulesOf<Id extends string, Act, Kind extends AnyScenario>(
   document: Input,
   options: ScheduleOptions,
 ): Schedules<Id, Kind> {
-  refuseMisspeltOptions('an arbitrary of schedules', options);
+  beginWithOptions('an arbitrary of schedules', options);
   const { draft = 'reference', faults = 'main', despiteLint = false } = options;
   const subjectUnder = (under: Input): SimulationInput => {
     const asked = kind.name === 'system' ? given(under, {}) : given(document, { draft: under as DraftInput });

@@ -107,12 +107,12 @@ function refuseMisspellingsOf(own: readonly string[], caller: string, options: o
   }
 }
 
-export function refuseMisspeltOptions(caller: keyof typeof OPTIONS_OF, options: object): void {
+export function beginWithOptions(caller: keyof typeof OPTIONS_OF, options: object): void {
   removeEarlierOutputs(options);
   refuseMisspellingsOf(OPTIONS_OF[caller], caller, options);
 }
 
-/** For the options of a suite. An unknown name that is no misspelling gets a warning. */
+/** The same for the options of a suite. An unknown name that is no misspelling gets a warning. */
 export function checkOptionNames(caller: string, options: object, further: readonly string[] = []): void {
   removeEarlierOutputs(options);
   const known = [...Object.keys(SUITE_OPTIONS), ...further];

@@ -18,7 +18,7 @@ import { notice } from '../notices.ts';
 import { refuseOverwriting, saveFailures, saveTraces, writeOrRefuse } from '../store/results.ts';
 import { headerOf } from '../store/run-header.ts';
 import { type Given, given } from './given.ts';
-import { refuseMisspeltOptions } from './option-names.ts';
+import { beginWithOptions } from './option-names.ts';
 import { finish, type Outcome, openRun } from './outcome.ts';
 import type { ProveOptions } from './prove-options.ts';
 import { underWarningRules, warningRulesFrom, withWarningRules } from './warning-rules.ts';
@@ -37,7 +37,7 @@ export const CROSS_CHECK_RUNS = '300';
 export async function prove(options: ProveOptions = {}): Promise<Proof> {
   if (typeof options !== 'object' || options instanceof URL)
     throw usageError('prove takes options: write prove({ draft, document })');
-  refuseMisspeltOptions('prove', options);
+  beginWithOptions('prove', options);
   const asked = given(options.document ?? STRICT_EXAMPLE, options);
   const mostViews = integerFrom('--max-views', options.maxViews ?? MAX_VIEWS, 1, 100_000_000);
   const runs = integerFrom('--runs', options.runs ?? CROSS_CHECK_RUNS, 0, 1_000_000);

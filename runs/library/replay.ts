@@ -20,7 +20,7 @@ import { readAnyFailure, systemNamed } from '../kinds/engines.ts';
 import { refuseOverwriting } from '../store/results.ts';
 import { headerOf } from '../store/run-header.ts';
 import { draftGiven, type Input, isPath, pathOf } from './given.ts';
-import { refuseMisspeltOptions } from './option-names.ts';
+import { beginWithOptions } from './option-names.ts';
 import { type Control, finish, type Outcome, openRun, type RunOptions } from './outcome.ts';
 
 export interface ReplayOptions extends Omit<RunOptions, keyof Control | 'resume'> {
@@ -37,7 +37,7 @@ export interface Replayed extends Outcome<ReplayResult> {
 
 /** `failure`: an id under `.finality/failures`, a path, or one of the `failures` of `simulate`. */
 export async function replay(failure: Input, options: ReplayOptions = {}): Promise<Replayed> {
-  refuseMisspeltOptions('replay', options);
+  beginWithOptions('replay', options);
   refuseOverwriting(undefined, options);
   const { path, json } = isPath(failure) ? failureJson(pathOf(failure)) : { path: undefined, json: parsed(failure) };
   const draft = options.draft === undefined ? undefined : draftGiven(options.draft);

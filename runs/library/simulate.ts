@@ -30,7 +30,7 @@ import { headerOf } from '../store/run-header.ts';
 import { onDemandPool } from '../workers/worker-pool.ts';
 import { PLAN_FILE, PlanRun, planSubjectOf } from './fault-plan.ts';
 import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
-import { refuseMisspeltOptions } from './option-names.ts';
+import { beginWithOptions } from './option-names.ts';
 import { finish, finishPart, type Outcome, openRun, type RunOptions } from './outcome.ts';
 import { onWorkers, type WorkerOptions, workersFrom } from './work.ts';
 
@@ -84,7 +84,7 @@ export interface Simulated extends Outcome<CampaignResult> {
  * expect(ok, text).toBe(true);
  */
 export async function simulate(input: Input, options: SimulateOptions = {}): Promise<Simulated> {
-  refuseMisspeltOptions('simulate', options);
+  beginWithOptions('simulate', options);
   const shard = options.shard === undefined ? null : shardFrom(options.shard);
   /** Refused before a record begins. */
   workersFrom(options);

@@ -12,7 +12,7 @@ import { notice } from '../notices.ts';
 import { refuseOverwriting, saveFailures, saveTraces } from '../store/results.ts';
 import { headerOf } from '../store/run-header.ts';
 import { type Given, given, type Input } from './given.ts';
-import { refuseMisspeltOptions } from './option-names.ts';
+import { beginWithOptions } from './option-names.ts';
 import { finish, type Outcome, openRun } from './outcome.ts';
 import { remarksOfUnrequired } from './unrequired-violations.ts';
 import { VERIFY_DEFAULTS, type VerifyOptions, type VerifySettings } from './verify-options.ts';
@@ -48,7 +48,7 @@ export async function verificationOf(input: Input, options: VerifyOptions): Prom
 }
 
 export async function verify(input: Input, options: VerifyOptions = {}): Promise<Verification> {
-  refuseMisspeltOptions('verify', options);
+  beginWithOptions('verify', options);
   const asked = given(input, options);
   const search = await verifierFor(asked, options);
   refuseOverwriting(asked.file, options);

@@ -13,7 +13,7 @@ import { choiceFrom, draftFrom } from '../../inputs/documents.ts';
 import { familyDraftFrom, familyFrom } from '../../inputs/drafts/family-draft.ts';
 import type { ByteSource } from '../../inputs/stream.ts';
 import { type DraftInput, draftGiven, isPath, pathOf } from '../../library/given.ts';
-import { refuseMisspeltOptions } from '../../library/option-names.ts';
+import { beginWithOptions } from '../../library/option-names.ts';
 import { type Control, finish, type Outcome, openRun, type RunOptions } from '../../library/outcome.ts';
 import { refuseOverwriting } from '../../store/results.ts';
 import { headerOf } from '../../store/run-header.ts';
@@ -46,7 +46,7 @@ export interface CheckOptions extends Omit<RunOptions, keyof Control | 'resume'>
  * expect(ok, text).toBe(true);
  */
 export async function check(trace: TraceInput, options: CheckOptions = {}): Promise<Outcome<TraceResult>> {
-  refuseMisspeltOptions('check', options);
+  beginWithOptions('check', options);
   const path = isPath(trace) ? pathOf(trace) : undefined;
   refuseOverwriting(path, options);
   const { trust, rogueCoordinator = false } = options;

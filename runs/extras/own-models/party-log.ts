@@ -11,7 +11,7 @@ import { badInput, orThrow, usageError } from '../../input-error.ts';
 import { withoutSecrets } from '../../inputs/recorded.ts';
 import { streamInto } from '../../inputs/stream.ts';
 import { isPath, pathOf } from '../../library/given.ts';
-import { refuseMisspeltOptions } from '../../library/option-names.ts';
+import { beginWithOptions } from '../../library/option-names.ts';
 import { type Outcome, openRun } from '../../library/outcome.ts';
 import { finishTest } from '../../library/test-run.ts';
 import { type WarningOptions, warningRulesFrom, withWarningRules } from '../../library/warning-rules.ts';
@@ -43,7 +43,7 @@ export async function checkPartyLog(
   log: TraceInput | { readonly logs: readonly TraceInput[] },
   options: PartyLogOptions,
 ): Promise<Outcome<ConformanceResult>> {
-  refuseMisspeltOptions('checkPartyLog', options);
+  beginWithOptions('checkPartyLog', options);
   const all = typeof log === 'object' && 'logs' in log ? log.logs : [log];
   const paths = all.flatMap((each) => (isPath(each) ? pathOf(each) : []));
   if (all.length === 0 || new Set(all).size < all.length) throw usageError('give at least one log, and each only once');

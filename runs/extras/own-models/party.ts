@@ -17,7 +17,7 @@ import { type Count, integerFrom } from '../../inputs/documents.ts';
 import { type CaseLog, logText } from '../../library/conformance.ts';
 import type { ConformanceOptions } from '../../library/conformance-plan.ts';
 import { refuseIdle } from '../../library/given.ts';
-import { refuseMisspeltOptions } from '../../library/option-names.ts';
+import { beginWithOptions } from '../../library/option-names.ts';
 import type { Outcome, RunOptions } from '../../library/outcome.ts';
 import { effortOfOptions } from '../../library/suite-options.ts';
 import { type Naming, namingOf, type TargetInput, withTarget } from '../../library/target.ts';
@@ -55,7 +55,7 @@ export type PartyTarget = string | CreateParty | PartyObject;
 export const DEFAULT_RUNS = 20;
 
 export async function testParty(input: PartyTarget, given: PartyOptions): Promise<PartyTested> {
-  refuseMisspeltOptions('testParty', given);
+  beginWithOptions('testParty', given);
   refuseOverwriting(undefined, given);
   const saved = given.schedule === undefined ? undefined : savedFailureIn(given.schedule);
   if (saved !== undefined) refuseIdle(given, 'a saved failure', (name) => name === 'runs');

@@ -4,7 +4,7 @@ import type * as library from '../../../index.ts';
 import { check, checkPartyLog, prove, replay, simulate, testEffects, testParty, verify } from '../../../index.ts';
 import { compositeSchedules, type ScheduleOptions, systemSchedules } from '../../../runs/fast-check/index.ts';
 import { packaged, STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
-import { OPTIONS_OF, refuseMisspeltOptions } from '../../../runs/library/option-names.ts';
+import { beginWithOptions, OPTIONS_OF } from '../../../runs/library/option-names.ts';
 import { KNOWN } from '../../known.ts';
 
 type NamesOf<Caller extends keyof typeof OPTIONS_OF> = (typeof OPTIONS_OF)[Caller][number];
@@ -43,8 +43,7 @@ test('a function takes shared options that only look like those of another funct
 
 test('no function takes an option of another one for a misspelling', () => {
   const all = Object.fromEntries(Object.values(OPTIONS_OF).flatMap((names) => names.map((name) => [name, true])));
-  for (const caller of Object.keys(OPTIONS_OF))
-    expect(() => refuseMisspeltOptions(caller as 'verify', all)).not.toThrow();
+  for (const caller of Object.keys(OPTIONS_OF)) expect(() => beginWithOptions(caller as 'verify', all)).not.toThrow();
 });
 
 test.each([
@@ -66,6 +65,6 @@ test.each([
     );
     expect(names).not.toEqual([]);
     for (const name of names.filter((each) => !RENAMED_BY_COMMAND.includes(each)))
-      expect.soft(() => refuseMisspeltOptions(caller, { [name]: true })).not.toThrow();
+      expect.soft(() => beginWithOptions(caller, { [name]: true })).not.toThrow();
   },
 );
