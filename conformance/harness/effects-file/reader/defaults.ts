@@ -92,7 +92,7 @@ const UPSTREAM_OF_RUN = 'http://localhost';
 const DEFAULT_TIME = { clock: '2d', holdMs: 6 * MINUTE } as const;
 
 /** Later spreads override earlier ones: first come the defaults, then what the file writes, then the completed lists. */
-export function specOf(asWritten: EffectsFile | SystemFile): Spec {
+export function specOf(asWritten: EffectsFile | SystemFile, { isOfHooks = false } = {}): Spec {
   const { core: file, ...parts } = translated(asWritten);
   const effects = Object.entries(file.effects).map(([name, written]) => effectFrom(name, written, file));
   const services = Object.entries(file.services ?? {}).map(([name, written]): Service => {
@@ -110,7 +110,8 @@ export function specOf(asWritten: EffectsFile | SystemFile): Spec {
     };
   });
   const urls = parts.installed.flatMap(({ name, env }) => (env === undefined ? [] : [[env, `{${name}.url}`]]));
-  const hasDefaultTime = file.version === 3 && file.clock === undefined;
+  /** The suite for hooks has a clock of its own. */
+  const hasDefaultTime = !isOfHooks && file.version === 3 && file.clock === undefined;
   return {
     ...file,
     ...(hasDefaultTime && { clock: DEFAULT_TIME.clock }),

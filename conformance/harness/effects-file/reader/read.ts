@@ -33,7 +33,7 @@ export function readSpec(value: unknown, lineOf?: LineOf, { isOfHooks = false } 
     const found = issues.flatMap((issue) => problemsWithNearest(issue, value, schema));
     return { ok: false, problems: found.map((problem) => withWayToVersion3(problem, value)) };
   }
-  const spec = { ...specOf(read.data), lineOf };
+  const spec = { ...specOf(read.data, { isOfHooks }), lineOf };
   const problems: InputProblem[] = [];
   const problem: Problem = (isWrong, path, reason, remedy) => {
     if (isWrong) problems.push({ pointer: pointerOf(path), reason, remedy });
