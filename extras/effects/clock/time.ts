@@ -83,9 +83,14 @@ export class Time {
     return this.passages.size > 0;
   }
 
-  /** A key may be forgotten by now, so a careful client does not repeat its request. */
-  get isTooLateToRepeat(): boolean {
-    return this.passed > retryWindowOf(this.run.spec);
+  /** How much time the faults and pauses of this run have let pass. */
+  get passedMs(): number {
+    return this.passed;
+  }
+
+  /** The key of a request that was first sent at `firstTryMs` may be forgotten by now, so a careful client does not repeat it. */
+  isTooLateToRepeat(firstTryMs: number): boolean {
+    return this.passed - firstTryMs > retryWindowOf(this.run.spec);
   }
 
   /**

@@ -103,7 +103,7 @@ export class MeetingPoints {
   /** Whether the request can be sent at this moment. */
   canMeet(request: ConcurrentRequest): boolean {
     const { context, deliveries, requests } = this.session;
-    if (context.time?.isTooLateToRepeat && this.isRepeat(request)) return false;
+    if (context.time?.isTooLateToRepeat(0) && this.isRepeat(request)) return false;
     if (request.kind === 'webhook') return deliveries.isOpen;
     if (request.kind === 'payment') return context.provider.pages.hasUnpaid;
     if (request.kind === 'next') {

@@ -62,6 +62,8 @@ export class Session {
   readonly deliveries: Deliveries;
   readonly background: BackgroundWork;
   private readonly driver: SessionObserver;
+  /** When each request was first sent, as `passedMs` of the run's time. */
+  private readonly firstTriesMs = new Map<ClientOrder, Partial<Record<WritingVerb, number>>>();
 
   constructor(context: RunContext, clientOf: ClientOf, driver: SessionObserver) {
     this.context = context;
@@ -96,9 +98,11 @@ export class Session {
   }
 
   /** Whether the file, a key or the server itself promises that a retry does no harm. */
-  mayRepeat({ effect }: ClientOrder, verb: WritingVerb): boolean {
+  mayRepeat(order: ClientOrder, verb: WritingVerb): boolean {
     const { time, spec } = this.context;
-    if (time?.isTooLateToRepeat) return false;
+    const { effect } = order;
+    const firstTryMs = this.firstTriesMs.get(order)?.[verb];
+    if (firstTryMs !== undefined && time?.isTooLateToRepeat(firstTryMs)) return false;
     return (
       effect.idempotent ?? (spec.key !== undefined || this.client.isIdempotent(requiredRoute(effect, verb)) === true)
     );
@@ -116,6 +120,7 @@ export class Session {
     return () => {
       const request = this.eventFor(order, verb, message, receiver, variation);
       context.record(request);
+      this.firstTriesMs.set(order, { [verb]: context.time?.passedMs ?? 0, ...this.firstTriesMs.get(order) });
       context.watchdog.watch(`the request ${routeText(message.route)}`);
       sendWebhookAlong();
       const { answer, hangUp } = send();

@@ -33,7 +33,7 @@ export interface Tester {
   readonly folder: string;
   /** The path of a new file. */
   written(file: object | string, name?: string): string;
-  /** At depth 1, unless the options say otherwise. */
+  /** At depth 1, and with the exit code of its failures alone, unless the options say otherwise. */
   tested(file: object, options?: EffectsOptions): Promise<EffectsTested>;
 }
 
@@ -51,7 +51,8 @@ export function tester(): Tester {
   return {
     folder,
     written,
-    tested: (file, options) => testEffects(written(file), { depth: 1, yesSandbox: true, ...jobsFor(file), ...options }),
+    tested: (file, options) =>
+      testEffects(written(file), { depth: 1, failOnWarnings: false, yesSandbox: true, ...jobsFor(file), ...options }),
   };
 }
 

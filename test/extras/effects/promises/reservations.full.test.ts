@@ -32,6 +32,7 @@ describe.each([
     ['a timer whose refusal is a 409', { TIMER_MINUTES: '5', REFUSAL: '409' }, undefined],
     ['a 409 for an old reservation that stays open', { STALE_MINUTES: '1', REFUSAL: '409' }, undefined],
     ['a timer that is shorter than expires.hold', { TIMER_MINUTES: '10' }, '15m'],
+    ['a timer of 15 minutes, in a file without a clock', { TIMER_MINUTES: '15' }, undefined],
     ['a release by the next order', { SWEEP_MINUTES: '1' }, undefined],
   ])('%s fails', async (_, env, hold) => {
     const { result, text } = await tested(fileOf(env, hold), WAITS);

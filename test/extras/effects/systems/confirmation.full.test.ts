@@ -15,7 +15,7 @@ const MONEY = 'EFFECT-INVARIANT.money';
 async function searched(env: object, options: EffectsOptions = {}) {
   const STARTS = join(folder, randomUUID());
   const file = shopAndWallet('retries', { env: { ...env, STARTS } });
-  const outcome = await tested(file, { jobs: 1, only: 'reply-lost,request-lost', ...options });
+  const outcome = await tested(file, { jobs: 1, failOnWarnings: true, only: 'reply-lost,request-lost', ...options });
   const money = outcome.result.cases.find(({ id }) => id === MONEY);
   return { ...outcome, text: flat(outcome.text), money, starts: readFileSync(STARTS).length };
 }

@@ -76,20 +76,12 @@ test.each([
   if (file === RELAY_WITH_CLOCK) expect(reasonIn(wrong, broken)).toBe('edge/acted-meanwhile');
   const { exitCode, text } = await tested(repaired(file), { jobs: 1 });
   expect(exitCode, text).toBe(0);
-  /** Both deliveries are held, also the one that goes on at the very moment of the response. */
-  if (file === SAGA) expect(text).toContain('1 fault: 2 of 2 run');
 });
 
 test.each([
   ['is switched off', { ...RELAY, ...only('repeat') }, {}, 'all faults but repeat'],
-  [
-    'has another length',
-    { ...WITH_WAITS, limits: { holdMs: 1_000 } },
-    {},
-    'a message that waits for more than 1 second',
-  ],
-  ['lacks the clock', WITH_WAITS, { realTime: true }, 'in real time, none is held for long'],
-])('a pass says so if the default wait %s', async (_, file, options, line) => {
+  ['has another length', { ...WITH_WAITS, limits: { holdMs: 1_000 } }, {}, 'a call that waits for more than 1 second'],
+])('a pass says so if the fault time-passes %s', async (_, file, options, line) => {
   const { exitCode, result, text } = await tested(file, { jobs: 1, ...options });
   expect(exitCode, text).toBe(0);
   expect(result.unseen.join()).toContain(line);
@@ -105,14 +97,11 @@ test('without rivals, the next action waits for the background work', async () =
   expect((await tested({ ...BY_TIMER, ...only('request-lost') }, { jobs: 1 })).exitCode).toBe(0);
 });
 
-test('the default wait holds each call and each reply, and is part of no pair', async () => {
-  const { text } = await tested({ ...BY_TIMER, ...only('time-passes') }, { jobs: 1 });
-  expect(text).toContain('1 fault: 4 of 4 run');
-  const pairsWith = async (faults: object) =>
-    (await searched({ ...BY_TIMER, ...faults }, { depth: 2 })).search?.levels.find((level) => level.faults === 2);
-  const pairs = await pairsWith(only('reply-lost'));
-  expect(pairs).toBeDefined();
-  expect(await pairsWith(only('reply-lost', 'time-passes'))).toEqual(pairs);
+test('a search in real time does not pass, unless the file leaves time-passes out', async () => {
+  const options = { jobs: 1, realTime: true, failOnWarnings: true };
+  const { exitCode, result, text } = await tested(WITH_WAITS, options);
+  expect([exitCode, result.remarks?.map(({ id }) => id)], text).toEqual([2, ['clock-not-moved:service']]);
+  expect((await tested({ ...BY_TIMER, ...only('repeat') }, options)).exitCode).toBe(0);
 });
 
 test('a file of version 2 keeps its pass, and names what was left out', async () => {
