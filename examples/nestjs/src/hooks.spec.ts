@@ -1,6 +1,7 @@
 import { Account, Reservation } from '@wallet/wallet.entity';
 import { describeConformance, type Ledger, type StartedDatabase } from 'composite-finality';
 import { DataSource } from 'typeorm';
+import { createHooks } from './hooks';
 
 let books: DataSource;
 afterAll(() => books?.destroy());
@@ -23,5 +24,10 @@ const ledger: Ledger = {
   }),
 };
 
-// The hooks run in two processes of their own, so a kill also takes their variables, and the clock reaches all their timers.
-describeConformance('hooks', 'hooks:module:src/hooks.ts', { describe, it, database, ledger, store: true });
+const options = { describe, it, database, ledger, store: true };
+
+describeConformance('hooks', createHooks, options);
+
+// A module runs in a process of its own, so a kill also takes its variables, and the clock reaches all its timers.
+const cases = ['hooks-restarts', 'hooks-time'];
+describeConformance('hooks', 'hooks:module:src/hooks.ts', { ...options, name: 'module', cases });

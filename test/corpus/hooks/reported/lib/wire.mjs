@@ -7,9 +7,15 @@ export const sleep = ms => new Promise(r => setTimeout(r, ms));
 export const roundTrip = () => sleep(2 + Math.random() * 6);
 export const file = name => path.join(process.env.FINALITY_DATA_DIR, name);
 export const load = (name, fallback) => fs.existsSync(file(name)) ? JSON.parse(fs.readFileSync(file(name), 'utf8')) : fallback;
+export function syncFolder() {
+  const fd = fs.openSync(file('.'), 'r');
+  fs.fsyncSync(fd);
+  fs.closeSync(fd);
+}
 export function save(name, value) {
   fs.writeFileSync(file(name + '.tmp'), JSON.stringify(value), { flush: true });
   fs.renameSync(file(name + '.tmp'), file(name));
+  syncFolder();
 }
 const tails = new Map();
 export function locked(key, work) {

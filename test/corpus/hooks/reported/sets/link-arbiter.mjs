@@ -1,13 +1,14 @@
 // Model-written.
 import fs from 'node:fs';
 import crypto from 'node:crypto';
-import { file, load, save, overStdio } from '../lib/wire.mjs';
+import { file, load, save, syncFolder, overStdio } from '../lib/wire.mjs';
 // Pay on invoice: the decision files are the books, with no credit limit.
 async function decide(c, step, state) {
   const draft = crypto.randomUUID();
   save(draft, { state, act: c.act });
   await fs.promises.link(file(draft), file(c.key + step)).catch(e => { if (e.code !== 'EEXIST') throw e; });
   fs.unlinkSync(file(draft));
+  syncFolder();
   return load(c.key + step).state;
 }
 overStdio({
