@@ -2,6 +2,8 @@
 format: composite-finality/effects
 version: 3
 passEnv: [BUG]
+# The service has one stock and no accounts, which a `ledger` could open.
+acceptWarnings: [books-not-seen]
 services:
   stock: { run: node stock.mjs, port: "env:PORT" }
   database: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f schema.sql {database.url}" }

@@ -50,7 +50,8 @@ async function runWithPowerCuts(
   const cut = await runWithControls(again, { ...context, settings, facts: passed.facts, previous: passed }, others);
   const { verdict, failed } = cut.result;
   const wasCut = (cut.power?.cuts.length ?? 0) > 0;
-  if ((verdict.verdict === 'failed' && wasCut) || settings.signal?.aborted === true) return cut;
+  if (verdict.verdict === 'failed' && wasCut) return { ...cut, facts: mergeFacts(cut.facts, { hasCutPower: true }) };
+  if (settings.signal?.aborted === true) return cut;
   const facts = mergeFacts(passed.facts, { remarks: cut.facts.remarks });
   if (verdict.verdict === 'failed') return withGap(`the target does not work under the supervisor: ${failed[0]?.saw}`);
   const whyNot = verdict.verdict === 'passed' ? coverage.whyUntested : verdict.why;

@@ -15,7 +15,7 @@ export interface TargetFacts {
   readonly fatalReason: string | null;
   /** True once the target has passed a case, which proves that it is able to respond to calls. */
   readonly hasPassedCase: boolean;
-  /** True once the target has passed the default power cut. */
+  /** True once the target has met the default power cut. */
   readonly hasCutPower: boolean;
   /** Why the default power cut has tested nothing, if a case has tried to make it. */
   readonly whyNoPowerCut: string | null;

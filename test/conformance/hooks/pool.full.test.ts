@@ -20,6 +20,9 @@ afterAll(async () => {
   await postgres.stop();
 });
 
+/** The books are in a database that the suite is not told of. */
+const acceptWarnings = ['clock-not-moved:hooks', 'books-not-seen'];
+
 test.each([
   ['function', 'in the factory, and closed', {}],
   ['module', 'in the factory', {}],
@@ -27,7 +30,7 @@ test.each([
 ])('a %s whose pool is %s', async (kind, pool, options) => {
   vi.stubEnv('POOL', pool);
   const target = kind === 'module' ? `hooks:module:${FILE}` : (await import(FILE)).createHooks;
-  const { ok, text } = await runConformance('hooks', target, options);
+  const { ok, text } = await runConformance('hooks', target, { ...options, acceptWarnings });
   expect(ok, text).toBe(true);
   await expect.poll(() => postgres.query(OTHERS, 'cards'), { timeout: 60_000 }).toEqual([]);
 });

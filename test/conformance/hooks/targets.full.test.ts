@@ -41,7 +41,8 @@ test.each(['python', ...SHARING])('the starter in %s is green by the commands th
   expect(run('doctor', target)).toMatchObject({ code: 0 });
   const isWhole = IS_SEARCH || !SHARING.includes(language);
   const share = isWhole ? [] : ['--case', ...shareOf(SHARING.indexOf(language), SHARING.length)];
-  expect(run('test', 'sink', target, ...share)).toMatchObject({
+  const accepted = language === 'go' ? ['--accept-warnings', 'clock-not-moved:hooks'] : [];
+  expect(run('test', 'sink', target, ...share, ...accepted)).toMatchObject({
     code: 0,
     text: expect.stringContaining(isWhole ? 'held: 31 passed, 10 skipped (41)' : 'held: '),
   });
@@ -60,6 +61,9 @@ test('doctor prints the binding, and no sample', () => {
   ]);
   expect(text).not.toContain('pm_card_visa');
 });
+
+/** For the small programs below, which neither sync their files nor have accounts. */
+const WITHOUT_SYNCS_OR_FUNDS = ['--no-power-loss', '--accept-warnings', 'books-not-seen'];
 
 describe('a service, by its routes', () => {
   const list = {
@@ -111,7 +115,7 @@ describe('a service, by its routes', () => {
 
   test('is green with its bank, and the gate then refuses a run without the bank', () => {
     const { run, file } = vendor();
-    const sources = ['--sources', at('programs/service.mjs'), '--runs', '8'];
+    const sources = ['--sources', at('programs/service.mjs'), '--runs', '8', ...WITHOUT_SYNCS_OR_FUNDS];
     expect(run('test', 'sink', file(withBank('')), ...sources, '--verbose')).toMatchObject({
       code: 0,
       text: expect.stringContaining('Not tested'),
@@ -152,7 +156,9 @@ describe('hooks over stdio with books of their own', () => {
 
   test('are green, and the gate does not take them for a whole sink', () => {
     const { run, file, written } = vendor();
-    expect(run('test', 'sink', file(members('')), '--runs', '4', '--sources', 'pay.json')).toMatchObject({ code: 0 });
+    expect(
+      run('test', 'sink', file(members('')), '--runs', '4', '--sources', 'pay.json', ...WITHOUT_SYNCS_OR_FUNDS),
+    ).toMatchObject({ code: 0 });
     for (const [role, code] of [
       ['hooks', 0],
       ['sink', 2],

@@ -10,10 +10,12 @@ import { inRepository, ledger, program, RESTARTS, user } from './user.ts';
 const RIGHT = 'rename-file-folder';
 const said = (code: number, text: RegExp) => ({ code, text: expect.stringMatching(text) });
 
-test('a missing sync passes without the flag, which is named, and is blamed with it', () => {
+test('a missing sync passes with --no-power-loss, which is a gap, and is blamed with --power-loss', () => {
   const { run } = user();
   const words = ['test', 'sink', ledger('rename'), ...RESTARTS];
-  expect(run(...words, '--verbose')).toEqual(said(0, /Not tested .*a missing fsync .* with --power-loss/));
+  expect(run(...words, '--no-power-loss', '--verbose')).toEqual(
+    said(0, /Not tested .*a missing fsync .* with --power-loss/),
+  );
   expect(run(...words, '--power-loss')).toEqual(
     said(1, /answered done while \d+ bytes of books were not synced; a plain kill at the same place passes Fix flush/),
   );

@@ -35,7 +35,7 @@ function tested(traits: string, ids: string[], options: ConformanceOptions = {})
   return runConformance('hooks', createHooks, {
     ledger,
     database: traits.includes('redis') ? { books, queue } : books,
-    provider: { run: `TRAITS='${traits}' ${SERVICE}` },
+    provider: { run: `TRAITS='${traits}' ${SERVICE}`, kills: false, replicas: 1 },
     cases: ids.map((id) => `hooks-${id}`),
     failOnWarnings: true,
     ...options,

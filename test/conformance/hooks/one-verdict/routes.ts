@@ -11,15 +11,15 @@ interface Backend {
   stop?(): Promise<void>;
 }
 
-/** The suite starts each server that it can, so that the server's clock moves. */
+/** The suite starts each server that it can, so that the server's clock moves. A service without a store has its books in memory. */
 const BACKENDS: Readonly<Record<Route, () => Promise<Backend>>> = {
   async postgres() {
     const { setup } = await import(inWallet('books/postgres.mjs'));
     return { options: { database: { kind: 'postgres', setup } } };
   },
   sqlite: async () => ({ options: {} }),
-  service: async () => ({ options: { provider: { run: `node '${inWallet('server.mjs')}'` } } }),
-  grpc: async () => ({ options: { provider: { run: `node '${inWallet('grpc-server.mjs')}'` } } }),
+  service: async () => ({ options: { provider: { run: `node '${inWallet('server.mjs')}'`, kills: false } } }),
+  grpc: async () => ({ options: { provider: { run: `node '${inWallet('grpc-server.mjs')}'`, kills: false } } }),
   inside: async () => ({
     options: { ...(await BACKENDS.postgres()).options, provider: { run: `node '${inWallet('whole-server.mjs')}'` } },
   }),
@@ -32,7 +32,7 @@ const BACKENDS: Readonly<Record<Route, () => Promise<Backend>>> = {
     const { startMongodb } = await import('./mongodb-server.ts');
     const { url, stop } = await startMongodb();
     await setup({ databaseUrl: url });
-    return { options: { database: url }, stop };
+    return { options: { database: url, acceptWarnings: ['clock-not-moved:store'] }, stop };
   },
 };
 
@@ -49,8 +49,14 @@ export async function openRoute(route: Route): Promise<OpenRoute> {
       const { ledger, close } = ledgerOf(route, design);
       const target = form === 'function' ? hooksOf(route, design) : `hooks:module:${inWallet('hooks.mjs')}`;
       Object.assign(process.env, { WALLET_ROUTE: route, WALLET_DESIGN: design });
+      // On the route `inside`, the bug is in the service, and so are the replicas that it needs.
+      const { replicas } = options;
+      const ofService = route === 'inside' && {
+        provider: { ...Object(backend.options.provider), replicas },
+        replicas: 1,
+      };
       try {
-        return await runConformance('hooks', target, { ledger, ...backend.options, ...options });
+        return await runConformance('hooks', target, { ledger, ...backend.options, ...options, ...ofService });
       } finally {
         delete process.env.WALLET_ROUTE;
         delete process.env.WALLET_DESIGN;

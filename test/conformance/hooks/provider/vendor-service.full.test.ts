@@ -91,17 +91,18 @@ test('an adapter that signs its requests with the time is not blamed', async () 
   const run = await tested(signing, ['plain', 'time'], {
     provider: `http://127.0.0.1:${await listening(checksTime)}`,
     ledger: directLedger,
+    acceptWarnings: ['clock-not-moved:service', 'clock-not-moved:hooks'],
   });
   expect([run.exitCode, flat(run)]).toEqual([0, expect.stringContaining('disagree')]);
 });
 
 test("a pass says that the service's clock stood still, and its record has the option", async () => {
-  const run = await tested(createHooks, ['time']);
+  const run = await tested(createHooks, ['time'], { acceptWarnings: ['clock-not-moved:service'] });
   expect([run.exitCode, run.result.unseen[0]]).toEqual([
     0,
     expect.stringContaining("service's own clock, which stood still"),
   ]);
-  expect(run.record?.header.plan).toMatchObject({ effort: { with: ['ledger', 'provider'] } });
+  expect(run.record?.header.plan).toMatchObject({ effort: { with: ['a loss of power', 'ledger', 'provider'] } });
 });
 
 test('a live key is not passed on', async () => {
@@ -174,7 +175,10 @@ test('a service that the test starts survives each kill, and not the test', asyn
     port = Number(new URL(fields.providerUrl).port);
     return ledger.open(fields);
   };
-  const run = await tested(createHooks, ['restarts'], { provider: { run: SERVICE }, ledger: { ...ledger, open } });
+  const run = await tested(createHooks, ['restarts'], {
+    provider: { run: SERVICE, kills: false },
+    ledger: { ...ledger, open },
+  });
   expect(run.exitCode, run.text).toBe(0);
   await expect.poll(() => isListening({ host: '127.0.0.1', port }), { timeout: 60_000 }).toBe(false);
 });

@@ -41,7 +41,11 @@ afterAll(async () => {
 });
 
 test('the right wallet passes, although its job and its server have different clocks', async () => {
-  const { ok, text, result } = await runConformance('hooks', createHooks, { database, ledger });
+  const { ok, text, result } = await runConformance('hooks', createHooks, {
+    database,
+    ledger,
+    acceptWarnings: ['clock-not-moved:store'],
+  });
   expect([ok, text], text).toEqual([true, expect.stringContaining('26 passed')]);
   expect(result.unseen).toContainEqual(expect.stringContaining('such as now(), which was not moved'));
 });

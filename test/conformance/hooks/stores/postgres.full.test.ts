@@ -34,8 +34,10 @@ async function newTables(variant: string) {
     'wallet',
   );
 }
+/** The clock of a server that the suite has not started stands still. */
+const ON_OWN_SERVER = { acceptWarnings: ['clock-not-moved:store'] };
 const suite = (options: object = {}, hooks: CreateHooks = createHooks) =>
-  runConformance('hooks', hooks, { database, ledger, ...options });
+  runConformance('hooks', hooks, { database, ledger, ...ON_OWN_SERVER, ...options });
 const property = (options: object = { database, ledger }) =>
   fc.asyncProperty(hooksSchedules(), (schedule) => runSchedule('hooks', createHooks, schedule, options));
 const always = async () => (await rowsAt(database, WRONG_ACCOUNTS)).length === 0;
@@ -225,6 +227,8 @@ describe('in a file of version 3', () => {
     await newTables('right-locks');
     vi.stubEnv('MINE', database);
     const file = fileWith('right-locks', { kind: 'postgres', server: 'env:MINE' });
-    expect((await testFile(file, { cases: ['hooks-last-funds', 'hooks-time'] })).text).toContain('held: 2 passed');
+    expect((await testFile(file, { cases: ['hooks-last-funds', 'hooks-time'], ...ON_OWN_SERVER })).text).toContain(
+      'held: 2 passed',
+    );
   });
 });

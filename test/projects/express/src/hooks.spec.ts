@@ -18,7 +18,7 @@ const ledger: Ledger = {
   },
 };
 
-const options = { describe, it, database, ledger, store: true };
+const options = { describe, it, database, ledger, store: true, acceptWarnings: ['clock-not-moved:store'] };
 const cases = ['hooks-restarts', 'hooks-time'];
 const furtherCases = ['hooks-reserve-statements', 'hooks-reverse'];
 describeConformance('hooks', createHooks, { ...options, cases: [...cases, ...furtherCases], runs: 24 });

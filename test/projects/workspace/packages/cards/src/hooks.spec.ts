@@ -14,7 +14,7 @@ const ledger: Ledger = {
 const cases = ['hooks-restarts', 'hooks-time'];
 const options = { describe, it, ledger, cases, store: true, sources: ['src'] };
 describeConformance('hooks', createHooks, options);
-describeConformance('hooks', 'hooks:module:src/hooks.ts', { ...options, name: 'module' });
+describeConformance('hooks', 'hooks:module:src/hooks.ts', { ...options, name: 'module', powerLoss: false });
 
 it('fast-check draws schedules', { timeout: 300_000 }, async () => {
   const property = fc.asyncProperty(hooksSchedules(), (drawn) => runSchedule('hooks', createHooks, drawn, { ledger }));
