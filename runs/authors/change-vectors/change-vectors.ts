@@ -12,7 +12,7 @@ import { Possibilities } from './possibilities.ts';
 import { type EndedScript, searchDifferences } from './search.ts';
 import { selectVectors } from './selection.ts';
 import { outcomesText, scriptTexts } from './sentences.ts';
-import { MOST_STEPS, stepsFor } from './steps.ts';
+import { longWaitFor, MOST_STEPS, stepsFor } from './steps.ts';
 
 /** The children that the two drafts have at one position. */
 interface Children {
@@ -69,7 +69,9 @@ function searched(
   const possibilitiesOf = (machine: ChildMachine) => new Possibilities(new ExactChild(machine));
   const possibilities = [possibilitiesOf(machines[0]), possibilitiesOf(machines[1])] as const;
   const { differences, searchedSteps } = searchDifferences(possibilities, stepsFor(addedTimersMs));
-  const vectors = selectVectors(differences, machines, possibilities).map((script) => vectorOf(script, position));
+  const vectors = selectVectors(differences, machines, possibilities, longWaitFor(addedTimersMs)).map((script) =>
+    vectorOf(script, position),
+  );
   return { vectors, searchedSteps };
 }
 

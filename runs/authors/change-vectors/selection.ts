@@ -55,20 +55,28 @@ function patientTwinOf(script: EndedScript, possibilities: Pair<Possibilities>):
 }
 
 /**
- * A child that still has its reservation has not shown what it will do with it. So such a script goes on: the log comes
- * back, and each decision is written and told. The sequels are vectors even where the drafts agree on their outcomes.
+ * A child that still has its reservation has not shown what it will do with it. So such a script goes on: the log comes back, and
+ * each decision is written and told. Only silence shows whether the child asks the log by itself. So further sequels first let the
+ * child's timers run out, and tell it nothing. The sequels are vectors even where the drafts agree on their outcomes.
  */
-function sequelsOf({ steps, endings }: EndedScript, [a, b]: Pair<Possibilities>): readonly EndedScript[] {
-  const unended = endings[1].outcomes.filter(({ child }) => child === 'reserved' || child === 'leaked');
+function sequelsOf(
+  { steps, endings: [, ofChanged] }: EndedScript,
+  [a, b]: Pair<Possibilities>,
+  longWait: VectorStep,
+): readonly EndedScript[] {
+  const unended = ofChanged.outcomes.filter(({ child }) => child === 'reserved' || child === 'leaked');
   const isLogAway = steps.findLast((step) => step.do === 'log away' || step.do === 'log back')?.do === 'log away';
   const decisions = DECISIONS.filter((value) => unended.some(({ log }) => log === 'EMPTY' || log === value));
-  return decisions.flatMap((value) => {
-    const sequel: readonly VectorStep[] = [
-      ...steps,
-      ...(isLogAway ? [{ do: 'log back' } as const] : []),
-      { do: 'decide', value },
-      { do: 'tell', value },
-    ];
+  const logBack: readonly VectorStep[] = isLogAway ? [{ do: 'log back' }] : [];
+  const told = decisions.map((value): readonly VectorStep[] => [
+    ...logBack,
+    { do: 'decide', value },
+    { do: 'tell', value },
+  ]);
+  const untold = decisions.map((value): readonly VectorStep[] => [longWait, ...logBack, { do: 'decide', value }]);
+  const undecided = isLogAway && unended.length > 0 ? [[longWait, ...logBack]] : [];
+  return [...told, ...undecided, ...untold].flatMap((ending) => {
+    const sequel = [...steps, ...ending];
     try {
       return [
         { steps: sequel, endings: [a.endingOf(a.afterScript(sequel)), b.endingOf(b.afterScript(sequel))] as const },
@@ -110,6 +118,7 @@ export function selectVectors(
   differences: readonly EndedScript[],
   machines: Pair<ChildMachine>,
   possibilities: Pair<Possibilities>,
+  longWait: VectorStep,
 ): readonly EndedScript[] {
   const rankOf = (script: EndedScript): number => (isDecisive(script) ? 0 : 2) + (hasOnlyPlainSteps(script) ? 0 : 1);
   const candidates = differences.toSorted((one, other) => rankOf(one) - rankOf(other));
@@ -128,7 +137,7 @@ export function selectVectors(
     for (const name of transitions) taken.add(name);
   }
   const twins = vectors.flatMap((script) => patientTwinOf(script, possibilities) ?? []);
-  const sequels = vectors.flatMap((script) => sequelsOf(script, possibilities));
+  const sequels = vectors.flatMap((script) => sequelsOf(script, possibilities, longWait));
   const all = new Map([...vectors, ...twins, ...sequels].map((script) => [JSON.stringify(script.steps), script]));
   return [...all.values()].toSorted((one, other) => one.steps.length - other.steps.length);
 }

@@ -42,6 +42,12 @@ function waitsFor(addedTimersMs: readonly number[]): readonly number[] {
   return [...new Set([SHORT_WAIT_MS, ...lengths.map((ms) => ms + margin)])];
 }
 
+/** A wait that outlasts every timer that has just been started. */
+export const longWaitFor = (addedTimersMs: readonly number[]): VectorStep => ({
+  do: 'advance',
+  ms: Math.max(...waitsFor(addedTimersMs)),
+});
+
 /** Plain steps come first, so that the search finds a plain script before another of the same length. */
 export const stepsFor = (addedTimersMs: readonly number[]): readonly VectorStep[] => [
   { do: 'prepare' },

@@ -24,14 +24,16 @@ test.for([
 test('a vector after which the child still has its reservation goes on, with the log back and each decision', () => {
   const [, unended, ...sequels] = RESTART.list;
   expect(unended?.allowed[1]).toEqual([{ child: 'reserved', log: 'EMPTY' }]);
-  expect(sequels.map(({ steps }) => steps)).toEqual(
-    ['COMMIT', 'ABORT'].map((value) => [
-      ...(unended?.steps ?? []),
-      { do: 'log back' },
-      { do: 'decide', value },
-      { do: 'tell', value },
-    ]),
+  const endings = sequels.map(({ steps }) =>
+    steps.slice(unended?.steps.length).map((step) => Object.values(step).join(' ')),
   );
+  expect(endings).toEqual([
+    ['advance 12000', 'log back'],
+    ['log back', 'decide COMMIT', 'tell COMMIT'],
+    ['log back', 'decide ABORT', 'tell ABORT'],
+    ['advance 12000', 'log back', 'decide COMMIT'],
+    ['advance 12000', 'log back', 'decide ABORT'],
+  ]);
 });
 
 describe('the verdict on a sink', () => {
