@@ -13,7 +13,7 @@ const EXIT_CODES = `| exit code | meaning |
 | 70 | a fault of this tool |
 | 130 | interrupted; what was done so far is printed |`;
 
-const DRAFTS = `A draft is a version of the rules. It is named the same way everywhere: \`reference\` (the safest reading of every
+const DRAFTS = `A draft is a version of the rules. It is named the same way everywhere: \`reference\` (our repaired reading of every
 ambiguity) or \`published\` (what is printed), then \`+switch=value\` or \`+M-nn\`, as in \`reference+decision_trust=relay\` or
 \`reference+M-17\`. Or it is a file: \`./my-draft.ts\`.
 

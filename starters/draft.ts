@@ -7,7 +7,7 @@
 import { defineDraft } from 'composite-finality';
 
 export default defineDraft({
-  /** `reference` takes the safest reading of every ambiguity, `published` the printed one. */
+  /** `reference` takes our repaired reading of every ambiguity, `published` the printed one. */
   extends: 'reference',
 
   /** Readings of ambiguities; `finality list switches` shows all of them. */

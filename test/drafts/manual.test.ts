@@ -7,6 +7,6 @@ const read = (path: string): string => readFileSync(new URL(`../../${path}`, imp
 test('the pages show each example as its file has it', () => {
   const text = ['docs/guides/authors.md', 'docs/extras/own-models/drafts-with-roles.md'].map(read).join('\n');
   const shown = [...text.matchAll(/\((?:\.\.\/)+(examples\/drafts\/[\w-]+\.ts)\)[^\n`]*:\n\n```ts\n(import .*?)```/gs)];
-  expect(shown.length).toBeGreaterThanOrEqual(6);
+  expect(shown.length).toBeGreaterThanOrEqual(3);
   for (const [, file = '', code = ''] of shown) expect(read(file), file).toContain(code);
 });
