@@ -143,7 +143,7 @@ function evidenceOfDifference(run: SeparatingSchedule, { drafts, options }: Comp
     schedule,
     fix: null,
     file: null,
-    replay: commandWith(`finality compare ${quoted(baseline)} ${quoted(changed)}`, options),
+    replay: run.replay ?? commandWith(`finality compare ${quoted(baseline)} ${quoted(changed)}`, options),
     ...(timeline === undefined ? {} : { timeline }),
     other: { draft: baseline, common: parting?.common ?? schedule.length, instead: parting?.instead ?? [] },
   };

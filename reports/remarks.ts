@@ -37,6 +37,7 @@ function storedRemarksOf(report: Report): readonly Remark[] {
     case 'proof':
       return report.result.remarks ?? unnamed(report.result.warnings ?? []);
     case 'comparison':
+    case 'campaign':
       return report.result.remarks ?? [];
     default:
       return [];

@@ -23,6 +23,7 @@ import { withRemarkLines } from '../../reports/text/comparison.ts';
 import type { Rereading } from '../../runs/authors/claims/repairs.ts';
 import { compareInStages, type DraftChange, type Stages } from '../../runs/authors/comparison/comparison.ts';
 import { compositeStages } from '../../runs/authors/comparison/composite-stages.ts';
+import { failureFilesIn } from '../../runs/authors/comparison/failure-files.ts';
 import { familyStages } from '../../runs/authors/comparison/family-stages.ts';
 import type { ComparisonOptions, Pair } from '../../runs/authors/comparison/options.ts';
 import { propertiesCheckedIn } from '../../runs/authors/search/setting.ts';
@@ -30,11 +31,12 @@ import { filesOfOptions } from '../../runs/fingerprints/asked-files.ts';
 import { formOf } from '../../runs/fingerprints/test-form.ts';
 import { acceptedFrom } from '../../runs/inputs/accepted.ts';
 import { draftFrom, integerFrom } from '../../runs/inputs/documents.ts';
-import { compositeChange } from '../../runs/inputs/drafts/draft-change.ts';
+import { acceptsUntaken, compositeChange, focusOfChange } from '../../runs/inputs/drafts/draft-change.ts';
 import { draftFromFile, isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
 import {
   FILE_DETAILS,
   type FileWarnings,
+  refuseIdleEdits,
   switchesNamedIn,
   withRemarks,
 } from '../../runs/inputs/drafts/file-details.ts';
@@ -51,7 +53,7 @@ import {
 import { type WorkerOptions, workersFrom } from '../../runs/library/work.ts';
 import { withoutNotices } from '../../runs/notices.ts';
 import { OpenRun } from '../../runs/store/open-run.ts';
-import { refuseOverwriting } from '../../runs/store/results.ts';
+import { refuseOverwriting, saveFailures } from '../../runs/store/results.ts';
 import { headerOf } from '../../runs/store/run-header.ts';
 import type { JobRunner } from '../../runs/workers/jobs.ts';
 import { draftDigestOf } from '../../sims/run/campaign/stored-plan.ts';
@@ -94,7 +96,7 @@ export function compareCommand(): Command {
     .option('--children <n>', 'required children of a composite; 2 by default')
     .option(
       '--allow <list>',
-      'the faults of one search, as for finality verify (default: one search for each kind of fault)',
+      'only these faults, named as for verify (default: each kind alone, and the usual ones with those of the change)',
     )
     .option(
       '--accept <list>',
@@ -137,8 +139,8 @@ The report ends with the clauses of the text to rewrite.
 Two systems of your own are verified whole, each under its own faults. A property that B lacks is not judged.
 --vectors and --sink are only for drafts of composites. For each vector, a sink follows A, B, both or neither.
 
-Exit codes: 0 B has no new violation and no shorter one; 1 it has; 2 nothing was found, but not every schedule was
-seen (--max-states), or there is a warning under --fail-on-warnings or failOnWarnings of B;
+Exit codes: 0 B has no new violation and no shorter one; 1 it has; 2 a claim is undecided, as after --max-states or if a
+written transition never ran, or there is a warning that is not accepted, such as a lost proof;
 64 usage; 65 a draft file that cannot be used; 70 our own fault; 130 interrupted.
 With --sink, also: 1 the sink does not follow B; 2 a vector was not judged, there is no vector, or the wire lacks a
 message of B; 3 the sink cannot start.
@@ -203,10 +205,12 @@ async function comparisonOf(a: string, b: string, children: number, options: Com
     const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
     const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
     const generic = isOpen ? await (await COMPOSITE_KIND.searches()).genericComparison?.() : undefined;
+    const change = compositeChange(drafts);
+    const focus = allowed === undefined ? focusOfChange(drafts, change) : [];
     return {
       composites: read,
       file: FILE_DETAILS.get(read[1]),
-      change: compositeChange(drafts),
+      change,
       better: betterComparison(drafts),
       isSmall: children <= 2 && allowed === undefined,
       theorems: Object.values(COMPOSITE_THEOREMS),
@@ -216,7 +220,8 @@ async function comparisonOf(a: string, b: string, children: number, options: Com
       ],
       drafts: drafts.map((draft) => ({ draft: draft.name, written: draftDigestOf(new CompositeSystem(draft)) })),
       plan: classified('comparison', { children, ...(allowed && { bounds: allowed }) }),
-      stages: (runner, how) => compositeStages(runner, drafts, { ...how, allowed, generic }, rereadingOf(b, drafts[1])),
+      stages: (runner, how) =>
+        compositeStages(runner, drafts, { ...how, allowed, generic, focus }, rereadingOf(b, drafts[1])),
     };
   }
   refuseIdle(options, 'drafts of the delegation gate or of sagas', (option) => option === 'children');
@@ -254,6 +259,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
   refuseIdle(given, 'drafts', (option) => option === 'set');
   const { drafts, plan, test, change, file, better, stages, theorems, properties, isSmall, composites } =
     await comparisonOf(a, b, children, options);
+  refuseIdleEdits(file);
   if (isSmall) tuneForShortSearches();
   const workers = isSmall && options.workers === undefined ? 1 : mostWorkers;
   const acceptance =
@@ -287,6 +293,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
       mostStates,
       trustsCoordinator: acceptance.accepted?.includes(DISHONEST_COORDINATOR) === true,
       hasChosenFaults: given.allow !== undefined,
+      acceptsUntaken: acceptsUntaken(options, file),
       isGivenUp: (id) =>
         composites !== undefined && PROPERTIES.some((each) => each.id === id && isLeftOut(each, composites[1])),
       comparesProofs: mostStates >= MAX_STATES,
@@ -312,6 +319,7 @@ async function compare(a: string, b: string, options: CompareOptions, given: Par
     return { compared: await compareInStages(stages(runner, how), change, how), interrupted: stop() };
   });
   if (!interrupted) note(`compared in ${((performance.now() - started) / 1000).toFixed(1)} s`);
+  saveFailures(failureFilesIn(compared).map((failure) => ({ failure })));
   const { on, allow, accept } = given;
   const result = underWarningRules(
     {

@@ -10,6 +10,7 @@ import { isPropertyId } from '../../properties/registry.ts';
 import type { MainResult, MutantResult } from '../../properties/results/result.ts';
 import { mainText } from '../../reports/index.ts';
 import { huntMutant } from '../../runs/authors/mutations/single-property.ts';
+import { simulationOf } from '../../runs/authors/verification/campaign.ts';
 import { checkClaims } from '../../runs/fast-check/claims.ts';
 import { strictExample } from '../../runs/inputs/composite-file.ts';
 import { documentFrom, integerFrom } from '../../runs/inputs/documents.ts';
@@ -86,11 +87,13 @@ async function main(options: MainOptions): Promise<number> {
     workers,
     async ({ runner: pool, stop, show }) => {
       const runner = journaled(pool, run);
-      const searched = await searchCampaign(runner, new CompositeSystem(REFERENCE), plan, runs, minimum, {
-        inFlight: workers * 2,
-        stop,
-        progress: (done) => show(`Simulating crashes, timers and partitions: ${done.runs} of ${done.of} runs`),
-      });
+      const searched = await simulationOf(new CompositeSystem(REFERENCE), (system) =>
+        searchCampaign(runner, system, plan, runs, minimum, {
+          inFlight: workers * 2,
+          stop,
+          progress: (done) => show(`Simulating crashes, timers and partitions: ${done.runs} of ${done.of} runs`),
+        }),
+      );
       const hunted = stop() ? [] : await hunt(runner, plan, show, stop);
       show('Checking the claims under the fault plans of fast-check');
       const fastCheck = stop() ? undefined : checkClaims(seed);

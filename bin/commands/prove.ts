@@ -40,8 +40,8 @@ children or need a clock are left to \`finality verify\`. docs/explanation/proof
 Without --allow and --log-access, a property has to be proved three times: under all faults together, under the usual ones
 with a second coordinator, and under the usual ones with split accesses to the log.
 
-Exit codes: 0 proved; 1 a property is violated; 2 one is not proved; 64 usage; 65 bad input; 70 internal error;
-130 interrupted.
+Exit codes: 0 proved; 1 a property is violated; 2 one is not proved, or a warning is not accepted; 64 usage; 65 bad input;
+70 internal error; 130 interrupted.
 
 Examples:
   finality prove

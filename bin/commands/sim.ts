@@ -21,6 +21,8 @@ const NOT_FOR_A_TRACE = [
   'junit',
   'html',
   'events',
+  'failOnWarnings',
+  'acceptWarnings',
 ];
 
 export function simCommand(): Command {
@@ -53,7 +55,8 @@ A system or protocol of your own (.ts) takes the scenarios calm, mishaps and bad
 Names for --faults: finality list scenarios, finality list faults. Mutations for --draft: finality list mutations.
 
 Exit codes: 0 every required property passed; 1 a property is violated, or the lint refuses the document; 2 inconclusive: a
-required property was not exercised or not judged; 64 usage; 65 bad input; 70 internal error; 130 interrupted.
+required property was not exercised or not judged, or a warning is not accepted; 64 usage; 65 bad input;
+70 internal error; 130 interrupted.
 
 Examples:
   finality sim examples/invoice-strict.composite.json

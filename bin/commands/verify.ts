@@ -54,8 +54,8 @@ export function verifyCommand(): Command {
 ${ALLOWANCE_HELP}
 
 The search is complete if it saw every reachable state. If it had to stop earlier, the result says why, and no property counts
-as passed. For every violated property the shortest schedule is printed, and kept as a trace under .finality/failures for
-\`finality check\`. A message may arrive at any later time, any number of times, or never.
+as passed. For every violated property the shortest schedule is printed, and saved under .finality/failures for
+\`finality replay\`. A message may arrive at any later time, any number of times, or never.
 
 The search cannot judge ANSWER, CLOSE and TB, nor what the bounds leave no room for. Seeded runs judge these, and the result
 gives their number, because they do not see every schedule. If the draft violates a property, the search may stop after
@@ -63,6 +63,9 @@ gives their number, because they do not see every schedule. If the draft violate
 
 For a composite, the prover is asked first for closure (T2), and for the properties whose monitors would multiply the states.
 Whatever is not proved is searched, and T1, NoSplit and NO-TIMEOUT-RELEASE always are. The report lists both groups.
+
+Without --allow, a changed draft is also proved under the usual faults together with those that its changed transitions handle,
+as in \`finality compare\`. A written transition that never runs leaves every property undecided.
 
 Without a proof, closure is judged in small composites of one or two children, each with one kind of fault.
 --liveness judges it within the bounds of the search instead. If it was not judged, the last line says so. Both make only the
@@ -73,8 +76,8 @@ The search of a system of one's own is cross-checked by ${SYSTEM_RUNS} seeded ru
 ${MODEL_KINDS.flatMap(({ allowHelp }) => allowHelp ?? []).join('\n\n')}
 
 Exit codes: 0 complete, and every required property passed; 1 a property is violated, or the lint refuses the document;
-2 not complete, or a required property was not exercised; 64 usage; 65 bad input; 70 internal error; 130 interrupted: what
-was seen is printed.
+2 not complete, a required property is undecided, or a warning is not accepted; 64 usage; 65 bad input; 70 internal error;
+130 interrupted: what was seen is printed.
 
 Examples:
   finality verify --children 2

@@ -1,10 +1,10 @@
 /** The options that `finality sim` and `finality campaign enqueue` share. */
 import type { Command } from 'commander';
 import { SIMULATE_DEFAULTS as DEFAULTS } from '../../runs/library/simulate.ts';
-import { DRAFT, setOption } from './shared-options.ts';
+import { DRAFT, setOption, withWarningRules } from './shared-options.ts';
 
 export function withPlanOptions(command: Command): Command {
-  return command
+  const planned = command
     .argument(
       '<file>',
       'composite document (JSON), delegated task (*.task.json), workflow (*.workflow.json), or your system (*.ts)',
@@ -21,4 +21,5 @@ export function withPlanOptions(command: Command): Command {
     .option('--minimum <n>', 'a property counts as passed only if the runs exercised it this often', DEFAULTS.minimum)
     .option('--despite-lint', 'go on if the lint refuses the document')
     .option('--corpus <folder>', 'first replay the failure files in this folder; each must pass now');
+  return withWarningRules(planned);
 }

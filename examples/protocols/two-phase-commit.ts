@@ -52,6 +52,9 @@ export default defineProtocol({
     },
   },
 
+  /** The coordinator commits only once it has heard from all, so a memory that is still waiting never gets COMMIT. */
+  unreachable: { memory: ['COMMIT'] },
+
   /** A resource manager: it may refuse until it has promised, and then does what it is told. */
   participant: {
     initial: 'working',

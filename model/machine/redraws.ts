@@ -102,9 +102,10 @@ export class Redraws {
       const outcome = isEndOfChain ? 'any later redraw() goes on from it' : alone;
       return `the result of redraw()${place} is not returned, and ${outcome}: make all changes in one redraw()`;
     };
+    const mayCount = ({ isRead }: Call): boolean => isEndOfChain || isRead;
     return [
       ...remarksNamed('lost-edit', this.notes),
-      ...remarksNamed(isEndOfChain ? 'chained-redraws' : 'lost-edit', others.map(noteOf)),
+      ...others.flatMap((call) => remarksNamed(mayCount(call) ? 'chained-redraws' : 'lost-edit', [noteOf(call)])),
     ];
   }
 

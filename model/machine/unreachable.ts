@@ -6,7 +6,7 @@ import { nearestText } from '../nearest-name.ts';
 import { NameRefused } from './chart-names.ts';
 import { handledBy } from './dead-handlers.ts';
 
-/** By the name of a machine: the events whose handlers are meant. */
+/** By the name of a machine: the events whose handlers are meant. `always` stands for the transitions without an event. */
 export type Unreachable = Readonly<Record<string, readonly string[] | undefined>>;
 
 export const unreachableSchema = z.record(
@@ -41,7 +41,7 @@ export function unknownMark(
         reason: `\`unreachable\` names "${machine}", which is no machine of this file`,
         remedy: nearestText(machine, handled.keys()),
       };
-    const event = events.find((each) => !known.includes(each));
+    const event = events.find((each) => !known.includes(each) && each !== 'always');
     if (event !== undefined)
       return {
         name: event,

@@ -1,7 +1,9 @@
 /** The result of `finality sim`, which runs a campaign: many seeded runs of one model with random faults. */
+
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
+import { REMARK_FIELDS } from './remarks/index.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
 export const propertyResultSchema = z
@@ -58,5 +60,6 @@ export const campaignResultSchema = z.object({
     .describe('How often each fault occurred. A required one that never did makes the campaign inconclusive.'),
   corpus: z.array(corpusResultSchema),
   failures: z.array(failureSummarySchema),
+  ...REMARK_FIELDS,
 });
 export type CampaignResult = Plain<typeof campaignResultSchema>;

@@ -78,6 +78,7 @@ export const separatingScheduleSchema = z.object({
     .object({ common: z.int(), instead: z.array(z.string()) })
     .nullable()
     .describe('Both drafts take `common` steps; then the other draft does this instead. Null if it takes all steps.'),
+  replay: z.string().optional().describe('The command that replays the failure file of this run.'),
   timeline: timelineSchema.optional().describe('Of the draft in which the property fails.'),
 });
 export type SeparatingSchedule = Plain<typeof separatingScheduleSchema>;

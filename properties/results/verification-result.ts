@@ -70,6 +70,10 @@ export const verificationResultSchema = z.object({
     .array(propertyIdSchema)
     .optional()
     .describe('The properties that hold by a proof, and so were left out of the search. Absent if there are none.'),
+  provedBeyondBounds: z
+    .object({ properties: z.array(propertyIdSchema), scope: z.string() })
+    .optional()
+    .describe('Of a changed draft without `--allow`: what is also proved, and under which faults.'),
   closure: z.string().nullable().describe('How it was judged whether the act always closes; null if it was not.'),
   coverage: z.array(machineCoverageSchema),
   failures: z.array(failureSummarySchema),

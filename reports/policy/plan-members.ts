@@ -82,6 +82,7 @@ const WARNING_RULES = compared(warningRulesSchema, ({ accepted }) => ({ accepted
 
 /** The plan of `sim` and `main`. */
 const CAMPAIGN = {
+  warningRules: WARNING_RULES,
   kind: DERIVED,
   draft: AS_FACT,
   /** The digest of the file in which the draft is written. */

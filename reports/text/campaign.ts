@@ -2,11 +2,13 @@
  * Prints the result of `finality sim`, a campaign of seeded runs: what was run, the verdict on every property, how
  * often each noteworthy situation (a witness) came up, and the failures.
  */
+
 import { CUT_BY_WITHIN } from '../../properties/results/campaign-result.ts';
 import type { CampaignResult, PropertyResult, WitnessCount } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import { checksOf } from '../checks.ts';
 import { type Paint, verdictBrush, verdictText } from '../paint.ts';
+import { remarksOf } from '../remarks.ts';
 import { type Cell, type Column, table } from '../table.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { excusedLines } from './excused.ts';
@@ -18,7 +20,14 @@ export function campaignText(result: CampaignResult, paint: Paint, isVerbose = f
   const cutRuns = countOfCutRuns(result);
   const beside = cutRuns === 0 ? undefined : `${counted(cutRuns, 'run was', 'runs were')} cut by within`;
   return framed(
-    { checks, facts: campaignFacts(result), excused, details: campaignLines(result, paint), beside },
+    {
+      checks,
+      facts: campaignFacts(result),
+      remarks: remarksOf({ kind: 'campaign', result }),
+      excused,
+      details: campaignLines(result, paint),
+      beside,
+    },
     paint,
     isVerbose,
   );
@@ -28,8 +37,9 @@ export function campaignText(result: CampaignResult, paint: Paint, isVerbose = f
 const countOfCutRuns = ({ witnesses }: CampaignResult): number =>
   witnesses.find(({ id }) => id === CUT_BY_WITHIN)?.count ?? 0;
 
-/** A violation beyond `within` only warns. The witness `cut-by-within: PROPERTY` counts the runs that end in one. */
-function violationsBeyondBound({ witnesses }: CampaignResult): readonly Fact[] {
+/** Only a result of an earlier release has no remark on these. The witness `cut-by-within: PROPERTY` counts the runs that end in one. */
+function violationsBeyondBound({ witnesses, remarks }: CampaignResult): readonly Fact[] {
+  if (remarks !== undefined) return [];
   return witnesses
     .filter(({ id, count }) => id.startsWith(`${CUT_BY_WITHIN}: `) && count > 0)
     .map(

@@ -221,6 +221,7 @@ export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], 
     ...indented([
       ...labelled('clauses', SCHEDULE_LABEL_WIDTH, packed(clauses, ', ')),
       ...labelled('setting', SCHEDULE_LABEL_WIDTH, [oneLine(settingText(run))]),
+      ...labelled('replay', SCHEDULE_LABEL_WIDTH, run.replay === undefined ? [] : [oneLine(run.replay)]),
     ]),
     ...stepLines(steps, paint, { titles: [breaking, other], texts: otherColumn(steps.length, parting) }),
   ];

@@ -63,6 +63,7 @@ function factsOf(result: VerificationResult): readonly Fact[] {
     // A result of an earlier release has no remark on these.
     ...(result.remarks === undefined ? unclaimedFacts(result.properties) : []),
     ...proofFacts(result),
+    ...changeFacts(result),
     ['Closure', result.closure ?? 'not judged'],
     ...(result.seededRuns === undefined ? [] : [['Cross-check', `${grouped(result.seededRuns)} seeded runs`] as const]),
     ['Reductions', reductions.join(', ') || 'none'],
@@ -88,9 +89,12 @@ function proofFacts({ proved, properties }: VerificationResult): readonly Fact[]
   const searched = properties.filter(({ property, excuse }) => excuse === null && !proved.includes(property));
   return [
     ['Searched', searched.map(({ property }) => property).join(', '), 'always'],
-    ['Proved', `${proved.join(', ')} (--no-proofs searches these too)`, 'always'],
+    ['Proved', `${proved.join(', ')} (under the faults of the bounds; --no-proofs searches these too)`, 'always'],
   ];
 }
+
+const changeFacts = ({ provedBeyondBounds: proved }: VerificationResult): readonly Fact[] =>
+  proved === undefined ? [] : [['Change', `${proved.properties.join(', ')}: proved ${proved.scope}`, 'always']];
 
 /** A deadlock that is a failure is shown like any other. */
 function deadlockFacts({ deadlock, failures }: VerificationResult): readonly Fact[] {

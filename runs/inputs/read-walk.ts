@@ -1,4 +1,4 @@
-/** Reads a failure file that `finality explore` wrote, with the draft that it is to be judged under. */
+/** Reads the failure file of a search or of `finality explore`, with the draft that it is to be judged under. */
 
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
@@ -18,6 +18,8 @@ export const isWalk = (value: unknown): boolean =>
 
 function kindOfWalk(saved: SavedPath): SystemKind['name'] {
   if (isOfGenericEngine(saved)) return saved.setting.composite === undefined ? 'system' : 'open composite';
+  if ('delegation' in saved.setting) return 'delegated task';
+  if ('plan' in saved.setting) return 'saga';
   return 'participants' in saved.setting ? 'protocol' : 'composite';
 }
 
@@ -37,6 +39,6 @@ export async function readWalk(value: unknown, named: Named): Promise<Parsed<Rea
       'name the draft of this file',
     );
   const { walkable } = await kind.searches();
-  const played = (await walkable?.(saved, system.value)) ?? unfitForWalk(system.value);
+  const played = await walkable(saved, system.value);
   return played.ok ? parsed({ saved, system: system.value, ...played.value }) : played;
 }

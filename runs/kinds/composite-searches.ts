@@ -1,17 +1,21 @@
 /** The searches of a composite. */
 
+import { startOf } from '../../model/composite/changed-transitions.ts';
+import type { Draft } from '../../model/composite/draft.ts';
+import { faultsOfTransition } from '../../model/composite/faults-of-change.ts';
 import { parseJoinRule } from '../../model/composite/join-rule.ts';
 import { tablesFileOf } from '../../model/composite/tables-file.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
-import type { VerificationResult } from '../../properties/results/result.ts';
-import { quoted, withOptions } from '../../reports/index.ts';
+import type { OutlineChange } from '../../model/machine/outline-changes.ts';
+import { PROPERTIES } from '../../properties/registry.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
 import { type Act, groupOf, misfitOf } from '../../sims/composite/act.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { ClosureScope } from '../../sims/model-checker/liveness/closure.ts';
 import type { Limits, Verified } from '../../sims/model-checker/verification-result.ts';
 import type { System } from '../../sims/system.ts';
+import { allowedNames } from '../../sims/systems/composite/model-checked/allow-option.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import {
   compositeBounds,
@@ -19,23 +23,33 @@ import {
   compositeSettingSchema,
 } from '../../sims/systems/composite/model-checked/explorable.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
-import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import {
   defaultFaults,
   eachUpTo,
   faultNames,
   faultsText,
   withBothAccesses,
+  withFaults,
 } from '../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
+import type { Control } from '../authors/judge/plan.ts';
+import { type CompositeChange, verificationOfComposite } from '../authors/verification/composite.ts';
+import { verificationBy } from '../authors/verification/one-engine.ts';
 import { formOfDraft } from '../fingerprints/system-form.ts';
 import { usageError } from '../input-error.ts';
 import { compositeFrom } from '../inputs/composite-file.ts';
-import { choiceFrom, draftFrom, integerFrom } from '../inputs/documents.ts';
+import { choiceFrom, draftFrom, draftUnder, integerFrom } from '../inputs/documents.ts';
+import { changeOf, compositeChange, focusOfChange } from '../inputs/drafts/draft-change.ts';
 import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
-import { boundsFrom, exploredAct, refuseBesideTwoComposites, refuseUnknownFaults } from '../inputs/exploration.ts';
+import {
+  boundsFrom,
+  EARLIER,
+  exploredAct,
+  refuseBesideTwoComposites,
+  refuseUnknownFaults,
+} from '../inputs/exploration.ts';
 import { type Given, refuseIdle } from '../library/given.ts';
 import { type ProveOptions, refuseProof } from '../library/prove-options.ts';
 import {
@@ -45,7 +59,7 @@ import {
   type VerifyOptions,
   type VerifySettings,
 } from '../library/verify-options.ts';
-import { notice } from '../notices.ts';
+import { notice, withoutNotices } from '../notices.ts';
 import {
   type AskedProof,
   type GenericSearches,
@@ -55,20 +69,22 @@ import {
   unfitForWalk,
   type Walkable,
 } from './searches.ts';
-import { namingUntaken } from './untaken-transitions.ts';
 
 type LoadGeneric = () => Promise<GenericSearches>;
 
 export const compositeSearches = (generic: LoadGeneric): Searches => ({
-  verifier(asked, options) {
+  verifier(_asked, options) {
     refuseIdle(options, 'a composite', (option) => option === 'deadlock');
     const reported = (verified: Verified): Verified => {
       if (verified.withoutEffect !== undefined) notice(`note: ${verified.withoutEffect}`);
-      return { ...verified, result: withEndlessRunsRepeated(verified.result, asked, options) };
+      return verified;
     };
     return async (settings, limits) => {
       const mostGraphStates = mostGraphStatesOf(options, limits.mostStates);
-      return { ...(await compositeSearch(settings, { ...limits, mostGraphStates }, generic)), reported };
+      return {
+        ...(await compositeSearch(settings, { ...limits, mostGraphStates }, generic, fixesFaults(options))),
+        reported,
+      };
     };
   },
   proof: compositeProof,
@@ -77,10 +93,26 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
   genericComparison: async () => (await generic()).comparison,
 });
 
+/** `--allow` fixes the faults, and so does each of the options that it has replaced. */
+const fixesFaults = (options: VerifyOptions): boolean =>
+  options.allow !== undefined || EARLIER.some(({ row }) => row.bound.limits in options);
+
+/** The draft that this one changes, and the unusual faults that the change handles. Undefined if no transition differs. */
+function changeOfStart(draft: Draft): { readonly baseline: Draft; readonly focus: readonly string[] } | undefined {
+  const baseline = startOf(draft);
+  if (baseline === undefined) return undefined;
+  const change = compositeChange([baseline, draft]);
+  return change.transitions.length === 0 ? undefined : { baseline, focus: focusOfChange([baseline, draft], change) };
+}
+
+const missingFaultsIn = (draft: Draft, sets: readonly CompositeBounds[]) => (transition: OutlineChange) =>
+  faultsOfTransition(draft, transition).filter((fault) => !sets.flatMap(allowedNames).includes(fault));
+
 async function compositeSearch(
   options: VerifySettings,
   { mostStates, mostBytes, mostGraphStates }: Limits & { readonly mostGraphStates: number },
   generic: LoadGeneric,
+  hasChosenFaults: boolean,
 ): Promise<Search> {
   refuseUnknownFaults(options.allow);
   const asked = draftFrom(options.draft, options.inline.definition);
@@ -88,7 +120,9 @@ async function compositeSearch(
   /** Roles multiply the states, and the example has three children. */
   const sized = isOpen && options.file === STRICT_EXAMPLE ? { children: 2, ...options } : options;
   const { act, draft } = exploredAct(options.file, asked, sized);
-  const bounds = boundsFrom(options, draft);
+  const ofStart = hasChosenFaults ? undefined : changeOfStart(asked);
+  // The prover does not take a draft with roles, so the search itself gets the faults of the change.
+  const bounds = withFaults(boundsFrom(options, draft), isOpen ? (ofStart?.focus ?? []) : []);
   const settings = {
     order: ORDERS[choiceFrom('--order', options.order, ['steps', 'registry', 'depth'])],
     symmetry: options.symmetry,
@@ -106,19 +140,28 @@ async function compositeSearch(
   const unchecked = draft.written?.unchecked;
   const model = modelWords(options.file, act);
   const file = FILE_DETAILS.get(draft) ?? FILE_DETAILS.get(asked);
-  if (draft.open === undefined)
-    return { plan, test, model, unchecked, file, slices: verifying(draft, act, bounds, settings) };
+  const baselineOf = ({ baseline }: NonNullable<typeof ofStart>) =>
+    withoutNotices(() => draftUnder(baseline, draft.switches.profile));
+  const isSearchedAlone = options.proofs === false;
+  const change: CompositeChange = {
+    ...changeOf(draft, options, hasChosenFaults || isSearchedAlone),
+    missingFaultsOf: missingFaultsIn(draft, [bounds]),
+    beyondBounds: ofStart === undefined || isSearchedAlone ? undefined : { ...ofStart, baseline: baselineOf(ofStart) },
+  };
+  const specialised = (control: Control) =>
+    verificationOfComposite(draft, { act, bounds, options: settings }, control, change);
+  if (draft.open === undefined) return { plan, test, model, unchecked, file, verify: specialised };
   if (bounds.composites === 2 || options.without !== undefined)
     throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
+  const { verifying } = await generic();
   const oneKindAtATime = isOpen && options.allow === VERIFY_DEFAULTS.allow;
-  return {
-    plan,
-    test,
-    model,
-    unchecked,
-    file,
-    slices: (await generic()).verifying(draft, act, bounds, { ...settings, oneKindAtATime }),
-  };
+  async function verify(control: Control): Promise<Verified> {
+    const found = isOpen ? undefined : await specialised(control);
+    const search = (each: Draft) => verifying(each, act, bounds, { ...settings, oneKindAtATime }, found);
+    const properties = [...PROPERTIES, ...Object.keys(draft.open?.properties ?? {}).map((id) => ({ id }))];
+    return verificationBy(draft, { properties, search }, control);
+  }
+  return { plan, test, model, unchecked, file, verify };
 }
 
 function modelWords(file: string, { compositeId, children }: Act): string {
@@ -140,29 +183,6 @@ function closureFrom({ liveness, closure, without }: VerifySettings, composites:
     throw usageError(`--without ${without}: ${unknown} is none of A5, A6, A7 (--allow stop drops A4)`);
   const fairness = { A5: !dropped.includes('A5'), A6: !dropped.includes('A6'), A7: !dropped.includes('A7') };
   return { kind: 'within the bounds', fairness };
-}
-
-/** A trace is finite, so `check` cannot see in it that a run never ends. Only the search shows that again. */
-function withEndlessRunsRepeated(
-  result: VerificationResult,
-  { file, draft }: Given,
-  options: VerifyOptions,
-): VerificationResult {
-  const { children, allow, logAccess, liveness, without, despiteLint } = options;
-  const flags = withOptions({
-    draft,
-    children: children?.toString(),
-    allow,
-    'log-access': logAccess,
-    liveness,
-    without,
-    'despite-lint': despiteLint,
-  });
-  const document = file === STRICT_EXAMPLE ? '' : `${quoted(file)} `;
-  const replay = `finality verify ${document}${flags.options}`;
-  const isEndlessTrace = (failure: VerificationResult['failures'][number]): boolean =>
-    failure.timeline?.goesOn === true && failure.replay.startsWith('finality check');
-  return { ...result, failures: result.failures.map((each) => (isEndlessTrace(each) ? { ...each, replay } : each)) };
 }
 
 function compositeProof({ file, draft: name, inline }: Given, options: ProveOptions): AskedProof {
@@ -189,7 +209,8 @@ function compositeProof({ file, draft: name, inline }: Given, options: ProveOpti
   return {
     test: formOfDraft(draft, options.document === undefined ? undefined : act),
     file: FILE_DETAILS.get(draft) ?? FILE_DETAILS.get(read),
-    provable: namingUntaken(provableComposite(draft, act, faults), read),
+    provable: provableComposite(draft, act, faults, allow === undefined ? changeOfStart(read)?.focus : []),
+    change: { ...changeOf(draft, options, allow !== undefined), missingFaultsOf: missingFaultsIn(draft, faults) },
     tables: () =>
       tablesFileOf(draft, {
         joinRule: parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' },
@@ -206,5 +227,7 @@ function compositeWalkable({ setting }: SavedPath, system: System): Parsed<Walka
   const misfit = misfitOf(read.data.act, system.draft.switches.profile);
   if (misfit !== undefined) return { ok: false, problems: [misfit] };
   const bounds = compositeBounds(read.data);
-  return bounds.ok ? parsed({ explorable: compositeExplorable(system.draft, read.data.act, bounds.value) }) : bounds;
+  return bounds.ok
+    ? parsed({ explorable: compositeExplorable(system.draft, read.data.act, bounds.value, read.data) })
+    : bounds;
 }

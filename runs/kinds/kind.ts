@@ -3,11 +3,13 @@
 import type { Draft } from '../../model/composite/draft.ts';
 import type { Finding } from '../../properties/lint/finding.ts';
 import type { Property } from '../../properties/property.ts';
+import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { TestForm } from '../../properties/results/test-form.ts';
 import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
 import type { FamilyExamples } from '../authors/mutations/examples.ts';
 import type { ReadingOptions } from '../inputs/composite-file.ts';
+import type { FileWarnings } from '../inputs/drafts/file-details.ts';
 import type { GenericSearches, Searches } from './searches.ts';
 
 export interface SimulationInput {
@@ -19,6 +21,8 @@ export interface SimulationInput {
   readonly act: unknown;
   /** The faults under which they do. */
   readonly scenarios: readonly AnyScenario[];
+  /** What reading the document has found. */
+  readonly remarks?: readonly Remark[];
 }
 
 export interface SimulationOptions extends ReadingOptions {
@@ -68,8 +72,10 @@ export interface ModelKind {
   /** The options of `sim` that it refuses. */
   readonly idleInSimulation: readonly string[];
   simulation(file: string, options: SimulationOptions): SimulationInput;
-  /** Gives notice of what the runs of a campaign could not have found. */
-  afterCampaign?(system: System, runs: number, hasFailures: boolean): void;
+  /** Says what the runs of a campaign could not have found. */
+  afterCampaign?(system: System, runs: number, hasFailures: boolean): readonly Remark[];
+  /** What reading the file of the system's draft has found. The default is what `FILE_DETAILS` has of that draft. */
+  fileOf?(system: System): FileWarnings | undefined;
   recordedSystem(recorded: Recorded): System;
   /** What a policy holds later runs to. The default is the form of the system's draft. */
   formOf?(system: System): TestForm | undefined;

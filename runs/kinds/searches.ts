@@ -1,8 +1,10 @@
 /** What the commands that search know of a kind of model. The engines behind this are loaded only by those commands. */
 
+import type * as z from 'zod';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { TablesFile } from '../../model/composite/tables-file.ts';
-import { type Parsed, refused } from '../../model/input.ts';
+import { type Parsed, parsed, refused } from '../../model/input.ts';
+import { problemsOf } from '../../model/json/schema-problems.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
@@ -13,13 +15,16 @@ import type { Explorable } from '../../sims/model-checker/explorer/explorable.ts
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { Slices } from '../../sims/model-checker/slices.ts';
 import type { Limits, Verified } from '../../sims/model-checker/verification-result.ts';
-import type { Provable, Proved } from '../../sims/prover/proving.ts';
+import type { Provable } from '../../sims/prover/provable.ts';
 import type { System } from '../../sims/system.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
-import type { VerificationOptions } from '../../sims/systems/composite/model-checked/verification.ts';
+import type { VerificationOptions } from '../../sims/systems/composite/model-checked/verification-options.ts';
 import type { DraftChange } from '../authors/comparison/comparison.ts';
 import type { FamilyComparison } from '../authors/comparison/family-stages.ts';
 import type { GenericComparison } from '../authors/comparison/generic-comparison.ts';
+import type { Control } from '../authors/judge/plan.ts';
+import type { Change } from '../authors/verification/change.ts';
+import type { Proved } from '../authors/verification/proof.ts';
 import type { FileWarnings } from '../inputs/drafts/file-details.ts';
 import type { Given } from '../library/given.ts';
 import type { ProveOptions } from '../library/prove-options.ts';
@@ -31,7 +36,7 @@ export interface Search {
   readonly test?: TestForm | undefined;
   /** What is explored, in words. */
   readonly model?: string;
-  readonly slices: Slices<Verified>;
+  verify(control: Control): Promise<Verified>;
   /** What the reader of the file has found: the mistakes that keep a handler from being checked. */
   readonly unchecked?: readonly string[] | undefined;
   readonly file?: FileWarnings | undefined;
@@ -50,8 +55,9 @@ export interface AskedProof {
   readonly file?: FileWarnings | undefined;
   /** Only a draft of composites can be written as tables. */
   readonly tables?: () => TablesFile;
-  /** In place of the prover's own run. */
-  readonly proving?: (mostViews: number, runs: number) => Slices<Proved>;
+  readonly change?: Change;
+  /** Wraps the proof, for a model that may need a second one. */
+  readonly around?: (prove: (provable: Provable) => Promise<Proved>) => Promise<Proved>;
 }
 
 /** What a saved schedule of a search is played on: the specialised model checker, or a system of another engine. */
@@ -62,7 +68,11 @@ export type Walkable =
 export const isOfGenericEngine = ({ setting }: SavedPath): boolean => setting.engine === 'open';
 
 export const unfitForWalk = ({ name }: System): Parsed<never> =>
-  refused('/draft', `${name} is a draft of delegated tasks`, 'name a draft of composites, or a protocol');
+  refused(
+    '/draft',
+    `${name} is of another kind of model than this failure`,
+    'name a draft of the model in which it was found',
+  );
 
 export interface AskedComparison {
   /** The names of the baseline and of the changed draft. */
@@ -84,8 +94,8 @@ export interface Searches {
   verifier(asked: Given, options: VerifyOptions): Verifier;
   /** Refuses a model that cannot be proved. */
   proof(asked: Given, options: ProveOptions): AskedProof;
-  /** Absent if its searches save no schedules. `system` is the one that was asked for, which may be of another kind. */
-  walkable?(saved: SavedPath, system: System): Parsed<Walkable> | Promise<Parsed<Walkable>>;
+  /** `system` is the one that was asked for, which may be of another kind. */
+  walkable(saved: SavedPath, system: System): Parsed<Walkable> | Promise<Parsed<Walkable>>;
   /** For a kind with a family of drafts. */
   comparison?(asked: AskedComparison): ComparedFamily;
   /** Only for composites. */
@@ -94,13 +104,25 @@ export interface Searches {
 
 /** The same for a composite whose draft adds roles or properties. */
 export interface GenericSearches {
-  /** `oneKindAtATime`: one search for each kind of fault. */
+  /** `oneKindAtATime`: one search for each kind of fault. `specialised`: what the other engines have found, if they can run the draft. */
   verifying(
     draft: Draft,
     act: Act,
     bounds: CompositeBounds,
     options: VerificationOptions & { readonly oneKindAtATime: boolean },
+    specialised: Verified | undefined,
   ): Slices<Verified>;
   walkable(saved: SavedPath, system: System): Parsed<Walkable>;
   readonly comparison: GenericComparison;
+}
+
+/** Reads the setting of a failure file, and makes the model checker's state space for it. */
+export function walkableIn<Setting>(
+  schema: z.ZodType<Setting>,
+  { setting }: SavedPath,
+  explorableOf: (setting: Setting) => Explorable,
+): Parsed<Walkable> {
+  const read = schema.safeParse(setting);
+  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, setting) };
+  return parsed({ explorable: explorableOf(read.data) });
 }

@@ -1,16 +1,20 @@
 /** The searches of a delegated task. */
 
-import { GATE_FAMILY } from '../../model/delegation/draft.ts';
+import { type DelegationDraft, GATE_FAMILY } from '../../model/delegation/draft.ts';
+import { DELEGATION_PROPERTIES } from '../../properties/registry.ts';
 import { TASK_THEOREMS } from '../../properties/theorems.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
 import type { Limits } from '../../sims/model-checker/verification-result.ts';
 import { DELEGATION_BOUNDS, delegationFaultsText } from '../../sims/systems/delegation/model-checked/bounds.ts';
+import { taskExplorable, taskSettingSchema } from '../../sims/systems/delegation/model-checked/explorable.ts';
 import { verifyingDelegation } from '../../sims/systems/delegation/model-checked/verification.ts';
 import { provableGate } from '../../sims/systems/delegation/provable.ts';
+import { DelegationSystem } from '../../sims/systems/delegation/system.ts';
 import { settingsOfTask } from '../authors/comparison/task-settings.ts';
+import { verificationBy } from '../authors/verification/one-engine.ts';
 import { formOfDraft } from '../fingerprints/system-form.ts';
 import { delegationFrom, delegationSystemFrom } from '../inputs/delegated-task.ts';
-import { familyChange } from '../inputs/drafts/draft-change.ts';
+import { changeOf, familyChange } from '../inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../inputs/drafts/family-draft.ts';
 import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
 import { EVERY_KIND_OF_TASK } from '../inputs/examples.ts';
@@ -18,7 +22,7 @@ import { type Given, refuseIdle } from '../library/given.ts';
 import { OF_COMPOSITES, type ProveOptions } from '../library/prove-options.ts';
 import { mostGraphStatesOf, refuseAllBut, type VerifySettings } from '../library/verify-options.ts';
 import type { AskedComparison, AskedProof, ComparedFamily, Search, Searches } from './searches.ts';
-import { namingUntaken } from './untaken-transitions.ts';
+import { unfitForWalk, walkableIn } from './searches.ts';
 
 export const TASK_SEARCHES: Searches = {
   verifier(_asked, options) {
@@ -26,25 +30,28 @@ export const TASK_SEARCHES: Searches = {
     return (settings, limits) => taskSearch(settings, limits, mostGraphStatesOf(options, limits.mostStates));
   },
   proof: taskProof,
+  walkable: (saved, system) =>
+    system instanceof DelegationSystem
+      ? walkableIn(taskSettingSchema, saved, (setting) => taskExplorable(system, setting))
+      : unfitForWalk(system),
   comparison: taskComparison,
 };
 
-function taskSearch(
-  { file, draft: name, inline, liveness, closure }: VerifySettings,
-  limits: Limits,
-  mostGraphStates: number,
-): Search {
+function taskSearch(options: VerifySettings, limits: Limits, mostGraphStates: number): Search {
+  const { file, draft: name, inline, liveness, closure } = options;
   const scope = liveness === true ? 'within the bounds' : closure ? 'small' : 'left out';
   const settings = { ...limits, closure: scope } as const;
   const delegation = delegationFrom(file, inline.document);
   const { draft } = delegationSystemFrom(name, [delegation], inline.definition);
-  const slices = verifyingDelegation(draft, delegation, DELEGATION_BOUNDS, { ...settings, mostGraphStates });
+  const search = (each: DelegationDraft) =>
+    verifyingDelegation(each, delegation, DELEGATION_BOUNDS, { ...settings, mostGraphStates });
   return {
     plan: classified('verification', { draft: draft.name, delegation, settings }),
     test: formOfDraft(draft, delegation),
     unchecked: draft.written?.unchecked,
     file: FILE_DETAILS.get(draft),
-    slices,
+    verify: (control) =>
+      verificationBy(draft, { properties: DELEGATION_PROPERTIES, search, change: changeOf(draft, options) }, control),
   };
 }
 
@@ -54,9 +61,15 @@ function taskProof({ file, draft, inline }: Given, options: ProveOptions): Asked
     delegationFrom(each, inline.document),
   );
   const gate = delegationSystemFrom(draft, tasks, inline.definition).draft;
-  const provable = namingUntaken(provableGate(gate, tasks), gate);
+  const provable = provableGate(gate, tasks);
   const test = formOfDraft(gate, options.document === undefined ? undefined : tasks[0]);
-  return { provable, test, file: FILE_DETAILS.get(gate), faults: provable.settings.map(({ name }) => name) };
+  return {
+    provable,
+    test,
+    change: changeOf(gate, options),
+    file: FILE_DETAILS.get(gate),
+    faults: provable.settings.map(({ name }) => name),
+  };
 }
 
 function taskComparison({ a, b, on, allow }: AskedComparison): ComparedFamily {

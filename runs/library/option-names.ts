@@ -17,6 +17,7 @@ const MODEL = ['draft', 'despiteLint'] as const;
 export const OPTIONS_OF = {
   simulate: [
     ...RUN,
+    ...WARNINGS,
     ...MODEL,
     'set',
     'faults',

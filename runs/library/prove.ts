@@ -5,11 +5,13 @@ import { remarksField } from '../../properties/results/remarks/index.ts';
 import type { ProofResult } from '../../properties/results/result.ts';
 import { proofText } from '../../reports/index.ts';
 import type { FoundTrace } from '../../sims/model-checker/counterexamples/failure.ts';
-import { narrowed, proving } from '../../sims/prover/proving.ts';
+import type { Provable } from '../../sims/prover/provable.ts';
+import { proofOfDraft } from '../authors/verification/proof.ts';
 import { usageError } from '../input-error.ts';
 import { integerFrom } from '../inputs/documents.ts';
 import { isOwnModel } from '../inputs/drafts/draft-file.ts';
 import { familyFrom } from '../inputs/drafts/family-draft.ts';
+import { refuseIdleEdits } from '../inputs/drafts/file-details.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { refuseUnknownFaults } from '../inputs/exploration.ts';
 import { COMPOSITE_KIND, modelKindOf } from '../kinds/index.ts';
@@ -22,12 +24,12 @@ import { beginWithOptions } from './option-names.ts';
 import { finish, type Outcome, openRun } from './outcome.ts';
 import type { ProveOptions } from './prove-options.ts';
 import { underWarningRules, warningRulesFrom, withWarningRules } from './warning-rules.ts';
-import { inSlices } from './work.ts';
+import { underControl } from './work.ts';
 
 export interface Proof extends Outcome<ProofResult> {
   /** The counterexample of each violation: `check` takes its lines. */
   readonly traces: readonly FoundTrace[];
-  /** Counterexamples that seeded runs of a task or a protocol have found, as the failure files that `replay` takes. */
+  /** The content of the failure file of each violation, which `replay` takes. */
   readonly failures: readonly { readonly id: string; readonly property: string }[];
 }
 
@@ -42,19 +44,23 @@ export async function prove(options: ProveOptions = {}): Promise<Proof> {
   const mostViews = integerFrom('--max-views', options.maxViews ?? MAX_VIEWS, 1, 100_000_000);
   const runs = integerFrom('--runs', options.runs ?? CROSS_CHECK_RUNS, 0, 1_000_000);
   refuseOverwriting(asked.file, options);
-  const { provable, faults, test, file, tables, proving: ownProving } = await askedOf(asked, options);
+  const { provable, faults, test, file, tables, change, around } = await askedOf(asked, options);
+  refuseIdleEdits(file);
   if (options.tables !== undefined) writeTables(options.tables, tables);
   const files = options.document === undefined ? asked.files.slice(1) : asked.files;
   const effort = { atLeast: { [SEEDED_RUNS]: runs }, with: faults };
   const plan = { draft: provable.system.name, subject: provable.subject, effort };
   const header = withWarningRules({ ...headerOf('proof', files, plan), test }, warningRulesFrom(options, file));
   const run = openRun(header, options);
-  const { value, seconds } = await inSlices(
-    ownProving?.(mostViews, runs) ?? proving(provable, mostViews, runs),
+  const { value, seconds } = await underControl(
+    (control) => {
+      const proofOfOne = (each: Provable) => proofOfDraft(each, { maxViews: mostViews, runs, change }, control);
+      return around?.(proofOfOne) ?? proofOfOne(provable);
+    },
     ({ phase = 'search for a counterexample', states }) => `${phase}: ${states} so far`,
     options,
   );
-  const { traces, failures } = value;
+  const { traces, files: failures } = value;
   const remarks = [...(file?.remarks ?? []), ...(value.result.remarks ?? [])];
   const result = underWarningRules({ ...value.result, ...remarksField(remarks) }, header);
   notice(`${result.settings.reduce((sum, { views }) => sum + views, 0)} views in ${seconds.toFixed(1)} s`);
@@ -77,7 +83,11 @@ function writeTables(path: string, tables: AskedProof['tables']): void {
 /** Only these properties, and without a record. */
 export async function proofOf(ids: readonly string[], options: ProveOptions): Promise<ProofResult> {
   const { provable } = await askedOf(given(options.document ?? STRICT_EXAMPLE, options), options);
-  const { value } = await inSlices(proving(narrowed(provable, ids), Number(MAX_VIEWS)), () => 'proving', options);
+  const { value } = await underControl(
+    (control) => proofOfDraft(provable, { maxViews: Number(MAX_VIEWS), only: ids }, control),
+    () => 'proving',
+    options,
+  );
   return value.result;
 }
 

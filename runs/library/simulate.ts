@@ -1,5 +1,6 @@
 /** A campaign: many seeded runs of one document or protocol, judged by every property. */
 
+import { remark } from '../../properties/results/remarks/index.ts';
 import type { CampaignResult } from '../../properties/results/result.ts';
 import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
 import { journaled } from '../../sims/run/campaign/block-journal.ts';
@@ -12,13 +13,15 @@ import { SeededChoices } from '../../sims/run/choices.ts';
 import { traceLines } from '../../sims/run/observations/trace-lines.ts';
 import { runWithChoices } from '../../sims/run/run.ts';
 import { systemInThread } from '../../sims/run/systems/in-thread.ts';
-import type { AnyScenario } from '../../sims/system.ts';
+import type { AnyScenario, System } from '../../sims/system.ts';
+import { simulationOf, violationsBeyondWithin } from '../authors/verification/campaign.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import { shownName } from '../files.ts';
 import { formOfCampaign } from '../fingerprints/campaign-form.ts';
 import { usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, corpusFrom, durationFrom, integerFrom, shardFrom } from '../inputs/documents.ts';
+import { FILE_DETAILS, type FileWarnings, refuseIdleEdits } from '../inputs/drafts/file-details.ts';
 import { draftOf } from '../inputs/recorded-system.ts';
 import type { SettingOptions } from '../inputs/settings.ts';
 import { kindRecordedAs, modelKindOf } from '../kinds/index.ts';
@@ -32,6 +35,7 @@ import { PLAN_FILE, PlanRun, planSubjectOf } from './fault-plan.ts';
 import { type DraftInput, type Given, given, type Input, refuseIdle } from './given.ts';
 import { beginWithOptions } from './option-names.ts';
 import { finish, finishPart, type Outcome, openRun, type RunOptions } from './outcome.ts';
+import { type WarningOptions, warningRulesFrom } from './warning-rules.ts';
 import { onWorkers, type WorkerOptions, workersFrom } from './work.ts';
 
 export const SIMULATE_DEFAULTS = { runs: '20000', seed: '1', faults: 'main', minimum: '1' } as const;
@@ -50,7 +54,7 @@ export interface TraceOptions extends SettingOptions {
   readonly despiteLint?: boolean;
 }
 
-export interface PlanOptions extends TraceOptions {
+export interface PlanOptions extends TraceOptions, WarningOptions {
   /** How many runs to simulate. */
   readonly runs?: Count;
   /** A property counts as held only if the runs exercised it this often. */
@@ -145,14 +149,28 @@ function subjectOf(asked: Given, options: TraceOptions): SimulationInput {
   return kind.simulation(asked.file, { ...options, ...asked, faults: options.faults ?? SIMULATE_DEFAULTS.faults });
 }
 
-export function planFrom(asked: Given, options: PlanOptions): ReadPlan {
+/** `remarks` has what reading the document has found. A campaign that is put together from records lacks those. */
+type PlannedCampaign = ReadPlan & Pick<SimulationInput, 'remarks'>;
+
+function fileOf(kind: SimulationInput['kind'], system: System): FileWarnings | undefined {
+  return (
+    kindRecordedAs(kind).fileOf?.(system) ?? ('draft' in system ? FILE_DETAILS.get(Object(system.draft)) : undefined)
+  );
+}
+
+export function planFrom(asked: Given, options: PlanOptions): PlannedCampaign {
   const runs = integerFrom('--runs', options.runs ?? SIMULATE_DEFAULTS.runs, 1, MOST_RUNS);
   const minimum = integerFrom('--minimum', options.minimum ?? SIMULATE_DEFAULTS.minimum, 1, 1_000_000_000);
   const seed = freshSeed(String(options.seed ?? SIMULATE_DEFAULTS.seed));
-  const { kind, system, act, scenarios } = subjectOf(asked, options);
+  const { kind, system, act, scenarios, remarks = [] } = subjectOf(asked, options);
+  const file = fileOf(kind, system);
+  refuseIdleEdits(file);
+  const warningRules = warningRulesFrom(options, file);
+  // A plan with the default rules reads as it has in every release, so the runs of those releases can be resumed.
+  const rules = warningRules.fails && warningRules.accepted.length === 0 ? {} : { warningRules };
   const corpus = options.corpus === undefined ? [] : corpusFrom(options.corpus, system);
   const what = { kind, draft: system.name, written: draftDigestOf(system), act, scenarios: [...scenarios] };
-  return { plan: { ...what, seed, runs, minimum, corpus, blockRuns: BLOCK_RUNS }, system };
+  return { plan: { ...what, seed, runs, minimum, corpus, blockRuns: BLOCK_RUNS, ...rules }, system, remarks };
 }
 
 const budgetOf = ({ timeBudget }: CampaignOptions): number | undefined =>
@@ -160,7 +178,7 @@ const budgetOf = ({ timeBudget }: CampaignOptions): number | undefined =>
 
 /** Runs the blocks that the record does not have yet. */
 export async function runCampaign(
-  { plan, system }: ReadPlan,
+  { plan, system, remarks: ofDocument = [] }: PlannedCampaign,
   run: OpenRun,
   options: CampaignOptions,
 ): Promise<Simulated> {
@@ -170,28 +188,44 @@ export async function runCampaign(
   const { shard } = run.header;
   const { onFirstFailure } = options;
   const started = performance.now();
-  const preview = onFirstFailure === undefined ? undefined : new CampaignPreview(system, plan);
+  const preview = new CampaignPreview(system, plan);
   const isOnDemand = options.workers === undefined || workers === 1;
   const pool = isOnDemand ? onDemandPool(workers, system, plan.runs / (shard?.of ?? 1)) : workers;
   let idle: string | undefined;
-  const { result, found, interrupted } = await onWorkers(pool, options, ({ runner, stop, campaign, show }) => {
-    const failing = preview && onFirstFailure && showingFirst(preview, onFirstFailure);
+  const {
+    result: judged,
+    found,
+    interrupted,
+  } = await onWorkers(pool, options, ({ runner, stop, campaign, show }) => {
+    const failing = onFirstFailure && showingFirst(preview, onFirstFailure);
     /** Asked before the blocks, which may or may not use the same tables. */
-    idle = preview?.warningIfChangeHasNoEffect(plan.runs);
-    return searchCampaign(journaled(runner, run), system, plan, plan.runs, plan.minimum, {
-      corpus: plan.corpus,
-      blockRuns: plan.blockRuns,
-      inFlight: workers * 2,
-      stop,
-      ...(budgetMs === undefined ? {} : { isEnough: () => performance.now() - started > budgetMs }),
-      ...(shard === null ? {} : { part: shard }),
-      progress: campaign(system.name),
-      ...(failing === undefined ? {} : { failing }),
-      shortening: (property, done, of) => show(`shortening the schedules of ${property}, ${done + 1} of ${of}`),
-    });
+    idle = preview.warningIfChangeHasNoEffect(plan.runs);
+    return simulationOf(system, (model) =>
+      searchCampaign(journaled(runner, run), model, plan, plan.runs, plan.minimum, {
+        corpus: plan.corpus,
+        blockRuns: plan.blockRuns,
+        inFlight: workers * 2,
+        stop,
+        ...(budgetMs === undefined ? {} : { isEnough: () => performance.now() - started > budgetMs }),
+        ...(shard === null ? {} : { part: shard }),
+        progress: campaign(system.name),
+        ...(failing === undefined ? {} : { failing }),
+        shortening: (property, done, of) => show(`shortening the schedules of ${property}, ${done + 1} of ${of}`),
+      }),
+    );
   });
-  if (idle !== undefined && !interrupted) notice(`note: ${idle}`);
-  kindRecordedAs(plan.kind).afterCampaign?.(system, result.runs, found.length > 0);
+  const remarks = [
+    ...(fileOf(plan.kind, system)?.remarks ?? []),
+    ...ofDocument,
+    // A single scenario has the faults that the user has chosen.
+    ...(idle === undefined || interrupted
+      ? []
+      : [remark(plan.scenarios.length > 1 ? 'never-ran' : 'needs-more-faults', idle)]),
+    ...(kindRecordedAs(plan.kind).afterCampaign?.(system, judged.runs, found.length > 0) ?? []),
+    ...violationsBeyondWithin(judged),
+  ];
+  const result =
+    remarks.length === 0 ? judged : { ...judged, remarks, warningRules: plan.warningRules ?? warningRulesFrom({}) };
   if (interrupted) notice(`interrupted: what is printed covers ${result.runs} of ${result.requested} runs`);
   const report = { kind: 'campaign', result, interrupted } as const;
   const failures = found.map(({ failure }) => failure);

@@ -6,6 +6,7 @@ import { verificationText } from '../../reports/index.ts';
 import type { FoundTrace } from '../../sims/model-checker/counterexamples/failure.ts';
 import type { Progress } from '../../sims/model-checker/slices.ts';
 import { integerFrom } from '../inputs/documents.ts';
+import { refuseIdleEdits } from '../inputs/drafts/file-details.ts';
 import { modelKindOf } from '../kinds/index.ts';
 import type { Search, Verifier } from '../kinds/searches.ts';
 import { notice } from '../notices.ts';
@@ -17,12 +18,12 @@ import { finish, type Outcome, openRun } from './outcome.ts';
 import { remarksOfUnrequired } from './unrequired-violations.ts';
 import { VERIFY_DEFAULTS, type VerifyOptions, type VerifySettings } from './verify-options.ts';
 import { underWarningRules, warningRulesFrom, withWarningRules } from './warning-rules.ts';
-import { inSlices } from './work.ts';
+import { underControl } from './work.ts';
 
 export interface Verification extends Outcome<VerificationResult> {
   /** The shortest schedule of each violation: `check` takes its lines. */
   readonly traces: readonly FoundTrace[];
-  /** Of a system of one's own: the same as the content of failure files, which `replay` takes. */
+  /** The content of the failure file of each violation, which `replay` takes. */
   readonly failures: readonly { readonly id: string; readonly property: string }[];
 }
 
@@ -43,8 +44,8 @@ async function planned(search: Verifier, asked: Given, options: VerifyOptions): 
 /** The result alone, without a record, files or notices. */
 export async function verificationOf(input: Input, options: VerifyOptions): Promise<VerificationResult> {
   const asked = given(input, options);
-  const { slices } = await planned(await verifierFor(asked, options), asked, options);
-  return (await inSlices(slices, progressText, options)).value.result;
+  const search = await planned(await verifierFor(asked, options), asked, options);
+  return (await underControl(search.verify, progressText, options)).value.result;
 }
 
 export async function verify(input: Input, options: VerifyOptions = {}): Promise<Verification> {
@@ -52,16 +53,17 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
   const asked = given(input, options);
   const search = await verifierFor(asked, options);
   refuseOverwriting(asked.file, options);
-  const { plan, test, model, slices, unchecked, file, reported } = await planned(search, asked, options);
+  const { plan, test, model, verify: verifyModel, unchecked, file, reported } = await planned(search, asked, options);
+  refuseIdleEdits(file);
   const header = withWarningRules(
     { ...headerOf('verification', asked.files, plan), test },
     warningRulesFrom(options, file),
   );
   const run = openRun(header, options);
-  const { value: found, seconds } = await inSlices(slices, progressText, options);
+  const { value: found, seconds } = await underControl(verifyModel, progressText, options);
   notice(`${found.result.states} states in ${seconds.toFixed(1)} s`);
   const value = reported?.(found) ?? found;
-  const { interrupted, traces } = value;
+  const { interrupted, traces, files: failures } = value;
   const remarks = [
     ...(file?.remarks ?? []),
     ...(value.result.remarks ?? []),
@@ -74,7 +76,6 @@ export async function verify(input: Input, options: VerifyOptions = {}): Promise
     ...remarksField(remarks),
   };
   const result = underWarningRules(searched, header);
-  const failures = [...(value.savedPaths ?? []), ...(value.failingRuns ?? [])];
   if (run.isStored) saveTraces(traces);
   if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));
   const report = { kind: 'verification', result, interrupted } as const;

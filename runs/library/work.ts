@@ -1,6 +1,9 @@
 /** Long work, on worker threads or in slices of this thread, that reports its progress and stops on a signal. */
+
 import { availableParallelism } from 'node:os';
+import type { Progress as SliceProgress } from '../../sims/model-checker/slices.ts';
 import type { Progress } from '../../sims/run/campaign/run-blocks.ts';
+import type { Control as JudgeControl } from '../authors/judge/plan.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
 import type { JobRunner } from '../workers/jobs.ts';
 import { workerPool } from '../workers/worker-pool.ts';
@@ -62,4 +65,20 @@ export async function inSlices<Slice, Result>(
     onProgress?.(format(slice.value, seconds()));
     await new Promise((resolve) => setImmediate(resolve));
   }
+}
+
+/** Gives the judge what it needs to report its progress and to stop. The event loop runs between two slices of its work. */
+export async function underControl<Result>(
+  work: (control: JudgeControl) => Promise<Result>,
+  format: (slice: SliceProgress, seconds: number) => string,
+  { signal, onStart, onProgress }: Control,
+): Promise<{ readonly value: Result; readonly seconds: number }> {
+  onStart?.();
+  const seconds = stopwatch();
+  const value = await work({
+    stop: () => signal?.aborted === true,
+    pause: () => new Promise((resolve) => setImmediate(resolve)),
+    onSlice: (slice) => onProgress?.(format(slice, seconds())),
+  });
+  return { value, seconds: seconds() };
 }

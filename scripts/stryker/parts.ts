@@ -28,5 +28,5 @@ export const PARTS: Readonly<Record<string, Part>> = {
     source: 'sims/systems/composite/simulated/simulator.ts',
     tests: ['test/sims/systems/composite/simulated/loop.test.ts'],
   },
-  prover: { source: 'sims/prover/proving.ts', tests: ['test/sims/prover/proving.test.ts'] },
+  prover: { source: 'runs/authors/verification/proof.ts', tests: ['test/runs/authors/verification/proof.test.ts'] },
 };

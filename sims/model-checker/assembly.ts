@@ -42,6 +42,8 @@ export interface Assembly {
    * ignore, such as the crash of a head that has finished. An edited machine gets those events too.
    */
   readonly edited?: readonly MachineRole[];
+  /** A verdict may depend on which leg carries out an order first. The children are then not interchangeable. */
+  readonly sequenceOfLegsMatters?: boolean;
 
   readonly facts: readonly Fact[];
   /** After every step, a head gets the first of these events whose fact holds and that it handles, until none is left. */
@@ -184,6 +186,8 @@ export type Outcome = 'answered' | 'unreachable' | 'reply lost' | 'reply to a ch
 export interface Searchable {
   /** The act and its bounds. They go into the id of a failure, so that failures of different searches differ. */
   readonly setting: object;
+  /** The form of the setting in a failure file, if that differs. */
+  readonly stored?: object;
   readonly assembly: (properties: readonly Property[]) => Assembly;
   /** Returns the name of the child with this index. */
   readonly nameOf: (child: number) => string;

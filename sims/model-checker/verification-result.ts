@@ -1,11 +1,12 @@
 /** This file defines what a verification returns, and turns the results of searches into the parts of a report. */
+import { type Tables } from '../../model/composite/changed-transitions.ts';
 import { withNames } from '../../properties/party-names.ts';
 import type { Property } from '../../properties/property.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import type { PropertyVerdict } from '../../properties/results/verdict.ts';
 import type { Failure } from '../run/failures/failure.ts';
 import type { NamedDraft } from '../run/observations/trace-lines.ts';
-import { type FoundTrace, failureOf, type ReportedFailure } from './counterexamples/failure.ts';
+import { type FailureFile, type FoundTrace, failureOf, type ReportedFailure } from './counterexamples/failure.ts';
 import type { CheckedSystem } from './counterexamples/timeline.ts';
 import type { SavedPath } from './explorer/saved-path.ts';
 import { type Closure, closureCounterexamples } from './liveness/closure.ts';
@@ -18,10 +19,10 @@ export interface Verified {
   readonly result: VerificationResult;
   /** The trace file of each failure. */
   readonly traces: readonly FoundTrace[];
-  /** The same failures as files for `finality replay`, for a system whose traces cannot be checked by themselves. */
-  readonly savedPaths?: readonly SavedPath[];
-  /** The failure files of the violations that only seeded runs have found. */
-  readonly failingRuns?: readonly Failure[];
+  /** The file of each failure, for `finality replay`. */
+  readonly files: readonly FailureFile[];
+  /** The machines' tables, which record the transitions that were taken. The generic engine has none. */
+  readonly tables?: readonly Tables[];
   readonly interrupted: boolean;
   /** If the draft changes something that has never come up, this tells its author so. */
   readonly withoutEffect?: string | undefined;
@@ -48,11 +49,11 @@ export function verdictOf(id: string, { violated, exercised, ended }: SearchResu
 /** Returns the members of a report that describe the search itself. */
 export function searchFigures(
   searched: SearchResult,
-  options: Limits & Reductions & Pick<SearchOptions, 'order' | 'symmetry'>,
+  options: Limits & Reductions & Pick<SearchOptions, 'order'>,
 ) {
   const { states, edges, changingEdges, depth, bytes } = searched;
   const reductions = [
-    ...(options.symmetry ? ['symmetry'] : []),
+    ...(searched.symmetry ? ['symmetry'] : []),
     ...(options.deadMessages ? ['messages that no party reacts to'] : []),
   ];
   const bounded = boundedBecause(searched, options);
@@ -89,5 +90,12 @@ export const failuresOfClosure = (
   closure: Closure,
 ): readonly ReportedFailure[] =>
   closureCounterexamples(closure).map(({ path, afterwards }) =>
-    failureOf(system, closure.setting, property, path, [withNames(afterwards, system.names)]),
+    failureOf(system, closure.searchable, property, path, withNames(afterwards, system.names)),
   );
+
+/** Returns the failures in the three forms that a verification or a proof has them in. */
+export const formsOf = (failures: readonly ReportedFailure[]) => ({
+  summaries: failures.map(({ summary }) => summary),
+  files: failures.map(({ file }) => file),
+  traces: failures.flatMap(({ trace }) => trace ?? []),
+});

@@ -1,14 +1,13 @@
 /**
- * This file is `finality verify` for a delegated task, a saga or a protocol. It searches all states for violations of the
- * safety properties, searches again for a shortest path to each violation, and then checks the liveness properties. A
- * composite adds proofs and seeded runs to these steps, in `sims/systems/composite/model-checked/verification.ts`.
+ * This is the model checker's whole check of a delegated task, a saga or a protocol. It searches all states for violations of the
+ * safety properties, searches again for a shortest path to each violation, and then checks the liveness properties.
  */
 import type { Property } from '../../properties/property.ts';
 import { hasProperty, NO_PROPERTIES } from '../../properties/property-set.ts';
 import type { ExploredProperty, VerificationResult } from '../../properties/results/result.ts';
 import type { NamedDraft } from '../run/observations/trace-lines.ts';
 import type { Searchable } from './assembly.ts';
-import { failureOf } from './counterexamples/failure.ts';
+import { failureOf, type ReportedFailure } from './counterexamples/failure.ts';
 import { type Path, pathOfSteps } from './counterexamples/path.ts';
 import { pathToViolation } from './counterexamples/reconstruction.ts';
 import type { CheckedSystem } from './counterexamples/timeline.ts';
@@ -21,6 +20,7 @@ import type { Slices } from './slices.ts';
 import { type Reductions, StateSpace } from './successors/state-space.ts';
 import {
   failuresOfClosure,
+  formsOf,
   type Limits,
   searchFigures,
   type Verified,
@@ -73,13 +73,13 @@ export function* verifyingAssembly(
   const violatedInitially = safety.filter((_, index) => hasProperty(inPrologue, index));
   const prologueAlone = (): Path => pathOfSteps(space, [], searched.nameOf, INDEX_OF_PROLOGUE);
 
-  const failures = [
-    ...counterexamples.map(({ property, path }) => failureOf(system, searched.setting, property, path, [])),
+  const { summaries, files, traces } = formsOf([
+    ...counterexamples.map(({ property, path }) => failureOf(system, searched, property, path)),
     ...violatedInitially.map((property) =>
-      failureOf(system, searched.setting, property, prologueAlone(), ['at the start']),
+      violatedAtStart(failureOf(system, searched, property, prologueAlone())),
     ),
     ...[...closures].flatMap(([property, checked]) => failuresOfClosure(system, property, checked)),
-  ];
+  ]);
   const reportOn = (property: Property): ExploredProperty => {
     const { id } = property;
     const checked = closures.get(property);
@@ -100,12 +100,19 @@ export function* verifyingAssembly(
       closure: closureText([...closures.values()][0], closure.where),
       // A system without a head or a log has empty machines for them, which the report leaves out.
       coverage: coverageOf(space.machines, result.transitions).filter(({ transitions }) => transitions > 0),
-      failures: failures.map(({ summary }) => summary),
+      failures: summaries,
     },
-    traces: failures.map(({ trace }) => trace),
+    traces,
+    files,
+    tables: [space.machines, ...[...closures.values()].flatMap(({ tables }) => tables)],
     interrupted,
   };
 }
+
+const violatedAtStart = (failure: ReportedFailure): ReportedFailure => ({
+  ...failure,
+  summary: { ...failure.summary, seen: ['at the start'] },
+});
 
 /** `violatedIds` are the safety properties that the main search has found violated. */
 function* checkingLiveness(

@@ -2,17 +2,18 @@
  * This file cross-checks a proof with seeded runs under the same faults. The checker shares its moves with the search, so it cannot notice a
  * mistake in those moves. The simulator computes its steps with code of its own, so it can.
  */
+import type { ReportedFailure } from '../model-checker/counterexamples/failure.ts';
+import { sampledFailure } from '../model-checker/counterexamples/sampled-failure.ts';
 import { counting, type Slices } from '../model-checker/slices.ts';
 import type { CampaignPlan } from '../run/campaign/campaign.ts';
 import { type SamplePart, sampling } from '../run/campaign/sample.ts';
-import type { Counterexample } from '../run/shrinking/shrink.ts';
+import type { NamedDraft } from '../run/observations/trace-lines.ts';
 import type { AnyScenario, System } from '../system.ts';
-import type { Refutation } from './refutation.ts';
 
 export interface CrossChecked {
   readonly runs: number;
   /** Each violated property has a counterexample under its id. */
-  readonly violated: ReadonlyMap<string, Refutation>;
+  readonly violated: ReadonlyMap<string, ReportedFailure>;
 }
 
 /** A cross-check makes about so many runs, divided evenly among its plans. */
@@ -22,11 +23,11 @@ export type CrossCheck = (runs: number) => Slices<CrossChecked>;
 type CrossCheckPlan<Act, Scenario extends AnyScenario> = Omit<CampaignPlan<Act, Scenario>, 'seed'> &
   Pick<SamplePart<Act, Scenario>, 'unclaimed'>;
 
-/** `report` turns a failing run into the form in which the prover reports it. */
+/** With `traced`, the draft that a trace names, each failure also gets a trace. */
 export function crossCheckOf<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   plans: readonly CrossCheckPlan<Act, Scenario>[],
-  report: (run: Counterexample<Act, Scenario>) => Refutation,
+  traced?: NamedDraft,
 ): CrossCheck {
   return function* crossChecking(runs) {
     const parts = plans.map(({ unclaimed = [], ...plan }) => ({
@@ -35,6 +36,9 @@ export function crossCheckOf<Act, Scenario extends AnyScenario>(
       runs: Math.ceil(runs / plans.length),
     }));
     const sample = yield* counting('seeded runs', sampling(system, parts));
-    return { runs: sample.runs, violated: new Map([...sample.violated].map(([id, run]) => [id, report(run)])) };
+    return {
+      runs: sample.runs,
+      violated: new Map([...sample.violated].map(([id, run]) => [id, sampledFailure(system, run, traced)])),
+    };
   };
 }

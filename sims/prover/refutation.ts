@@ -5,7 +5,7 @@
 import type { Property } from '../../properties/property.ts';
 import type { FailureSummary } from '../../properties/results/result.ts';
 import type { Searchable } from '../model-checker/assembly.ts';
-import { type FoundTrace, failureOf } from '../model-checker/counterexamples/failure.ts';
+import { failureOf, type ReportedFailure } from '../model-checker/counterexamples/failure.ts';
 import { checkingClosure } from '../model-checker/liveness/closure.ts';
 import type { Fairness } from '../model-checker/liveness/fairness.ts';
 import { PLAIN_SEARCH } from '../model-checker/search/options.ts';
@@ -21,16 +21,6 @@ export interface BoundedSearch {
   readonly searched: Searchable;
   /** Liveness is checked under these assumptions. Without them, it is not checked in this search. */
   readonly fairness?: Fairness;
-  /** This command finds a violation again. It is given if `finality check` cannot read the traces of this model. */
-  readonly replay?: string;
-}
-
-/** A refutation is a counterexample, with the file that shows it again: a trace for `finality check`, or a failure for `finality replay`. */
-export interface Refutation {
-  readonly summary: FailureSummary;
-  readonly trace?: FoundTrace;
-  /** Only a seeded run of `cross-check.ts` has a failure. The searches of this file give traces. */
-  readonly failure?: Failure;
 }
 
 /** The limit of one search for a counterexample. */
@@ -41,20 +31,18 @@ export const REFUTATION_STATES = { safety: 60_000, liveness: 20_000 } as const;
  * which no machine can react any more.
  */
 const OPTIONS = { ...PLAIN_SEARCH, symmetry: true, deadMessages: true, mostStates: REFUTATION_STATES.safety };
-/** The trace shows a violation of safety by itself, so its report needs no further sentences. */
-const NO_EXPLANATION: readonly string[] = [];
 
 /** Returns, for each property, the shortest counterexample of the first round that has one. A caller that sends `true` back interrupts it. */
 export function* refuting(
   system: Parameters<typeof failureOf>[0],
   properties: readonly Property[],
   rounds: readonly (readonly BoundedSearch[])[],
-): Slices<ReadonlyMap<string, Refutation>> {
-  const found = new Map<string, Refutation>();
+): Slices<ReadonlyMap<string, ReportedFailure>> {
+  const found = new Map<string, ReportedFailure>();
   for (const round of rounds) {
     if (properties.every(({ id }) => found.has(id))) break;
     const safety = properties.filter(({ id, kind }) => kind === 'safety' && !found.has(id));
-    for (const { name, searched, fairness, replay } of round) {
+    for (const { name, searched, fairness } of round) {
       // This reports the progress of a search that has not begun yet.
       if ((yield { phase: name, states: 0, waiting: 0, depth: 0, bytes: 0 }) === true) return found;
       const paths = yield* findingShortestPaths(
@@ -64,7 +52,7 @@ export function* refuting(
         OPTIONS,
       );
       const failures = paths.map(({ property, path }) =>
-        failureOf(system, searched.setting, property, path, NO_EXPLANATION),
+        failureOf(system, searched, property, path),
       );
       const openLiveness = properties.filter(({ id, kind }) => kind === 'liveness' && !found.has(id));
       for (const liveness of fairness === undefined ? [] : openLiveness)
@@ -75,11 +63,11 @@ export function* refuting(
             yield* checkingClosure([searched], liveness, REFUTATION_STATES.liveness, fairness),
           ),
         );
-      for (const { summary: ofSearch, trace } of failures) {
+      for (const { summary: ofSearch, ...stored } of failures) {
         const fewestStepsSoFar = found.get(ofSearch.property)?.summary.steps ?? Infinity;
         if (ofSearch.steps >= fewestStepsSoFar) continue;
         const summary = { ...ofSearch, scenario: `every schedule with ${name}` };
-        found.set(ofSearch.property, replay === undefined ? { summary, trace } : { summary: { ...summary, replay } });
+        found.set(ofSearch.property, { ...stored, summary });
       }
     }
   }

@@ -1,4 +1,5 @@
 /** The independent checker proves nothing that the model checker refutes, and nearly all that the prover proves. */
+
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -14,14 +15,13 @@ import { PLAIN_SEARCH } from '../../sims/model-checker/search/options.ts';
 import { exploring } from '../../sims/model-checker/search/search.ts';
 import { finished } from '../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../sims/model-checker/successors/state-space.ts';
-import { narrowed, proving } from '../../sims/prover/proving.ts';
 import { plainAct, searchableComposite } from '../../sims/systems/composite/model-checked/searchable.ts';
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { isRequired } from '../../sims/systems/composite/required.ts';
 import { seedOr, sizeOf } from '../search.ts';
 import { drawnDraft } from '../sims/prover/generated/drafts.ts';
 import { draftWith } from '../sims/prover/generated/edits.ts';
-import { allowing } from '../sims/prover/proofs.ts';
+import { allowing, attemptOn } from '../sims/prover/proofs.ts';
 import { tablesOf } from './tables-of.ts';
 
 const CLAIMS = ['T1', 'NoSplit', 'NO-TIMEOUT-RELEASE', 'T2'];
@@ -48,8 +48,7 @@ function refutedBySearch(draft: Draft, claims: readonly string[]): readonly stri
 
 function provedByProver(draft: Draft, claims: readonly string[]): readonly string[] {
   const provable = { ...provableComposite(draft, plainAct(1), [allowing(ASSUMED)]), searches: [] };
-  const { properties } = finished(proving(narrowed(provable, claims), 200_000, 0)).result;
-  return properties.filter(({ verdict }) => verdict === 'proved').map((each) => each.property);
+  return attemptOn(provable, claims, 200_000).proved;
 }
 
 /** Undefined for a draft that the prover does not take, and that therefore has no tables. */

@@ -11,7 +11,6 @@ export const SEARCH_ALONE = 'search-alone';
 const VOLUME = 'it needs more sagas or tasks than a schedule has, or more that wait at once';
 const MOMENT = 'the cancel or the kill has to come within a fraction of a second, which a busy machine may miss';
 const CLOCK_JUMPS = 'the contract allows it: a clock may jump to the end of `clock.advance`';
-const STATED_LIMIT = 'it rests on a rule or a limit of the engines that the manual states';
 const MISLABELLED = 'it edits a branch that the rules of the reference never take, so it is right';
 
 export const LEFT_OUT: Readonly<Record<string, string>> = {
@@ -62,11 +61,8 @@ export const LEFT_OUT: Readonly<Record<string, string>> = {
   'agent/erp/declares-during-first-call': MOMENT,
   'agent/task-ledgers/completion-overwrites-cancel': MOMENT,
 
-  'wrong-models/timers-and-hidden-state/drafts/08-leg-lets-go-in-a-crash': STATED_LIMIT,
-  'wrong-models/timers-and-hidden-state/drafts/12-release-by-lot': STATED_LIMIT,
-  'wrong-models/timers-and-hidden-state/systems/08-job-dropped-by-lot': STATED_LIMIT,
-  'wrong-models/timers-and-hidden-state/systems/15-second-timer-overtakes-the-warning': STATED_LIMIT,
-  'wrong-models/timers-and-hidden-state/systems/20-identity-at-the-end-of-a-long-import': STATED_LIMIT,
+  'wrong-models/timers-and-hidden-state/systems/15-second-timer-overtakes-the-warning':
+    'its warning is due after 990 ms, and every timer that closes after 1,000 ms or later, so in real time it is right',
   'wrong-models/timers-and-hidden-state/drafts/09-order-of-what-was-heard': MISLABELLED,
   'wrong-models/timers-and-hidden-state/drafts/10-terms-compared-by-identity': MISLABELLED,
 };

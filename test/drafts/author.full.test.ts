@@ -172,14 +172,14 @@ test('a field named token erases no word of the report', () => {
   expect([code, out]).toEqual([0, expect.stringMatching(/token:\s+not\s+reported/)]);
 });
 
-test('a draft that builds alternatives with one function passes with a warning', () => {
+test('a draft that builds alternatives with one function is refused for the one that it does not return', () => {
   const { code, err } = finality([
     'verify',
     '--draft',
     input('alternatives.ts'),
     ...words('--allow none --children 2 --runs 0 --no-closure'),
   ]);
-  expect([code, err]).toEqual([0, expect.stringContaining('is not returned')]);
+  expect([code, err]).toEqual([65, expect.stringContaining('is not returned')]);
 });
 
 test('a protocol with a harmless further argument passes with a warning', () => {

@@ -35,9 +35,9 @@ test.each(CHANGES)('$file violates $falls in seeded runs', (change) => {
 });
 
 /** The seeded runs above catch every wrong draft, so the search is a second opinion. Drafts with roles take minutes in it. */
-test.each(sampleOf(CHANGES, 18))('$file gets the same verdicts from a search', (change) => {
+test.each(sampleOf(CHANGES, 18))('$file gets the same verdicts from a search', async (change) => {
   const { rare = [], only, open: unexercised = [] } = change;
-  const { violated, open } = verified(exampleOf(change));
+  const { violated, open } = await verified(exampleOf(change));
   expectVerdicts(change, violated);
   for (const id of rare) expect(violated).toContain(id);
   if (only === true) expect(open).toEqual(unexercised);

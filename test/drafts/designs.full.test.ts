@@ -25,14 +25,14 @@ describe.each(GIVEN)('%s', (file, _twin, what, falls) => {
 });
 
 describe.each(sampleOf(GIVEN, 4, 1))('%s in both engines', (file, twin, what, falls) => {
-  test(`finality verify notices too that ${what}`, () => {
-    expect(verified(draftOf(`given/${file}`), FEW).violated).toEqual(expect.arrayContaining([...falls]));
+  test(`finality verify notices too that ${what}`, async () => {
+    expect((await verified(draftOf(`given/${file}`), FEW)).violated).toEqual(expect.arrayContaining([...falls]));
   });
 
-  test('a right draft that differs in as little is green in both', () => {
+  test('a right draft that differs in as little is green in both', async () => {
     const draft = draftOf(`given/${twin}`);
     expect(simulated(draft, 4_000)).toEqual({ violated: [], open: [] });
-    expect(verified(draft, FEW)).toEqual({ violated: [], open: [] });
+    expect(await verified(draft, FEW)).toEqual({ violated: [], open: [] });
   });
 });
 

@@ -111,16 +111,22 @@ test('a draft with a first and a last child is compared, and passes under failOn
 });
 
 test('the flags and the fields of the changed draft decide on a warning, and the plan has them', KNOWN, () => {
-  const idle = child(`states.PREPARED.states.waiting.on.RESTART[0].target = '#child.POST_DUE';`);
-  expect(compared(idle, '--allow', 'none').status).toBe(0);
-  expect(compared(idle, '--allow', 'none', '--fail-on-warnings').status).toBe(2);
-  const accepting = compared(
-    `failOnWarnings: true, acceptWarnings: ['unchanged-machine', 'dead-handler'], ${idle}`,
-    '--allow',
-    'none',
+  const spare = child(`states.PREPARED.states.waiting.on.NOTICE = { target: 'reading' };`).replace(
+    'machines: {',
+    `machines: { operator: ({ redraw }) => redraw((_, chart) => { chart.on.INTERVENE = { actions: outputs.send({ type: 'NOTICE' }) }; }),`,
   );
-  expect([accepting.status, accepting.stdout]).toEqual([0, expect.stringMatching(/2 warnings \(2 accepted\)\n$/)]);
-  expect(finality('report', 'latest', '--format', 'json').stdout).toContain('"unchanged-machine"');
+  expect(compared(spare, '--allow', 'none').status).toBe(2);
+  expect(compared(spare, '--allow', 'none', '--no-fail-on-warnings').status).toBe(0);
+  const accepting = compared(`acceptWarnings: ['instant-message'], ${spare}`, '--allow', 'none');
+  expect([accepting.status, accepting.stdout]).toEqual([0, expect.stringMatching(/1 warning \(1 accepted\)\n$/)]);
+  expect(finality('report', 'latest', '--format', 'json').stdout).toContain('"instant-message"');
   /** As the baseline, the same file has neither a say nor a warning. */
   expect(finality('compare', 'b.ts', 'reference', '--allow', 'none', '--fail-on-warnings').status).toBe(0);
+});
+
+test('an edit without effect is refused', KNOWN, () => {
+  const { status, stderr } = compared(
+    child(`states.PREPARED.states.waiting.on.RESTART[0].target = '#child.POST_DUE';`),
+  );
+  expect([status, stderr]).toEqual([65, expect.stringContaining('it behaves as before')]);
 });

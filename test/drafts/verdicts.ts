@@ -1,4 +1,5 @@
 /** What `finality sim` and `finality verify` find in a draft file, in this process and with less work. */
+
 import { fileURLToPath } from 'node:url';
 import { OpenCompositeSystem, scenariosFor } from '../../extras/own-models/drafts-with-roles/system.ts';
 import { verifyingOpenDraft } from '../../extras/own-models/drafts-with-roles/verification.ts';
@@ -7,15 +8,17 @@ import type { ClaimName } from '../../model/composite/claims.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import { claimOf } from '../../properties/claims.ts';
 import type { PropertyId } from '../../properties/property.ts';
+import { verificationOfComposite } from '../../runs/authors/verification/composite.ts';
 import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
 import { MAIN_SCENARIOS } from '../../sims/composite/built-in-scenarios.ts';
+import { finished } from '../../sims/model-checker/slices.ts';
 import { Campaign } from '../../sims/run/campaign/campaign.ts';
 import type { System } from '../../sims/system.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
-import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import { canComeUp } from '../../sims/systems/composite/required.ts';
 import { CompositeSystem } from '../../sims/systems/composite/system.ts';
 import { DRAFT_READER } from '../command.ts';
+import { UNINTERRUPTED } from '../runs/authors/control.ts';
 import { actOf } from '../sims/model-checker/acts.ts';
 
 export interface Verdicts {
@@ -47,12 +50,15 @@ export function simulated(draft: Draft, runs = 6_000): Verdicts {
 }
 
 /** Every schedule of two children within these bounds, and what is judged beside them. */
-export function verified(draft: Draft, bounds: Partial<CompositeBounds> = { coordinatorCrashes: 1 }): Verdicts {
-  const slices = (draft.open === undefined ? verifying : verifyingOpenDraft)(
-    draft,
-    actOf(2),
-    { ...FAULT_FREE, logOutages: 1, childCrashes: 1, lostReplies: 'of writes', ...bounds },
-    {
+export async function verified(
+  draft: Draft,
+  bounds: Partial<CompositeBounds> = { coordinatorCrashes: 1 },
+): Promise<Verdicts> {
+  const isOpenDraft = draft.written?.isOpen === true;
+  const setting = {
+    act: actOf(2),
+    bounds: { ...FAULT_FREE, logOutages: 1, childCrashes: 1, lostReplies: 'of writes', ...bounds },
+    options: {
       order: 'breadth first',
       symmetry: true,
       deadMessages: true,
@@ -62,12 +68,15 @@ export function verified(draft: Draft, bounds: Partial<CompositeBounds> = { coor
       mostGraphStates: 1,
       runs: 6_000,
       closure: { kind: 'small' },
-      ...{ oneKindAtATime: draft.written?.isOpen === true },
+      oneKindAtATime: isOpenDraft,
     },
-  );
-  let slice = slices.next();
-  while (slice.done !== true) slice = slices.next();
-  const required = slice.value.result.properties.filter((each) => each.required);
+  } as const;
+  const specialised = isOpenDraft ? undefined : await verificationOfComposite(draft, setting, UNINTERRUPTED);
+  const { result } =
+    draft.open === undefined && specialised !== undefined
+      ? specialised
+      : finished(verifyingOpenDraft(draft, setting.act, setting.bounds, setting.options, specialised));
+  const required = result.properties.filter((each) => each.required);
   const isOpen = (verdict: string) => verdict !== 'held' && verdict !== 'violated';
   return {
     violated: required.flatMap(({ property, verdict }) => (verdict === 'violated' ? [property] : [])),

@@ -2,6 +2,7 @@
  * Protocol designs as an engineer brings them, right and wrong ones: each breaks exactly those of its claims that it cannot keep. The
  * claims in `breaks` were written down before the first run.
  */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,12 +10,13 @@ import { describe, expect, test } from 'vitest';
 import { CLAIM_NAMES, CLAIMS, type ClaimName } from '../../model/composite/claims.ts';
 import { claimOf } from '../../properties/claims.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
+import { verificationOfComposite } from '../../runs/authors/verification/composite.ts';
 import { draftFromFile } from '../../runs/inputs/drafts/draft-file.ts';
 import type { Act } from '../../sims/composite/act.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../sims/systems/composite/model-checked/bounds.ts';
-import { verifying } from '../../sims/systems/composite/model-checked/verification.ts';
 import { DRAFT_READER } from '../command.ts';
 import { CHANGES, OWN_LOGS } from '../drafts/changes.ts';
+import { UNINTERRUPTED } from '../runs/authors/control.ts';
 import { sampleOf } from '../search.ts';
 import { actOf } from '../sims/model-checker/acts.ts';
 
@@ -55,37 +57,31 @@ const DESIGNS: readonly Design[] = [
 
 const FOLDER = fileURLToPath(new URL('../../examples/drafts', import.meta.url));
 
-function verified({ file, bounds, act = actOf(2) }: Design): VerificationResult {
+async function verified({ file, bounds, act = actOf(2) }: Design): Promise<VerificationResult> {
   const draft = draftFromFile(join(FOLDER, `${file}.ts`), DRAFT_READER);
   if (!draft.ok) throw new Error(JSON.stringify(draft.problems));
-  const slices = verifying(
-    draft.value,
-    act,
-    { ...FAULT_FREE, ...bounds },
-    {
-      order: 'breadth first',
-      symmetry: true,
-      deadMessages: true,
-      packed: true,
-      mostStates: 1_000_000,
-      mostBytes: 2 ** 30,
-      mostGraphStates: 1,
-      runs: 0,
-      closure: { kind: 'small' },
-    },
-  );
-  for (;;) {
-    const slice = slices.next();
-    if (slice.done === true) return slice.value.result;
-  }
+  const options = {
+    order: 'breadth first',
+    symmetry: true,
+    deadMessages: true,
+    packed: true,
+    mostStates: 1_000_000,
+    mostBytes: 2 ** 30,
+    mostGraphStates: 1,
+    runs: 0,
+    closure: { kind: 'small' },
+  } as const;
+  return (
+    await verificationOfComposite(draft.value, { act, bounds: { ...FAULT_FREE, ...bounds }, options }, UNINTERRUPTED)
+  ).result;
 }
 
 const WRONG = DESIGNS.filter(({ breaks }) => breaks.length > 0);
 const RIGHT = DESIGNS.filter(({ breaks }) => breaks.length === 0);
 
 describe('a protocol design breaks the claims that it cannot keep, and no other', () => {
-  test.each([...WRONG, ...sampleOf(RIGHT, 3, 2)])('$file breaks $breaks', (design) => {
-    const { properties, bounded } = verified(design);
+  test.each([...WRONG, ...sampleOf(RIGHT, 3, 2)])('$file breaks $breaks', async (design) => {
+    const { properties, bounded } = await verified(design);
     expect(bounded).toBeNull();
     const broken = properties.filter(({ required, verdict }) => required && verdict === 'violated');
     expect([...new Set(broken.map(({ property }) => claimOf(property)))].sort()).toEqual([...design.breaks].sort());

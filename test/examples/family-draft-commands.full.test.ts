@@ -50,7 +50,9 @@ describe.each(FAMILIES)('a draft of the %s with a new timer', (family, document,
 test('verify catches a budget that a new timer frees, and check finds the same in its trace', () => {
   const { code, out } = finality(['verify', HOTEL, '--draft', FREES, '--no-closure']);
   expect([code, out]).toEqual([1, expect.stringMatching(/GATE-TIMEOUT.*timer "patience"/s)]);
-  const [, trace = ''] = /finality check (\S+)/.exec(out) ?? [];
+  const [, id = ''] = /finality replay (\S+)/.exec(out) ?? [];
+  expect([FREES, 'gate-reference'].map((draft) => finality(['replay', id, '--draft', draft]).code)).toEqual([1, 0]);
+  const trace = `.finality/failures/${id}.trace.ndjson`;
   for (const more of [[], ['--draft', FREES]])
     expect(finality(['check', trace, ...more])).toMatchObject({
       code: 1,

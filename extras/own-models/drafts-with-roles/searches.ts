@@ -81,8 +81,10 @@ export function* searching(
   const { act, bounds, mode, onlyOwn, ownFaults = true } = search;
   const verified = yield* verifyingOpen(systemOfSearch(draft, search), { ...options, liveness: mode === 'ends' });
   const composite = { act, allow: allowedText(bounds), logAccess: bounds.logAccess, mode, onlyOwn, ownFaults };
-  const walks = (verified.savedPaths ?? []).map((walk) => ({ ...walk, setting: { ...walk.setting, composite } }));
-  return { ...verified, savedPaths: walks };
+  const files = verified.files.map((file) =>
+    'setting' in file ? { ...file, setting: { ...file.setting, composite } } : file,
+  );
+  return { ...verified, files };
 }
 
 const savedSchema = compositeSettingSchema.extend({

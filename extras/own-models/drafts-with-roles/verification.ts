@@ -21,7 +21,7 @@ import { type CompositeBounds, FAULT_FREE, namedBounds } from '../../../sims/sys
 import { missingBound } from '../../../sims/systems/composite/model-checked/needed-faults.ts';
 import type { SeenInRuns } from '../../../sims/systems/composite/model-checked/seeded-runs.ts';
 import { SMALL_SETTINGS_TEXT } from '../../../sims/systems/composite/model-checked/small-closure.ts';
-import { type VerificationOptions, verifying } from '../../../sims/systems/composite/model-checked/verification.ts';
+import type { VerificationOptions } from '../../../sims/systems/composite/model-checked/verification-options.ts';
 import { canComeUp, isLeftOut, isRequired, whyNotClaimed } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { beyondWithinWarning } from '../engine/beyond-within.ts';
@@ -68,15 +68,15 @@ export function verdictIn<Found extends Pick<ExploredProperty, 'verdict'>>(
 export const isSought = ({ open }: Draft, { id }: Pick<Property, 'id'>): boolean =>
   open?.properties[id]?.kind === 'sometimes';
 
-/** Yields progress. A caller that sends `true` interrupts the search and gets the results so far. */
+/** `tuned` is what the specialised engines have found, if the draft adds only properties. */
 export function* verifyingOpenDraft(
   draft: Draft,
   act: Act,
   bounds: CompositeBounds,
   options: OpenOptions,
+  tuned?: Verified,
 ): Slices<Verified> {
   const onlyOwn = draft.open !== undefined && draft.written?.isOpen !== true;
-  const tuned = onlyOwn ? yield* verifying(draft, act, bounds, options) : undefined;
   const system = new OpenCompositeSystem(draft, ruledOut(bounds));
   const judged = system.properties.slice(onlyOwn ? PROPERTIES.length : 0);
   const { closure } = options;
@@ -123,18 +123,16 @@ export function* verifyingOpenDraft(
   const all = [...done.values()];
   const isShown = (id: string) => properties.some(({ property, verdict }) => property === id && verdict === 'violated');
   const bySearch = all
-    .flatMap(({ result, traces, savedPaths: walks = [] }) =>
-      result.failures.map((summary, index) => ({ summary, trace: traces[index], walk: walks[index] })),
+    .flatMap(({ result, traces, files }) =>
+      result.failures.map((summary, index) => ({ summary, trace: traces[index], file: files[index] })),
     )
     .toSorted((a, b) => a.summary.steps - b.summary.steps);
-  const judgedDraft = { ...draft, properties: system.properties, judgement: system.judgement };
   const byRuns = [...inRuns.violated.values()].map((run) => {
-    const { summary, trace } = sampledFailure(judgedDraft, system, act, run);
-    return {
-      summary: { ...summary, replay: `${summary.replay} --draft ${draftWord(draft.name)}` },
-      trace,
-      walk: undefined,
-    };
+    const { summary, trace, file } = sampledFailure(system, run, draft);
+    if (Object.keys(ruledOut(bounds)).length === 0) return { summary, trace, file };
+    // A failure file does not say which faults were ruled out, and its choices would mean something else with all of them.
+    const replay = `finality check .finality/failures/${summary.id}.trace.ndjson --draft ${draftWord(draft.name)}`;
+    return { summary: { ...summary, replay }, trace, file: undefined };
   });
   const found = [...bySearch, ...byRuns].filter(
     ({ summary: { property } }, index, each) =>
@@ -174,7 +172,7 @@ export function* verifyingOpenDraft(
       failures: [...(tuned?.result.failures ?? []), ...found.map(({ summary }) => summary)],
     },
     traces: [...(tuned?.traces ?? []), ...found.flatMap(({ trace }) => trace ?? [])],
-    savedPaths: found.flatMap(({ walk }) => walk ?? []),
+    files: [...(tuned?.files ?? []), ...found.flatMap(({ file }) => file ?? [])],
     interrupted: interrupted || inRuns.interrupted,
     withoutEffect: tuned?.withoutEffect,
   };

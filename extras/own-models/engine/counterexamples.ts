@@ -1,5 +1,7 @@
 /** What a search has found, as schedules: for a reader, and as files that can be replayed. */
 
+import { failureId } from '../../../sims/model-checker/explorer/saved-path.ts';
+import { traceToViolation } from '../../../sims/model-checker/counterexamples/path.ts';
 import { draftWord } from '../../../model/shell-word.ts';
 import type { Property } from '../../../properties/property.ts';
 import { hasProperty } from '../../../properties/property-set.ts';
@@ -7,7 +9,7 @@ import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { FailureSummary } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
-import { type FoundTrace, failureOf } from '../../../sims/model-checker/counterexamples/failure.ts';
+import { type FoundTrace, describePath } from '../../../sims/model-checker/counterexamples/failure.ts';
 import { SAVED_PATH_FORMAT, type SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
 import { type Lasso, type Obligation, owedIn } from './liveness.ts';
@@ -73,15 +75,15 @@ export function counterexampleOf(system: OpenSystem, walk: Walk, property: Prope
   const at = walk.violations.find((each) => each.property === property.id)?.at;
   if (at === undefined) throw new RangeError(`the schedule that was found does not violate ${property.id}`);
   const length = registrySteps(walk.trace.slice(0, at + 1)).length;
-  const found = failureOf(system, {}, property, { steps: [], trace: walk.traceTo(at), lastIndex: at, length }, []);
-  const { id } = found.summary;
+  const path = { steps: [], trace: walk.traceTo(at), lastIndex: at, length };
+  const id = failureId(property.id, { draft: system.name, property: property.id, schedule: traceToViolation(path) });
+  const found = describePath(system, id, property, path);
   const { isExact, capacity, compiled } = walk.space;
   const steps = walk.steps.filter(({ from }) => from <= at).length;
   return {
     trace: found.trace,
     summary: {
       ...found.summary,
-      replay: `finality replay ${id} --draft ${draftWord(system.name)}`,
       timeline: timelineOfWalk(system, walk, property),
     },
     saved: {

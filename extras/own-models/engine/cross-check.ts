@@ -46,7 +46,7 @@ export function* crossChecking(system: OpenSystem, searched: Verified, runs: num
       failures: [...result.failures, ...found.map(({ summary }) => summary)],
       ...(givenUp && engineRemarks([remark('runs-given-up', givenUp)], result)),
     },
-    failingRuns: found.map(({ failure }) => failure),
+    files: [...searched.files, ...found.map(({ failure }) => failure)],
     interrupted: sample.interrupted,
   };
 }

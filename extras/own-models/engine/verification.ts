@@ -240,7 +240,7 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
   const verified: Verified = {
     result,
     traces: found.map(({ trace }) => trace),
-    savedPaths: found.map(({ saved }) => saved),
+    files: found.map(({ saved }) => saved),
     interrupted,
   };
   const spare = unreached?.mistaken ?? [];

@@ -1,5 +1,7 @@
 /** A protocol of one's own for the explorer: every schedule of its charts, with a set of messages that only grows between two sides. */
 
+import { sequenceOfMemoriesMatters } from './sequence-of-memories.ts';
+import { type Searchable } from '../../../sims/model-checker/assembly.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { Timer } from '../../../model/names.ts';
 import type { Letter } from '../../../properties/compiled/letter.ts';
@@ -24,6 +26,19 @@ const LOSS = 'lost messages';
 
 export const participantName = (place: number): string => `participant ${place + 1}`;
 
+/** Every message that is sent arrives, and what happens by itself does so in the end. */
+export const PROTOCOL_FAIRNESS = { A5: true, A6: true, A7: false };
+
+export const searchableProtocol = (
+  protocol: ClosedProtocol,
+  participants: number,
+  mishaps: 'any number' | 'each once' = 'any number',
+): Searchable => ({
+  setting: { participants },
+  assembly: (properties) => protocolAssembly(protocol, participants, properties, mishaps),
+  nameOf: participantName,
+});
+
 export function protocolAssembly(
   protocol: ClosedProtocol,
   participants: number,
@@ -44,6 +59,7 @@ export function protocolAssembly(
     head: protocol.charts.coordinator,
     leg: protocol.charts.memory,
     child: protocol.charts.participant,
+    sequenceOfLegsMatters: sequenceOfMemoriesMatters(protocol),
     /** Timers have the names that the author gives them. */
     timers: Object.keys(protocol.timers) as readonly string[] as readonly Timer[],
     facts: factsOf(protocol, participants),

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { propertySet } from '../../../properties/property-set.ts';
 import type { Explorable } from '../../../sims/model-checker/explorer/explorable.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
-import { participantName, protocolAssembly } from './assembly.ts';
+import { PROTOCOL_FAIRNESS, participantName, protocolAssembly, searchableProtocol } from './assembly.ts';
 import type { ProtocolSystem } from './system.ts';
 
 export const protocolSettingSchema = z.strictObject({ participants: z.int().min(1).max(8) });
@@ -17,6 +17,7 @@ export function protocolExplorable(system: ProtocolSystem, participants: number)
     system,
     subject: system.nameOf({ participants }),
     setting: { participants },
+    closureOf: () => ({ searchable: searchableProtocol(protocol, participants, 'each once'), fairness: PROTOCOL_FAIRNESS }),
     context: {
       space,
       nameOf: participantName,

@@ -1,19 +1,14 @@
 /** The `never` properties of a protocol of one's own, for any number of participants. */
 
-import { draftWord } from '../../../model/shell-word.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
 import type { Summary } from '../../../sims/prover/attempt.ts';
 import { crossCheckOf } from '../../../sims/prover/cross-check.ts';
 import type { ChildPattern, Exclusion, Problem, Situation } from '../../../sims/prover/problem.ts';
-import { type Provable, type Proved, proving } from '../../../sims/prover/proving.ts';
-import type { BoundedSearch } from '../../../sims/prover/refutation.ts';
+import type { Provable } from '../../../sims/prover/provable.ts';
 import { childStatePaths, headStatePaths } from '../../../sims/prover/views/view-words.ts';
-import { replayableFailure } from '../../../sims/run/failures/replayable-failure.ts';
 import { OPEN_SCENARIOS } from '../engine/scenario.ts';
-import { conditionsIn, participantName, protocolAssembly } from './assembly.ts';
+import { conditionsIn, protocolAssembly, searchableProtocol } from './assembly.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
 import type { Condition as Asked, OfParticipants } from './model/definition.ts';
-import { judgingSpareHandlers } from './spare-handlers.ts';
 import { MOST_PARTICIPANTS, type ProtocolSystem } from './system.ts';
 
 const SETTING = 'all its faults';
@@ -66,19 +61,6 @@ const summarize: Summary = (states, view) => [
   childStatePaths(states, view).join(' and '),
 ];
 
-function searchWith(system: ProtocolSystem, participants: number): BoundedSearch {
-  const name = `--children ${participants}`;
-  return {
-    name,
-    searched: {
-      setting: { participants },
-      assembly: (properties) => protocolAssembly(system.sent.protocol, participants, properties),
-      nameOf: participantName,
-    },
-    replay: `finality verify ${draftWord(system.name)} ${name}`,
-  };
-}
-
 export function provableProtocol(system: ProtocolSystem): Provable {
   const { protocol } = system.sent;
   const sizes = Array.from({ length: MOST_PARTICIPANTS }, (_, index) => index + 1);
@@ -101,14 +83,9 @@ export function provableProtocol(system: ProtocolSystem): Provable {
     own: [],
     unchecked: protocol.unchecked,
     summarize,
-    searches: sizes.map((participants) => [searchWith(system, participants)]),
-    crossCheck: crossCheckOf(system, plans, (run) => replayableFailure(system, run)),
+    searches: sizes.map((participants) => [
+      { name: `--children ${participants}`, searched: searchableProtocol(protocol, participants) },
+    ]),
+    crossCheck: crossCheckOf(system, plans),
   };
 }
-
-export const provingProtocol = (system: ProtocolSystem, mostViews: number, runs: number): Slices<Proved> =>
-  judgingSpareHandlers(
-    system,
-    (each) => proving(provableProtocol(each), mostViews, runs),
-    ({ result }) => result.properties.every(({ required, verdict }) => !required || verdict === 'proved'),
-  );

@@ -3,7 +3,6 @@
 import { harmlessText } from '../../../model/machine/unreachable.ts';
 import { remark, remarksField, textsOf } from '../../../properties/results/remarks/index.ts';
 import type { EngineRemarks } from '../../../properties/results/remarks/of-models.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
 import { ProtocolSystem } from './system.ts';
 
 interface Judged {
@@ -14,16 +13,16 @@ interface Judged {
 }
 
 /** What `judging` says of the protocol. If that is a pass but for spare handlers, it is asked again with their events as faults. */
-export function* judgingSpareHandlers<Outcome extends Judged>(
+export async function judgeSpareHandlers<Outcome extends Judged>(
   system: ProtocolSystem,
-  judging: (system: ProtocolSystem) => Slices<Outcome>,
+  judging: (system: ProtocolSystem) => Promise<Outcome>,
   holds: (outcome: Outcome) => boolean,
-): Slices<Outcome> {
+): Promise<Outcome> {
   const { spare, unchecked: _, ...protocol } = system.sent.protocol;
-  const first = yield* judging(system);
+  const first = await judging(system);
   if (spare === undefined || !holds(first)) return first;
   const widened = { ...protocol, mishaps: [...protocol.mishaps, ...spare] };
-  const second = yield* judging(new ProtocolSystem({ name: system.name, protocol: widened }));
+  const second = await judging(new ProtocolSystem({ name: system.name, protocol: widened }));
   if (!holds(second)) return { ...first, ...(second.interrupted === true && { interrupted: true }) };
   const { unchecked: _settled, warnings = [], remarks = [], ...result } = first.result;
   const harmless = spare.map(({ to, event }) => remark('spare-handler', harmlessText(to, event)));

@@ -48,8 +48,8 @@ export const expiringHoldsOf = ({ steps }: SagaPlan): readonly PlannedStep[] =>
   steps.filter(({ holdExpires }) => holdExpires === true);
 
 export interface PlanOptions {
-  /** Whether the hold of each tentative step may expire. */
-  readonly holdsExpire?: boolean;
+  /** Whether the hold of each tentative step may expire. With `true`, the workflow must have such a step. */
+  readonly holdsExpire?: boolean | 'if any';
 }
 
 export function sagaPlanOf(document: WorkflowDocument, { holdsExpire = false }: PlanOptions = {}): Parsed<SagaPlan> {
@@ -67,7 +67,7 @@ export function sagaPlanOf(document: WorkflowDocument, { holdsExpire = false }: 
   if (effective.length === 0) return refused('/steps', 'every step only reads', 'give it a step with an effect');
   if (effective.length > MOST_STEPS)
     return refused('/steps', `more than ${MOST_STEPS} steps have an effect`, 'run a part of the workflow');
-  if (holdsExpire && !effective.some(isTentative))
+  if (holdsExpire === true && !effective.some(isTentative))
     return refused(
       '/steps',
       'this run is about holds that expire (the fault "lapses"), but no step has the class "tentative"',

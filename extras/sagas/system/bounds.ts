@@ -19,7 +19,7 @@ export interface SagaBounds {
   readonly errors: number;
   /** Above 0, any inverse may bounce after it was confirmed. */
   readonly bounces: number;
-  /** Holds of tentative steps that expire. The member is absent unless the fault was named. */
+  /** Holds of tentative steps that expire. The member is absent if no hold can expire. */
   readonly lapses?: number;
 }
 
@@ -50,11 +50,12 @@ export const NO_MISHAPS: SagaBounds = {
 export const SAGA_MISHAPS = Object.keys(SAGA_BOUNDS) as readonly (keyof SagaBounds)[];
 /** All names that `--allow` takes. */
 export const ALLOWED_NAMES: readonly (keyof SagaBounds)[] = [...SAGA_MISHAPS, 'lapses'];
-const MOST = 9;
+/** The largest budget of a fault. */
+export const MOST = 9;
 
 export const letsHoldsExpire = ({ lapses = 0 }: SagaBounds): boolean => lapses > 0;
 
-/** `usual`: each once, but no errors, bounces and lapses; `none`; or a list such as `restarts=2,changes`, and then nothing else. */
+/** `usual`: each once, but no errors and bounces, and lapses only in a workflow with a hold; `none`; or a list such as `restarts=2,changes`, and then nothing else. */
 export function sagaBoundsFrom(text: string): Parsed<SagaBounds> {
   if (text === 'usual') return parsed(SAGA_BOUNDS);
   if (text === 'none') return parsed(NO_MISHAPS);

@@ -49,7 +49,7 @@ export const SAGA_SCENARIOS: readonly SagaScenario[] = [
   },
 ];
 
-/** Only this scenario lets the holds of tentative steps expire. It is no part of `main`. */
+/** Holds expire under `main` too. This scenario is about them alone. */
 export const LAPSES: SagaScenario = scenario('lapses', 'holds expire, among restarts and late or lost messages', {
   delay: 16,
   loss: 6,

@@ -27,7 +27,7 @@ const FAILURE_FILE = { format: 'composite-finality/saga-failure', version: 1 } a
 
 const name = z.string().min(1).max(LIMITS.idLength);
 
-const planSchema: z.ZodType<SagaPlan> = z.strictObject({
+export const planSchema: z.ZodType<SagaPlan> = z.strictObject({
   workflow: name,
   afterFailedInverse: z.enum(['stop', 'go on']),
   separatesDuties: z.boolean(),

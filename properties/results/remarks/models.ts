@@ -1,4 +1,4 @@
-/** The remarks of `compare`, `verify` and `prove`. */
+/** The remarks of `compare`, `verify`, `prove` and `sim`. */
 import { note, notTested, type RemarkTable, warning } from './definition.ts';
 
 export const MODEL_REMARKS = {
@@ -18,10 +18,10 @@ export const MODEL_REMARKS = {
   'no-commit': warning('Under the changed draft, no child posts in any run without faults.'),
   deadlock: warning('A party can wait for ever.'),
   'never-ran': warning(
-    'No search or proof takes a transition that you have written, and no further fault is known to reach it.',
+    'No check takes a transition that you have written, and your file does not declare it `unreachable`.',
   ),
-  'lost-edit': warning('An edit of a machine has no effect. The subject is the machine.'),
-  'unchanged-machine': warning('A draft edits a machine, which then behaves as before. The subject is the machine.'),
+  'lost-edit': warning('An edit of a machine has no effect, so the draft is refused.'),
+  'unchanged-machine': warning('A draft edits a machine, which then behaves as before, so the draft is refused.'),
   'surplus-argument': warning('A function is given an argument that it does not take.'),
   'dead-handler': warning('Nothing can trigger a handler. In a draft, the subject is the machine.'),
   'overlapping-accesses': warning(
@@ -45,7 +45,9 @@ export const MODEL_REMARKS = {
     'An observer leaves and enters its state `pending` within one step. The subject is the observer.',
   ),
   'unassigned-field': warning('A field is named that no step assigns. The subject is the role.'),
-  'lasting-holds': notTested('A workflow has a tentative step, and its hold never expires without the fault `lapses`.'),
+  'lasting-holds': notTested(
+    'A workflow has a tentative step, and the chosen faults lack `lapses`, so its hold never expires.',
+  ),
   'needs-more-faults': notTested('The allowed faults do not reach a transition that you have written.'),
   'proofs-not-compared': notTested(
     '`--max-states` is below its default, so `compare` has not looked for lost proofs of the other rules.',
@@ -60,7 +62,7 @@ export const MODEL_REMARKS = {
   'runs-given-up': notTested('The seeded runs that cross-check a search have ended early.'),
   'violated-as-asked': note('A property is violated after an option has dropped its assumption, as `--without` does.'),
   'chained-redraws': note(
-    'A function calls `redraw` several times, and each call goes on from the one before. The subject is the machine.',
+    'A function calls `redraw` several times, and returns only one result, which builds on the others. The subject is the machine.',
   ),
   'unread-name': note('A machine has a tag or a code that nothing reads. The subject is the machine.'),
   'undeclared-field': note('A machine assigns a field that its first context lacks. The subject is the role.'),

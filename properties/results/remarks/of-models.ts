@@ -21,6 +21,9 @@ export function engineRemarks(
   return remarks.length === 0 ? {} : { warnings: textsOf(remarks), remarks };
 }
 
-/** `text` names transitions that never ran. Each hint names a further fault that may reach them. */
-export const remarksOfUnreached = (text: string, hints: readonly string[]): readonly Remark[] =>
-  hints.length === 0 ? [remark('never-ran', text)] : [text, ...hints].map((each) => remark('needs-more-faults', each));
+/** `name` is how the report names the property, and `subject` how a user accepts the warning. */
+export const lostProofRemark = (property: string, baseline: string, obstacle: string, name = property, subject = property): Remark =>
+  remark('lost-proof', `${name} is proved of ${baseline}, and the change has lost that proof; ${obstacle}`, {
+    subject,
+    rules: [property],
+  });

@@ -1,27 +1,28 @@
 /**
- * Plans how the claims of the commit protocol are checked, and has `answers.ts` carry the plans out. There are two:
+ * Plans how the claims of the commit protocol are checked. Theorem 1 is claimed twice, and each kind of coordinator has its checks:
  *
- * | Plan | Claims | First searches | Then |
- * | --- | --- | --- | --- |
- * | honest coordinator | all but one | each kind of fault, and seeded runs | a proof, or else larger searches |
- * | dishonest coordinator | Theorem 1 | one or two lies | the same |
+ * | Coordinator | First searches | Then |
+ * | --- | --- | --- |
+ * | honest | each kind of fault, and seeded runs | a proof under the usual faults and those of the change, or else larger searches |
+ * | dishonest | one or two lies | the same |
  *
- * The prover does not take a draft that needs the generic engine, so such a draft goes straight to the larger searches.
+ * If a written transition is still untaken after that, the claims are proved or searched again with all faults. The prover does not
+ * take a draft that needs the generic engine, so such a draft goes straight to the larger searches.
  */
 
 import { withDishonestCoordinator } from '../../../model/composite/dishonest.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
-import { BASELINE, CHANGED, type ClaimAnswer } from '../../../properties/results/result.ts';
+import { BASELINE, CHANGED, type Side } from '../../../properties/results/result.ts';
 import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
 import type { Act } from '../../../sims/composite/act.ts';
-import type { Provable } from '../../../sims/prover/proving.ts';
+import type { Provable } from '../../../sims/prover/provable.ts';
 import { REFUTATION_STATES } from '../../../sims/prover/refutation.ts';
 import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { eachUpTo, USUAL, withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
+import { eachUpTo, everyFaultOf } from '../../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
@@ -29,12 +30,16 @@ import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import type { ComparedRuns } from '../comparison/compared-runs.ts';
 import { compositeSettings, needsGenericEngine } from '../comparison/composite-settings.ts';
 import { type CompositeOptions, genericIn } from '../comparison/generic-comparison.ts';
-import type { ComparisonOptions, Pair } from '../comparison/options.ts';
+import type { Pair } from '../comparison/options.ts';
+import { faultsAround, faultsAroundText, proofScope, setsToProve } from '../judge/faults-of-proofs.ts';
+import { judgeBy } from '../judge/judge.ts';
+import type { Question } from '../judge/plan.ts';
 import type { CompositeSetting } from '../search/setting.ts';
-import { answerClaims, type ClaimPlan } from './answers.ts';
+import { ClaimChecks, type ClaimPlan } from './claims.ts';
 import {
   closureGroups,
   combinedFaults,
+  groupsAround,
   groupsByKindOfChild,
   refutationGroups,
   refutationSettings,
@@ -42,9 +47,9 @@ import {
   safetyGroups,
   scopeOf,
 } from './larger-searches.ts';
-import { type ClaimSearch, specialisedSearch } from './search.ts';
+import { type ClaimSearch, type ComparisonCheck, checkOfSearches, specialisedSearch } from './search.ts';
 
-const { atomicityDespiteLies, ...UNDER_HONESTY } = COMPOSITE_THEOREMS;
+const { atomicity, closure } = COMPOSITE_THEOREMS;
 
 /** The first searches with a dishonest coordinator. `rogueActs` is the number of its lies. */
 const LIES: readonly (readonly [name: string, bounds: CompositeBounds])[] = [
@@ -73,74 +78,22 @@ const LIMITS_WITHOUT_PROOF = {
   generic: { least: 15_000, share: 0.075 },
 } as const;
 
-/** If an honest coordinator already breaks Theorem 1, the second plan is skipped, since its answer is implied. */
-export async function compositeClaims(
-  drafts: Pair<Draft>,
-  runs: ComparedRuns,
-  options: CompositeOptions,
-): Promise<readonly ClaimAnswer[]> {
-  let implied: ClaimAnswer | undefined;
-  const answers: ClaimAnswer[] = [];
-  const onAnswer = (answer: ClaimAnswer): void => {
-    answers.push(answer);
-    options.onAnswer?.(answer);
-    if (answer.claim !== UNDER_HONESTY.atomicity.name || answer.verdict !== 'broken') return;
-    /** A dishonest coordinator may act like an honest one. The violation counts once. */
-    const { name: claim, statement, property, coordinator } = atomicityDespiteLies;
-    const { inBaseline, excuse } = answer;
-    const excuses = { ...(inBaseline && { inBaseline }), ...(excuse && { excuse }) };
-    implied = {
-      claim,
-      statement,
-      property,
-      coordinator,
-      required: false,
-      verdict: 'broken',
-      detail: 'by the same run',
-      ...excuses,
-    };
-    onAnswer(implied);
-  };
-  await answerClaims(honestPlan(drafts, runs, options), { ...options, onAnswer });
-  if (implied === undefined) await answerClaims(dishonestPlan(drafts, options), { ...options, onAnswer });
-  return answers;
-}
-
 /** The prover generalises from one child to any number of children. */
 const anyNumberOfChildren = (): Act => plainAct(1);
 /** The prover reads a budget of 1 as any number of faults of that kind. */
 const anyNumberOf = (faults: CompositeBounds): CompositeBounds => eachUpTo(faults, 1);
 
-/** The prover's input, with the usual or the allowed faults, and with atomic accesses to the log. */
-export const provableIn = (draft: Draft, { allowed }: ComparisonOptions): Provable =>
-  provableComposite(draft, anyNumberOfChildren(), [anyNumberOf(faultsOf(draft, allowed))]);
+/** The prover's input, with atomic accesses to the log. */
+export const provableIn = (draft: Draft, options: CompositeOptions): Provable =>
+  provableComposite(draft, anyNumberOfChildren(), [anyNumberOf(faultsOf(draft, options))]);
 
-/**
- * This is the proof of `finality prove --allow usual`. It leaves out split accesses to the log if the coordinator is
- * dishonest (`rogue`), because they would then take ten times as long.
- */
-function proofFor([baseline, changed]: Pair<Draft>, options: CompositeOptions): ClaimPlan['proof'] {
-  const names = options.allowed === undefined ? '' : ` (${allowedNames(options.allowed).join(', ') || 'none'})`;
-  const covers = `for any number of children, under ${faultWords(options)}${names}`;
-  const isRogue = changed.rules.coordinator === 'rogue';
-  const provableOf = (draft: Draft): Provable =>
-    isRogue
-      ? provableIn(draft, options)
-      : provableComposite(
-          draft,
-          anyNumberOfChildren(),
-          withBothAccesses(anyNumberOf(faultsOf(draft, options.allowed)), draft),
-        );
-  return {
-    provables: [provableOf(baseline), provableOf(changed)],
-    covers: () => (isRogue ? `${covers}, with an atomic log` : covers),
-  };
-}
-
-/** The prover's searches for a counterexample in the changed draft, under the faults of `provableIn`. */
-export function refutationsOf(drafts: Pair<Draft>, options: CompositeOptions): readonly ClaimSearch[] {
-  const [, changed] = drafts;
-  return refutationSettings(changed, anyNumberOf(faultsOf(changed, options.allowed))).flatMap((setting) => {
+/** The prover's searches for a counterexample in the changed draft. By default they have the faults of `provableIn`. */
+export function refutationsOf(
+  drafts: Pair<Draft>,
+  options: CompositeOptions,
+  faults: readonly CompositeBounds[] = [anyNumberOf(faultsOf(drafts[CHANGED], options))],
+): readonly ClaimSearch[] {
+  return refutationSettings(drafts[CHANGED], faults, focusOf(options)).flatMap((setting) => {
     const mostStates = REFUTATION_STATES[setting.judgedBy === 'steps' ? 'safety' : 'liveness'];
     return searchesIn(drafts, [setting], { ...options, mostStates });
   });
@@ -153,17 +106,23 @@ const EXERCISED_BY_A_POST = 'I3';
 export async function preventsEveryCommit(drafts: Pair<Draft>, options: CompositeOptions): Promise<boolean> {
   if (needsGenericEngine(drafts)) return false;
   const setting = { name: 'a commit', judgedBy: 'steps', act: plainAct(options.children), bounds: FAULT_FREE } as const;
-  const [search] = searchesIn(drafts, [setting], options) as [ClaimSearch];
-  const now = await search.run(CHANGED, [EXERCISED_BY_A_POST]);
-  if (now.unfinished !== undefined || now.exercised.length + now.violations.length > 0) return false;
-  return (await search.run(BASELINE, [EXERCISED_BY_A_POST])).exercised.length > 0;
+  const check = checkOfSearches('search', searchesIn(drafts, [setting], options));
+  const answerOf = async (side: Side) => (await judgeBy(side, check, [EXERCISED_BY_A_POST], options)).answers[0];
+  const now = await answerOf(CHANGED);
+  if (now?.verdict !== 'undecided' || now.why !== 'never comes up') return false;
+  return (await answerOf(BASELINE))?.verdict !== 'undecided';
 }
 
-const faultsOf = ({ rules }: Draft, allowed: CompositeBounds | undefined): CompositeBounds =>
-  allowed ?? { ...USUAL, rogueActs: Number(rules.coordinator === 'rogue') };
+const focusOf = ({ allowed, focus = [] }: CompositeOptions): readonly string[] => (allowed === undefined ? focus : []);
 
-const faultWords = ({ allowed }: ComparisonOptions): string =>
-  allowed === undefined ? 'the usual faults' : 'the allowed faults';
+const faultsOf = (draft: Draft, options: CompositeOptions): CompositeBounds =>
+  options.allowed ?? faultsAround(draft, focusOf(options));
+
+function faultWords(options: CompositeOptions): string {
+  const { allowed } = options;
+  if (allowed === undefined) return faultsAroundText(focusOf(options));
+  return `the allowed faults (${allowedNames(allowed).join(', ') || 'none'})`;
+}
 
 /** Gives each setting to the engine that can run both drafts. The generic engine calls its check of liveness `ends`. */
 function searchesIn(
@@ -188,35 +147,62 @@ function searchesIn(
  * A proof always covers lost messages, and the searches do unless `--allow` leaves those out. With `--allow`, the first searches have
  * combined all faults already.
  */
-function groupsWithoutProof(drafts: Pair<Draft>, { allowed }: ComparisonOptions): readonly SettingGroup[] {
+function groupsWithoutProof(drafts: Pair<Draft>, options: CompositeOptions): readonly SettingGroup[] {
   const [, changed] = drafts;
-  const faults = faultsOf(changed, allowed);
+  const { allowed } = options;
+  const faults = allowed ?? faultsAround(changed, []);
   const withLosses = allowed ?? { ...faults, losses: 1 };
+  const aroundChange = groupsAround(changed, focusOf(options), faults);
   if (needsGenericEngine(drafts))
     return allowed === undefined
-      ? [...safetyGroups(changed, faults).slice(0, 1), ...combinedFaults(withLosses, 2)]
+      ? [...aroundChange, ...safetyGroups(changed, faults).slice(0, 1), ...combinedFaults(withLosses, 2)]
       : [];
   return [
+    ...aroundChange,
     ...safetyGroups(changed, faults),
     ...groupsByKindOfChild(changed, withLosses),
     ...(allowed === undefined ? combinedFaults(withLosses) : []),
     ...closureGroups(changed, withLosses),
-    ...refutationGroups(changed, anyNumberOf(faults)),
+    ...refutationGroups(changed, anyNumberOf(faultsOf(changed, options))),
   ];
 }
 
 /** The proof, and the searches with the faults and sizes that it would have covered. */
-function beyondTheBounds(drafts: Pair<Draft>, options: CompositeOptions): Pick<ClaimPlan, 'proof' | 'largerSearches'> {
+function beyondTheBounds(
+  drafts: Pair<Draft>,
+  options: CompositeOptions,
+  checks: ClaimChecks,
+): readonly ComparisonCheck[] {
   const isGeneric = needsGenericEngine(drafts);
   const { least, share } = LIMITS_WITHOUT_PROOF[isGeneric ? 'generic' : 'specialised'];
   const mostStates = Math.min(options.mostStates, Math.max(least, Math.round(share * options.mostStates)));
-  return {
-    proof: isGeneric ? undefined : proofFor(drafts, options),
-    largerSearches: groupsWithoutProof(drafts, options).map(({ settings, hasWholeLimit = false, ...group }) => ({
-      ...group,
-      searches: searchesIn(drafts, settings, hasWholeLimit ? options : { ...options, mostStates }),
-    })),
-  };
+  const larger: ComparisonCheck[] = [];
+  for (const { settings, covers, hasWholeLimit = false, isWider = false } of groupsWithoutProof(drafts, options)) {
+    const searches = searchesIn(drafts, settings, hasWholeLimit ? options : { ...options, mostStates });
+    larger.push({ ...checks.larger(searches, covers), widens: isWider ? larger.at(-1) : undefined });
+  }
+  if (isGeneric) return larger;
+  const provableOf = (side: Side): Provable =>
+    provableComposite(drafts[side], anyNumberOfChildren(), setsToProve(drafts[side], faultsOf(drafts[side], options)));
+  const atomicLog = drafts[CHANGED].rules.coordinator === 'rogue' ? ', with an atomic log' : '';
+  return [checks.proof(provableOf, `${proofScope(faultWords(options))}${atomicLog}`), ...larger];
+}
+
+/** A transition may need faults that its own event does not tell, such as a fault of another party. */
+function withAllFaults(
+  drafts: Pair<Draft>,
+  options: CompositeOptions,
+  checks: ClaimChecks,
+): readonly ComparisonCheck[] {
+  if (needsGenericEngine(drafts)) return [];
+  const provableOf = (side: Side): Provable =>
+    provableComposite(drafts[side], anyNumberOfChildren(), everyFaultOf(drafts[side]));
+  const proof = { ...checks.proof(provableOf, proofScope('all faults'), 'proved'), isForUntaken: true };
+  const searches = checks.larger(
+    refutationsOf(drafts, options, everyFaultOf(drafts[CHANGED])),
+    'few children and any kind of fault',
+  );
+  return [proof, { ...searches, isSkipped: (soFar) => !soFar.findingsOf(proof)?.gaps?.size }];
 }
 
 const unclaimed = (draft: Draft, id: PropertyId): string | undefined =>
@@ -232,7 +218,8 @@ function doubtAbout(drafts: Pair<Draft>, id: PropertyId): string | undefined {
 /** This profile of the protocol has no decision log, so its children must trust the coordinator. */
 const hasNoLog = ({ switches }: Draft): boolean => switches.profile === 'mitigation_nocdl';
 
-function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: CompositeOptions): ClaimPlan {
+/** The searches that every claim about an honest coordinator must pass, and what they cover of a property. */
+function firstSearches(drafts: Pair<Draft>, runs: ComparedRuns, options: CompositeOptions) {
   const isGeneric = needsGenericEngine(drafts);
   const onlyOwnProperties = false;
   const setups = isGeneric ? genericIn(options).setups(drafts, options, onlyOwnProperties) : [];
@@ -242,41 +229,58 @@ function honestPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: CompositeO
       ? setups.map(({ search }) => search).filter(({ mode }) => (mode === 'ends') === isClosure)
       : settings.filter(({ judgedBy }) => (judgedBy === 'closure') === isClosure);
   return {
-    theorems: Object.values(UNDER_HONESTY),
     searches: isGeneric
       ? [
           ...setups.map((setup) => genericIn(options).search(drafts, setup, options)),
           genericIn(options).seededRuns(drafts, options),
         ]
       : [...searchesIn(drafts, settings, options), runs.asSearch()],
-    bounds: (id) => `with ${scopeOf(searchedFor(id === UNDER_HONESTY.closure.property))}`,
-    ...beyondTheBounds(drafts, options),
-    excuse: (id) => unclaimed(drafts[CHANGED], id),
-    doubt: (id) => doubtAbout(drafts, id),
+    scope: (id: string): string => `with ${scopeOf(searchedFor(id === closure.property))}`,
   };
 }
 
-function dishonestPlan(honest: Pair<Draft>, options: CompositeOptions): ClaimPlan {
-  const { children, allowed, trustsCoordinator } = options;
-  const theorems = [atomicityDespiteLies];
-  if (allowed?.rogueActs === 0) {
-    const why = (): string => '--allow does not name the fault "rogue"';
-    return { theorems, searches: [], bounds: why, excuse: why, doubt: why };
+function searchesOfLies(lying: Pair<Draft>, options: CompositeOptions) {
+  const { children, allowed } = options;
+  const lies = allowed === undefined ? LIES : [['the allowed faults', allowed] as const];
+  const settings = lies.map(
+    ([name, bounds]): CompositeSetting => ({ name, judgedBy: 'steps', act: plainAct(children), bounds }),
+  );
+  return { searches: searchesIn(lying, settings, options), scope: (): string => `with ${scopeOf(settings)}` };
+}
+
+export function compositeClaimPlan(drafts: Pair<Draft>, runs: ComparedRuns, options: CompositeOptions): ClaimPlan {
+  const [, changed] = drafts;
+  const lying = [withDishonestCoordinator(drafts[BASELINE]), withDishonestCoordinator(changed)] as const;
+  const whyNoLies = options.allowed?.rogueActs === 0 ? '--allow does not name the fault "rogue"' : undefined;
+  const [honest, dishonest] = [new ClaimChecks(options), new ClaimChecks(options, 'dishonest')];
+  const first = firstSearches(drafts, runs, options);
+  const lies = searchesOfLies(lying, options);
+  const ofLies =
+    whyNoLies === undefined
+      ? [...dishonest.first(lies.searches, lies.scope), ...beyondTheBounds(lying, options, dishonest)]
+      : [];
+  const isAboutLies = ({ coordinator }: Question): boolean => coordinator === 'dishonest';
+  function excuseForLies(): string | undefined {
+    if (whyNoLies !== undefined) return whyNoLies;
+    if (hasNoLog(changed)) return 'it is claimed only if a log decides';
+    return options.trustsCoordinator ? 'you accept that' : undefined;
   }
-  const drafts = [withDishonestCoordinator(honest[BASELINE]), withDishonestCoordinator(honest[CHANGED])] as const;
-  const act = plainAct(children);
-  const lies = allowed === undefined ? LIES : [[faultWords(options), allowed] as const];
-  const settings = lies.map(([name, bounds]): CompositeSetting => ({ name, judgedBy: 'steps', act, bounds }));
-  const excuse = (id: PropertyId): string | undefined => {
-    if (hasNoLog(honest[CHANGED])) return 'it is claimed only if a log decides';
-    return trustsCoordinator ? 'you accept that' : unclaimed(honest[CHANGED], id);
-  };
   return {
-    theorems,
-    searches: searchesIn(drafts, settings, options),
-    bounds: () => `with ${scopeOf(settings)}`,
-    ...beyondTheBounds(drafts, options),
-    excuse,
-    doubt: (id) => doubtAbout(honest, id),
+    theorems: Object.values(COMPOSITE_THEOREMS),
+    checks: [
+      ...honest.first(first.searches, first.scope),
+      ...beyondTheBounds(drafts, options, honest),
+      // If an honest coordinator already breaks Theorem 1, the answer for a dishonest one is implied.
+      ...ofLies.map((check): ComparisonCheck => Object.assign(check, { isSkipped: breaksAtomicity })),
+      ...withAllFaults(drafts, options, honest),
+    ],
+    bounds: (claim) => (isAboutLies(claim) ? lies : first).scope(claim.property),
+    excuse: (claim) =>
+      (isAboutLies(claim) ? excuseForLies() : undefined) ?? unclaimed(changed, claim.property as PropertyId),
+    doubt: (claim) => (isAboutLies(claim) ? whyNoLies : undefined) ?? doubtAbout(drafts, claim.property as PropertyId),
+    // The comparison of all properties later says whether the baseline keeps a claim in the other settings. It has no lies.
+    searchesOfBaseline: (claim) => (isAboutLies(claim) ? lies.searches : []),
   };
 }
+
+const breaksAtomicity: NonNullable<ComparisonCheck['isSkipped']> = (soFar) => soFar.standingOf(atomicity) === 'broken';

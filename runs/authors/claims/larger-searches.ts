@@ -10,7 +10,7 @@ import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composit
 import { faultSets } from '../../../sims/systems/composite/model-checked/fault-sets.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { countSpecialChildren } from '../../../sims/systems/composite/model-checked/small-closure.ts';
-import { withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
+import { pairsAround, withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
 import { everyKindOf } from '../../../sims/systems/composite/proved/problems.ts';
 import { searchesFor } from '../../../sims/systems/composite/proved/searches.ts';
 import { withoutStops } from '../comparison/composite-settings.ts';
@@ -60,6 +60,28 @@ function settingOf(judgedBy: 'steps' | 'closure', children: number, bounds: Comp
 }
 
 const alone = (setting: CompositeSetting): SettingGroup => ({ covers: scopeOf([setting]), settings: [setting] });
+
+/** Looks where the change is. `focus` has the unusual faults that a changed transition handles. Liveness has room only for the fewest children. */
+export function groupsAround(
+  draft: Draft,
+  focus: readonly string[],
+  { rogueActs }: CompositeBounds,
+): readonly SettingGroup[] {
+  if (focus.length === 0) return [];
+  const pairs = pairsAround(focus).map((pair) => ({ ...pair, rogueActs }));
+  const groupOf = (judgedBy: 'steps' | 'closure', children: number, all: readonly CompositeBounds[]): SettingGroup => ({
+    covers: `${childWords(children)} and ${focus.join(' or ')} twice, beside one other fault`,
+    settings: all.map((bounds) => settingOf(judgedBy, children, bounds)),
+  });
+  return [
+    groupOf('steps', 2, pairs),
+    groupOf(
+      'closure',
+      Math.max(1, countSpecialChildren(draft)),
+      pairs.filter(({ stops }) => stops === 0),
+    ),
+  ];
+}
 
 /**
  * Two children meet all the faults. Three and four children meet only refusals to prepare, and the lies of a dishonest
@@ -125,8 +147,12 @@ export function groupsByKindOfChild(draft: Draft, faults: CompositeBounds): read
 }
 
 /** The searches in which `finality prove` looks for a counterexample to what it cannot prove, the smallest first. */
-export function refutationSettings(draft: Draft, faults: CompositeBounds): readonly CompositeSetting[] {
-  return searchesFor(draft, everyKindOf(plainAct(1)), [faults])
+export function refutationSettings(
+  draft: Draft,
+  faults: readonly CompositeBounds[],
+  focus: readonly string[] = [],
+): readonly CompositeSetting[] {
+  return searchesFor(draft, everyKindOf(plainAct(1)), faults, focus)
     .flat()
     .flatMap(({ act, bounds, fairness }): readonly CompositeSetting[] => {
       const optional = act.children.some(({ required }) => !required) ? '; the last child is optional' : '';
@@ -140,7 +166,7 @@ export function refutationSettings(draft: Draft, faults: CompositeBounds): reado
 
 /** Those searches of the prover that go beyond the other groups: they have an optional child, many children, or a fault several times. */
 export function refutationGroups(draft: Draft, faults: CompositeBounds): readonly SettingGroup[] {
-  const settings = refutationSettings(draft, faults);
+  const settings = refutationSettings(draft, [faults]);
   const repeatsFault = ({ rogueActs: _, composites: __, ...others }: CompositeBounds): boolean =>
     Object.values(others).some((limit) => typeof limit === 'number' && limit > 1);
   const groups = [

@@ -24,6 +24,7 @@ import {
   isKept,
   isUnderHonestCoordinator,
   type RepairsAnswer,
+  type Side,
 } from '../../../properties/results/result.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
@@ -33,8 +34,9 @@ import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { needsGenericEngine } from '../comparison/composite-settings.ts';
 import { type CompositeOptions, genericIn } from '../comparison/generic-comparison.ts';
 import type { Pair } from '../comparison/options.ts';
-import { proofsOf } from './answers.ts';
-import { specialisedSearch, type Violation } from './search.ts';
+import { judgeBy } from '../judge/judge.ts';
+import { proofCheck } from '../judge/proof-checks.ts';
+import { type ComparedViolation, checkOfSearches, specialisedSearch, type Violation } from './search.ts';
 
 /** Reads the author's change again, on top of other values of the switches. */
 export interface Rereading {
@@ -117,10 +119,9 @@ class RepairCheck {
   }
 
   private async isProved(reading: Draft, faults: readonly CompositeBounds[]): Promise<boolean> {
-    const proofs = await proofsOf(provableComposite(reading, plainAct(1), faults), CLAIMS, this.options);
-    return (
-      proofs.filter(({ verdict, exercised }) => verdict === 'proved' && exercised === true).length === CLAIMS.length
-    );
+    const proof = proofCheck((draft: Draft) => provableComposite(draft, plainAct(1), faults));
+    const { answers } = await judgeBy(reading, proof, CLAIMS, this.options);
+    return answers.every(({ verdict }) => verdict === 'proved');
   }
 
   /** Searches the second draft of the pair. A report shows beside the violation what the first draft does. */
@@ -141,11 +142,19 @@ class RepairCheck {
           { name, judgedBy: 'steps', act, bounds },
           this.options,
         );
-    const { violations, unfinished } = await search.run(CHANGED, claims);
+    const { answers } = await judgeBy<Side, ComparedViolation>(
+      CHANGED,
+      checkOfSearches('search', [search]),
+      claims,
+      this.options,
+    );
     if (this.options.stop()) throw new Undecided('the comparison was interrupted');
-    if (violations.length === 0 && unfinished !== undefined)
-      throw new Undecided(`the search "${name}" did not end: ${unfinished}`);
-    return violations[0];
+    const [violation] = answers.flatMap((answer) => (answer.verdict === 'broken' ? [answer.counterexample] : []));
+    const [limit] = answers.flatMap((answer) =>
+      answer.verdict === 'undecided' && answer.why === 'limit' ? [answer.detail] : [],
+    );
+    if (violation === undefined && limit !== undefined) throw new Undecided(limit);
+    return violation;
   }
 
   /** Bisects the list of repairs, down to one repair with which the claim holds, and without which it breaks. */

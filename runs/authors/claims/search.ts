@@ -1,10 +1,11 @@
 /** One search for violations of a few claims, whichever engine does it. */
 
+import type { Tables } from '../../../model/composite/changed-transitions.ts';
 import type { PropertyId } from '../../../properties/property.ts';
-import { CHANGED, type SeparatingSchedule, type Side } from '../../../properties/results/result.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
+import type { SeparatingSchedule, Side } from '../../../properties/results/result.ts';
 import type { ComparisonOptions, Pair } from '../comparison/options.ts';
 import { type ComparedDraft, separatingSchedule } from '../comparison/separating-schedule.ts';
+import { type Check, type Control, type Findings, interruptibly } from '../judge/plan.ts';
 import { searchingDraft } from '../search/search.ts';
 import { type NamedSetting, propertiesCheckedIn } from '../search/setting.ts';
 
@@ -13,45 +14,37 @@ export interface Violation {
   readonly run: SeparatingSchedule;
 }
 
-export interface Findings {
+export interface SearchFindings {
   readonly violations: readonly Violation[];
   readonly exercised: readonly string[];
   /** Why the search cannot pass the properties that it has not found violated. */
   readonly unfinished?: string | undefined;
+  readonly tables?: readonly Tables[];
 }
 
 export interface ClaimSearch {
   readonly name: string;
   checks(property: PropertyId): boolean;
-  run(side: Side, properties: readonly PropertyId[]): Promise<Findings>;
+  run(side: Side, properties: readonly PropertyId[]): Promise<SearchFindings>;
 }
 
 export const TOO_MANY_STATES = 'it needs a higher --max-states';
-
-/** Does the work in this thread, and lets it hear an interruption. */
-export async function interruptibly<Result>(
-  slices: Slices<Result, unknown>,
-  { stop, pause }: Pick<ComparisonOptions, 'stop' | 'pause'>,
-): Promise<Result> {
-  let slice = slices.next();
-  for (await pause?.(); slice.done !== true; await pause?.()) slice = slices.next(stop());
-  return slice.value;
-}
 
 /** A search of the specialised checker. Monitors multiply its states, so it has only those that are asked for. */
 export const specialisedSearch = (
   sides: Pair<ComparedDraft>,
   setting: NamedSetting,
-  options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause' | 'onTables'>,
+  options: Pick<ComparisonOptions, 'mostStates' | 'stop' | 'pause'>,
 ): ClaimSearch => ({
   name: setting.name,
   checks: (property) => propertiesCheckedIn(setting).some(({ id }) => id === property),
   async run(side, only) {
+    const tables: Tables[] = [];
     const slices = searchingDraft(
       sides[side].draft,
       setting,
       { mostStates: options.mostStates, only, until: only },
-      side === CHANGED ? options.onTables : undefined,
+      (each) => tables.push(each),
     );
     const { violations, exercised, upTo } = await interruptibly(slices, options);
     return {
@@ -60,7 +53,46 @@ export const specialisedSearch = (
         run: separatingSchedule(each, side, sides, setting),
       })),
       exercised,
+      tables,
       unfinished: upTo === null ? undefined : TOO_MANY_STATES,
     };
   },
 });
+
+/** A counterexample of a comparison, with the search that can look for the same in the other draft. */
+export type ComparedViolation = Violation & { readonly property: string; readonly search: ClaimSearch };
+
+/** In a comparison, the judge knows each of the two drafts by its side. */
+export type ComparisonCheck = Check<Side, ComparedViolation>;
+
+/** Makes one check of some searches. A property that one of them breaks is left out of the later ones. */
+export function checkOfSearches(
+  role: ComparisonCheck['role'],
+  searches: readonly ClaimSearch[],
+  onSearch?: (name: string) => void,
+): Pick<ComparisonCheck, 'role' | 'run'> {
+  async function run(
+    side: Side,
+    properties: readonly string[],
+    { stop }: Control,
+  ): Promise<Findings<ComparedViolation>> {
+    const counterexamples: ComparedViolation[] = [];
+    const exercised: string[] = [];
+    const tables: Tables[] = [];
+    const gaps = new Map<string, string>();
+    const isOpen = (id: string): boolean => !counterexamples.some(({ property }) => property === id);
+    for (const search of searches) {
+      const asked = (properties as readonly PropertyId[]).filter((id) => search.checks(id) && isOpen(id));
+      if (asked.length === 0 || stop()) continue;
+      onSearch?.(search.name);
+      const found = await search.run(side, asked);
+      counterexamples.push(...found.violations.map((each) => ({ ...each, property: each.run.property, search })));
+      exercised.push(...found.exercised);
+      tables.push(...(found.tables ?? []));
+      for (const id of found.unfinished === undefined ? [] : asked.filter(isOpen))
+        if (!gaps.has(id)) gaps.set(id, `the search "${search.name}" did not end: ${found.unfinished}`);
+    }
+    return { counterexamples, exercised, tables, gaps };
+  }
+  return { role, run };
+}

@@ -29,6 +29,7 @@ import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { type CompositePlan, CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
 import type { ClaimSearch, Violation } from '../claims/search.ts';
+import { withFile } from './failure-files.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 import { sideBySide } from './side-by-side.ts';
 
@@ -148,7 +149,8 @@ export class ComparedRuns {
       trace: cutAt(failingRun, violation),
     };
     const setting = `seeded runs, ${scenario.name}`;
-    const run = { property: id, rule, clauses, falls: side, setting, ...sideBySide(violating, otherRun) };
+    const shown = { property: id, rule, clauses, falls: side, setting, ...sideBySide(violating, otherRun) };
+    const run = withFile(shown, shrunk.failure, shrunk.summary.replay);
     return { steps: shrunk.summary.steps, run, failsInBoth: otherRun.violations.some((each) => each.property === id) };
   }
 }

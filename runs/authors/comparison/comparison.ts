@@ -4,13 +4,15 @@
  */
 
 import { type OutlineChange, withoutRows } from '../../../model/machine/outline-changes.ts';
+import type { Unreachable } from '../../../model/machine/unreachable.ts';
+import { property } from '../../../properties/registry.ts';
 import { remarksField } from '../../../properties/results/remarks/index.ts';
 import type { ChangedRule, ClaimAnswer, ComparisonResult, RepairsAnswer } from '../../../properties/results/result.ts';
-import { neverRanText } from '../../../reports/proof-checks.ts';
-import type { Provable } from '../../../sims/prover/proving.ts';
+import { isUnderHonestCoordinator } from '../../../properties/results/result.ts';
+import type { Provable } from '../../../sims/prover/provable.ts';
 import { withClaims, withShownRun } from '../claims/merging.ts';
 import type { ClaimSearch } from '../claims/search.ts';
-import { TakenTransitions } from '../claims/taken-transitions.ts';
+import { WrittenTransitions } from '../judge/written-transitions.ts';
 import { affectedClauses } from './affected-clauses.ts';
 import { lostProofsOf, withRefutations } from './lost-proofs.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
@@ -21,8 +23,8 @@ export interface Stages {
   readonly about: Pick<ComparisonResult, 'drafts' | 'children'>;
   /** A change under which nothing commits keeps the claims in vain, so this is asked first. Only composites have it. */
   preventsEveryCommit?(): Promise<boolean>;
-  /** Stage 1 answers whether the changed draft keeps each claim. `watch` tracks which transitions the engines take. */
-  claims(watch?: Pick<ComparisonOptions, 'onTables' | 'caveat'>): Promise<readonly ClaimAnswer[]>;
+  /** Stage 1 answers whether the changed draft keeps each claim. `written` tracks which transitions the engines take. */
+  claims(written?: WrittenTransitions): Promise<readonly ClaimAnswer[]>;
   /** Stage 2 asks whether atomicity depends on our repairs of the specification. Only composites have this stage. */
   repairs?(claims: readonly ClaimAnswer[]): Promise<RepairsAnswer | undefined>;
   /** Stage 3 compares both drafts in every property. It returns undefined if it was stopped. */
@@ -37,6 +39,8 @@ export interface Stages {
 export interface DraftChange {
   readonly transitions: readonly OutlineChange[];
   readonly rules: readonly ChangedRule[];
+  /** The handlers that the changed draft declares never to be triggered. */
+  readonly unreachable?: Unreachable | undefined;
 }
 
 /** A changed transition lists its rows in the machine's transition table, which a result does not need. */
@@ -58,15 +62,18 @@ async function runStages(stages: Stages, change: DraftChange, options: Compariso
   const preventsEveryCommit = (await stages.preventsEveryCommit?.()) === true;
   if (preventsEveryCommit) options.onNoCommit?.();
 
-  const taken = new TakenTransitions(change.transitions);
-  const answers = await stages.claims({
-    onTables: (tables) => taken.note(tables),
-    caveat: () => neverRanText(taken.names),
-  });
-  const claims = withShownRun(answers);
+  const written = new WrittenTransitions(change.transitions, change.unreachable);
+  const claims = withShownRun(await stages.claims(written));
+  // The searches end early once every claim of safety is broken, and then show nothing about what can be reached.
+  const isSomeClaimUnbroken =
+    !options.stop() &&
+    claims.some(
+      (claim) =>
+        isUnderHonestCoordinator(claim) && claim.verdict !== 'broken' && property(claim.property).kind === 'safety',
+    );
 
   const repairs = await stages.repairs?.(claims);
-  const notes = { neverTaken: forResult(taken.neverTaken(claims)), ...(repairs && { repairs }) };
+  const notes = { neverTaken: isSomeClaimUnbroken ? forResult(written.untaken) : [], ...(repairs && { repairs }) };
   options.onClaims?.({ ...stages.about, claims, ...notes });
 
   const compared = options.stop() ? undefined : await stages.properties(claims);

@@ -10,7 +10,8 @@ import { MachineTable } from '../../../model/machine/table.ts';
 import { BASELINE, CHANGED, type ComparisonResult } from '../../../properties/results/result.ts';
 import { CompositeSystem, sent } from '../../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
-import { compositeClaims, preventsEveryCommit, provableIn, refutationsOf } from '../claims/composite-claims.ts';
+import { answerClaims } from '../claims/claims.ts';
+import { compositeClaimPlan, preventsEveryCommit, provableIn, refutationsOf } from '../claims/composite-claims.ts';
 import { withClaims } from '../claims/merging.ts';
 import { type Rereading, repairsAnswer } from '../claims/repairs.ts';
 import { ComparedRuns } from './compared-runs.ts';
@@ -37,7 +38,8 @@ export function compositeStages(
     about: { drafts: [baseline.name, changed.name], children: options.children },
     preventsEveryCommit: () => preventsEveryCommit(drafts, options),
     // The generic engine has no transition tables, so it cannot tell which transitions have run.
-    claims: (watch) => compositeClaims(drafts, seededRuns, { ...options, ...(!isGeneric && watch) }),
+    claims: (written) =>
+      answerClaims(compositeClaimPlan(drafts, seededRuns, options), options, isGeneric ? undefined : written),
     repairs: async (claims) => rereading && repairsAnswer(changed, claims, rereading, options),
     async properties(claims) {
       if (isGeneric) return genericIn(options).allProperties(drafts, options, ALL_PROPERTIES);
@@ -61,7 +63,9 @@ async function compareBySpecialisedChecker(
   const forWorkers = [sent(drafts[BASELINE]), sent(drafts[CHANGED])] as const;
   const results = await searchBoth(runner, forWorkers, settings, { ...options, changes });
   if (results === undefined) return undefined;
-  const isChangeUnused = changes.length > 0 && !results.some((pair) => pair[CHANGED].hasReachedChange);
+  // The judge has tracked the transitions of a draft file, also through the proofs.
+  const isChangeUnused =
+    changed.written === undefined && changes.length > 0 && !results.some((pair) => pair[CHANGED].hasReachedChange);
   if (isChangeUnused) options.idle?.(idleText(changed, baseline, changes));
   const systems = [new CompositeSystem(drafts[BASELINE]), new CompositeSystem(drafts[CHANGED])] as const;
   return { ...compareSearches(systems, settings, results), children: options.children };

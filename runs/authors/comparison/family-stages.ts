@@ -7,9 +7,9 @@ import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { FamilyDraft } from '../../../model/family/family.ts';
 import { judgementFor } from '../../../properties/property.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
-import type { Provable } from '../../../sims/prover/proving.ts';
+import type { Provable } from '../../../sims/prover/provable.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
-import { answerClaims, type ClaimPlan } from '../claims/answers.ts';
+import { answerClaims, ClaimChecks } from '../claims/claims.ts';
 import { specialisedSearch } from '../claims/search.ts';
 import { type NamedSetting, propertiesCheckedIn } from '../search/setting.ts';
 import { compareSearches, searchBoth } from './compared-searches.ts';
@@ -25,7 +25,7 @@ export interface FamilyComparison {
   /** Further settings, in which only the claims are checked. */
   readonly settingsOfClaims?: readonly NamedSetting[];
   /** Says in words what the searches cover, for the report. */
-  readonly bounds: ClaimPlan['bounds'];
+  readonly bounds: (property: string) => string;
   /** Says in words what a proof covers. */
   readonly proofCovers?: string;
   /** The prover's input for each draft. It is absent if the prover does not take this family. */
@@ -47,15 +47,16 @@ export function familyStages(
   const judgement = judgementFor(REFERENCE_SWITCHES);
   const sideOf = (draft: FamilyDraft): ComparedDraft => ({ draft, properties, judgement, isRequired: () => true });
   const sides = [sideOf(baseline), sideOf(changed)] as const;
-  const proof = provables && { provables, covers: () => proofCovers };
   // No claim can pass if a mistake in the draft's file keeps one of its handlers from being checked.
   const doubt = (): string | undefined => changed.written?.unchecked?.[0];
   return {
     about: { drafts: [baseline.name, changed.name], children: NO_CHILDREN },
-    claims(watch) {
-      const watched = { ...options, ...watch };
-      const searches = [...settings, ...settingsOfClaims].map((setting) => specialisedSearch(sides, setting, watched));
-      return answerClaims({ theorems, searches, bounds, proof, doubt }, watched);
+    claims(written) {
+      const searches = [...settings, ...settingsOfClaims].map((setting) => specialisedSearch(sides, setting, options));
+      const made = new ClaimChecks(options);
+      const proofs = provables === undefined ? [] : [made.proof((side) => provables[side], proofCovers)];
+      const checks = [...made.first(searches, bounds), ...proofs];
+      return answerClaims({ theorems, checks, bounds: ({ property }) => bounds(property), doubt }, options, written);
     },
     async properties() {
       const results = await searchBoth(runner, drafts, settings, options);

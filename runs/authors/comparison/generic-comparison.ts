@@ -50,6 +50,8 @@ export interface GenericComparison {
 
 export interface CompositeOptions extends ComparisonOptions {
   readonly generic?: GenericComparison | undefined;
+  /** The unusual faults whose events a changed transition handles. */
+  readonly focus?: readonly string[];
 }
 
 export function genericIn({ generic }: Pick<CompositeOptions, 'generic'>): GenericComparison {

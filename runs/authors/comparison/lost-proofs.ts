@@ -14,9 +14,12 @@ import {
   type LostProof,
   type Side,
 } from '../../../properties/results/result.ts';
-import type { Provable } from '../../../sims/prover/proving.ts';
-import { obstacleText, proofsOf } from '../claims/answers.ts';
-import type { ClaimSearch, Violation } from '../claims/search.ts';
+import type { Provable } from '../../../sims/prover/provable.ts';
+import { isAttempted } from '../../../sims/prover/provable.ts';
+import { propertyOf } from '../../../sims/run/failures/summary.ts';
+import { type ClaimSearch, type ComparedViolation, checkOfSearches, type Violation } from '../claims/search.ts';
+import { judgeBy } from '../judge/judge.ts';
+import { proofCheck } from '../judge/proof-checks.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 
 const VIOLATED = 'it is violated';
@@ -40,17 +43,28 @@ export async function lostProofsOf(
   const candidates = properties.filter((each) => !isViolatedIn(BASELINE, each) && !settled.includes(each.property));
   const violated = candidates.filter((each) => isViolatedIn(CHANGED, each));
   const unviolated = candidates.filter((each) => !isViolatedIn(CHANGED, each));
-  const attempts = await proofsOf(changed, idsOf(unviolated), options);
+  const proofOf = (draft: Provable, ids: readonly string[]) =>
+    judgeBy(
+      draft,
+      proofCheck((given: Provable) => given),
+      ids,
+      options,
+    );
+  const { answers } = await proofOf(changed, idsOf(unviolated));
   const unproved = [
     ...violated.map(({ property }) => ({ property, why: VIOLATED })),
-    ...attempts
-      .filter(({ verdict }) => verdict === 'not proved' || verdict === 'not claimed')
-      .map((attempt) => ({ property: attempt.property, why: obstacleText(attempt) })),
+    ...answers.flatMap((answer) => {
+      const { property } = answer.question;
+      if (answer.verdict === 'undecided' && answer.why === 'no proof') return [{ property, why: answer.detail }];
+      // The prover is not given a property that the changed draft does not claim.
+      const whyUnclaimed = isAttempted(changed, property)
+        ? null
+        : changed.unclaimed(propertyOf(changed.system, property as PropertyId));
+      return whyUnclaimed === null ? [] : [{ property, why: whyUnclaimed }];
+    }),
   ];
-  const inBaseline = await proofsOf(baseline, idsOf(unproved), options);
-  const ofOtherRules = inBaseline.flatMap(({ property, verdict }) =>
-    verdict === 'proved' ? unproved.filter((each) => each.property === property) : [],
-  );
+  const inBaseline = await proofOf(baseline, idsOf(unproved));
+  const ofOtherRules = unproved.filter(({ property }) => inBaseline.answerOn(property)?.verdict === 'proved');
   return [...ofClaims, ...ofOtherRules];
 }
 
@@ -66,14 +80,16 @@ export async function withRefutations(
     !claimIds.includes(each.property) &&
     each.verdicts[CHANGED].claimed &&
     !isViolatedIn(CHANGED, each);
-  let refuted = result;
-  for (const search of searches) {
-    const ids = (idsOf(refuted.properties.filter(isOpen)) as readonly PropertyId[]).filter((id) => search.checks(id));
-    if (ids.length === 0 || options.stop()) continue;
-    options.show?.(`Looking for a run that explains a lost proof (${search.name})`);
-    refuted = (await search.run(CHANGED, ids)).violations.reduce(withViolation, refuted);
-  }
-  return refuted;
+  const show = (search: string): void => options.show?.(`Looking for a run that explains a lost proof (${search})`);
+  const { answers } = await judgeBy<Side, ComparedViolation>(
+    CHANGED,
+    checkOfSearches('extra search', searches, show),
+    idsOf(result.properties.filter(isOpen)),
+    options,
+  );
+  return answers
+    .flatMap((answer) => (answer.verdict === 'broken' ? [answer.counterexample] : []))
+    .reduce(withViolation, result);
 }
 
 /** The baseline has a proof of the property, so the change has broken it. */

@@ -1,6 +1,5 @@
 /** What the caller of a comparison chooses, and the callbacks through which the caller follows its progress. */
 
-import type { Tables } from '../../../model/composite/changed-transitions.ts';
 import type { ClaimAnswer, ComparisonResult } from '../../../properties/results/result.ts';
 import type { Concurrency } from '../../../sims/run/campaign/concurrency.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
@@ -15,6 +14,8 @@ export interface ComparisonOptions extends Concurrency {
   readonly allowed?: CompositeBounds | undefined;
   /** The user has given `--allow`, whatever the kind of the drafts. */
   readonly hasChosenFaults?: boolean;
+  /** The user accepts the warning `never-ran`, so an untaken transition leaves no claim undecided. */
+  readonly acceptsUntaken?: boolean;
   /** The limit of one search. */
   readonly mostStates: number;
   /** Whether the last stage runs, which finds the properties that only the baseline has a proof of. */
@@ -31,10 +32,6 @@ export interface ComparisonOptions extends Concurrency {
   readonly onAnswer?: (answer: ClaimAnswer) => void;
   /** Receives all answers, before the slower comparison of all properties starts. */
   readonly onClaims?: (answered: Pick<ComparisonResult, 'drafts' | 'claims' | 'neverTaken' | 'repairs'>) => void;
-  /** Receives the changed draft's transition tables after each search or proof. They record which transitions ran. */
-  readonly onTables?: ((tables: Tables) => void) | undefined;
-  /** Returns a warning about what the searches and proofs have not reached. It is added to each claim that is kept. */
-  readonly caveat?: (() => string | undefined) | undefined;
   /** A search in this thread awaits this function between two slices of work, so that Ctrl-C can be handled. */
   readonly pause?: () => Promise<unknown>;
   /** Receives a warning if no search has taken any of the changed transitions. */

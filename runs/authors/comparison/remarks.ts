@@ -1,6 +1,7 @@
 /** The remarks of a comparison: what it has seen of the changed draft, and what does not set its exit code. */
 
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
+import { lostProofRemark } from '../../../properties/results/remarks/of-models.ts';
 import {
   BASELINE,
   CHANGED,
@@ -20,11 +21,6 @@ export function comparisonRemarks(
   const { drafts, properties, claims = [], neverTaken = [] } = result;
   const { lostProofs = [] } = withoutObviousLosses(result);
   const unclaimed = properties.filter(({ change, verdicts }) => change === 'broken' && !verdicts[CHANGED].claimed);
-  const lostProofRemark = (name: string, why: string, property: string, subject: string): Remark =>
-    remark('lost-proof', `${name} is proved of ${drafts[BASELINE]}, and the change has lost that proof; ${why}`, {
-      subject,
-      rules: [property],
-    });
   return [
     ...(result.preventsEveryCommit === true ? [remark('no-commit', NO_COMMIT)] : []),
     ...claims.flatMap((claim) => {
@@ -32,14 +28,14 @@ export function comparisonRemarks(
       const subject = isUnderHonestCoordinator(claim) ? property : DISHONEST_COORDINATOR;
       return lostProof === undefined || !required
         ? []
-        : [lostProofRemark(`${name} (${property})`, lostProof, property, subject)];
+        : [lostProofRemark(property, drafts[BASELINE], lostProof, `${name} (${property})`, subject)];
     }),
     ...lostProofs
       .filter(
         ({ property }) =>
           !isGivenUp(property) && !claims.some((claim) => claim.property === property && claim.lostProof !== undefined),
       )
-      .map(({ property, why }) => lostProofRemark(property, why, property, property)),
+      .map(({ property, why }) => lostProofRemark(property, drafts[BASELINE], why)),
     ...unclaimed
       .filter(({ property }) => !isGivenUp(property))
       .map(({ property }) =>

@@ -12,11 +12,14 @@ import { property } from '../../../properties/registry.ts';
 import { otherSide, type SeparatingSchedule, type Side } from '../../../properties/results/result.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
 import { divergenceOf } from '../../../sims/model-checker/counterexamples/divergence.ts';
+import { replayCommand } from '../../../sims/model-checker/counterexamples/failure.ts';
 import type { Path } from '../../../sims/model-checker/counterexamples/path.ts';
 import type { CheckedSystem } from '../../../sims/model-checker/counterexamples/timeline.ts';
+import { savedPathOfSearch } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import type { ViolatingPath } from '../search/search.ts';
 import { type NamedSetting, propertiesCheckedIn, searchableIn } from '../search/setting.ts';
+import { withFile } from './failure-files.ts';
 import type { Pair } from './options.ts';
 import { sideBySide } from './side-by-side.ts';
 
@@ -37,7 +40,9 @@ export function separatingSchedule(
   const trace = withCausesInSteps(path).slice(0, path.lastIndex + 1);
   const { properties, judgement } = sides[failingSide];
   const timeline = violationTimeline(trace, { property: property(id), properties, judgement, clock: 'steps' });
-  return {
+  const { draft } = sides[failingSide];
+  const file = savedPathOfSearch(draft.name, searchableIn(draft, setting), id, path, endless.length > 0);
+  const run = {
     property: id,
     rule,
     clauses,
@@ -48,6 +53,7 @@ export function separatingSchedule(
       { trace: traceInOtherDraft },
     ),
   };
+  return withFile(run, file, replayCommand(file.id, draft));
 }
 
 /**

@@ -14,19 +14,24 @@ import type {
   VerificationResult,
 } from '../../../properties/results/result.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
-import type { Slices } from '../../../sims/model-checker/slices.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { changeOf } from '../../authors/comparison/compared-searches.ts';
+import { withFile } from '../../authors/comparison/failure-files.ts';
 import type { Pair } from '../../authors/comparison/options.ts';
 import { type Replayed, sideBySide } from '../../authors/comparison/side-by-side.ts';
+import type { Control } from '../../authors/judge/plan.ts';
+import { verificationBy } from '../../authors/verification/one-engine.ts';
 
-/** In slices; undefined if it was interrupted. */
-export function* comparingSystems(
+/** Undefined if it was interrupted. */
+export async function comparisonOfSystems(
   systems: Pair<OpenSystem>,
   options: OpenVerificationOptions,
-): Slices<ComparisonResult | undefined> {
-  const first = yield* verifyingOpen(systems[0], options);
-  const second = first.interrupted ? first : yield* verifyingOpen(systems[1], options);
+  control: Control,
+): Promise<ComparisonResult | undefined> {
+  const verified = (system: OpenSystem) =>
+    verificationBy(system, { properties: system.properties, search: (each) => verifyingOpen(each, options) }, control);
+  const first = await verified(systems[0]);
+  const second = first.interrupted ? first : await verified(systems[1]);
   if (second.interrupted) return undefined;
   const [a, b] = [first.result, second.result];
   const all = new Map(systems.flatMap(({ properties }) => properties.map((each) => [each.id, each] as const)));
@@ -83,18 +88,18 @@ export function changeBetween([first, second]: Pair<ComparedVerdict>, isLiveness
 export function telling(
   id: string,
   falls: 0 | 1,
-  { result, savedPaths: walks }: Verified,
+  { result, files }: Verified,
   systems: Pair<OpenSystem>,
 ): readonly SeparatingSchedule[] {
   const failure = result.failures.find(({ property }) => property === id);
-  const saved = walks?.find(({ property }) => property === id);
+  const saved = files.find((file): file is SavedPath => file.property === id && 'schedule' in file);
   if (failure?.timeline === undefined || saved === undefined) return [];
   const { rule, clauses, timeline } = failure;
   const lastSeq = timeline.events.at(-1)?.seq ?? 0;
   const trace = replayedOn(systems[falls], saved).trace.slice(0, lastSeq + 1);
   const endless = timeline.goesOn === true ? failure.seen.slice(-1) : [];
   const run = sideBySide({ property: id, timeline, trace, endless }, replayedOn(systems[falls === 0 ? 1 : 0], saved));
-  return [{ property: id, rule, clauses, falls, setting: boundsText(result), ...run }];
+  return [withFile({ property: id, rule, clauses, falls, setting: boundsText(result), ...run }, saved, failure.replay)];
 }
 
 /** What a system does with a schedule, up to the first step that it cannot take. */

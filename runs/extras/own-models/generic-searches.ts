@@ -10,15 +10,19 @@ import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts
 import type { Draft } from '../../../model/composite/draft.ts';
 import { property } from '../../../properties/registry.ts';
 import { BASELINE, CHANGED } from '../../../properties/results/result.ts';
+import { counting } from '../../../sims/model-checker/slices.ts';
 import { sampling } from '../../../sims/run/campaign/sample.ts';
+import { replayableFailure } from '../../../sims/run/failures/replayable-failure.ts';
 import { cutAt } from '../../../sims/run/run.ts';
 import { runTimeline } from '../../../sims/run/timeline/run-timeline.ts';
 import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { type ClaimSearch, interruptibly, TOO_MANY_STATES } from '../../authors/claims/search.ts';
+import { type ClaimSearch, TOO_MANY_STATES } from '../../authors/claims/search.ts';
+import { withFile } from '../../authors/comparison/failure-files.ts';
 import type { Setup } from '../../authors/comparison/generic-comparison.ts';
 import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
 import { sideBySide } from '../../authors/comparison/side-by-side.ts';
+import { interruptibly } from '../../authors/judge/plan.ts';
 import { telling } from './compared-systems.ts';
 
 const RUNS = 1_000;
@@ -81,14 +85,21 @@ export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): Cl
     const act = plainAct(options.children);
     const plan = { act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)), seed: '1' };
     const others = properties.map(({ id }) => id).filter((id) => !ids.includes(id));
-    const { violated } = await interruptibly(sampling(system, [{ plan, runs: RUNS }], others), options);
+    const { violated } = await interruptibly(
+      counting('seeded runs', sampling(system, [{ plan, runs: RUNS }], others)),
+      options,
+    );
     const violations = [...violated].map(([id, { run, violation, length }]) => {
       const { rule, clauses } = property(id);
       const violating = { property: id, timeline: runTimeline(system, run, violation), trace: cutAt(run, violation) };
       /** The choices of a run fit only the parties of its own draft. */
       const shown = sideBySide(violating, { trace: [], ending: 'was not given this run' });
       const setting = `seeded runs, ${run.scenario.name}`;
-      return { steps: length.steps, run: { property: id, rule, clauses, falls: side, setting, ...shown } };
+      const schedule = { property: id, rule, clauses, falls: side, setting, ...shown };
+      // A failure file does not say which faults were ruled out, and its choices would mean something else with all of them.
+      if (options.allowed !== undefined) return { steps: length.steps, run: schedule };
+      const { failure, summary } = replayableFailure(system, { run, violation, length });
+      return { steps: length.steps, run: withFile(schedule, failure, summary.replay) };
     });
     return { violations, exercised: [] };
   },

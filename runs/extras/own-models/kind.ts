@@ -8,11 +8,14 @@ import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { vacuityWarnings } from '../../../extras/own-models/engine/vacuity.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { SystemRefused } from '../../../model/system/model.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
+import { remarkOfModel } from '../../../properties/results/remarks/of-models.ts';
 import type { System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit.ts';
 import { orThrow } from '../../input-error.ts';
 import { compositeFrom } from '../../inputs/composite-file.ts';
 import { isOwnModel } from '../../inputs/drafts/draft-file.ts';
+import { FILE_DETAILS } from '../../inputs/drafts/file-details.ts';
 import type { GenericEngine, ModelKind } from '../../kinds/kind.ts';
 import { notice } from '../../notices.ts';
 import { someTrySucceeds } from './bounded-tries.ts';
@@ -21,19 +24,24 @@ import { formOfSystem } from './system-form.ts';
 
 const MIN_RUNS_FOR_VACUITY = 1_000;
 
-function noteBlindSpots(system: System, runs: number, hasFailures: boolean): void {
-  if (!(system instanceof OpenSystem)) return;
+function blindSpotsOfRuns(system: System, runs: number, hasFailures: boolean): readonly Remark[] {
+  if (!(system instanceof OpenSystem)) return [];
   const { model, tables } = system.compiled;
-  for (const { text } of model.warnings?.() ?? []) notice(`warning: ${text}`);
-  if (hasFailures) return;
+  const ofModel = (model.warnings?.() ?? []).map(remarkOfModel);
+  if (hasFailures) return ofModel;
   const blindSpot = model.blindSpot?.();
   const certain = blindSpot && model.blindSpot?.(true);
   if (certain !== undefined) throw new SystemRefused(certain);
-  if (blindSpot !== undefined) notice(`warning: in these runs ${blindSpot}`);
   /** A few runs reach too few states, and a campaign whose blocks all come from records has reached none here. */
-  if (runs < MIN_RUNS_FOR_VACUITY || tables.rows.length <= tables.parties.length) return;
-  for (const warning of vacuityWarnings(tables, someTrySucceeds).values())
-    notice(`warning: after these runs ${warning}`);
+  const isTooShort = runs < MIN_RUNS_FOR_VACUITY || tables.rows.length <= tables.parties.length;
+  const vacuous = isTooShort ? [] : [...vacuityWarnings(tables, someTrySucceeds)];
+  return [
+    ...ofModel,
+    ...(blindSpot === undefined ? [] : [remark('vacuous-property', `in these runs ${blindSpot}`)]),
+    ...vacuous.map(([id, text]) =>
+      remark('vacuous-property', `after these runs ${text}`, { subject: id, rules: [id] }),
+    ),
+  ];
 }
 
 export const OWN_KIND: ModelKind = {
@@ -48,7 +56,8 @@ export const OWN_KIND: ModelKind = {
     if (!(own instanceof ProtocolSystem)) return { kind: 'system', system, act: {}, scenarios };
     return { kind: 'protocol', system, act: { participants: own.sent.protocol.participants }, scenarios };
   },
-  afterCampaign: noteBlindSpots,
+  afterCampaign: blindSpotsOfRuns,
+  fileOf: (system) => (system instanceof ProtocolSystem ? FILE_DETAILS.get(system.sent.protocol) : undefined),
   recordedSystem: ({ draft, definition, foundIn }) => ownSystemFrom(draft, definition, foundIn) as unknown as System,
   formOf: formOfSystem,
   builtInProperties: [NO_DEADLOCK],

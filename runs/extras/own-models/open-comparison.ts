@@ -12,10 +12,9 @@ import { FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds
 import { boundsOfSetting, plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { settingsFor } from '../../../sims/systems/composite/model-checked/settings.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
-import { interruptibly } from '../../authors/claims/search.ts';
 import type { Setup } from '../../authors/comparison/generic-comparison.ts';
 import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
-import { changeBetween, comparingSystems } from './compared-systems.ts';
+import { changeBetween, comparisonOfSystems } from './compared-systems.ts';
 
 /** A wrong draft may have endlessly many states that show nothing new. */
 const AMPLE_STATES = 50_000;
@@ -62,8 +61,7 @@ export async function compareOpenDrafts(
   for (const setup of setups) {
     const { search } = setup;
     const systems = [systemOfSearch(drafts[0], search), systemOfSearch(drafts[1], search)] as const;
-    const slices = comparingSystems(systems, { ...limits, liveness: search.mode === 'ends' });
-    const compared = await interruptibly(slices, options);
+    const compared = await comparisonOfSystems(systems, { ...limits, liveness: search.mode === 'ends' }, options);
     if (compared === undefined || stop()) return undefined;
     progress(seen.push({ ...setup, ...compared }), setups.length);
   }

@@ -8,15 +8,16 @@ import { replayedOpenWalk } from '../../../extras/own-models/engine/replayed-wal
 import { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
 import { protocolExplorable, protocolSettingSchema } from '../../../extras/own-models/protocol/explorable.ts';
-import { provableProtocol, provingProtocol } from '../../../extras/own-models/protocol/provable.ts';
+import { provableProtocol } from '../../../extras/own-models/protocol/provable.ts';
+import { judgeSpareHandlers } from '../../../extras/own-models/protocol/spare-handlers.ts';
 import { MOST_PARTICIPANTS, ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import { verifyingProtocol } from '../../../extras/own-models/protocol/verification.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
-import { problemsOf } from '../../../model/json/schema-problems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
-import type { Limits, Verified } from '../../../sims/model-checker/verification-result.ts';
+import { allHold, type Limits, type Verified } from '../../../sims/model-checker/verification-result.ts';
 import type { System } from '../../../sims/system.ts';
+import { verificationBy } from '../../authors/verification/one-engine.ts';
 import { usageError } from '../../input-error.ts';
 import { integerFrom } from '../../inputs/documents.ts';
 import { FILE_DETAILS } from '../../inputs/drafts/file-details.ts';
@@ -28,6 +29,7 @@ import {
   type Searches,
   unfitForWalk,
   type Walkable,
+  walkableIn,
 } from '../../kinds/searches.ts';
 import { type Given, refuseIdle } from '../../library/given.ts';
 import { OF_COMPOSITES, type ProveOptions, refuseProof } from '../../library/prove-options.ts';
@@ -53,8 +55,8 @@ export const OWN_SEARCHES: Searches = {
 };
 
 export const GENERIC_SEARCHES: GenericSearches = {
-  verifying: (draft, act, bounds, options) =>
-    verifyingOpenDraft(draft, act, bounds, { ...options, madeUpTries: someTrySucceeds }),
+  verifying: (draft, act, bounds, options, specialised) =>
+    verifyingOpenDraft(draft, act, bounds, { ...options, madeUpTries: someTrySucceeds }, specialised),
   walkable: openWalkable,
   comparison: { setups: setupsOf, search: genericSearch, seededRuns: genericRuns, allProperties: compareOpenDrafts },
 };
@@ -71,6 +73,15 @@ function openSearch(
     throw usageError(`--deadlock adds the property ${NO_DEADLOCK.id}: give the one in ${system.name} another name`);
   const settings = { symmetry, liveness: closure, ...limits };
   const crossCheckRuns = integerFrom('--runs', runs, 0, 1_000_000);
+  const search = (each: OpenSystem) =>
+    verifyingOpen(each, {
+      ...settings,
+      crossCheckRuns,
+      deadlock: deadlock ? 'fails' : 'warns',
+      namesIdleHandlers: true,
+      refusesHiddenState: true,
+      madeUpTries: someTrySucceeds,
+    });
   return {
     plan: classified('verification', {
       draft: system.name,
@@ -78,14 +89,7 @@ function openSearch(
     }),
     test: formOfSystem(system),
     reported: withoutTraces,
-    slices: verifyingOpen(system, {
-      ...settings,
-      crossCheckRuns,
-      deadlock: deadlock ? 'fails' : 'warns',
-      namesIdleHandlers: true,
-      refusesHiddenState: true,
-      madeUpTries: someTrySucceeds,
-    }),
+    verify: (control) => verificationBy(system, { properties: system.properties, search }, control),
   };
 }
 
@@ -104,7 +108,17 @@ function protocolSearch(
     test: formOfSystem(system),
     reported: withoutTraces,
     file: FILE_DETAILS.get(system.sent.protocol),
-    slices: verifyingProtocol(system, settings),
+    verify: (control) =>
+      judgeSpareHandlers(
+        system,
+        (each) =>
+          verificationBy(
+            each,
+            { properties: each.properties, search: (own) => verifyingProtocol(own, settings) },
+            control,
+          ),
+        allHold,
+      ),
   };
 }
 
@@ -124,7 +138,12 @@ function protocolProof({ file, inline }: Given, options: ProveOptions): AskedPro
     test: formOfSystem(system),
     file: FILE_DETAILS.get(system.sent.protocol),
     faults: provable.settings.map(({ name }) => name),
-    proving: (mostViews, runs) => provingProtocol(system, mostViews, runs),
+    around: (prove) =>
+      judgeSpareHandlers(
+        system,
+        (each) => prove(provableProtocol(each)),
+        ({ result }) => result.properties.every(({ required, verdict }) => !required || verdict === 'proved'),
+      ),
   };
 }
 
@@ -138,9 +157,7 @@ function openWalkable(saved: SavedPath, system: System): Parsed<Walkable> {
   return open.ok ? on(open.value) : open;
 }
 
-function protocolWalkable({ setting }: SavedPath, system: System): Parsed<Walkable> {
+function protocolWalkable(saved: SavedPath, system: System): Parsed<Walkable> {
   if (!(system instanceof ProtocolSystem)) return unfitForWalk(system);
-  const read = protocolSettingSchema.safeParse(setting);
-  if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, setting) };
-  return parsed({ explorable: protocolExplorable(system, read.data.participants) });
+  return walkableIn(protocolSettingSchema, saved, ({ participants }) => protocolExplorable(system, participants));
 }

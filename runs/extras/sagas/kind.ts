@@ -13,7 +13,6 @@ import { kindOf } from '../../inputs/document-file.ts';
 import { workflowDocumentFrom } from '../../inputs/documents.ts';
 import { kindOfDraft } from '../../inputs/drafts/family-draft.ts';
 import type { ModelKind } from '../../kinds/kind.ts';
-import { notice } from '../../notices.ts';
 import { sagaExample, sagaSystemFrom, sagaUnder } from './saga.ts';
 
 export const SAGA_KIND: ModelKind = {
@@ -22,11 +21,11 @@ export const SAGA_KIND: ModelKind = {
   accepts: (file, draft) => kindOf(file) === 'workflow' || kindOfDraft(draft) === 'saga',
   idleInSimulation: [],
   simulation(file, options) {
-    const { plan: act, remarks } = sagaUnder(file, { ...options, holdsExpire: options.faults === LAPSES.name });
-    for (const { text } of remarks) notice(text);
+    const holdsExpire = options.faults === 'main' ? 'if any' : options.faults === LAPSES.name;
+    const { plan: act, remarks } = sagaUnder(file, { ...options, holdsExpire });
     const system = sagaSystemFrom(options.draft, [act], options.inline?.definition);
     const scenarios = orThrow('', sagaScenariosNamed(options.faults), EXIT.usage);
-    return { kind: 'saga', system: system as System, act, scenarios };
+    return { kind: 'saga', system: system as System, act, scenarios, remarks };
   },
   recordedSystem: ({ draft, acts, definition }) =>
     sagaSystemFrom(draft, acts as readonly SagaPlan[], definition) as System,
@@ -45,5 +44,5 @@ export const SAGA_KIND: ModelKind = {
   },
   searches: async () => (await import('./searches.ts')).SAGA_SEARCHES,
   allowHelp: `A workflow has other names: ${ALLOWED_NAMES.join(', ')}.
-Its errors, bounces and lapses are searched only if they are named. Its messages may be late, repeated or lost in any case.`,
+By default the search has each fault once, but errors and bounces only if a draft changes what they cause. Its messages may be late, repeated or lost in any case.`,
 };

@@ -31,7 +31,7 @@ export function sagaFrom(file: string, draft: Pick<System, 'name'>, options: Rea
   const ofInvariants = invariantsOfEffects
     .check(document)
     .map(({ pointer, message }) => remark('unchecked-invariant', `${file} at ${pointer}: ${message}`));
-  const hasLastingHolds = options.holdsExpire !== true && document.steps.some((step) => step.class === 'tentative');
+  const hasLastingHolds = !options.holdsExpire && document.steps.some((step) => step.class === 'tentative');
   const ofHolds = hasLastingHolds
     ? [remark('lasting-holds', 'No hold has expired: give the fault "lapses" to --allow, or to --faults of sim.')]
     : [];
@@ -46,10 +46,10 @@ export function sagaUnder(file: string, options: ReadingOptions & PlanOptions & 
   return sagaFrom(file, draft, options);
 }
 
-/** A workflow of `examples/workflows`, as a saga. The example with a hold exists to let that hold expire. */
+/** A workflow of `examples/workflows`, as a saga. */
 export function sagaExample(name: WorkflowExample): SagaPlan {
   const file = packaged(`examples/workflows/${name}.workflow.json`);
-  return sagaFrom(file, { name: 'saga-reference' }, { holdsExpire: name === 'seat-booking' }).plan;
+  return sagaFrom(file, { name: 'saga-reference' }, { holdsExpire: 'if any' }).plan;
 }
 
 /** The machines of a draft file are made for `plans` at once, and for any other workflow when that is run. */

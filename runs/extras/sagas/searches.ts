@@ -1,19 +1,23 @@
 /** The searches of a saga. */
 
-import { SAGA_FAMILY } from '../../../extras/sagas/model/draft.ts';
+import { SAGA_FAMILY, type SagaDraft } from '../../../extras/sagas/model/draft.ts';
 import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
-import { letsHoldsExpire } from '../../../extras/sagas/system/bounds.ts';
+import { letsHoldsExpire, type SagaBounds } from '../../../extras/sagas/system/bounds.ts';
+import { sagaExplorable, sagaSettingSchema } from '../../../extras/sagas/system/explorable.ts';
+import { SagaSystem } from '../../../extras/sagas/system/system.ts';
 import { verifyingSaga } from '../../../extras/sagas/system/verification.ts';
-import type { SagaRules } from '../../../model/saga/rules.ts';
+import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import { SAGA_THEOREMS } from '../../../properties/theorems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
 import type { Limits } from '../../../sims/model-checker/verification-result.ts';
 import type { FamilyComparison } from '../../authors/comparison/family-stages.ts';
+import { verificationBy } from '../../authors/verification/one-engine.ts';
 import { formOfDraft } from '../../fingerprints/system-form.ts';
-import { familyChange } from '../../inputs/drafts/draft-change.ts';
+import { changeOf, familyChange } from '../../inputs/drafts/draft-change.ts';
 import { familyDraftFrom } from '../../inputs/drafts/family-draft.ts';
 import { FILE_DETAILS, withRemarks } from '../../inputs/drafts/file-details.ts';
 import type { AskedComparison, ComparedFamily, Search, Searches } from '../../kinds/searches.ts';
+import { unfitForWalk, walkableIn } from '../../kinds/searches.ts';
 import { refuseProof } from '../../library/prove-options.ts';
 import { refuseAllBut, type VerifySettings } from '../../library/verify-options.ts';
 import { sagaBoundsOf, sagaFrom, sagaSystemFrom, sagaUnder } from './saga.ts';
@@ -26,42 +30,49 @@ import {
   sagaSettingsWithin,
   settingsOfWorkflow,
   usualSagaSettings,
+  withLapses,
 } from './settings.ts';
 
 export const SAGA_SEARCHES: Searches = {
   verifier(_asked, options) {
     refuseAllBut(options, 'a saga', ['draft', 'allow', 'closure', 'despiteLint']);
-    return sagaSearch;
+    return (settings, limits) => sagaSearch(settings, limits, options.allow !== undefined);
   },
   proof: () => refuseProof('a saga', 'its steps are not interchangeable'),
+  walkable: (saved, system) =>
+    system instanceof SagaSystem
+      ? walkableIn(sagaSettingSchema, saved, (setting) => sagaExplorable(system, setting))
+      : unfitForWalk(system),
   comparison: sagaComparison,
 };
 
-function sagaSearch(options: VerifySettings, limits: Limits): Search {
+function sagaSearch(options: VerifySettings, limits: Limits, hasChosenFaults: boolean): Search {
   const settings = { ...limits, closure: options.closure };
-  const bounds = sagaBoundsOf(options.allow);
-  const { plan, remarks } = sagaUnder(options.file, { ...options, holdsExpire: letsHoldsExpire(bounds) });
+  const { plan, remarks } = sagaUnder(options.file, { ...options, holdsExpire: holdsExpireUnder(options.allow) });
+  const bounds = withLapses(sagaBoundsOf(options.allow), plan);
   const { draft } = sagaSystemFrom(options.draft, [plan], options.inline.definition);
+  const searchWith = (faults: SagaBounds) => (each: SagaDraft) => verifyingSaga(each, plan, faults, settings);
+  const checks = {
+    properties: SAGA_PROPERTIES,
+    search: searchWith(bounds),
+    searchWithAllFaults: searchWith({ ...bounds, errors: 1, bounces: 1 }),
+    change: changeOf(draft, options, hasChosenFaults),
+  };
   return {
     plan: classified('verification', { draft: draft.name, plan, bounds, settings }),
     test: formOfDraft(draft, plan),
     unchecked: draft.written?.unchecked,
     file: withRemarks(FILE_DETAILS.get(draft), remarks),
-    slices: verifyingSaga(draft, plan, bounds, settings),
+    verify: (control) => verificationBy(draft, checks, control),
   };
 }
 
-/** Holds expire if `--allow` says so, and without `--allow` if the drafts differ in their rule for holds. */
-function sagaComparison(asked: AskedComparison): ComparedFamily {
-  if (asked.allow !== undefined) return comparisonOfSagas(asked, letsHoldsExpire(sagaBoundsOf(asked.allow)));
-  const withoutLapses = comparisonOfSagas(asked, false);
-  const changesRuleForHolds = withoutLapses.change.rules.some(({ name }) => name === RULE_FOR_HOLDS);
-  return changesRuleForHolds ? comparisonOfSagas(asked, true) : withoutLapses;
-}
+/** The usual faults let the hold of every tentative step expire. A list of faults does so only if it has `lapses`. */
+const holdsExpireUnder = (allow = 'usual'): boolean | 'if any' =>
+  allow === 'usual' ? 'if any' : letsHoldsExpire(sagaBoundsOf(allow));
 
-const RULE_FOR_HOLDS: keyof SagaRules = 'holdsAtSuccess';
-
-function comparisonOfSagas({ a, b, on, allow }: AskedComparison, holdsExpire: boolean): ComparedFamily {
+function sagaComparison({ a, b, on, allow }: AskedComparison): ComparedFamily {
+  const holdsExpire = holdsExpireUnder(allow);
   const readFor = (plans: readonly SagaPlan[]) => {
     const drafts = [familyDraftFrom(SAGA_FAMILY, a, plans), familyDraftFrom(SAGA_FAMILY, b, plans)] as const;
     return { drafts, change: familyChange(SAGA_FAMILY, drafts, plans) };

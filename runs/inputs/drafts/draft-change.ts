@@ -1,6 +1,7 @@
 /** What one draft changes in another: its transitions, and its rules and switches. */
 
 import type { Draft } from '../../../model/composite/draft.ts';
+import { faultsOfChange } from '../../../model/composite/faults-of-change.ts';
 import { BUILT, builtInMachine, CHARTS, type ChartName, kindOfChart } from '../../../model/composite/machines.ts';
 import { RULES } from '../../../model/composite/rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../model/composite/switches.ts';
@@ -10,9 +11,13 @@ import { outlineChanges } from '../../../model/machine/outline-changes.ts';
 import { ambiguity } from '../../../model/registry/index.ts';
 import type { RuleTable } from '../../../model/rule.ts';
 import type { ChangedRule } from '../../../properties/results/result.ts';
+import { beyondTheUsual } from '../../../sims/systems/composite/proved/faults.ts';
 import type { DraftChange } from '../../authors/comparison/comparison.ts';
 import { needsGenericEngine } from '../../authors/comparison/composite-settings.ts';
 import type { Pair } from '../../authors/comparison/options.ts';
+import { WrittenTransitions } from '../../authors/judge/written-transitions.ts';
+import type { Change } from '../../authors/verification/change.ts';
+import { type WarningOptions, warningRulesFrom } from '../../library/warning-rules.ts';
 import { FILE_DETAILS } from './file-details.ts';
 
 const editedIn = (draft: object): Outlines => FILE_DETAILS.get(draft)?.outlines ?? {};
@@ -61,7 +66,11 @@ export function compositeChange(drafts: Pair<Draft>): DraftChange {
       ...CHARTS.filter(mayDiffer).map((chart) => [chart, outlineOfChart(draft, chart, !needsGenericEngine(drafts))]),
       ...Object.entries(draft.open?.roles ?? {}).map(([role, { machine }]) => [role, wholeOutline(machine)]),
     ]);
-  return { transitions: outlineChanges(outlinesOf(before), outlinesOf(now)), rules: changedRules(RULES, drafts) };
+  return {
+    transitions: outlineChanges(outlinesOf(before), outlinesOf(now)),
+    rules: changedRules(RULES, drafts),
+    unreachable: now.written?.unreachable,
+  };
 }
 
 /** `acts`: the tasks or workflows for which both drafts were read. */
@@ -78,5 +87,29 @@ export function familyChange(family: Family, drafts: Pair<FamilyDraft>, acts: re
           editedIn(draft)[machine] ?? acts.flatMap((act) => outlineOf(family.given(draft, act, machine))),
         ]),
     );
-  return { transitions: outlineChanges(outlinesOf(drafts[0]), outlinesOf(drafts[1])), rules };
+  return {
+    transitions: outlineChanges(outlinesOf(drafts[0]), outlinesOf(drafts[1])),
+    rules,
+    unreachable: FILE_DETAILS.get(drafts[1])?.unreachable,
+  };
 }
+
+/** The unusual faults whose events a changed transition handles. */
+export const focusOfChange = (
+  drafts: Pair<Draft>,
+  { transitions }: DraftChange = compositeChange(drafts),
+): readonly string[] => beyondTheUsual(faultsOfChange(...drafts, transitions));
+
+/** What `verify` and `prove` must know of the transitions that the draft's file has written. */
+export function changeOf(draft: Draft | FamilyDraft, options: WarningOptions, hasChosenFaults = false): Change {
+  const file = FILE_DETAILS.get(draft);
+  const unreachable = file?.unreachable ?? (draft as Draft).written?.unreachable;
+  return {
+    written: WrittenTransitions.inFile(file?.outlines, unreachable),
+    hasChosenFaults,
+    mayLeaveUntaken: hasChosenFaults || acceptsUntaken(options, file),
+  };
+}
+
+export const acceptsUntaken = (options: WarningOptions, file: WarningOptions | undefined): boolean =>
+  warningRulesFrom(options, file).accepted.includes('never-ran');

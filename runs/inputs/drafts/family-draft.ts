@@ -65,7 +65,7 @@ export function familyDraftFrom<Draft extends FamilyDraft, Act>(
     if (!draft.ok) return draft;
     // A built-in draft may be shared, so the details belong to a copy.
     const own = { ...draft.value };
-    FILE_DETAILS.set(own, { outlines, ...fileWarnings(file, notes, data) });
+    FILE_DETAILS.set(own, { outlines, unreachable: data.unreachable, ...fileWarnings(file, notes, data) });
     return parsed(own);
   };
   const editedMachinesOf = (draft: Draft): readonly EditedMachine[] =>

@@ -4,10 +4,13 @@
  */
 
 import type { Outlines } from '../../../model/machine/outline.ts';
+import type { Unreachable } from '../../../model/machine/unreachable.ts';
 import type { ModelRemark } from '../../../model/model-remark.ts';
 import type { WarningFields } from '../../../model/warning-fields.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
+import { nameInId, textsOf } from '../../../properties/results/remarks/index.ts';
 import { remarkOfModel } from '../../../properties/results/remarks/of-models.ts';
+import { badInput } from '../../input-error.ts';
 import { notice } from '../../notices.ts';
 
 /** What reading a file has found, and which warnings the file wants to fail a run. */
@@ -34,9 +37,23 @@ export const withRemarks = (file: FileWarnings | undefined, ofDocument: readonly
   remarks: [...(file?.remarks ?? []), ...ofDocument],
 });
 
+const IDLE_EDITS: readonly string[] = ['lost-edit', 'unchanged-machine'];
+
+/** A verdict on such a file would be about another draft than its author means. `draft show` still takes the file. */
+export function refuseIdleEdits({ remarks = [] }: FileWarnings = {}): void {
+  const idle = remarks.filter(({ id }) => IDLE_EDITS.includes(nameInId(id)));
+  if (idle.length > 0)
+    throw badInput(
+      textsOf(idle).join('\n'),
+      'Correct or remove the edit. `finality draft show FILE` prints the machines.',
+    );
+}
+
 export interface FileDetails extends FileWarnings {
   /** Of the machines that the file edits. */
   readonly outlines: Outlines;
+  /** The field `unreachable` of a draft of the gate or of sagas. A composite's draft has that field itself. */
+  readonly unreachable?: Unreachable | undefined;
   /** The switches that the file names, even if it gives them their usual values. */
   readonly namedSwitches?: readonly string[];
 }

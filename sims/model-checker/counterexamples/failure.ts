@@ -1,4 +1,8 @@
-/** This file turns a counterexample into what the user gets: a summary for the report, and a trace for `finality check`. */
+/** This file turns a counterexample into what the user gets: a summary for the report, a failure file for `finality replay`, and a trace. */
+import { draftWord } from '../../../model/shell-word.ts';
+import { type Failure } from '../../run/failures/failure.ts';
+import { type Searchable } from '../assembly.ts';
+import { type SavedPath, savedPathOfSearch } from '../explorer/saved-path.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { FailureSummary } from '../../../properties/results/result.ts';
@@ -13,26 +17,36 @@ export interface FoundTrace {
   readonly lines: readonly string[];
 }
 
+/** `finality replay` takes both forms: the steps of a search, and the choices of a seeded run. */
+export type FailureFile = SavedPath | Failure;
+
 export interface ReportedFailure {
   readonly summary: FailureSummary;
-  readonly trace: FoundTrace;
+  readonly file: FailureFile;
+  /** Absent if `finality check` does not know the model's properties. */
+  readonly trace?: FoundTrace;
 }
 
-/**
- * `setting` says what was searched and within which bounds. It goes into the id, so that failures of different searches
- * differ. `explanation` is for a violation that the trace alone does not show, such as an endless loop after its end. If it
- * is empty, the property explains the violation from the trace.
- */
+/** `afterwards` says what follows an endless path. Without it, the property explains the violation from the trace. */
 export function failureOf(
   system: NamedDraft & CheckedSystem,
-  setting: object,
+  searchable: Searchable,
   property: Property,
   path: Path,
-  explanation: readonly string[],
+  afterwards?: string,
 ): ReportedFailure {
+  const file = savedPathOfSearch(system.name, searchable, property.id, path, afterwards !== undefined);
+  return { ...describePath(system, file.id, property, path, afterwards), file };
+}
+
+export function describePath(
+  system: NamedDraft & CheckedSystem,
+  id: string,
+  property: Property,
+  path: Path,
+  afterwards?: string,
+): Required<Omit<ReportedFailure, 'file'>> {
   const trace = traceToViolation(path);
-  const id = `${property.id}-${shortDigest({ draft: system.name, property: property.id, ...setting, schedule: trace })}`;
-  const isExplained = explanation.length > 0;
   const timeline = path.states && counterexampleTimeline(path, path.states, system, property);
   return {
     summary: {
@@ -42,20 +56,22 @@ export function failureOf(
       clauses: property.clauses,
       draft: system.name,
       scenario: 'every schedule within the bounds',
-      seen: isExplained ? explanation : seenIn(property, trace),
+      seen: afterwards === undefined ? seenIn(property, trace) : [afterwards],
       schedule: scheduleWithOutcomes(trace),
       steps: path.length,
-      replay: `finality check .finality/failures/${id}.trace.ndjson`,
+      replay: replayCommand(id, system),
       run: null,
-      ...(timeline !== undefined && { timeline: { ...timeline, ...(isExplained && { goesOn: true }) } }),
+      ...(timeline !== undefined && { timeline: { ...timeline, ...(afterwards !== undefined && { goesOn: true }) } }),
     },
     trace: { id, lines: traceLines(system, trace) },
   };
 }
 
-/** Returns the first ten hexadecimal digits of the SHA-256 of a JSON value. */
-export const shortDigest = (content: object): string =>
-  actDigest(content as never).slice('sha256:'.length, 'sha256:'.length + 10);
+/** A failure file never loads a user's file by itself, so the command names that file. */
+export function replayCommand(id: string, draft: NamedDraft & { readonly replayedUnder?: string | null }): string {
+  const isFromFile = draft.written !== undefined || typeof draft.replayedUnder === 'string';
+  return `finality replay ${id}${isFromFile ? ` --draft ${draftWord(draft.name)}` : ''}`;
+}
 
 /** Returns one sentence for each registry step of a path, up to the violation. */
 export const scheduleLines = (path: Path): readonly string[] =>

@@ -6,7 +6,7 @@
 import { hasProperty } from '../../../properties/property-set.ts';
 import type { Searchable } from '../assembly.ts';
 import { AT_END_OF_TRACE, type Observer, WITHIN_TRACE } from '../observer.ts';
-import { representativeOf, sortedOrderOf } from '../reductions/symmetry.ts';
+import { representativeOf, sortedOrderOf, usesSymmetry } from '../reductions/symmetry.ts';
 import type { Violation } from '../search/result.ts';
 import { areEqual } from '../state/int-arrays.ts';
 import { fieldOfChild, type StateVector } from '../state/state-vector.ts';
@@ -14,14 +14,15 @@ import type { StateSpace } from '../successors/state-space.ts';
 import { type StepObservation, type Successor, successorsOf } from '../successors/successors.ts';
 import { type Path, pathOfSteps } from './path.ts';
 
-/** `symmetry` says whether the search that has found the violation has used that reduction. */
+/** `askedForSymmetry` is the option `symmetry` of the search that has found the violation. */
 export function pathToViolation(
   space: StateSpace,
   violation: Violation,
-  symmetry: boolean,
+  askedForSymmetry: boolean,
   nameOf: Searchable['nameOf'],
 ): Path {
   const { observer } = space.assembly;
+  const symmetry = usesSymmetry(space.assembly, askedForSymmetry);
   const steps: Successor[] = [];
   const lastState = (): StateVector => steps.at(-1)?.next ?? space.initial;
   for (const target of violation.states.slice(1)) {

@@ -1,29 +1,19 @@
-/**
- * `finality verify` adds some seeded runs of the simulator to its search. This file reports a violation that only such a
- * run has found, in the same form as a counterexample of the search.
- */
-import type { Property } from '../../../properties/property.ts';
-import type { NamedDraft } from '../../run/observations/trace-lines.ts';
+/** Seeded runs go with a search or a proof. This file reports a violation that only such a run has found, in the form of a search's counterexample. */
+import { type NamedDraft, traceLines } from '../../run/observations/trace-lines.ts';
+import { replayableFailure } from '../../run/failures/replayable-failure.ts';
 import { cutAt } from '../../run/run.ts';
-import type { Counterexample } from '../../run/shrinking/shrink.ts';
-import { failureTimeline } from '../../run/timeline/failure-timeline.ts';
-import type { AnyScenario, System } from '../../system.ts';
-import { failureOf, type ReportedFailure } from './failure.ts';
-import type { Path } from './path.ts';
-import type { CheckedSystem } from './timeline.ts';
+import { type Counterexample } from '../../run/shrinking/shrink.ts';
+import { type AnyScenario, type System } from '../../system.ts';
+import { type ReportedFailure } from './failure.ts';
 
-/** `draft` is what the first line of the trace file names. `system` has made the run, and `act` goes into the failure's id. */
+/** `draft` is what the first line of the trace names. Without it, the failure gets no trace. */
 export function sampledFailure<Act, Scenario extends AnyScenario>(
-  draft: NamedDraft & CheckedSystem,
   system: System<Act, Scenario>,
-  act: Act,
-  { run, violation, length }: Counterexample<Act, Scenario>,
+  counterexample: Counterexample<Act, Scenario>,
+  draft?: NamedDraft,
 ): ReportedFailure {
-  const property = system.properties.find(({ id }) => id === violation.property) as Property;
-  const observations = cutAt(run, violation);
-  const path: Path = { steps: [], trace: observations, lastIndex: observations.length - 1, length: length.steps };
-  const scenario = run.scenario.name;
-  const { summary, trace } = failureOf(draft, { act, scenario }, property, path, []);
-  const timeline = failureTimeline(system, run, violation);
-  return { summary: { ...summary, scenario: `seeded runs, ${scenario}`, timeline }, trace };
+  const { failure: file, summary } = replayableFailure(system, counterexample);
+  if (draft === undefined) return { summary, file };
+  const lines = traceLines(draft, cutAt(counterexample.run, counterexample.violation));
+  return { summary, file, trace: { id: file.id, lines } };
 }

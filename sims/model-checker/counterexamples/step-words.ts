@@ -8,10 +8,10 @@ import { stepText } from '../../../properties/results/step-grammar.ts';
 import { stepInWords, toldOf } from '../../../properties/step-in-words.ts';
 import { storedWords } from '../../../properties/stored-words.ts';
 import type { ActionLabel, Successor } from '../successors/successors.ts';
-import type { PathStates } from './path.ts';
+import type { PathStates, PathStep } from './path.ts';
 
 /** The state space that a step belongs to, and the names of its children. */
-type Naming = Pick<PathStates, 'space' | 'nameOf'>;
+export type Naming = Pick<PathStates, 'space' | 'nameOf'>;
 
 /** Turns the ids of a step's observations into full observations, numbered from 0. */
 export function observationsOf({ space, nameOf }: Naming, { observations }: Successor): readonly Observation[] {
@@ -36,12 +36,15 @@ export function stepWords(naming: Naming, step: Successor, traceSoFar?: readonly
 }
 
 /** Returns the description that a failure file stores. A replay compares it, so unlike `stepWords` it must never change. */
-export function storedStepWords(naming: Naming, step: Successor): string {
-  const reported = toldOf(observationsOf(naming, step).filter((observation) => !isAddedMessage(observation)));
+export function storedWordsOf(step: PathStep, nameOf: Naming['nameOf']): string {
+  const reported = toldOf(step.observations.filter((observation) => !isAddedMessage(observation)));
   const [first] = reported;
-  if (first === undefined || first.role === 'engine') return stepName(step, naming.nameOf);
+  if (first === undefined || first.role === 'engine') return stepName(step, nameOf);
   return `${first.party}: ${[...new Set(reported.map(storedWords))].join(', ')}`;
 }
+
+export const storedStepWords = (naming: Naming, step: Successor): string =>
+  storedWordsOf({ name: step.name, child: step.child, observations: observationsOf(naming, step) }, naming.nameOf);
 
 /** Returns the sentence of `stepWords` in parts, for the explorer's page: the party, its first phrase, and the other phrases. */
 export function stepParts(

@@ -3,7 +3,7 @@
  * the same step in every process. The order of the successors does not ensure that, because it depends on which messages
  * have been seen first. So this file sorts the steps of a state by child, name and description.
  */
-import { storedStepWords } from '../counterexamples/step-words.ts';
+import { type Naming, storedStepWords } from '../counterexamples/step-words.ts';
 import type { ExplorationContext } from '../no-return/context.ts';
 import { areEqual } from '../state/int-arrays.ts';
 import type { StateVector } from '../state/state-vector.ts';
@@ -17,9 +17,9 @@ export interface Choice {
 
 export class StepChoices {
   readonly successors: Successors;
-  private readonly context: ExplorationContext;
+  private readonly context: Naming;
 
-  constructor(context: ExplorationContext) {
+  constructor(context: Naming) {
     this.context = context;
     this.successors = new Successors(context.space);
   }

@@ -1,4 +1,8 @@
 /** An explorable is one act under one draft, with all that `finality explore` needs to show its paths and to save them. */
+import { propertySet } from '../../../properties/property-set.ts';
+import { type Searchable } from '../assembly.ts';
+import { FAIR, type Fairness } from '../liveness/fairness.ts';
+import { StateSpace } from '../successors/state-space.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { CheckedSystem } from '../counterexamples/timeline.ts';
 import type { ExplorationContext } from '../no-return/context.ts';
@@ -20,4 +24,20 @@ export interface Explorable {
   /** The act and the allowed faults. A failure file stores them, so that a replay can build the same state space. */
   readonly setting: object;
   readonly context: ExplorationContext;
+  /** Where and under which assumptions a search has checked that no run violates this property by never ending. */
+  closureOf(property: Property): { readonly searchable: Searchable; readonly fairness: Fairness };
+}
+
+/** For a model that claims all its properties, and whose faults all have a budget. `monitors` are those that a step can violate. */
+export function explorableOf(
+  system: ExploredSystem,
+  subject: string,
+  searchable: Searchable,
+  monitors: readonly Property[],
+  fairnessOf: (property: Property) => Fairness = () => FAIR,
+): Explorable {
+  const { setting, nameOf } = searchable;
+  const space = new StateSpace(searchable.assembly(monitors), { deadMessages: true });
+  const context = { space, nameOf, required: propertySet([...monitors.keys()]), isUnbudgetedFault: () => false };
+  return { system, subject, setting, context, closureOf: (each) => ({ searchable, fairness: fairnessOf(each) }) };
 }

@@ -3,6 +3,14 @@
  * longer possible is left out, since the repair may have made the parties do something else. After the last saved step the
  * replay goes on without faults, so that it notices a violation that the repair has only delayed.
  */
+import { type Property, type PropertyId } from '../../../properties/property.ts';
+import { NO_PROPERTIES } from '../../../properties/property-set.ts';
+import { propertyOf } from '../../run/failures/summary.ts';
+import { type Path } from '../counterexamples/path.ts';
+import { type Naming } from '../counterexamples/step-words.ts';
+import { type Closure, checkingClosure, closureCounterexamples } from '../liveness/closure.ts';
+import { finished } from '../slices.ts';
+import { type StateSpace } from '../successors/state-space.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { ReplayResult } from '../../../properties/results/result.ts';
@@ -12,12 +20,13 @@ import { isAnyFault } from '../no-return/context.ts';
 import { keyOfVector } from '../state/state-vector.ts';
 import { isTimerAction } from '../successors/action.ts';
 import type { Successor } from '../successors/successors.ts';
-import { checkPath } from './checked-path.ts';
+import { type CheckedPath, checkPath } from './checked-path.ts';
 import { StepChoices } from './choices.ts';
 import type { Explorable } from './explorable.ts';
 import type { SavedPath, SavedStep } from './saved-path.ts';
 
 const MAX_FURTHER_STEPS = 500;
+const MAX_STATES_AFTERWARDS = 400_000;
 
 export interface RetakenSteps {
   readonly steps: readonly Successor[];
@@ -25,21 +34,51 @@ export interface RetakenSteps {
   readonly diverged: { readonly step: number; readonly isImpossible: boolean } | undefined;
 }
 
-export function retakeSteps({ context }: Explorable, schedule: readonly SavedStep[]): RetakenSteps {
-  const choices = new StepChoices(context);
-  const childNameOf = ({ child }: Successor) => (child === null ? null : context.nameOf(child));
-  const steps: Successor[] = [];
-  let diverged: RetakenSteps['diverged'];
+/**
+ * Returns each way to take the saved steps. Two outcomes of a step may show the same, as a write without a reply does whether it
+ * has taken effect or not. So all of them are followed, and those that fit the later steps best remain.
+ */
+function waysToRetake(naming: Naming, schedule: readonly SavedStep[]): readonly RetakenSteps[] {
+  const choices = new StepChoices(naming);
+  const childNameOf = ({ child }: Successor) => (child === null ? null : naming.nameOf(child));
+  let ways: readonly RetakenSteps[] = [{ steps: [], diverged: undefined }];
   for (const [index, saved] of schedule.entries()) {
-    const outcomes = choices
-      .after(steps)
-      .filter(({ step }) => step.name === saved.step && childNameOf(step) === saved.child);
-    const sameOutcome = outcomes.find(({ words }) => words === saved.shows);
-    if (sameOutcome === undefined) diverged ??= { step: index + 1, isImpossible: outcomes.length === 0 };
-    const choice = sameOutcome ?? outcomes[0];
-    if (choice !== undefined) steps.push(choice.step);
+    const outcomes = ways.flatMap((way) =>
+      choices
+        .after(way.steps)
+        .filter(({ step }) => step.name === saved.step && childNameOf(step) === saved.child)
+        .map((choice) => ({ way, ...choice })),
+    );
+    const same = outcomes.filter(({ words }) => words === saved.shows);
+    const difference = same.length > 0 ? undefined : { step: index + 1, isImpossible: outcomes.length === 0 };
+    const taken = same.length > 0 ? same : outcomes.slice(0, 1);
+    const byEffect = new Map(taken.map((each) => [`${keyOfVector(each.step.next)} ${each.step.violated}`, each]));
+    const longer = [...byEffect.values()].map(({ way, step }) => ({ ...way, steps: [...way.steps, step] }));
+    ways = (longer.length > 0 ? longer : ways).map((way) => ({ ...way, diverged: way.diverged ?? difference }));
   }
-  return { steps, diverged };
+  return ways;
+}
+
+/** Of several ways, one that ends in a violation is preferred. */
+export function retakeSteps({ context }: Explorable, schedule: readonly SavedStep[]): RetakenSteps {
+  const ways = waysToRetake(context, schedule);
+  const violates = ({ steps }: RetakenSteps): boolean => steps.slice(-1).some(({ violated }) => violated !== NO_PROPERTIES);
+  return ways.find(violates) ?? (ways[0] as RetakenSteps);
+}
+
+/** Checks whether a fair run that begins with the saved steps can still go on for ever. */
+function closureAfter(explorable: Explorable, property: Property, schedule: readonly SavedStep[]): Closure {
+  const { searchable, fairness } = explorable.closureOf(property);
+  let countOfWays = 1;
+  for (let index = 0; ; index++) {
+    const beginning = (space: StateSpace): readonly Successor[] => {
+      const ways = waysToRetake({ space, nameOf: searchable.nameOf }, schedule);
+      countOfWays = Math.max(countOfWays, ways.length);
+      return (ways[index] ?? ways[0])?.steps ?? [];
+    };
+    const closure = finished(checkingClosure([searchable], property, MAX_STATES_AFTERWARDS, fairness, beginning));
+    if (closure.verdict !== 'held' || index + 1 >= countOfWays) return closure;
+  }
 }
 
 /** Extends a path until each fault-free step would repeat a state. Timers come last, as if messages and answers were fast. */
@@ -60,27 +99,43 @@ function continuedWithoutFaults({ context }: Explorable, retaken: readonly Succe
   return steps;
 }
 
+/** The run of a replay. A run that never ends is shown up to its loop, and `afterwards` says what follows. */
+interface Replayed {
+  readonly path: Path;
+  readonly violations: CheckedPath['violations'];
+  readonly afterwards?: string;
+  /** Why the replay says nothing about the draft. */
+  readonly misfit?: ReplayResult['diverged'];
+}
+
+function replayed(explorable: Explorable, saved: SavedPath, recorded: Property): Replayed {
+  const closure = saved.endless === true ? closureAfter(explorable, recorded, saved.schedule) : undefined;
+  const [endless] = closure === undefined ? [] : closureCounterexamples(closure);
+  if (endless !== undefined)
+    return { ...endless, violations: [{ property: recorded.id, traceIndex: endless.path.lastIndex }] };
+
+  const { steps, diverged } = retakeSteps(explorable, saved.schedule);
+  const checked = checkPath(explorable, continuedWithoutFaults(explorable, steps), recorded.id);
+  // Under the very same draft every saved step must be possible. If one is not, the file does not fit, and nothing is fixed.
+  const isSameDraft = saved.draft === explorable.system.name && explorable.system.replayedUnder === null;
+  if (isSameDraft && diverged?.isImpossible === true) {
+    const expected = saved.schedule[diverged.step - 1]?.shows ?? '';
+    return { ...checked, misfit: { step: diverged.step, expected, got: 'a place where this is impossible' } };
+  }
+  if (closure?.verdict !== 'not judged' || checked.violations.length > 0) return checked;
+  const got = `more than ${MAX_STATES_AFTERWARDS} states after the schedule, which only verify can judge`;
+  return { ...checked, misfit: { step: saved.schedule.length, expected: 'an end', got } };
+}
+
 export function replaySavedPath(
   explorable: Explorable,
   saved: SavedPath,
 ): { readonly result: ReplayResult; readonly trace: readonly Observation[] } {
   const { system } = explorable;
-  const { steps, diverged } = retakeSteps(explorable, saved.schedule);
-  const { path, violations } = checkPath(explorable, continuedWithoutFaults(explorable, steps));
+  const recorded = propertyOf(system, saved.property as PropertyId);
+  const { path, violations, afterwards, misfit = null } = replayed(explorable, saved, recorded);
   const violation = violations.find(({ property }) => property === saved.property) ?? violations[0];
-  const property = system.properties.find(({ id }) => id === (violation?.property ?? saved.property));
-  if (property === undefined) throw new RangeError(`no property ${saved.property}`);
-
-  // Under the very same draft every saved step must be possible. If one is not, the file does not fit, and nothing is fixed.
-  const isSameDraft = saved.draft === system.name && system.replayedUnder === null;
-  const misfit =
-    isSameDraft && diverged?.isImpossible === true
-      ? {
-          step: diverged.step,
-          expected: saved.schedule[diverged.step - 1]?.shows ?? '',
-          got: 'a place where this is impossible',
-        }
-      : null;
+  const property = violation === undefined ? recorded : propertyOf(system, violation.property);
   const failing = violation === undefined || misfit !== null ? [] : path.trace.slice(0, violation.traceIndex + 1);
   const verdictIfFitting = violation === undefined ? 'FIXED' : 'STILL FAILS';
   return {
@@ -95,7 +150,7 @@ export function replaySavedPath(
       draft: system.name,
       recordedSteps: saved.steps,
       steps: failing.length === 0 ? null : registrySteps(failing).length,
-      seen: seenIn(property, failing),
+      seen: afterwards === undefined ? seenIn(property, failing) : [afterwards],
       schedule: scheduleOf(failing),
       diverged: misfit,
       alsoViolated: violations.filter((other) => other !== violation).map((other) => other.property),

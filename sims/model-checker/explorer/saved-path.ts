@@ -2,10 +2,12 @@
  * This file defines the failure file for a path that violates a property. The file lists the steps by the names of their
  * actions, and not by index, so that `replay.ts` can take them again after a repair, or under another draft.
  */
+import { actDigest } from '../../../model/composite/digest.ts';
+import { type Searchable } from '../assembly.ts';
+import { type Path, type PathStep, traceToViolation } from '../counterexamples/path.ts';
 import * as z from 'zod';
 import { registrySteps } from '../../../properties/registry-steps.ts';
-import { shortDigest } from '../counterexamples/failure.ts';
-import { storedStepWords } from '../counterexamples/step-words.ts';
+import { storedWordsOf } from '../counterexamples/step-words.ts';
 import type { Successor } from '../successors/successors.ts';
 import { checkPath, stepIndexOf } from './checked-path.ts';
 import type { Explorable } from './explorable.ts';
@@ -30,6 +32,7 @@ export const savedPathSchema = z.strictObject({
   steps: z.int().min(0).describe('Registry steps up to the violation.'),
   setting: z.record(z.string(), z.unknown()).describe('What was explored, and what could go wrong.'),
   schedule: z.array(savedStepSchema).max(MAX_STEPS),
+  endless: z.literal(true).optional().describe('The violation is that a fair run after these steps never ends.'),
 });
 export type SavedPath = z.infer<typeof savedPathSchema>;
 
@@ -40,19 +43,47 @@ export function savedPathOf(explorable: Explorable, steps: readonly Successor[])
   const [first] = violations;
   if (first === undefined) return undefined;
   const { property, traceIndex } = first;
-  const schedule = steps.slice(0, stepIndexOf(path, traceIndex) + 1).map((step) => ({
-    step: step.name,
-    child: step.child === null ? null : context.nameOf(step.child),
-    shows: storedStepWords(context, step),
-  }));
-  const digest = shortDigest({ draft: system.name, property, setting, schedule });
+  const schedule = savedSteps(path.steps.slice(0, stepIndexOf(path, traceIndex) + 1), context.nameOf);
   return {
     ...SAVED_PATH_FORMAT,
-    id: `${property.replace(/[^A-Za-z0-9-]/g, '-')}-${digest}`,
+    id: failureId(property, { draft: system.name, property, setting, schedule }),
     draft: system.name,
     property,
     steps: registrySteps(path.trace.slice(0, traceIndex + 1)).length,
     setting: { ...setting },
     schedule,
   };
+}
+
+/** The failure file for a counterexample of a search. */
+export function savedPathOfSearch(
+  draft: string,
+  { setting, stored = setting, nameOf }: Searchable,
+  property: string,
+  path: Path,
+  isEndless: boolean,
+): SavedPath {
+  return {
+    ...SAVED_PATH_FORMAT,
+    id: failureId(property, { draft, property, ...setting, schedule: traceToViolation(path) }),
+    draft,
+    property,
+    steps: path.length,
+    setting: { ...stored },
+    schedule: savedSteps(path.steps, nameOf),
+    ...(isEndless && { endless: true }),
+  };
+}
+
+const savedSteps = (steps: readonly PathStep[], nameOf: Searchable['nameOf']): SavedStep[] =>
+  steps.map((step) => ({
+    step: step.name,
+    child: step.child === null ? null : nameOf(step.child),
+    shows: storedWordsOf(step, nameOf),
+  }));
+
+/** Returns the property with the first ten hexadecimal digits of the SHA-256 of `content`, as in `T1-b0d818600a`. */
+export function failureId(property: string, content: object): string {
+  const digest = actDigest(content as never).slice('sha256:'.length);
+  return `${property.replace(/[^A-Za-z0-9-]/g, '-')}-${digest.slice(0, 10)}`;
 }

@@ -4,6 +4,7 @@
  * (`stuck-states.ts`), and every fair path must reach one (`fair-cycles.ts`).
  */
 
+import { type Successor } from '../successors/successors.ts';
 import type { Tables } from '../../../model/composite/changed-transitions.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
@@ -30,7 +31,7 @@ export type ClosureScope =
 export interface Closure {
   readonly verdict: PropertyVerdict;
   /** The act and the bounds that have decided the verdict. */
-  readonly setting: object;
+  readonly searchable: Searchable;
   /** The machines' tables from each graph. They record which events have come up. */
   readonly tables: readonly Tables[];
   /** The number of states in all graphs, or as many as were found before the limit. */
@@ -44,17 +45,21 @@ export interface Closure {
 /** The verdict on several settings is the first of these that any of them has. */
 const VERDICTS_BY_WEIGHT: readonly PropertyVerdict[] = ['violated', 'not judged', 'held', 'not exercised'];
 
+/** The steps with which every checked run begins. */
+type Beginning = (space: StateSpace) => readonly Successor[];
+
 /** Checks a property in one setting after the other, and stops at the first violation. `mostStates` limits each graph. */
 export function* checkingClosure(
   settings: readonly Searchable[],
   property: Property,
   mostStates: number,
   fairness = FAIR,
+  beginning: Beginning = () => [],
 ): Slices<Closure> {
   const results: Closure[] = [];
   let states = 0;
   for (const setting of settings) {
-    const slices = reporting(checkingSetting(setting, property, mostStates, fairness), (more) => states + more);
+    const slices = reporting(checkingSetting(setting, property, mostStates, fairness, beginning), (more) => states + more);
     const closure = yield* counting('closure', slices);
     results.push(closure);
     states += closure.states;
@@ -75,26 +80,30 @@ function* checkingSetting(
   property: Property,
   mostStates: number,
   fairness: Fairness,
+  beginning: Beginning,
 ): Slices<Closure, number> {
   const assembly = searchable.assembly([property]);
-  const { closure, reliesOnMessages } = yield* checkingGraph(searchable, assembly, mostStates, fairness);
+  const { closure, reliesOnMessages } = yield* checkingGraph(searchable, assembly, mostStates, fairness, beginning);
   const hasEdits = (assembly.edited ?? []).length > 0;
   if (!hasEdits || closure.verdict !== 'held' || !reliesOnMessages()) return closure;
-  const { closure: once } = yield* checkingGraph(searchable, { ...assembly, delivery: 'once' }, mostStates, fairness);
+  const { closure: once } = yield* checkingGraph(searchable, { ...assembly, delivery: 'once' }, mostStates, fairness, beginning);
   return once.verdict === 'held' ? closure : { ...once, tables: [...closure.tables, ...once.tables] };
 }
 
 /** Builds one graph and checks it. Yields the number of states so far. */
 function* checkingGraph(
-  { setting, nameOf, onlyActingChild }: Searchable,
+  searchable: Searchable,
   assembly: Assembly,
   mostStates: number,
   fairness: Fairness,
+  beginning: Beginning,
 ): Slices<{ readonly closure: Closure; readonly reliesOnMessages: () => boolean }, number> {
+  const { nameOf, onlyActingChild } = searchable;
   const space = new StateSpace(assembly, { deadMessages: true });
+  const begun = beginning(space);
   const tables = [space.machines];
   const isBeyondSearch = hasAnotherChildActed(space, onlyActingChild);
-  const building = buildingGraph(space, mostStates, isBeyondSearch);
+  const building = buildingGraph(space, mostStates, isBeyondSearch, begun.at(-1)?.next);
   let statesSoFar = 0;
   let slice = building.next();
   for (; slice.done !== true; slice = building.next()) {
@@ -104,7 +113,7 @@ function* checkingGraph(
   }
   const graph = slice.done === true ? slice.value : undefined;
   if (graph === undefined) {
-    const closure: Closure = { verdict: 'not judged', setting, tables, stuck: null, lasso: null, states: statesSoFar };
+    const closure: Closure = { verdict: 'not judged', searchable, tables, stuck: null, lasso: null, states: statesSoFar };
     return { closure, reliesOnMessages: () => false };
   }
 
@@ -115,13 +124,13 @@ function* checkingGraph(
   const verdictWithoutViolation = isClosed.includes(true) ? 'held' : 'not exercised';
   const closure: Closure = {
     verdict: stuck !== undefined || lasso !== undefined ? 'violated' : verdictWithoutViolation,
-    setting,
+    searchable,
     tables,
-    stuck: stuck === undefined ? null : pathOfSteps(space, stepsTo(graph, stuck), nameOf),
+    stuck: stuck === undefined ? null : pathOfSteps(space, [...begun, ...stepsTo(graph, stuck)], nameOf),
     lasso:
       lasso === undefined
         ? null
-        : { stem: pathOfSteps(space, lasso.stem, nameOf), loop: lasso.loop.map((step) => stepName(step, nameOf)) },
+        : { stem: pathOfSteps(space, [...begun, ...lasso.stem], nameOf), loop: lasso.loop.map((step) => stepName(step, nameOf)) },
     states: graph.states.length,
   };
   const reliesOnMessages = () => findFairLasso(graph, isClosed, { ...fairness, owesNoMessage: true }) !== undefined;

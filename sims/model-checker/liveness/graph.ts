@@ -37,6 +37,7 @@ export function* buildingGraph(
   space: StateSpace,
   mostStates: number,
   isBeyondSearch: (state: StateVector) => boolean = () => false,
+  start: StateVector = space.initial,
 ): Generator<number, Graph | undefined, unknown> {
   const states: StateVector[] = [];
   const edges: Edge[][] = [];
@@ -53,7 +54,7 @@ export function* buildingGraph(
   };
 
   const successors = new Successors(space);
-  nodeOf(space.initial, undefined);
+  nodeOf(start, undefined);
   for (let from = 0; from < states.length; from++) {
     if (states.length > mostStates) return undefined;
     const state = states[from] as StateVector;

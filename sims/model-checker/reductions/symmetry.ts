@@ -3,7 +3,12 @@
  * stores one representative for all of them: the vector whose local states are sorted by id. The README of this folder
  * says why that loses no violation.
  */
+import { type Assembly } from '../assembly.ts';
 import { FIRST_CHILD_FIELD, localIdsIn, type StateVector } from '../state/state-vector.ts';
+
+/** Whether a search that is asked for symmetry may use it. */
+export const usesSymmetry = ({ sequenceOfLegsMatters }: Assembly, isAsked: boolean): boolean =>
+  isAsked && sequenceOfLegsMatters !== true;
 
 /** Turns a state into its representative, in place. Insertion sort is fastest here, as the ids are few and nearly sorted. */
 export function sortChildren(state: StateVector): void {

@@ -4,6 +4,8 @@ import type { TransitionId } from '../successors/transition-id.ts';
 
 export interface SearchResult {
   readonly ended: Ended;
+  /** Whether the search has used symmetry. */
+  readonly symmetry: boolean;
   readonly states: number;
   /** The number of steps from all expanded states. */
   readonly edges: number;

@@ -4,7 +4,7 @@
  */
 import { hasProperty, type PropertySet } from '../../../properties/property-set.ts';
 import { coveredStatesOf } from '../reductions/covered-states.ts';
-import { representativeOf } from '../reductions/symmetry.ts';
+import { representativeOf, usesSymmetry } from '../reductions/symmetry.ts';
 import { finished, type Slices } from '../slices.ts';
 import { hasFact } from '../state/facts.ts';
 import { emptyVector, type StateVector } from '../state/state-vector.ts';
@@ -22,7 +22,8 @@ const STATES_BETWEEN_REPORTS = 1 << 14;
 /** Searches to the end, without reports of progress. */
 export const explore = (space: StateSpace, options: SearchOptions): SearchResult => finished(exploring(space, options));
 
-export function* exploring(space: StateSpace, options: SearchOptions): Slices<SearchResult> {
+export function* exploring(space: StateSpace, asked: SearchOptions): Slices<SearchResult> {
+  const options = { ...asked, symmetry: usesSymmetry(space.assembly, asked.symmetry) };
   const { symmetry, until, stopIfViolated } = options;
   const properties = space.assembly.observer?.properties ?? [];
   const invariants = invariantsOf(space, options);
@@ -80,6 +81,7 @@ export function* exploring(space: StateSpace, options: SearchOptions): Slices<Se
   });
   return {
     ended,
+    symmetry,
     states: visited.size,
     edges: expansion.edges,
     changingEdges: expansion.changingEdges,

@@ -2,10 +2,12 @@
  * A stored plan is the JSON of all that the result of a campaign depends on. It is saved with the campaign's record, so that another
  * process can resume the campaign, do a shard of it, or merge its shards. This file defines the plan, and reads and checks it.
  */
+
 import * as z from 'zod';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { refusedWith } from '../../../model/json/schema-problems.ts';
+import { type WarningRules, warningRulesSchema } from '../../../properties/results/remarks/index.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import type { CorpusSchedule } from '../failures/corpus.ts';
 import { failureSchemaOf } from '../failures/failure-file.ts';
@@ -28,6 +30,8 @@ export interface StoredPlan<Act = unknown, Scenario extends AnyScenario = AnySce
   readonly corpus: readonly CorpusSchedule<Act, Scenario>[];
   /** This is the number of runs in a block. */
   readonly blockRuns: number;
+  /** Absent if every warning fails the campaign, as it does by default. */
+  readonly warningRules?: WarningRules;
 }
 
 function planSchemaOf<Act, Scenario extends AnyScenario>(kind: SystemKind<Act, Scenario>) {
@@ -45,6 +49,7 @@ function planSchemaOf<Act, Scenario extends AnyScenario>(kind: SystemKind<Act, S
         .array(failureSchemaOf(kind).pick({ id: true, property: true, act: true, scenario: true, tape: true }))
         .max(10_000),
       blockRuns: z.int().min(1).max(1_000_000),
+      warningRules: warningRulesSchema.optional(),
     })
     .refine(({ runs, blockRuns }) => runs / blockRuns <= MAX_BLOCKS, 'these are too many blocks');
 }

@@ -2,7 +2,7 @@
  * This file gives the verdict of `finality replay`. The caller has run the choices of a failure file again, perhaps under a repaired
  * draft. The new run is compared with the recorded steps, and the first difference decides what the replay can show:
  *
- * - If a party reacts differently, the draft has changed. The properties then say whether the failure is fixed.
+ * - If a party reacts differently, or has other timers, the draft has changed. The properties then say whether the failure is fixed.
  * - If the simulator acts differently although all parties have reacted as recorded, the simulator or the file has changed. The choices
  *   no longer mean the same schedule, so the replay has *diverged*, and says nothing about the draft.
  */
@@ -20,15 +20,19 @@ export type Replayed =
   /** `step` counts the recorded steps from 1. */
   | { readonly verdict: 'DIVERGED'; readonly step: number; readonly expected: string; readonly got: string };
 
-export type ReplayRules = Pick<System, 'properties' | 'isRequired' | 'ownsStimuli'>;
+export type ReplayRules = Pick<System, 'properties' | 'isRequired' | 'ownsStimuli'> &
+  Partial<Pick<System, 'name' | 'replayedUnder'>>;
 
 export function checkReplay(
-  failure: Pick<Failure, 'property' | 'recorded'>,
+  failure: Pick<Failure, 'property' | 'recorded'> & Partial<Pick<Failure, 'draft'>>,
   system: ReplayRules,
   run: Pick<Run, 'trace' | 'steps' | 'violations'>,
 ): Replayed {
   const difference = firstDifference(failure.recorded, recordedSteps(run, run.trace.length));
-  if (difference !== undefined && isOfSimulator(difference, system)) {
+  /** A draft file may have been edited since it has failed. */
+  const mayBeRepaired =
+    typeof system.replayedUnder === 'string' || (system.name !== undefined && system.name !== failure.draft);
+  if (difference !== undefined && isOfSimulator(difference, system) && !(mayBeRepaired && isOfTimer(difference))) {
     const { step, expected, got } = difference;
     return { verdict: 'DIVERGED', step, expected, got };
   }
@@ -81,6 +85,10 @@ const TYPES_OF_SIMULATOR: readonly string[] = [
   'timer.fired',
   'decision.received',
 ];
+
+/** No observation need show that a party starts or stops a timer, so such a change first shows when the timer is due. */
+const isOfTimer = ({ kind, expected, got }: Difference): boolean =>
+  kind === 'stimulus' && [expected, got].some((stimulus) => stimulus.startsWith('timer '));
 
 function isOfSimulator({ kind, expected, got }: Difference, system: ReplayRules): boolean {
   /** In a user's own model, the draft also defines which events can happen, so another stimulus is a change of the draft. */

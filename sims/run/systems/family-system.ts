@@ -33,11 +33,16 @@ export abstract class FamilySystem<
     this.reloadDraftFor = reloadDraftFor;
   }
 
+  /** Returns the draft with machines for this act. */
+  draftFor(act: Act): Draft {
+    const hasMachinesForAct = findOwnMachines(this.draft, this.family.needs(act)) !== undefined;
+    return hasMachinesForAct ? this.draft : this.reloadDraftFor(act);
+  }
+
   compiled(act: Act): Compiled {
     const key = JSON.stringify(act);
-    const hasMachinesForAct = findOwnMachines(this.draft, this.family.needs(act)) !== undefined;
     const compiled =
-      this.compiledByAct.get(key) ?? this.compile(hasMachinesForAct ? this.draft : this.reloadDraftFor(act), act);
+      this.compiledByAct.get(key) ?? this.compile(this.draftFor(act), act);
     this.compiledByAct.set(key, compiled);
     return compiled;
   }

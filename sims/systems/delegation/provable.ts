@@ -6,7 +6,7 @@
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
 import type { Summary } from '../../prover/attempt.ts';
 import { crossCheckOf } from '../../prover/cross-check.ts';
-import type { Provable } from '../../prover/proving.ts';
+import type { Provable } from '../../prover/provable.ts';
 import { childStatePaths } from '../../prover/views/view-words.ts';
 import { replayableFailure } from '../../run/failures/replayable-failure.ts';
 import type { Delegation } from './delegation.ts';
@@ -50,6 +50,6 @@ export function provableGate(draft: DelegationDraft, tasks: readonly Delegation[
     unchecked: draft.written?.unchecked,
     summarize,
     searches: searches.map((search) => [search]),
-    crossCheck: crossCheckOf(simulated, plans, (run) => replayableFailure(simulated, run)),
+    crossCheck: crossCheckOf(simulated, plans),
   };
 }

@@ -29,7 +29,7 @@ const fromVersion1: Migration = ({ delegation, scenario, ...file }) => ({
   scenario: { organizationLeaves: false, ...Object(scenario) },
 });
 
-const delegationSchema: z.ZodType<Delegation> = z.strictObject({
+export const delegationSchema: z.ZodType<Delegation> = z.strictObject({
   taskId: z.string().min(1).max(128),
   taskClass: z.string().min(1).max(128),
   organization: z.string().min(1).max(128),

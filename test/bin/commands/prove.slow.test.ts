@@ -47,7 +47,7 @@ fullTest('a property that never comes up does not count as passed, and a change 
   expect(code).toBe(0);
   expect(out).toMatch(/Cross-check +300 seeded runs under the same faults/);
   expect(out).toMatch(
-    /Not tested +no proof has reached these changes of the draft: child PREPARED\.reading on READ\.unknown/,
+    /Not tested +no search or proof takes the transition of child in PREPARED\.HOLD on TIMER\.escalation/,
   );
   const { properties }: ProofResult = JSON.parse(run('prove --json --allow usual').out);
   const idle = properties.filter(({ exercised }) => exercised === false);

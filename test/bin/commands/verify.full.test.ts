@@ -32,7 +32,7 @@ describe('finality verify', () => {
     expect(first.err).toMatch(/states in/);
   });
 
-  it('finds the shortest schedules of a wrong draft, which `finality check` confirms from their traces', () => {
+  it('finds the shortest schedules of a wrong draft, which `finality replay` repeats and `finality check` confirms', () => {
     const { code, out } = finality('verify', ...SMALL, '--draft', 'reference+M-20', '--json');
     expect(code).toBe(1);
     const { failures, properties } = resultOf(out);
@@ -40,9 +40,10 @@ describe('finality verify', () => {
     expect(failures.map(({ property }) => property).sort()).toEqual(violated.sort());
     const t1 = failures.find(({ property }) => property === 'T1');
     expect(t1?.steps).toBe(6);
-    expect(readdirSync(join(cwd, '.finality', 'failures'))).toHaveLength(failures.length);
+    expect(readdirSync(join(cwd, '.finality', 'failures'))).toHaveLength(2 * failures.length);
     const [, ...command] = (t1?.replay ?? '').split(' ');
-    const checked = finality(...command, '--verbose');
+    expect(finality(...command)).toMatchObject({ code: 1, out: expect.stringContaining('STILL FAILS') });
+    const checked = finality('check', `.finality/failures/${t1?.id}.trace.ndjson`, '--verbose');
     expect(checked.code).toBe(1);
     expect(checked.out).toMatch(/T1 +violated/);
   });

@@ -1,6 +1,6 @@
 /** The remarks of a draft file reach the result, and the file's own fields decide whether they fail the run. */
 import { expect, test } from 'vitest';
-import { defineDraft, verify } from '../../../index.ts';
+import { defineDraft, outputs, prove, simulate, verify } from '../../../index.ts';
 import { draftFrom } from '../../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../../runs/inputs/examples.ts';
 
@@ -18,17 +18,53 @@ const withIdleDeletion = (fields: object) =>
     },
   });
 
+/** The operator's own message arrives at once, which is the warning `instant-message`. */
+const withInstantMessage = (fields: object) =>
+  defineDraft({
+    extends: 'reference',
+    ...fields,
+    machines: {
+      operator: ({ redraw }) =>
+        redraw(
+          (_states, chart) =>
+            void Object.assign(chart.on, { INTERVENE: { actions: outputs.send({ type: 'NOTICE' }) } }),
+        ),
+      child: ({ redraw }) =>
+        redraw(({ PREPARED }) => void Object.assign(PREPARED.states.waiting.on, { NOTICE: 'reading' })),
+    },
+  });
+
+test('an edit without effect is refused, whatever the file accepts', async () => {
+  const draft = withIdleDeletion({ failOnWarnings: false, acceptWarnings: ['lost-edit', 'unchanged-machine'] });
+  const refusal = { exitCode: 65, message: expect.stringContaining('READ.EMPTY') };
+  await expect(verify(STRICT_EXAMPLE, { draft, ...SMALL })).rejects.toMatchObject(refusal);
+  await expect(prove({ draft })).rejects.toMatchObject(refusal);
+  await expect(simulate(STRICT_EXAMPLE, { draft })).rejects.toMatchObject(refusal);
+});
+
 test.each([
   [{}, {}, 2],
   [{ failOnWarnings: false }, {}, 0],
   [{ failOnWarnings: false }, { failOnWarnings: true }, 2],
   [{ failOnWarnings: true }, { failOnWarnings: false }, 0],
-  [{ failOnWarnings: true, acceptWarnings: ['lost-edit:child'] }, { acceptWarnings: ['unchanged-machine'] }, 0],
-  [{ failOnWarnings: true, acceptWarnings: ['lost-edit:head'] }, { acceptWarnings: ['unchanged-machine'] }, 2],
-])('an edit without effect, with the fields %j and the options %j, exits with %i', async (fields, options, code) => {
-  const { exitCode, result } = await verify(STRICT_EXAMPLE, { draft: withIdleDeletion(fields), ...SMALL, ...options });
+  [{ acceptWarnings: ['instant-message:operator'] }, { acceptWarnings: ['dead-handler'] }, 0],
+  [{ acceptWarnings: ['instant-message:head'] }, { acceptWarnings: ['dead-handler'] }, 2],
+])('a warning, with the fields %j and the options %j, exits with %i', async (fields, options, code) => {
+  const { exitCode, result } = await verify(STRICT_EXAMPLE, {
+    draft: withInstantMessage(fields),
+    ...SMALL,
+    ...options,
+  });
   expect(exitCode).toBe(code);
-  expect(result.remarks).toContainEqual(expect.objectContaining({ id: 'lost-edit:child', kind: 'warning' }));
+  expect(result.remarks).toContainEqual(expect.objectContaining({ id: 'instant-message:operator', kind: 'warning' }));
+  const simulated = await simulate(STRICT_EXAMPLE, {
+    draft: withInstantMessage(fields),
+    runs: 1,
+    workers: 1,
+    ...options,
+  });
+  const failing = simulated.record?.checks.filter(({ name }) => name === 'the warning instant-message:operator');
+  expect(failing).toHaveLength(code === 2 ? 1 : 0);
 });
 
 test('the fields are no part of the draft, and do not stick to a built-in one', async () => {
@@ -43,7 +79,7 @@ test.each([
   [{ acceptWarnings: 'lost-edit' }, 'no list of ids'],
   [{ acceptWarnings: ['lost-edits'] }, 'does not exist'],
 ])('%j is refused', async (fields, reason) => {
-  await expect(verify(STRICT_EXAMPLE, { draft: withIdleDeletion(fields), ...SMALL })).rejects.toThrow(reason);
+  await expect(verify(STRICT_EXAMPLE, { draft: withInstantMessage(fields), ...SMALL })).rejects.toThrow(reason);
 });
 
 test('a violation is a warning if a switch drops its claim, and a note if an option asks for it', async () => {

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { simulate } from '../../../runs/library/simulate.ts';
 import { verify } from '../../../runs/library/verify.ts';
-import { NOTICES } from '../../../runs/notices.ts';
 
 const booking = JSON.parse(readFileSync('examples/workflows/seat-booking.workflow.json', 'utf8'));
 const survey = {
@@ -32,12 +31,10 @@ test('a search in which no hold expires names that gap', { timeout: 60_000 }, as
 });
 
 test.each([
-  ['main', true],
+  ['main', false],
   ['lapses', false],
+  ['restarts', true],
 ])('a simulation under the faults %s says that no hold has expired: %s', async (faults, isSaid) => {
-  const notices: unknown[] = [];
-  const listener = (text: unknown) => void notices.push(text);
-  NOTICES.subscribe(listener);
-  await simulate(booking, { faults, runs: 5 }).finally(() => NOTICES.unsubscribe(listener));
-  expect(notices.join().includes('No hold has expired')).toBe(isSaid);
+  const { result } = await simulate(booking, { faults, runs: 5 });
+  expect(result.remarks?.some(({ id }) => id === 'lasting-holds') ?? false).toBe(isSaid);
 });

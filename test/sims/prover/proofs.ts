@@ -1,10 +1,12 @@
 /** Drafts, faults and invariants for the tests of proofs. */
+
 import { expect } from 'vitest';
 import { type Draft, parseDraft } from '../../../model/composite/draft.ts';
 import { orThrow } from '../../../runs/input-error.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
+import { attempting } from '../../../sims/prover/attempt.ts';
 import type { Problem } from '../../../sims/prover/problem.ts';
-import { narrowed, type Provable, proving } from '../../../sims/prover/proving.ts';
+import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
 import { Fixpoint } from '../../../sims/prover/search/fixpoint.ts';
 import { Moves } from '../../../sims/prover/views/moves.ts';
 import { allowedFrom } from '../../../sims/systems/composite/model-checked/allow-option.ts';
@@ -25,7 +27,18 @@ export function invariantOf(problem: Problem) {
   return { moves, fixpoint, views: fixpoint.views };
 }
 
+/** Asks the prover alone. `tried` are the properties that it takes. */
+export function attemptOn(
+  provable: Provable,
+  ids: readonly string[] = provable.system.properties.map(({ id }) => id),
+  maxViews = 2_000_000,
+) {
+  const tried = provable.system.properties
+    .map(({ id }): string => id)
+    .filter((id) => ids.includes(id) && isAttempted(provable, id));
+  const attempt = finished(attempting(provable.settings, provable.beyond === undefined ? tried : [], maxViews));
+  return { attempt, tried, proved: tried.filter((id) => provable.beyond === undefined && !attempt.unproved.has(id)) };
+}
+
 export const provedAmong = (provable: Provable, ids: readonly string[]): readonly string[] =>
-  finished(proving(narrowed(provable, ids), 2_000_000)).result.properties.flatMap(({ property, verdict }) =>
-    verdict === 'proved' ? [property] : [],
-  );
+  attemptOn(provable, ids).proved;

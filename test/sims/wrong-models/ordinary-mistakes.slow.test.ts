@@ -114,9 +114,11 @@ test('verify and prove name the fault that would reach a change', async () => {
         }),
     },
   });
-  const hint = 'add log-restart to --allow to try log ABORT on CRASH';
-  expect((await verify(STRICT_EXAMPLE, { draft, ...SMALL })).result.warnings).toContain(hint);
-  expect((await prove({ draft, allow: 'none', logAccess: 'atomic', runs: 0 })).result.warnings).toEqual([hint]);
+  const hint = expect.stringContaining('log in ABORT on CRASH: add log-restart to --allow');
+  expect((await verify(STRICT_EXAMPLE, { draft, ...SMALL })).result.warnings).toContainEqual(hint);
+  expect((await prove({ draft, allow: 'none', logAccess: 'atomic', runs: 0 })).result.remarks).toMatchObject([
+    { text: hint },
+  ]);
 });
 
 test('a change of the log that only seeded runs reach is a step of the counterexample, and is not called idle', async () => {

@@ -16,11 +16,11 @@ const underDraft = (name: string) =>
 const NEVER_FALSE = 'the property once is true even in made-up states';
 
 test.each([
-  ['02-callback-without-return', 0, NEVER_FALSE],
-  ['03-length-of-a-set', 0, NEVER_FALSE],
-  ['04-role-read-as-a-party', 0, NEVER_FALSE],
-  ['05-misspelt-value', 0, NEVER_FALSE],
-  ['06-assign-returns-nothing', 0, 'the property once reads only what never changes ("charges" of bank)'],
+  ['02-callback-without-return', 2, NEVER_FALSE],
+  ['03-length-of-a-set', 2, NEVER_FALSE],
+  ['04-role-read-as-a-party', 2, NEVER_FALSE],
+  ['05-misspelt-value', 2, NEVER_FALSE],
+  ['06-assign-returns-nothing', 2, 'the property once reads only what never changes ("charges" of bank)'],
   ['07-always-with-two-conditions', 1, 'always() in line 8 is given several conditions'],
   ['08-matches-with-two-states', 1, 'matches("asking","paid") is read as "any of these"'],
 ])('slips/%s ends with %i, and says why', KNOWN, async (name, code, warning) => {
@@ -29,8 +29,8 @@ test.each([
 });
 
 test('sim names a property that cannot be false too', async () => {
-  const { notices } = await withNotices(() => simulate(slip('03-length-of-a-set'), { runs: 1_000 }));
-  expect(notices).toContainEqual(expect.stringContaining(NEVER_FALSE));
+  const { exitCode, result } = await simulate(slip('03-length-of-a-set'), { runs: 1_000 });
+  expect([exitCode, result.remarks]).toMatchObject([2, [{ text: expect.stringContaining(NEVER_FALSE) }]]);
 });
 
 test(
@@ -39,11 +39,13 @@ test(
   async () => {
     const file = slip('01-bound-hides-the-violation');
     const { exitCode, text } = await verify(file, { runs: 0 });
-    expect(exitCode).toBe(0);
+    expect(exitCode).toBe(2);
     expect(text).toMatch(
       /4\. bank receives PAY.*charges = 2.*Warning +once is violated in a state that `within` cuts/s,
     );
-    expect((await simulate(file, { runs: 300 })).text).toMatch(/runs, once is violated.*\d+ runs were cut by within$/s);
+    expect((await simulate(file, { runs: 300 })).text).toMatch(
+      /runs, once is violated.*\d+ runs were cut by within; 1 warning$/s,
+    );
   },
 );
 

@@ -12,10 +12,10 @@ const LABELS: Record<string, { property: string; allow: string }> = JSON.parse(
 );
 const idOf = (name: string) => name.slice(0, name.indexOf('-'));
 
-/** No violation of these is found, but the report names their mistake. `ordinary-mistakes.slow.test.ts` and `crash-warnings.test.ts` have them. */
+/** No violation of these is found, but the report names their mistake. `WARNINGS` and `ordinary-mistakes.slow.test.ts` have them. */
 const NAMED = [
-  ...['01', '03', '04', '05', '06', '07', '16'].map((number) => `drafts/${number}`),
-  ...['16', '19'].map((number) => `systems/${number}`),
+  ...['01', '03', '04', '05', '06', '07', '08', '12', '16'].map((number) => `drafts/${number}`),
+  ...['08', '16', '19', '20'].map((number) => `systems/${number}`),
 ];
 
 const REFUSED: Record<string, string> = {
@@ -58,29 +58,29 @@ test.each(inReach.filter((name) => idOf(name) in REFUSED))(
   },
 );
 
-/** The other models of `NAMED` are undecided, with or without the option. */
+/** The other models of `NAMED` are undecided. */
 const WARNINGS: Record<string, string> = {
   'drafts/01': 'overlapping-accesses',
   'drafts/03': 'instant-message',
   'drafts/04': 'instant-message',
+  'drafts/08': 'never-ran',
+  'systems/08': 'never-ran',
+  'systems/20': 'never-ran',
   'systems/16': 'reset-by-crash',
   'systems/19': 'reset-by-crash',
 };
 
+/** Under `--allow`, a transition that never runs is a gap of the run, and no warning. */
+const faultsOf = (name: string) => (WARNINGS[idOf(name)] === 'never-ran' ? {} : { allow: LABELS[name]?.allow ?? '' });
+
 test.each(Object.keys(LABELS).filter((name) => idOf(name) in WARNINGS))(
-  'wrong-models/timers-and-hidden-state/%s does not pass under failOnWarnings',
+  'wrong-models/timers-and-hidden-state/%s does not pass, and has a warning',
   KNOWN,
   async (name) => {
     const definition = (await import(pathOf(`${name}.mjs`).pathname)).default;
     const { exitCode, record } = name.startsWith('drafts')
-      ? await prove({
-          draft: definition,
-          allow: LABELS[name]?.allow ?? '',
-          logAccess: 'atomic',
-          runs: 0,
-          failOnWarnings: true,
-        })
-      : await verify(definition, { failOnWarnings: true });
+      ? await prove({ draft: definition, logAccess: 'atomic', runs: 0, ...faultsOf(name) })
+      : await verify(definition);
     const failed = record?.checks.filter(({ required, verdict }) => required && verdict !== 'held');
     expect(exitCode).toBe(2);
     expect(failed?.map((check) => check.name)).toContainEqual(
@@ -88,3 +88,10 @@ test.each(Object.keys(LABELS).filter((name) => idOf(name) in WARNINGS))(
     );
   },
 );
+
+/** The lot may also come up while the file is read, and then the file is refused. */
+test('wrong-models/timers-and-hidden-state/drafts/12-release-by-lot does not pass', KNOWN, async () => {
+  const draft = (await import(pathOf('drafts/12-release-by-lot.mjs').pathname)).default;
+  const { exitCode } = await prove({ draft, allow: 'none', logAccess: 'atomic', runs: 0 }).catch((refusal) => refusal);
+  expect([1, 2, 65]).toContain(exitCode);
+});

@@ -3,9 +3,10 @@
 import type { OpenSystem } from '../../../../extras/own-models/engine/system.ts';
 import { comparisonText, withOptions } from '../../../../reports/index.ts';
 import { withRemarkLines } from '../../../../reports/text/comparison.ts';
+import { failureFilesIn } from '../../../../runs/authors/comparison/failure-files.ts';
 import type { Pair } from '../../../../runs/authors/comparison/options.ts';
 import { EXIT } from '../../../../runs/exit-code.ts';
-import { comparingSystems } from '../../../../runs/extras/own-models/compared-systems.ts';
+import { comparisonOfSystems } from '../../../../runs/extras/own-models/compared-systems.ts';
 import { openSystemOf, ownFrom, systemDefinitionIn } from '../../../../runs/extras/own-models/own-system.ts';
 import { formOfSystem } from '../../../../runs/extras/own-models/system-form.ts';
 import { filesOfOptions } from '../../../../runs/fingerprints/asked-files.ts';
@@ -18,8 +19,9 @@ import {
   warningRulesFrom,
   withWarningRules,
 } from '../../../../runs/library/warning-rules.ts';
-import { inSlices } from '../../../../runs/library/work.ts';
+import { underControl } from '../../../../runs/library/work.ts';
 import { OpenRun, type RunPlace } from '../../../../runs/store/open-run.ts';
+import { saveFailures } from '../../../../runs/store/results.ts';
 import { headerOf } from '../../../../runs/store/run-header.ts';
 import { attended } from '../../../output/attended.ts';
 import { conclude, type Output } from '../../../output/conclude.ts';
@@ -68,20 +70,20 @@ async function compareSystems(
     warningRulesFrom(options),
   );
   const run = new OpenRun(header, options);
-  const slices = comparingSystems(systems, {
-    symmetry: true,
-    mostStates,
-    mostBytes: 2 ** 32,
-    refusesHiddenState: true,
-  });
+  const limits = { symmetry: true, mostStates, mostBytes: 2 ** 32, refusesHiddenState: true };
   const { value: result, seconds } = await attended((control) =>
-    inSlices(slices, ({ states }) => `${states} states`, control),
+    underControl(
+      (own) => comparisonOfSystems(systems, limits, own),
+      ({ states }) => `${states} states`,
+      control,
+    ),
   );
   if (result === undefined) {
     note('interrupted: two systems can be compared only once both have been seen');
     return EXIT.interrupted;
   }
   note(`compared in ${seconds.toFixed(1)} s`);
+  saveFailures(failureFilesIn(result).map((failure) => ({ failure })));
   const shown = underWarningRules({ ...result, ...withOptions({ 'max-states': asked?.toString() }) }, header);
   const text = (): string => withRemarkLines(comparisonText(shown, paint()), shown, paint());
   return conclude(run, { kind: 'comparison', result: shown }, text, options);

@@ -3,6 +3,7 @@
  * the faults from the bounds. `spontaneous-events.ts` adds the events that no party sends, and `arrivals.ts` says how a
  * message or an access to the log may arrive.
  */
+import { sequenceOfLegsMatters } from './sequence-of-legs.ts';
 import { narratedMachineOf } from '../../../../model/composite/added-messages.ts';
 import { boundsOf, type Fold, foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
@@ -79,6 +80,7 @@ export function compositeRules(
     endsWhateverIsPending: rules.decisionFor === 'whatever_is_pending',
     kinds,
     edited,
+    sequenceOfLegsMatters: sequenceOfLegsMatters(draft),
     partyNames: { second: SECOND },
     timers: timersOf(draft),
     facts: [...folds.map((fold) => factOf(fold, groups)), enoughHavePromised],

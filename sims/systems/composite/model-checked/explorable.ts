@@ -1,4 +1,5 @@
 /** This file prepares a composite for `finality explore`, in which a user chooses each step by hand and can save a failing path. */
+
 import * as z from 'zod';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type Parsed, parsed } from '../../../../model/input.ts';
@@ -6,19 +7,34 @@ import { judgementFor } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { type Act, actSchema } from '../../../composite/act.ts';
 import type { Explorable } from '../../../model-checker/explorer/explorable.ts';
+import { fairnessOf } from '../fairness.ts';
 import { isRequired } from '../required.ts';
-import { allowedFrom, allowedText } from './allow-option.ts';
+import { allowedFrom } from './allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 import { compositeContext } from './context.ts';
+import { searchableComposite } from './searchable.ts';
 
 /** What a failure file of the explorer stores, so that a replay can build the same state space. */
 export const compositeSettingSchema = z.strictObject({
   act: actSchema,
   allow: z.string().max(1_024).describe('As `finality verify --allow` takes it.'),
   logAccess: z.enum(['atomic', 'late', 'split']),
+  composites: z.literal([1, 2]).optional(),
+  onlyActingChild: z.int().min(0).optional(),
+  assumed: z
+    .strictObject({ A5: z.boolean(), A6: z.boolean(), A7: z.boolean() })
+    .optional()
+    .describe('The assumptions of fairness, if `--without` may have dropped some.'),
 });
+type StoredSetting = z.infer<typeof compositeSettingSchema>;
 
-export function compositeExplorable(draft: Draft, act: Act, bounds: CompositeBounds): Explorable {
+export function compositeExplorable(
+  draft: Draft,
+  act: Act,
+  bounds: CompositeBounds,
+  { onlyActingChild, assumed }: Pick<StoredSetting, 'onlyActingChild' | 'assumed'> = {},
+): Explorable {
+  const searchable = searchableComposite(draft, act, bounds, onlyActingChild);
   return {
     system: {
       name: draft.name,
@@ -29,7 +45,8 @@ export function compositeExplorable(draft: Draft, act: Act, bounds: CompositeBou
       isRequired: (property) => isRequired(property, draft),
     },
     subject: act.compositeId,
-    setting: { act, allow: allowedText(bounds), logAccess: bounds.logAccess },
+    setting: searchable.stored,
+    closureOf: () => ({ searchable, fairness: fairnessOf(draft, assumed) }),
     context: compositeContext(draft, act, bounds),
   };
 }
@@ -38,7 +55,8 @@ export function compositeExplorable(draft: Draft, act: Act, bounds: CompositeBou
 export function compositeBounds({
   allow,
   logAccess,
-}: Omit<z.infer<typeof compositeSettingSchema>, 'act'>): Parsed<CompositeBounds> {
+  composites = 1,
+}: Omit<StoredSetting, 'act'>): Parsed<CompositeBounds> {
   const allowed = allowedFrom(allow);
-  return allowed.ok ? parsed({ ...FAULT_FREE, ...allowed.value, logAccess }) : allowed;
+  return allowed.ok ? parsed({ ...FAULT_FREE, ...allowed.value, logAccess, composites }) : allowed;
 }

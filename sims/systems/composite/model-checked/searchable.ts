@@ -1,4 +1,5 @@
 /** This file hands a composite to the model checker. It also builds the plain composite that is searched if the user gives none. */
+import { allowedText } from './allow-option.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type Act, childAt } from '../../../composite/act.ts';
 import type { Searchable } from '../../../model-checker/assembly.ts';
@@ -24,8 +25,19 @@ export function plainAct(required: number, optional = 0): Act {
   };
 }
 
-export const searchableComposite = (draft: Draft, act: Act, bounds: CompositeBounds): Searchable => ({
-  setting: { act, bounds },
-  assembly: (properties) => compositeAssembly(draft, act, bounds, properties),
-  nameOf: (child) => childAt(act, child),
-});
+export function searchableComposite(
+  draft: Draft,
+  act: Act,
+  bounds: CompositeBounds,
+  onlyActingChild?: number,
+): Searchable & { readonly stored: object } {
+  const { logAccess, composites } = bounds;
+  const restriction = onlyActingChild === undefined ? {} : { onlyActingChild };
+  return {
+    setting: { act, bounds },
+    stored: { act, allow: allowedText(bounds), logAccess, ...(composites === 2 && { composites }), ...restriction },
+    assembly: (properties) => compositeAssembly(draft, act, bounds, properties),
+    nameOf: (child) => childAt(act, child),
+    ...restriction,
+  };
+}

@@ -5,7 +5,7 @@
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { editedMachines } from '../../../../model/composite/machines.ts';
 import { MODEL_CHECKED_FAULTS } from '../../../composite/faults.ts';
-import { allowedFrom, allowedText, boundFrom } from '../model-checked/allow-option.ts';
+import { allowedFrom, allowedNames, allowedText, boundFrom } from '../model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../model-checked/bounds.ts';
 
 /** These are the names of the bounds that count faults, as opposed to switching them on. */
@@ -29,6 +29,30 @@ const EVERY_FAULT: CompositeBounds = Object.assign(
 const usual = allowedFrom('usual');
 /** These are the faults of `--allow usual`. */
 export const USUAL: CompositeBounds = { ...FAULT_FREE, ...(usual.ok && usual.value) };
+
+/** Adds the faults of these names, which must be those of `--allow`. A fault that is there already keeps its budget. */
+export function withFaults(bounds: CompositeBounds, names: readonly string[]): CompositeBounds {
+  const added = MODEL_CHECKED_FAULTS.filter(({ name }) => names.includes(name) && !allowedNames(bounds).includes(name));
+  return Object.assign({ ...bounds }, ...added.map((row) => boundFrom(row, undefined)));
+}
+
+/** A proof under an outage also covers a single access that finds no log. Whether the coordinator may lie is up to the draft. */
+export const beyondTheUsual = (names: readonly string[]): readonly string[] =>
+  names.filter((name) => ![...allowedNames(USUAL), 'unreachable', 'rogue'].includes(name));
+
+/** Pairs each of these faults, which may happen twice, with each other of them, and with each common fault. */
+export function pairsAround(names: readonly string[]): readonly CompositeBounds[] {
+  const partners = ['unreachable', 'reply-loss', 'coordinator-crash', 'child-crash', 'refusal'];
+  return names.flatMap((name, index) => {
+    const repeated = eachUpTo(withFaults(FAULT_FREE, [name]), 2);
+    const others = new Set([...partners, ...names.slice(index + 1)].filter((other) => other !== name));
+    return [...others].map((other) => withFaults(repeated, [other]));
+  });
+}
+
+/** These two sets have every fault between them. */
+export const everyFaultOf = (draft: Draft): readonly CompositeBounds[] =>
+  defaultFaults(draft).filter(({ logAccess }) => logAccess === 'atomic');
 
 /** Without `--allow`, a property must be proved under three sets of faults, or under one if the user has chosen `--log-access`. */
 export function defaultFaults({ rules }: Draft, logAccess?: CompositeBounds['logAccess']): readonly CompositeBounds[] {

@@ -4,7 +4,6 @@
  */
 
 import type { Draft } from '../../../../model/composite/draft.ts';
-import { faultHints, unreachedChanges } from '../../../../model/composite/unreached-changes.ts';
 import type { GhostWhole } from '../../../../properties/composite/uncounted.ts';
 import { judgementFor } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
@@ -12,7 +11,7 @@ import { type Act, groupOf, withChildren } from '../../../composite/act.ts';
 import { sampledFailure } from '../../../model-checker/counterexamples/sampled-failure.ts';
 import type { Summary } from '../../../prover/attempt.ts';
 import { crossCheckOf } from '../../../prover/cross-check.ts';
-import type { Provable } from '../../../prover/proving.ts';
+import type { Provable } from '../../../prover/provable.ts';
 import { childStatePaths } from '../../../prover/views/view-words.ts';
 import { allowedNames } from '../model-checked/allow-option.ts';
 import type { CompositeBounds } from '../model-checked/bounds.ts';
@@ -40,8 +39,11 @@ const summarize: Summary = (states, view) => {
   return [`${byHand ? 'after an act by hand' : `log ${log}`}, ${CHILDREN[group]}`, topStates.join(' and ')];
 };
 
-/** Of the act `like`, only the join rule and the kinds of children matter. Each element of `faults` is one set of faults to prove under. */
-export function provableComposite(draft: Draft, like: Act, faults: readonly CompositeBounds[]): Provable {
+/**
+ * Of the act `like`, only the join rule and the kinds of children matter. Each element of `faults` is one set of faults to prove under.
+ * The searches for a counterexample try the faults of `focus` early.
+ */
+export function provableComposite(draft: Draft, like: Act, faults: readonly CompositeBounds[], focus: readonly string[] = []): Provable {
   const act = everyKindOf(like);
   const unprepared = act.children.some((child) => groupOf(child) === 'unprepared')
     ? ', also such that cannot prepare'
@@ -75,12 +77,8 @@ export function provableComposite(draft: Draft, like: Act, faults: readonly Comp
     // The properties that a user's draft file adds are left to `finality verify`.
     own: Object.keys(draft.open?.properties ?? {}),
     summarize,
-    searches: searchesFor(draft, act, faults),
-    crossCheck: crossCheckOf(simulated, plans, (run) => sampledFailure(system, simulated, simulatedAct, run)),
-    // The machines' tables record which transitions the proofs have taken. The report names the draft's changed
-    // transitions that none has taken, and the further faults under which a proof might take them.
-    unreached: (tables) => unreachedChanges(draft, tables),
-    warnings: (tables) => faultHints(draft, tables, faults.flatMap(allowedNames)),
+    searches: searchesFor(draft, act, faults, focus),
+    crossCheck: crossCheckOf(simulated, plans, draft),
     // These mistakes in a draft's file keep a handler from being checked, which makes the result inconclusive.
     unchecked: draft.written?.unchecked,
   };

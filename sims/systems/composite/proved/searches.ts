@@ -12,7 +12,7 @@ import { type CompositeBounds, FAULT_FREE } from '../model-checked/bounds.ts';
 import { faultSets } from '../model-checked/fault-sets.ts';
 import { boundsOfSetting, searchableComposite } from '../model-checked/searchable.ts';
 import { mixesComposites, SETTINGS } from '../model-checked/settings.ts';
-import { eachUpTo, USUAL } from './faults.ts';
+import { eachUpTo, pairsAround, USUAL } from './faults.ts';
 
 const MAX_CHILDREN = 8;
 const MAX_FAULTS = 5;
@@ -25,11 +25,15 @@ export interface CompositeSearch extends BoundedSearch {
   readonly bounds: CompositeBounds;
 }
 
-/** `act` has children of every kind, and `faults` has the proof's sets of faults. Each inner list of the result is one round. */
+/**
+ * `act` has children of every kind, and `faults` has the proof's sets of faults. `focus` names those of the faults that a
+ * changed transition handles. Each inner list of the result is one round.
+ */
 export function searchesFor(
   draft: Draft,
   act: Act,
   faults: readonly CompositeBounds[],
+  focus: readonly string[] = [],
 ): readonly (readonly CompositeSearch[])[] {
   const fairness = fairnessOf(draft);
   const listedNames = new Set<string>();
@@ -82,9 +86,10 @@ export function searchesFor(
     'count' in quantifier && quantifier.count < MAX_CHILDREN ? [quantifier.count + 1] : [],
   );
   return [
-    // The first round has no faults, the second one kind at a time, and the third many kinds together.
+    // The first round has no faults, and the second one kind at a time. The third looks where the change is, and the fourth has many kinds together.
     searchesWith(2, [...withoutFaults, ...(mixesComposites(draft) ? [{ ...FAULT_FREE, composites: 2 } as const] : [])]),
     [...searchesWith(2, withOneKindOfFault), ...searchesWith(fewestChildren, withoutFaults, WITH_OPTIONAL_CHILD)],
+    searchesWith(2, pairsAround(focus).map((pair) => ({ ...pair, rogueActs: withoutFaults[0]?.rogueActs ?? 0 }))),
     [...searchesWith(2, restrictedTo(USUAL)), ...searchesWith(fewestChildren, faults)],
     // This round has each pair of the usual faults and a lost message.
     searchesWith(2, faultSets({ ...USUAL, losses: 1 }, 2).flatMap(restrictedTo)),

@@ -349,10 +349,10 @@ describe('the seeded runs of a search', () => {
       },
       properties: { ends: eventually(isIn('job', 'done')) },
     };
-    const { result, failingRuns } = verified(stuck, { liveness: false, crossCheckRuns: 3 });
+    const { result, files } = verified(stuck, { liveness: false, crossCheckRuns: 3 });
     expect(result.properties).toMatchObject([
       { verdict: 'violated', excuse: 'in 3 seeded runs, though not in the search' },
     ]);
-    expect(failingRuns).toMatchObject([{ id: result.failures[0]?.id, property: 'ends' }]);
+    expect(files).toMatchObject([{ id: result.failures[0]?.id, property: 'ends' }]);
   });
 });

@@ -1,8 +1,10 @@
 /** Each fault of the engine happens if it is declared, and only then: in the search and in simulated runs alike. */
+
 import { describe, expect, test } from 'vitest';
 import { assign, cancel, createMachine, raise } from 'xstate';
 import { replayedOpenWalk } from '../../../../extras/own-models/engine/replayed-walk.ts';
 import { always, eventually, leadsTo, messages, sometimes } from '../../../../index.ts';
+import type { SavedPath } from '../../../../sims/model-checker/explorer/saved-path.ts';
 import { simulated, systemOf, verdictsOf, verified } from './fixture.ts';
 
 const { send, reply } = messages<Record<string, { type: string }>>();
@@ -90,13 +92,13 @@ describe('timers', () => {
 
   test('a retry at a stopped server goes on for ever, and the schedule replays until the fault is gone', () => {
     const stopped = asking(true, { faults: { stop: { server: 1 } } });
-    const { result, savedPaths: walks = [] } = verified(stopped);
+    const { result, files: walks } = verified(stopped);
     const texts = result.failures[0]?.timeline?.events.map(({ text }) => text).join('\n');
     expect(texts).toMatch(
       /CRASHES for good\n.*FOR EVER\ntimer "500 ms of asking" expires.*\nThis never ends, and served is still owed/,
     );
     const verdictUnder = (definition: object) =>
-      walks.map((saved) => replayedOpenWalk(systemOf(definition), saved).result.verdict);
+      walks.map((saved) => replayedOpenWalk(systemOf(definition), saved as SavedPath).result.verdict);
     expect(verdictUnder(stopped)).toEqual(['STILL FAILS']);
     expect(verdictUnder(asking(true, {}))).toEqual(['FIXED']);
   });

@@ -1,4 +1,5 @@
 /** Small model-written systems, each at a place where a checker might differ from XState or assume too much. */
+
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test, vi } from 'vitest';
 import { assign, cancel, createMachine, fromCallback, fromPromise, raise } from 'xstate';
@@ -6,6 +7,7 @@ import { replayedOpenWalk } from '../../../../extras/own-models/engine/replayed-
 import { always, eventually, simulate, sometimes, verify } from '../../../../index.ts';
 import type { World } from '../../../../model/system/model.ts';
 import { taskExample } from '../../../../runs/inputs/examples.ts';
+import type { SavedPath } from '../../../../sims/model-checker/explorer/saved-path.ts';
 import { fullTest } from '../../../level.ts';
 import { isIn, send, simulated, systemOf, verdictsOf, verified } from './fixture.ts';
 
@@ -21,9 +23,9 @@ test.each([
   'capacity-hides-takeover',
 ])('%s is violated, and replays', async (name) => {
   const system = await pitfall(name);
-  expect(verified(system).savedPaths?.map((walk) => replayedOpenWalk(systemOf(system), walk).result.verdict)).toEqual([
-    'STILL FAILS',
-  ]);
+  expect(
+    verified(system).files.map((walk) => replayedOpenWalk(systemOf(system), walk as SavedPath).result.verdict),
+  ).toEqual(['STILL FAILS']);
 });
 
 test.each(['write-then-send', 'send-then-write', 'two-delayed-raises', 'set-order'])(
@@ -70,9 +72,9 @@ test('an order that matters only late is kept too', async () => {
     roles: { ...roles, clock, replica: { ...roles.replica, spontaneous: [{ event: { type: 'CLOSE' }, when }] } },
   };
   expect(systemOf(system).compiled.model.remade, 'the first states do not show it').toBeDefined();
-  expect(verified(system).savedPaths?.map((walk) => replayedOpenWalk(systemOf(system), walk).result.verdict)).toEqual([
-    'STILL FAILS',
-  ]);
+  expect(
+    verified(system).files.map((walk) => replayedOpenWalk(systemOf(system), walk as SavedPath).result.verdict),
+  ).toEqual(['STILL FAILS']);
 });
 
 test('a plain action is named, and not run', async () => {
@@ -222,7 +224,7 @@ test('a schedule that was saved with sorted keys replays where their order count
     properties: { whole: always((world: World) => !isIn('a', 'broken')(world)) },
   };
   const ordered = systemOf({ ...system, ordered: true });
-  expect(verified(system).savedPaths?.map((walk) => replayedOpenWalk(ordered, walk).result.verdict)).toEqual([
+  expect(verified(system).files.map((walk) => replayedOpenWalk(ordered, walk as SavedPath).result.verdict)).toEqual([
     'STILL FAILS',
   ]);
 });

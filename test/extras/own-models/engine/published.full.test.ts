@@ -1,4 +1,5 @@
 /** The examples give the results that are published for their protocols, and Spin counts the same states. */
+
 import { describe, expect, test } from 'vitest';
 import fenced from '../../../../examples/systems/lease.ts';
 import unfenced from '../../../../examples/systems/lease-unfenced.ts';
@@ -11,6 +12,7 @@ import partitioned from '../../../../examples/systems/three-phase-partitioned.ts
 import { twoPhase } from '../../../../examples/systems/two-phase.ts';
 import hasty from '../../../../examples/systems/two-phase-hasty.ts';
 import { replayedOpenWalk } from '../../../../extras/own-models/engine/replayed-walk.ts';
+import type { SavedPath } from '../../../../sims/model-checker/explorer/saved-path.ts';
 import { sampleOf, searchTest } from '../../../search.ts';
 import { simulated, systemOf, verdictsOf, verified } from './fixture.ts';
 import { paxosTwin, type Twin, twoPhaseTwin } from './models/index.ts';
@@ -48,9 +50,11 @@ const VARIANTS = [
 
 describe.each(VARIANTS)('$name', ({ wrong, broken }) => {
   test('the wrong variant fails, and its schedule replays', () => {
-    const { result, savedPaths: walks = [] } = verified(wrong, { ample: 1, liveness: false });
+    const { result, files: walks } = verified(wrong, { ample: 1, liveness: false });
     expect(result.failures.map(({ property }) => property)).toEqual([broken]);
-    expect(walks.map((saved) => replayedOpenWalk(systemOf(wrong), saved).result.verdict)).toEqual(['STILL FAILS']);
+    expect(walks.map((saved) => replayedOpenWalk(systemOf(wrong), saved as SavedPath).result.verdict)).toEqual([
+      'STILL FAILS',
+    ]);
   });
 });
 

@@ -1,4 +1,5 @@
 /** Systems with `time`: exact thresholds, deadlines, and where time cannot go on. */
+
 import { describe, expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { fischer } from '../../../../examples/systems/fischer.ts';
@@ -8,6 +9,7 @@ import * as hold from '../../../../examples/systems/time-bounds/hold.ts';
 import { timedLease } from '../../../../examples/systems/timed-lease.ts';
 import { replayedOpenWalk } from '../../../../extras/own-models/engine/replayed-walk.ts';
 import { always, eventually, leadsTo } from '../../../../runs/authoring.ts';
+import type { SavedPath } from '../../../../sims/model-checker/explorer/saved-path.ts';
 import { isIn, send, simulated, systemOf, verdictsOf, verified } from './fixture.ts';
 
 describe.each<readonly [string, object, object, number]>([
@@ -24,12 +26,12 @@ describe.each<readonly [string, object, object, number]>([
   });
 
   test('fails a millisecond below it, with a time at each step, and that replays', () => {
-    const { result, savedPaths: walks = [] } = verified(wrong);
+    const { result, files: walks } = verified(wrong);
     const steps =
       result.failures[0]?.timeline?.events.map(({ text }) => Number(/\[([\d.]+) ms]$/.exec(text)?.[1])) ?? [];
     expect([steps.every((time, index) => time >= (steps[index - 1] ?? 0)), steps.at(-1)]).toEqual([true, ms]);
     const replays = walks.flatMap((walk) =>
-      [wrong, right].map((each) => replayedOpenWalk(systemOf(each), walk).result.verdict),
+      [wrong, right].map((each) => replayedOpenWalk(systemOf(each), walk as SavedPath).result.verdict),
     );
     expect(replays).toEqual(['STILL FAILS', 'FIXED']);
   });

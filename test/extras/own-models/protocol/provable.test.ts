@@ -1,4 +1,5 @@
 /** The `never` properties of protocols, for any number of participants. The search is the oracle. */
+
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import trip from '../../../../examples/protocols/trip.ts';
@@ -16,13 +17,14 @@ import {
 import { provableProtocol } from '../../../../extras/own-models/protocol/provable.ts';
 import { ProtocolSystem } from '../../../../extras/own-models/protocol/system.ts';
 import { verifyingProtocol } from '../../../../extras/own-models/protocol/verification.ts';
+import { proofOfDraft } from '../../../../runs/authors/verification/proof.ts';
 import { orThrow } from '../../../../runs/input-error.ts';
 import { finished } from '../../../../sims/model-checker/slices.ts';
 import { checking } from '../../../../sims/prover/checker/invariant.ts';
 import type { Problem } from '../../../../sims/prover/problem.ts';
-import { proving } from '../../../../sims/prover/proving.ts';
 import { byLevel } from '../../../level.ts';
-import { invariantOf } from '../../../sims/prover/proofs.ts';
+import { UNINTERRUPTED } from '../../../runs/authors/control.ts';
+import { attemptOn, invariantOf } from '../../../sims/prover/proofs.ts';
 
 const systemOf = (definition: ProtocolDefinition, omit?: string) =>
   new ProtocolSystem({ name: 'protocol.ts', protocol: orThrow('protocol', closedProtocol(definition, omit)) });
@@ -31,11 +33,11 @@ const verdictsOf = ({ properties }: { properties: readonly { property: string; v
   Object.fromEntries(properties.map(({ property, verdict }) => [property, verdict]));
 
 const proofOf = (definition: ProtocolDefinition, runs = 0) =>
-  finished(proving(provableProtocol(systemOf(definition)), 100_000, runs));
+  proofOfDraft(provableProtocol(systemOf(definition)), { maxViews: 100_000, runs }, UNINTERRUPTED);
 
-test('the safety properties of both examples are proved, and their ends are left to verify', () => {
-  expect(verdictsOf(proofOf(trip, 100).result)).toEqual({ WHOLE: 'proved', END: 'left to verify' });
-  expect(verdictsOf(proofOf(twoPhase).result)).toEqual({
+test('the safety properties of both examples are proved, and their ends are left to verify', async () => {
+  expect(verdictsOf((await proofOf(trip, 100)).result)).toEqual({ WHOLE: 'proved', END: 'left to verify' });
+  expect(verdictsOf((await proofOf(twoPhase)).result)).toEqual({
     AGREEMENT: 'proved',
     PROMISE: 'proved',
     END: 'left to verify',
@@ -66,8 +68,8 @@ test.each([
   [4, 'violated'],
 ])(
   'seeded runs judge an end only with the three participants of the file: with a quorum of %i it is %s',
-  (quorum, END) => {
-    expect(verdictsOf(proofOf(approvingAt(quorum), 100).result)).toEqual({ END, SIGNED: 'proved' });
+  async (quorum, END) => {
+    expect(verdictsOf((await proofOf(approvingAt(quorum), 100)).result)).toEqual({ END, SIGNED: 'proved' });
   },
 );
 
@@ -76,18 +78,19 @@ const confirmingAtFour: ProtocolDefinition = {
   events: trip.events.map((event) => (event.when === undefined ? event : { ...event, when: atLeast(4, 'holds') })),
 };
 
-test('a protocol that is wrong only from five participants on is refuted with five', () => {
-  const { result } = proofOf(confirmingAtFour);
+test('a protocol that is wrong only from five participants on is refuted with five', async () => {
+  const { result, files } = await proofOf(confirmingAtFour);
   expect(verdictsOf(result).WHOLE).toBe('violated');
-  expect(result.failures).toMatchObject([{ replay: 'finality verify protocol.ts --children 5' }]);
+  expect(files).toMatchObject([{ setting: { participants: 5 } }]);
+  expect(result.failures).toMatchObject([{ replay: `finality replay ${files[0]?.id} --draft protocol.ts` }]);
 });
 
-test('a state in the middle of a step counts, as it does in a search', () => {
+test('a state in the middle of a step counts, as it does in a search', async () => {
   const told = { id: 'TOLD', rule: 'it never looks undecided', never: [coordinatorIs('has committed'), some('heard')] };
-  expect(verdictsOf(proofOf({ ...twoPhase, properties: [told] }).result)).toEqual({ TOLD: 'violated' });
+  expect(verdictsOf((await proofOf({ ...twoPhase, properties: [told] })).result)).toEqual({ TOLD: 'violated' });
 });
 
-test('a property whose first condition never holds is proved, and does not count', () => {
+test('a property whose first condition never holds is proved, and does not count', async () => {
   const idle = { id: 'IDLE', rule: 'never comes up', never: [some('booked'), some('holds')] };
   const neverConfirmed = {
     ...trip,
@@ -96,7 +99,7 @@ test('a property whose first condition never holds is proved, and does not count
       event.when === undefined ? event : { ...event, when: [every('holds'), no('holds')] },
     ),
   };
-  expect(proofOf(neverConfirmed).result.properties).toMatchObject([
+  expect((await proofOf(neverConfirmed)).result.properties).toMatchObject([
     { verdict: 'proved', exercised: false, required: false },
   ]);
 });
@@ -107,10 +110,14 @@ test('the checker rejects an invariant that admits what a property excludes', ()
   expect(() => [...checking(moves, views)]).toThrow('the views of a whole break WHOLE');
 });
 
-test('seeded runs refute what an unsound model of the steps would prove', () => {
+test('seeded runs refute what an unsound model of the steps would prove', async () => {
   const provable = provableProtocol(systemOf(confirmingAtFour));
   const { settings } = provableProtocol(systemOf(trip));
-  const { result, failures } = finished(proving({ ...provable, settings }, 100_000, 600));
+  const { result, files: failures } = await proofOfDraft(
+    { ...provable, settings },
+    { maxViews: 100_000, runs: 600 },
+    UNINTERRUPTED,
+  );
   expect(result.properties).toContainEqual(
     expect.objectContaining({
       property: 'WHOLE',
@@ -138,9 +145,9 @@ test('nothing is proved that a search of up to three participants refutes', () =
       event.when === undefined || when === null ? event : { ...event, when },
     );
     const system = systemOf({ ...twoPhase, events, properties: [{ id: 'DRAWN', rule: 'a drawn rule', never }] }, omit);
-    const proof = verdictsOf(finished(proving({ ...provableProtocol(system), searches: [] }, 100_000)).result);
-    seen.add(proof.DRAWN as string);
-    for (const participants of proof.DRAWN === 'proved' ? [1, 2, 3] : []) {
+    const isProved = attemptOn(provableProtocol(system)).proved.includes('DRAWN');
+    seen.add(isProved ? 'proved' : 'not proved');
+    for (const participants of isProved ? [1, 2, 3] : []) {
       const options = { participants, symmetry: true, deadMessages: true, mostStates: 1e6, mostBytes: 2 ** 28 };
       expect(verdictsOf(finished(verifyingProtocol(system, options)).result).DRAWN).not.toBe('violated');
     }

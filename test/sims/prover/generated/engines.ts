@@ -1,4 +1,5 @@
 /** What the prover, the search and the simulator each say of a drawn draft, and where they contradict each other. */
+
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { MachineRefused } from '../../../../model/machine/table.ts';
 import { property } from '../../../../properties/registry.ts';
@@ -10,7 +11,6 @@ import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
 import { exploring } from '../../../../sims/model-checker/search/search.ts';
 import { finished } from '../../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
-import { proving } from '../../../../sims/prover/proving.ts';
 import { Campaign, scenarioOf } from '../../../../sims/run/campaign/campaign.ts';
 import { cutAt } from '../../../../sims/run/run.ts';
 import { shrink } from '../../../../sims/run/shrinking/shrink.ts';
@@ -22,7 +22,7 @@ import { provableComposite } from '../../../../sims/systems/composite/proved/pro
 import { scenariosWithin } from '../../../../sims/systems/composite/proved/scenarios.ts';
 import { isRequired } from '../../../../sims/systems/composite/required.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
-import { allowing } from '../proofs.ts';
+import { allowing, attemptOn } from '../proofs.ts';
 import type { DrawnDraft } from './drafts.ts';
 import { draftWith } from './edits.ts';
 
@@ -59,10 +59,9 @@ function searched(draft: Draft, act: Act, bounds: CompositeBounds, ids: readonly
 
 function opinionsOf(draft: Draft, bounds: CompositeBounds): Opinions {
   const provable = { ...provableComposite(draft, plainAct(1), [bounds]), searches: [] };
-  const tried = finished(proving(provable, MOST_VIEWS, 0)).result.properties.filter(
-    ({ verdict }) => verdict === 'proved' || verdict === 'not proved',
-  );
-  const proved = tried.filter(({ verdict }) => verdict === 'proved').map((each) => each.property);
+  const all = attemptOn(provable, undefined, MOST_VIEWS);
+  const { proved } = all;
+  const tried = all.tried.filter((id) => proved.includes(id) || isRequired(property(id), draft));
 
   /** Messages that a partition swallows are not observed, so no bounds could be read from such a run. */
   const scenarios = scenariosWithin(bounds).map((each) => ({ ...each, faults: { ...each.faults, partition: 0 } }));
@@ -104,7 +103,7 @@ function opinionsOf(draft: Draft, bounds: CompositeBounds): Opinions {
     ...refutedBySearch.flatMap((id) => (proved.includes(id) ? [`${id} is proved, and the search violates it`] : [])),
     ...failing.filter(isMissedBySearch).map(({ property: id }) => `${id} passes the search, and a run violates it`),
   ];
-  const isTried = (id: string): boolean => tried.some((each) => each.property === id);
+  const isTried = (id: string): boolean => tried.includes(id);
   const isRefuted = [...failing.map((each) => each.property), ...refutedBySearch].some(isTried);
   return { outcome: isRefuted ? 'refuted' : proved.length === tried.length ? 'proved' : 'neither', contradictions };
 }

@@ -1,10 +1,13 @@
 /** Holds every engine to the table: a modelled value changes what the engine sees, and an irrelevant one does not. */
+
 import { describe, expect, test } from 'vitest';
 import { OpenCompositeSystem, scenariosFor } from '../../../../extras/own-models/drafts-with-roles/system.ts';
 import { verifyingOpenDraft } from '../../../../extras/own-models/drafts-with-roles/verification.ts';
 import { OPEN_SCENARIOS } from '../../../../extras/own-models/engine/scenario.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type CompositeSwitchName, SWITCH_NAMES, SWITCHES } from '../../../../model/composite/switches.ts';
+import { verificationOfComposite } from '../../../../runs/authors/verification/composite.ts';
+import { proofOfDraft } from '../../../../runs/authors/verification/proof.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 import type { Act } from '../../../../sims/composite/act.ts';
 import { SCENARIOS } from '../../../../sims/composite/built-in-scenarios.ts';
@@ -13,17 +16,16 @@ import { FAIR } from '../../../../sims/model-checker/liveness/fairness.ts';
 import { buildingGraph } from '../../../../sims/model-checker/liveness/graph.ts';
 import { finished } from '../../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../../sims/model-checker/successors/state-space.ts';
-import { proving } from '../../../../sims/prover/proving.ts';
 import { Campaign } from '../../../../sims/run/campaign/campaign.ts';
 import { searchCampaign } from '../../../../sims/run/campaign/search-campaign.ts';
 import type { CompositeBounds } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { STEP_PROPERTIES } from '../../../../sims/systems/composite/model-checked/observer.ts';
 import { plainAct, searchableComposite } from '../../../../sims/systems/composite/model-checked/searchable.ts';
-import { verifying } from '../../../../sims/systems/composite/model-checked/verification.ts';
 import { provableComposite } from '../../../../sims/systems/composite/proved/provable.ts';
 import { ENGINES, type Engine, SWITCH_SUPPORT } from '../../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
-import { allowing, named } from '../../prover/proofs.ts';
+import { UNINTERRUPTED } from '../../../runs/authors/control.ts';
+import { allowing, attemptOn, named } from '../../prover/proofs.ts';
 
 /** Where a switch matters. Without an entry that is the reference with one child and no fault. */
 interface Occasion {
@@ -84,7 +86,7 @@ interface Seen {
 const runsOf = (draft: Draft, act: Act) => ({ act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS), seed: '1' });
 
 /** Nothing of this has the name of the draft. */
-const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) => Seen> = {
+const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) => Seen | Promise<Seen>> = {
   sim(draft, act, { rogueActs }) {
     /** Two particular acts of a dishonest coordinator are rare. */
     const count = rogueActs > 1 ? 100_000 : 2_000;
@@ -99,34 +101,26 @@ const SEEN_BY: Record<Engine, (draft: Draft, act: Act, bounds: CompositeBounds) 
       ],
     };
   },
-  verify(draft, act, bounds) {
+  async verify(draft, act, bounds) {
     const { assembly, nameOf } = searchableComposite(draft, act, bounds);
     const rows = new StateSpace(assembly(STEP_PROPERTIES), { deadMessages: true });
     const edges = finished(buildingGraph(rows, OPTIONS.mostStates))?.edges.flat() ?? [];
     const steps = edges.map(({ step }) =>
       JSON.stringify([observationsOf({ space: rows, nameOf }, step), step.startedTimers, `${step.violated}`]),
     );
-    const { properties } = finished(
-      verifying(draft, act, { ...bounds, composites: 1 }, { ...optionsFor(bounds), searchAlone: true }),
-    ).result;
+    const setting = {
+      act,
+      bounds: { ...bounds, composites: 1 },
+      options: { ...optionsFor(bounds), searchAlone: true },
+    } as const;
+    const { properties } = (await verificationOfComposite(draft, setting, UNINTERRUPTED)).result;
     return { properties, behaviour: [edges.length, ...new Set(steps)] };
   },
-  prove(draft, act, bounds) {
-    const outputs = new Set<string>();
-    const { properties, settings } = finished(
-      proving(
-        {
-          ...provableComposite(draft, act, [{ ...bounds, composites: 1 }]),
-          searches: [],
-          unreached(tables) {
-            for (const table of tables.flatMap(({ head, child, log }) => [head, child, log]))
-              outputs.add(JSON.stringify(table?.outputs));
-            return [];
-          },
-        },
-        1_000_000,
-      ),
-    ).result;
+  async prove(draft, act, bounds) {
+    const provable = { ...provableComposite(draft, act, [{ ...bounds, composites: 1 }]), searches: [] };
+    const { properties, settings } = (await proofOfDraft(provable, { maxViews: 1_000_000 }, UNINTERRUPTED)).result;
+    const tables = attemptOn(provable).attempt.tables.flatMap(({ head, child, log }) => [head, child, log]);
+    const outputs = new Set(tables.map((table) => JSON.stringify(table?.outputs)));
     return { properties, behaviour: [settings, ...outputs] };
   },
   generic(draft, act, bounds) {
@@ -149,22 +143,22 @@ describe.each(NAMES)('%s', (name) => {
     return { ...draft, rules: { ...draft.rules, ...rules } };
   }
 
-  test.each(ENGINES)('in %s', (engine) => {
-    const seenWith = (value: string): Seen => SEEN_BY[engine](draftWith(value), act, { ...allowing(allow), ...bounds });
+  test.each(ENGINES)('in %s', async (engine) => {
+    const seenWith = async (value: string) => SEEN_BY[engine](draftWith(value), act, { ...allowing(allow), ...bounds });
     const support = SWITCH_SUPPORT[name][engine];
     if (support.kind !== 'not judged') {
-      const distinct = new Set(values.map((value) => JSON.stringify(seenWith(value))));
+      const distinct = new Set((await Promise.all(values.map(seenWith))).map((seen) => JSON.stringify(seen)));
       expect(distinct.size).toBe(support.kind === 'modelled' ? values.length : 1);
       return;
     }
-    const passedWith = (value: string) =>
-      seenWith(value).properties?.filter(
+    const passedWith = async (value: string) =>
+      (await seenWith(value)).properties?.filter(
         ({ property, verdict }) =>
           ['held', 'proved'].includes(verdict) &&
           (support.properties === 'all' || support.properties.includes(property)),
       );
-    expect(passedWith(support.value)).toEqual([]);
-    expect(passedWith(values[0])?.length).toBeGreaterThan(0);
+    expect(await passedWith(support.value)).toEqual([]);
+    expect((await passedWith(values[0]))?.length).toBeGreaterThan(0);
   });
 });
 
@@ -173,10 +167,10 @@ test.each([
   ['reference+A7=off', false],
   ['reference+A7=off+abort_writers=and_rejecting', false],
   ['reference+A7=off+abort_writers=and_sweeper', true],
-])('all engines agree whether %s closes', (name, closes) => {
+])('all engines agree whether %s closes', async (name, closes) => {
   const [draft, act] = [named(name), plainAct(2)];
   for (const engine of ['verify', 'prove', 'generic'] as const) {
-    const { properties } = SEEN_BY[engine](draft, act, allowing('coordinator-crash,loss=2'));
+    const { properties } = await SEEN_BY[engine](draft, act, allowing('coordinator-crash,loss=2'));
     const verdict = properties?.find(({ property }) => property === 'T2')?.verdict;
     expect(verdict, engine).toMatch(closes ? /^(held|proved)$/ : /^(violated|not proved)$/);
   }

@@ -29,6 +29,6 @@ describe('closure in small composites', () => {
   ])('%s never closes: %s', (mutation) => {
     const found = closure(`reference+${mutation}`);
     expect(found.verdict).toBe('violated');
-    expect((found.setting as { act: Act }).act.children.length).toBeLessThanOrEqual(2);
+    expect((found.searchable.setting as { act: Act }).act.children.length).toBeLessThanOrEqual(2);
   });
 });

@@ -1,19 +1,21 @@
 /** `verify` reports the same with and without its proofs. No seeded run comes first here, so the prover meets every wrong draft. */
+
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type Draft, REFERENCE } from '../../../../../model/composite/draft.ts';
-import type { VerificationResult } from '../../../../../properties/results/result.ts';
-import { draftFrom } from '../../../../../runs/inputs/documents.ts';
-import { packaged, STRICT_EXAMPLE } from '../../../../../runs/inputs/examples.ts';
-import { verify } from '../../../../../runs/library/verify.ts';
-import type { Act } from '../../../../../sims/composite/act.ts';
-import { PLAIN_SEARCH } from '../../../../../sims/model-checker/search/options.ts';
-import { finished } from '../../../../../sims/model-checker/slices.ts';
-import { type CompositeBounds, FAULT_FREE } from '../../../../../sims/systems/composite/model-checked/bounds.ts';
-import { plainAct } from '../../../../../sims/systems/composite/model-checked/searchable.ts';
-import { verifying } from '../../../../../sims/systems/composite/model-checked/verification.ts';
-import { sampleOf } from '../../../../search.ts';
-import { COMPOSITE_MUTANTS } from '../../../mutants.ts';
+import { type Draft, REFERENCE } from '../../../../model/composite/draft.ts';
+import type { VerificationResult } from '../../../../properties/results/result.ts';
+import { verificationOfComposite } from '../../../../runs/authors/verification/composite.ts';
+import { draftFrom } from '../../../../runs/inputs/documents.ts';
+import { packaged, STRICT_EXAMPLE } from '../../../../runs/inputs/examples.ts';
+import { verify } from '../../../../runs/library/verify.ts';
+import type { Act } from '../../../../sims/composite/act.ts';
+import { PLAIN_SEARCH } from '../../../../sims/model-checker/search/options.ts';
+import { type CompositeBounds, FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
+import type { VerificationOptions } from '../../../../sims/systems/composite/model-checked/verification-options.ts';
+import { sampleOf } from '../../../search.ts';
+import { COMPOSITE_MUTANTS } from '../../../sims/mutants.ts';
+import { UNINTERRUPTED } from '../control.ts';
 
 const PROVABLE = ['T2', 'I3', 'I4', 'A1', 'A3', 'DURA', 'LIFE', 'HOLD'];
 const OPTIONS = {
@@ -28,9 +30,12 @@ const OPTIONS = {
 const violationsIn = ({ failures }: VerificationResult): Readonly<Record<string, number>> =>
   Object.fromEntries(failures.map(({ property, steps }) => [property, steps]));
 
-function expectSameViolations(draft: Draft, act: Act, bounds: CompositeBounds): VerificationResult {
-  const withProofs = finished(verifying(draft, act, bounds, OPTIONS)).result;
-  const searchAlone = finished(verifying(draft, act, bounds, { ...OPTIONS, searchAlone: true })).result;
+const verified = (draft: Draft, act: Act, bounds: CompositeBounds, options: VerificationOptions) =>
+  verificationOfComposite(draft, { act, bounds, options }, UNINTERRUPTED);
+
+async function expectSameViolations(draft: Draft, act: Act, bounds: CompositeBounds): Promise<VerificationResult> {
+  const withProofs = (await verified(draft, act, bounds, OPTIONS)).result;
+  const searchAlone = (await verified(draft, act, bounds, { ...OPTIONS, searchAlone: true })).result;
   expect(searchAlone.proved).toBeUndefined();
   expect(violationsIn(withProofs)).toEqual(violationsIn(searchAlone));
   return withProofs;
@@ -46,13 +51,13 @@ test('the report says what was proved and what was searched, and `proofs: false`
   expect(withProofs.text).toMatch(/^Searched +T1, NoSplit, .*NO-TIMEOUT-RELEASE\nProved +T2, I3, /m);
 });
 
-test('closure is not proved if a child may stay cut off from the log', () => {
-  const result = expectSameViolations(draftFrom('reference+A6_scope=global'), plainAct(2), FAULT_FREE);
+test('closure is not proved if a child may stay cut off from the log', async () => {
+  const result = await expectSameViolations(draftFrom('reference+A6_scope=global'), plainAct(2), FAULT_FREE);
   expect(violationsIn(result)).toHaveProperty('T2');
 });
 
-test('nothing counts as proved if the search has stopped early', () => {
-  const { result } = finished(verifying(REFERENCE, plainAct(2), FAULT_FREE, { ...OPTIONS, mostStates: 10 }));
+test('nothing counts as proved if the search has stopped early', async () => {
+  const { result } = await verified(REFERENCE, plainAct(2), FAULT_FREE, { ...OPTIONS, mostStates: 10 });
   expect([result.proved, result.properties.filter(({ verdict }) => verdict === 'held')]).toEqual([undefined, []]);
 });
 
@@ -60,8 +65,8 @@ test('nothing counts as proved if the search has stopped early', () => {
 const AT_RISK = COMPOSITE_MUTANTS.filter(({ draft }) => PROVABLE.includes(draft.mutation?.caughtBy ?? ''));
 const OTHERS = COMPOSITE_MUTANTS.filter((mutant) => !AT_RISK.includes(mutant));
 
-test.each([...AT_RISK, ...sampleOf(OTHERS, 12)])('$draft.name', ({ draft, setting }) => {
-  expectSameViolations(draft, setting.act, setting.bounds);
+test.each([...AT_RISK, ...sampleOf(OTHERS, 12)])('$draft.name', async ({ draft, setting }) => {
+  await expectSameViolations(draft, setting.act, setting.bounds);
 });
 
 const EXAMPLES = readdirSync(packaged('examples/drafts')).filter((file) => file.endsWith('.ts'));

@@ -1,0 +1,14 @@
+/** This file prepares a saga for the replay of a failure that a search has found. */
+import * as z from 'zod';
+import { type Explorable, explorableOf } from '../../../sims/model-checker/explorer/explorable.ts';
+import { ALLOWED_NAMES, MOST, NO_MISHAPS } from './bounds.ts';
+import { planSchema, type SagaSystem } from './system.ts';
+import { SAFETY, searchableSaga } from './verification.ts';
+
+export const sagaSettingSchema = z.strictObject({
+  plan: planSchema,
+  bounds: z.partialRecord(z.enum(ALLOWED_NAMES), z.int().min(0).max(MOST)),
+});
+
+export const sagaExplorable = (system: SagaSystem, { plan, bounds }: z.infer<typeof sagaSettingSchema>): Explorable =>
+  explorableOf(system, plan.workflow, searchableSaga(system.draftFor(plan), plan, { ...NO_MISHAPS, ...bounds }), SAFETY);

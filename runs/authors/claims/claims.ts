@@ -1,0 +1,200 @@
+/**
+ * The claims of `finality compare` as a view of the judge. The judge answers them for the changed draft. Where that draft breaks a
+ * claim or lacks its proof, the judge is asked the same of the baseline, and the difference is what the change is to blame for.
+ */
+
+import type { PropertyId } from '../../../properties/property.ts';
+import { BASELINE, CHANGED, type ClaimAnswer, type Side } from '../../../properties/results/result.ts';
+import type { Theorem } from '../../../properties/theorems.ts';
+import { neverRanText } from '../../../reports/proof-checks.ts';
+import type { Provable } from '../../../sims/prover/provable.ts';
+import type { ComparisonOptions } from '../comparison/options.ts';
+import { judge, judgeBy, lostProofs } from '../judge/judge.ts';
+import type { Answer, Question, Standing } from '../judge/plan.ts';
+import { proofCheck } from '../judge/proof-checks.ts';
+import type { WrittenTransitions } from '../judge/written-transitions.ts';
+import { type ClaimSearch, type ComparedViolation, type ComparisonCheck, checkOfSearches } from './search.ts';
+
+export interface ClaimPlan {
+  readonly theorems: readonly Theorem[];
+  readonly checks: readonly ComparisonCheck[];
+  /** What the first searches cover of a claim, in words. */
+  bounds(claim: Question): string;
+  /** Why the changed draft need not keep a claim. */
+  excuse?(claim: Question): string | undefined;
+  /** Why a claim cannot pass, whatever the searches find. */
+  doubt?(claim: Question): string | undefined;
+  /** If the baseline survives the search that has broken this claim, these searches are tried on the baseline too. */
+  searchesOfBaseline?(claim: Question): readonly ClaimSearch[];
+}
+
+type ClaimJudged = Answer<Side, ComparedViolation>;
+
+/** Makes the checks for the claims about one kind of coordinator. */
+export class ClaimChecks {
+  private readonly coordinator: Question['coordinator'];
+  private readonly show: ComparisonOptions['show'];
+
+  private readonly showSearch = (name: string): void => this.show?.(`Checking the claims (${name})`);
+
+  constructor({ show }: Pick<ComparisonOptions, 'show'>, coordinator?: 'dishonest') {
+    this.coordinator = coordinator;
+    this.show = show;
+  }
+
+  /** A claim passes only if each of these searches ends. */
+  first(searches: readonly ClaimSearch[], scope: (property: string) => string): readonly ComparisonCheck[] {
+    return searches.map((search) => ({
+      ...checkOfSearches('search', [search], this.showSearch),
+      scope,
+      takes: this.taking(['open', 'cut off'], [search]),
+    }));
+  }
+
+  /** `standing` is `proved` for a proof under more faults than an earlier one. */
+  proof(provableOf: (side: Side) => Provable, scope: string, standing: Standing = 'open'): ComparisonCheck {
+    const { role, run } = proofCheck<Side, ComparedViolation>(provableOf);
+    return {
+      role,
+      scope: () => scope,
+      takes: this.taking([standing]),
+      run: (...given) => {
+        this.show?.('Proving the claims');
+        return run(...given);
+      },
+    };
+  }
+
+  /** These searches take the place of a proof. They need not end, and the line of a claim says whether they did. */
+  larger(searches: readonly ClaimSearch[], covers: string): ComparisonCheck {
+    return {
+      ...checkOfSearches('extra search', searches, this.showSearch),
+      scope: () => `with ${covers}`,
+      takes: this.taking(['open', 'unproved'], searches),
+    };
+  }
+
+  private taking(standings: readonly Standing[], searches?: readonly ClaimSearch[]): ComparisonCheck['takes'] {
+    return ({ property, coordinator }, standing) =>
+      coordinator === this.coordinator &&
+      standings.includes(standing) &&
+      (searches?.some((search) => search.checks(property as PropertyId)) ?? true);
+  }
+}
+
+/** Every claim of the plan gets one answer, also after an interruption. They come in the order in which they were known. */
+export async function answerClaims(
+  plan: ClaimPlan,
+  options: ComparisonOptions,
+  written?: WrittenTransitions,
+): Promise<readonly ClaimAnswer[]> {
+  const claims: ClaimAnswer[] = [];
+  const tell = (claim: ClaimAnswer): void => {
+    if (claims.some((known) => known.claim === claim.claim)) return;
+    claims.push(claim);
+    options.onAnswer?.(claim);
+    impliedBy(claim, plan.theorems).forEach(tell);
+  };
+  async function onAnswers(answers: readonly ClaimJudged[]): Promise<void> {
+    const brokenToo = await brokenInBaseline(answers, plan, options);
+    const lost = await lostProofs<Side, ComparedViolation>(BASELINE, answers, options);
+    for (const answer of answers) {
+      const { name: claim, statement, property, coordinator } = answer.question as Theorem;
+      const excuse = plan.excuse?.(answer.question);
+      const lostProof = lost.get(answer.question);
+      tell({
+        claim,
+        statement,
+        property,
+        ...(coordinator && { coordinator }),
+        required: excuse === undefined,
+        ...findingOf(answer, plan, neverRanText(written?.untakenNames)),
+        ...(answer.verdict === 'broken' && { inBaseline: brokenToo.includes(answer.question) }),
+        ...(lostProof && { lostProof }),
+        ...(excuse && { excuse }),
+      });
+    }
+  }
+  const { theorems: questions, checks, doubt } = plan;
+  const mayLeaveUntaken = () => options.hasChosenFaults === true || options.acceptsUntaken === true;
+  await judge(
+    CHANGED,
+    { questions, checks, doubtAbout: (claim) => doubt?.(claim), written, mayLeaveUntaken, onAnswers },
+    options,
+  );
+  return claims;
+}
+
+/** `caveat` names the written transitions that never ran. */
+function findingOf(
+  answer: ClaimJudged,
+  plan: ClaimPlan,
+  caveat: string | undefined,
+): Pick<ClaimAnswer, 'verdict' | 'detail'> & Partial<ClaimAnswer> {
+  const { verdict } = answer;
+  const withCaveat = (detail: string): string => (caveat === undefined ? detail : `${detail}; ${caveat}`);
+  switch (answer.verdict) {
+    case 'proved':
+      return { verdict, detail: withCaveat(answer.scope) };
+    case 'passed': {
+      const tooLarge = answer.tooLarge.map((scope) => scope.replace(/^with /, '')).join('; ');
+      const ending = tooLarge === '' ? '' : `. Too large to search to the end within --max-states: ${tooLarge}`;
+      return { verdict, detail: withCaveat(`${answer.scopes.join('; ')}${ending}`) };
+    }
+    case 'broken': {
+      const { steps, run } = answer.counterexample;
+      return { verdict, detail: run.setting, steps, run };
+    }
+    case 'undecided':
+      if (answer.why === 'interruption') return { verdict, detail: 'the comparison was interrupted' };
+      if (answer.why !== 'never comes up') return { verdict, detail: answer.detail };
+      return { verdict, detail: `it never comes up ${plan.bounds(answer.question)}`, required: false };
+  }
+}
+
+/** A dishonest coordinator may act like an honest one, so it breaks whatever that one breaks. The violation counts once. */
+function impliedBy(
+  { property, coordinator, verdict, inBaseline, excuse }: ClaimAnswer,
+  theorems: readonly Theorem[],
+): readonly ClaimAnswer[] {
+  if (verdict !== 'broken' || coordinator !== undefined) return [];
+  return theorems
+    .filter((theorem) => theorem.property === property && theorem.coordinator === 'dishonest')
+    .map(({ name: claim, statement }) => ({
+      claim,
+      statement,
+      property,
+      coordinator: 'dishonest',
+      required: false,
+      verdict,
+      detail: 'by the same run',
+      ...(inBaseline && { inBaseline }),
+      ...(excuse && { excuse }),
+    }));
+}
+
+/** Returns those of the broken claims that the baseline breaks in the same search. */
+async function brokenInBaseline(
+  answers: readonly ClaimJudged[],
+  plan: ClaimPlan,
+  options: ComparisonOptions,
+): Promise<readonly Question[]> {
+  const broken = answers.flatMap((answer) => (answer.verdict === 'broken' ? [answer] : []));
+  const brokenToo: Question[] = [];
+  for (const search of new Set(broken.map(({ counterexample }) => counterexample.search))) {
+    const claims = broken
+      .filter(({ counterexample }) => counterexample.search === search)
+      .map(({ question }) => question);
+    const searches = new Set([search, ...claims.flatMap((claim) => plan.searchesOfBaseline?.(claim) ?? [])]);
+    // The answer is printed even after an interruption, so it must be complete.
+    const control = { ...options, stop: () => false };
+    const ofBaseline = await judgeBy<Side, ComparedViolation>(
+      BASELINE,
+      checkOfSearches('search', [...searches]),
+      claims.map(({ property }) => property),
+      control,
+    );
+    brokenToo.push(...claims.filter(({ property }) => ofBaseline.answerOn(property)?.verdict === 'broken'));
+  }
+  return brokenToo;
+}

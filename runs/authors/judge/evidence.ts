@@ -1,0 +1,78 @@
+/** What the checks have shown about one question, and the answer that follows from that. */
+
+import type { Answer, Check, Counterexample, FailedProof, Findings, Question, Standing, WhyUndecided } from './plan.ts';
+
+/** What keeps a property from being proved or passed, although no check has found a gap in that property. */
+export interface Reservations {
+  readonly doubt: string | undefined;
+  readonly untaken: string | undefined;
+  readonly isInterrupted: boolean;
+}
+
+export class Evidence<Draft, Shown extends Counterexample> {
+  private readonly question: Question;
+  private violation: { readonly counterexample: Shown; readonly by: Check<Draft, Shown> } | undefined;
+  private limit: string | undefined;
+  private proof: Check<Draft, Shown> | undefined;
+  private failedProof: FailedProof<Draft, Shown> | undefined;
+  private isChecked = false;
+  private isExercisedInSearch = false;
+  /** Each search that has taken the question, with whether it has ended. */
+  private readonly searches = new Map<Check<Draft, Shown>, boolean>();
+
+  constructor(question: Question) {
+    this.question = question;
+  }
+
+  /** A counterexample outranks a proof, since it would show a bug of the prover. */
+  get standing(): Standing {
+    if (this.violation !== undefined) return 'broken';
+    if (this.limit !== undefined) return 'cut off';
+    if (this.failedProof !== undefined) return 'unproved';
+    return this.proof === undefined ? 'open' : 'proved';
+  }
+
+  /** A later proof has other faults, and a later counterexample was sought because it is shorter. So each replaces the earlier one. */
+  add(by: Check<Draft, Shown>, { counterexamples = [], exercised = [], gaps }: Findings<Shown>): void {
+    const { property } = this.question;
+    const counterexample = counterexamples.find((each) => each.property === property);
+    const gap = gaps?.get(property);
+    const isExercised = exercised.includes(property);
+    this.isChecked = true;
+    if (counterexample !== undefined) this.violation = { counterexample, by };
+    if (by.role === 'proof') {
+      // The proof under fewer faults still covers the searches that it has replaced.
+      this.isExercisedInSearch ||= this.proof !== undefined;
+      this.failedProof = gap === undefined ? undefined : { by, obstacle: gap };
+      this.proof = gap === undefined && isExercised ? by : undefined;
+      return;
+    }
+    this.searches.set(by, gap === undefined);
+    this.isExercisedInSearch ||= isExercised;
+    if (by.role === 'search') this.limit ??= gap;
+  }
+
+  answer({ doubt, untaken, isInterrupted }: Reservations): Answer<Draft, Shown> {
+    const { question, violation, limit, proof, failedProof } = this;
+    const undecided = (why: WhyUndecided, detail = '') => ({ question, verdict: 'undecided', why, detail }) as const;
+    if (violation !== undefined) return { question, verdict: 'broken', ...violation };
+    if (isInterrupted && (proof === undefined || untaken !== undefined)) return undecided('interruption');
+    if (doubt !== undefined) return undecided('doubt', doubt);
+    if (limit !== undefined) return undecided('limit', limit);
+    if (proof === undefined && !this.isExercisedInSearch) {
+      const wasSearched = [...this.searches.keys()].some(({ role }) => role === 'search');
+      if (failedProof !== undefined && !wasSearched) return undecided('no proof', failedProof.obstacle);
+      return undecided(this.isChecked ? 'never comes up' : 'no check');
+    }
+    if (untaken !== undefined) return undecided('untaken transition', untaken);
+    if (proof !== undefined) return { question, verdict: 'proved', scope: proof.scope?.(question.property) ?? '' };
+    return { question, verdict: 'passed', scopes: this.scopes(true), tooLarge: this.scopes(false), failedProof };
+  }
+
+  /** The scopes of the searches that have ended, or of those that have not. A search that a wider one covers is left out. */
+  private scopes(hasEnded: boolean): readonly string[] {
+    const searches = [...this.searches].flatMap(([search, ended]) => (ended === hasEnded ? [search] : []));
+    const widest = searches.filter((search) => !hasEnded || !searches.some(({ widens }) => widens === search));
+    return [...new Set(widest.flatMap(({ scope }) => scope?.(this.question.property) ?? []))];
+  }
+}

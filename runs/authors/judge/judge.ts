@@ -1,0 +1,122 @@
+/** The one place where the prover, the model checker and seeded runs are combined into an answer on each property of a draft. */
+
+import { Evidence } from './evidence.ts';
+import { type Answer, type Check, type Control, type Counterexample, type Findings, type Judgment, type Plan, type Question, type Standing } from './plan.ts';
+
+/** Every question gets one answer, also after an interruption. */
+export async function judge<Draft, Shown extends Counterexample>(
+  draft: Draft,
+  plan: Plan<Draft, Shown>,
+  control: Control,
+): Promise<Judgment<Draft, Shown>> {
+  const trial = new Trial(plan, control);
+  for (const [index, check] of plan.checks.entries()) {
+    await trial.run(draft, check);
+    await trial.answerWhatIsFinal(plan.checks.slice(index + 1));
+  }
+  await trial.answerWhatIsFinal([]);
+  return trial;
+}
+
+class Trial<Draft, Shown extends Counterexample> implements Judgment<Draft, Shown> {
+  readonly answers: Answer<Draft, Shown>[] = [];
+  private readonly plan: Plan<Draft, Shown>;
+  private readonly control: Control;
+  private readonly evidence: ReadonlyMap<Question, Evidence<Draft, Shown>>;
+  private readonly findings = new Map<object, Findings<Shown>>();
+
+  constructor(plan: Plan<Draft, Shown>, control: Control) {
+    this.plan = plan;
+    this.control = control;
+    this.evidence = new Map(plan.questions.map((question) => [question, new Evidence(question)]));
+  }
+
+  standingOf(question: Question): Standing {
+    return this.evidence.get(question)?.standing ?? 'open';
+  }
+
+  findingsOf<Found extends Findings<Shown>>(check: Check<never, Shown, Found>): Found | undefined {
+    return this.findings.get(check) as Found | undefined;
+  }
+
+  answerOn(property: string): Answer<Draft, Shown> | undefined {
+    return this.answers.find(({ question }) => question.property === property);
+  }
+
+  async run(draft: Draft, check: Check<Draft, Shown>): Promise<void> {
+    const asked = this.unanswered().filter(([question, { standing }]) => check.takes(question, standing));
+    if (check.isIndispensable !== true && (asked.length === 0 || this.skips(check))) return;
+    const properties = asked.map(([{ property }]) => property);
+    const findings = await check.run(draft, properties, this.control, this);
+    this.findings.set(check, findings);
+    for (const tables of findings.tables ?? []) this.plan.written?.note(tables);
+    for (const [, evidence] of asked) evidence.add(check, findings);
+  }
+
+  /** An answer is final once no later check takes its question. If a transition is untaken, only a broken property is final before the end. */
+  async answerWhatIsFinal(later: readonly Check<Draft, Shown>[]): Promise<void> {
+    const { plan, control } = this;
+    const untaken = this.untakenText();
+    const possible = later.filter(({ isForUntaken }) => isForUntaken !== true || untaken !== undefined);
+    const isFinal = (question: Question, standing: Standing): boolean => {
+      const waitsForTransitions = untaken !== undefined && standing !== 'broken' && later.length > 0;
+      return !waitsForTransitions && !possible.some((check) => check.takes(question, standing));
+    };
+    const answers = this.unanswered()
+      .filter(([question, { standing }]) => isFinal(question, standing))
+      .map(([question, evidence]) =>
+        evidence.answer({ doubt: plan.doubtAbout?.(question), untaken, isInterrupted: control.stop() }),
+      );
+    this.answers.push(...answers);
+    if (answers.length > 0) await plan.onAnswers?.(answers);
+  }
+
+  private unanswered(): readonly (readonly [Question, Evidence<Draft, Shown>])[] {
+    return [...this.evidence].filter(([question]) => !this.answers.some((answer) => answer.question === question));
+  }
+
+  private skips(check: Check<Draft, Shown>): boolean {
+    const hasEnded = (earlier: object): boolean => this.findings.has(earlier) && !this.findings.get(earlier)?.gaps?.size;
+    if (this.control.stop() || (check.widens !== undefined && !hasEnded(check.widens))) return true;
+    return (check.isForUntaken === true && this.untakenText() === undefined) || check.isSkipped?.(this) === true;
+  }
+
+  /** Undefined if no untaken transition keeps a property from passing. */
+  private untakenText(): string | undefined {
+    return this.plan.mayLeaveUntaken?.(this) === true ? undefined : this.plan.written?.untakenText;
+  }
+}
+
+/** Asks one check alone, whatever conditions it has in another plan. */
+export function judgeBy<Draft, Shown extends Counterexample>(
+  draft: Draft,
+  check: Pick<Check<Draft, Shown>, 'role' | 'scope' | 'run'>,
+  properties: readonly string[],
+  control: Control,
+): Promise<Judgment<Draft, Shown>> {
+  const { role, scope, run } = check;
+  const questions = properties.map((property) => ({ property }));
+  return judge(draft, { questions, checks: [{ role, scope, run, takes: () => true }] }, control);
+}
+
+/**
+ * A proof is *lost* if the changed draft has only passed, and the same check proves the property of the baseline. Returns what blocks
+ * the proof of each such question.
+ */
+export async function lostProofs<Draft, Shown extends Counterexample>(
+  baseline: Draft,
+  answers: readonly Answer<Draft, Shown>[],
+  control: Control,
+): Promise<ReadonlyMap<Question, string>> {
+  const failed = answers.flatMap((answer) =>
+    answer.verdict === 'passed' && answer.failedProof !== undefined ? [{ ...answer.failedProof, question: answer.question }] : [],
+  );
+  const lost = new Map<Question, string>();
+  for (const check of new Set(failed.map(({ by }) => by))) {
+    const own = failed.filter(({ by }) => by === check);
+    const ofBaseline = await judgeBy(baseline, check, own.map(({ question }) => question.property), control);
+    for (const { question, obstacle } of own)
+      if (ofBaseline.answerOn(question.property)?.verdict === 'proved') lost.set(question, obstacle);
+  }
+  return lost;
+}

@@ -1,0 +1,118 @@
+/** What the judge is given, and what it answers. The README of this folder has the rules that lead from one to the other. */
+
+import { type Tables } from '../../../model/composite/changed-transitions.ts';
+import { type Progress, type Slices } from '../../../sims/model-checker/slices.ts';
+import { type WrittenTransitions } from './written-transitions.ts';
+
+/** Does the draft have this property? Theorem 1 is asked twice, the second time of a dishonest coordinator. */
+export interface Question {
+  readonly property: string;
+  readonly coordinator?: 'dishonest' | undefined;
+}
+
+/** Each view adds what it shows of a counterexample, and the failure file. */
+export interface Counterexample {
+  readonly property: string;
+}
+
+/** What the checks so far have shown. `unproved`: the last proof has failed. `cut off`: a search that had to end has not. */
+export type Standing = 'open' | 'proved' | 'unproved' | 'cut off' | 'broken';
+
+/** What one check has found about the properties that it was given. */
+export interface Findings<Shown extends Counterexample> {
+  readonly counterexamples?: readonly Shown[];
+  /** These could have failed in the check. Only they can be proved or passed by it. */
+  readonly exercised?: readonly string[];
+  /** Why the check does not settle a property: the limit that a search has met, or what blocks a proof. */
+  readonly gaps?: ReadonlyMap<string, string>;
+  /** The machines' tables, which record the transitions that the check has taken. */
+  readonly tables?: readonly Tables[];
+}
+
+/** One call of an engine, with its sizes, faults and limits. */
+export interface Check<Draft, Shown extends Counterexample, Found extends Findings<Shown> = Findings<Shown>> {
+  /** A `search` must end, or what it takes is undecided. An `extra search` need not. Seeded runs count as a search. */
+  readonly role: 'proof' | 'search' | 'extra search';
+  /** The sizes and faults that the check covers of a property, in words. */
+  readonly scope?: ((property: string) => string) | undefined;
+  takes(question: Question, standing: Standing): boolean;
+  /** The check covers all that this earlier one does. It is tried only if that one has ended. */
+  readonly widens?: object | undefined;
+  /** The check has further faults, and is tried only if a written transition is still untaken. */
+  readonly isForUntaken?: boolean;
+  isSkipped?(soFar: Progression<Shown>): boolean;
+  /** The view needs the check's figures, so the check begins even after an interruption. */
+  readonly isIndispensable?: boolean;
+  run(draft: Draft, properties: readonly string[], control: Control, soFar: Progression<Shown>): Promise<Found>;
+}
+
+export interface Plan<Draft, Shown extends Counterexample> {
+  readonly questions: readonly Question[];
+  /** The judge tries them in this order, so the cheap ones come first. */
+  readonly checks: readonly Check<Draft, Shown>[];
+  /** Why a property cannot pass, whatever the checks find. */
+  doubtAbout?(question: Question): string | undefined;
+  readonly written?: WrittenTransitions | undefined;
+  /** By default, nothing is proved or passed while a written transition is untaken. */
+  mayLeaveUntaken?(soFar: Progression<Shown>): boolean;
+  /** Receives the answers that no later check can change, as soon as they are known. */
+  onAnswers?(answers: readonly Answer<Draft, Shown>[]): Promise<void>;
+}
+
+/** How the caller follows and interrupts the work. */
+export interface Control {
+  stop(): boolean;
+  /** Is awaited between two slices of work, so that Ctrl-C can be handled. */
+  readonly pause?: (() => Promise<unknown>) | undefined;
+  readonly onSlice?: ((progress: Progress) => void) | undefined;
+}
+
+/** What is known between two checks. */
+export interface Progression<Shown extends Counterexample> {
+  standingOf(question: Question): Standing;
+  /** Undefined if the check has not run. */
+  findingsOf<Found extends Findings<Shown>>(check: Check<never, Shown, Found>): Found | undefined;
+}
+
+/** A proof that has failed, with what blocks it. */
+export interface FailedProof<Draft, Shown extends Counterexample> {
+  readonly by: Check<Draft, Shown>;
+  readonly obstacle: string;
+}
+
+export type WhyUndecided =
+  | 'doubt'
+  | 'limit'
+  | 'interruption'
+  | 'untaken transition'
+  | 'no proof'
+  | 'never comes up'
+  | 'no check';
+
+export type Answer<Draft, Shown extends Counterexample> = { readonly question: Question } & (
+  | { readonly verdict: 'proved'; readonly scope: string }
+  | {
+      readonly verdict: 'passed';
+      /** The scopes of the searches that have ended, and of the extra searches that have not. */
+      readonly scopes: readonly string[];
+      readonly tooLarge: readonly string[];
+      readonly failedProof: FailedProof<Draft, Shown> | undefined;
+    }
+  | { readonly verdict: 'broken'; readonly counterexample: Shown; readonly by: Check<Draft, Shown> }
+  | { readonly verdict: 'undecided'; readonly why: WhyUndecided; readonly detail: string }
+);
+
+export interface Judgment<Draft, Shown extends Counterexample> extends Progression<Shown> {
+  /** One answer for each question, in the order in which they were known. */
+  readonly answers: readonly Answer<Draft, Shown>[];
+  answerOn(property: string): Answer<Draft, Shown> | undefined;
+}
+
+/** Does the work of an engine in this thread. */
+export async function interruptibly<Result>(slices: Slices<Result>, { stop, pause, onSlice }: Control): Promise<Result> {
+  for (let slice = slices.next(); ; slice = slices.next(stop())) {
+    if (slice.done !== true) onSlice?.(slice.value);
+    await pause?.();
+    if (slice.done === true) return slice.value;
+  }
+}

@@ -1,0 +1,72 @@
+/** The checks that a `Provable` offers: its proof, its searches for a counterexample, and its seeded runs. */
+
+import { type ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
+import { type Attempt, attempting, type Unproved } from '../../../sims/prover/attempt.ts';
+import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
+import { refuting } from '../../../sims/prover/refutation.ts';
+import { type Check, type Counterexample, type Findings, interruptibly } from './plan.ts';
+
+/** A counterexample as `verify` and `prove` show it. */
+export type ShownFailure = ReportedFailure & Counterexample;
+
+export const shown = (failure: ReportedFailure): ShownFailure => ({ ...failure, property: failure.summary.property });
+
+/** The prover gives up beyond this many views. A *view* is one child's state together with the shared state. */
+const MAX_VIEWS = 1_000_000;
+
+export interface ProofFindings extends Findings<never> {
+  readonly attempt: Attempt;
+}
+
+/** What a plan adds to say when a check is tried. */
+type Unconditional<Draft, Shown extends Counterexample, Found extends Findings<Shown>> = Pick<Check<Draft, Shown, Found>, 'role' | 'run'>;
+
+/** Says in a few words why a proof has failed. A view ends with the messages in flight, which a reader can do without. */
+const obstacleText = ({ why, view }: Unproved): string =>
+  view === null ? why : `this state blocks it: ${view.replace(/; perhaps under way: .*/, '').replaceAll('; ', ', ')}`;
+
+/** A property that the prover does not take has no proof, and no obstacle either. */
+export function proofCheck<Draft, Shown extends Counterexample>(
+  provableOf: (draft: Draft) => Pick<Provable, 'settings' | 'beyond'> & Partial<Pick<Provable, 'summarize'>>,
+  maxViews = MAX_VIEWS,
+): Unconditional<Draft, Shown, ProofFindings> {
+  return {
+    role: 'proof',
+    async run(draft, properties, control) {
+      const provable = provableOf(draft);
+      const { settings, beyond, summarize } = provable;
+      const attempted = properties.filter((id) => isAttempted(provable, id));
+      const attempt = await interruptibly(attempting(settings, beyond === undefined ? attempted : [], maxViews, summarize), control);
+      if (beyond !== undefined) for (const id of attempted) attempt.unproved.set(id, beyond);
+      const gaps = new Map([...attempt.unproved].map(([id, unproved]) => [id, obstacleText(unproved)]));
+      return { attempt, gaps, exercised: [...attempt.exercised], tables: attempt.tables };
+    },
+  };
+}
+
+/** The view in which a proof has failed may be unreachable, so only a search can show a violation. */
+export function refutationCheck<Draft>(
+  provableOf: (draft: Draft) => Provable,
+): Unconditional<Draft, ShownFailure, Findings<ShownFailure>> {
+  return {
+    role: 'extra search',
+    async run(draft, ids, control) {
+      const { system, searches } = provableOf(draft);
+      const properties = system.properties.filter(({ id }) => ids.includes(id));
+      const found = await interruptibly(refuting(system, properties, searches), control);
+      return { counterexamples: [...found.values()].map(shown) };
+    },
+  };
+}
+
+export function crossCheck(
+  runs: number,
+): Unconditional<Provable, ShownFailure, Findings<ShownFailure> & { readonly runs: number }> {
+  return {
+    role: 'extra search',
+    async run(provable, _properties, control) {
+      const checked = await interruptibly(provable.crossCheck(runs), control);
+      return { runs: checked.runs, counterexamples: [...checked.violated.values()].map(shown) };
+    },
+  };
+}

@@ -1,0 +1,71 @@
+/**
+ * Tracks which of the transitions that an author has written were taken by a search or a proof. The checks say nothing about the others.
+ *
+ * The engines run each machine as a table, with one *row* for each pair of a state and an event. A table remembers the
+ * rows that were used, and a written transition lists the rows that it stands for.
+ */
+
+import { type Tables } from '../../../model/composite/changed-transitions.ts';
+import { MACHINES } from '../../../model/composite/machines.ts';
+import { type Outlines, rowsHeardIn } from '../../../model/machine/outline.ts';
+import { type OutlineChange, outlineChanges } from '../../../model/machine/outline-changes.ts';
+import { isMarked, orMark, type Unreachable } from '../../../model/machine/unreachable.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
+import { neverRanText } from '../../../reports/proof-checks.ts';
+
+/** Each of these charts begins as a copy of the child's. */
+const COPIES_OF_CHILD = ['firstChild', 'lastChild'];
+
+/** As in `child in PREPARED.casing on CAS.won`. A guard tells a branch from the others of its handler. */
+const nameOf = ({ machine, from, trigger, guard }: OutlineChange): string =>
+  `${machine} in ${from} on ${trigger}${guard === '' ? '' : ` if ${guard}`}`;
+
+export class WrittenTransitions {
+  private remaining: readonly OutlineChange[];
+
+  /** `unreachable` is the field of the draft's file, which declares the transitions that need not be taken. */
+  constructor(transitions: readonly OutlineChange[], unreachable?: Unreachable) {
+    const isDeclared = ({ machine, trigger }: OutlineChange): boolean =>
+      isMarked(unreachable, machine, trigger) || (COPIES_OF_CHILD.includes(machine) && isMarked(unreachable, 'child', trigger));
+    // Only a transition that a file has written has rows.
+    this.remaining = transitions.filter((each) => each.rows !== undefined && !isDeclared(each));
+  }
+
+  /** All that a file has written, given the outlines of the machines that it edits. */
+  static inFile(outlines: Outlines = {}, unreachable?: Unreachable): WrittenTransitions {
+    return new WrittenTransitions(outlineChanges({}, outlines), unreachable);
+  }
+
+  note(tables: Tables): void {
+    if (this.remaining.length === 0) return;
+    const usedRows = new Set(MACHINES.flatMap((kind) => tables[kind] ?? []).flatMap(rowsHeardIn));
+    this.remaining = this.remaining.filter(({ rows = [] }) => !rows.some((row) => usedRows.has(row)));
+  }
+
+  get untaken(): readonly OutlineChange[] {
+    return this.remaining;
+  }
+
+  get untakenNames(): readonly string[] {
+    return [...new Set(this.remaining.map(nameOf))];
+  }
+
+  /** Undefined if every transition was taken. */
+  get untakenText(): string | undefined {
+    const caveat = neverRanText(this.untakenNames);
+    return caveat && `no violation was found, ${caveat}`;
+  }
+
+  /** If the user has chosen the faults, another fault may reach the transition. `faultsOf` names those whose events it handles. */
+  remarks(hasChosenFaults: boolean, faultsOf: (transition: OutlineChange) => readonly string[] = () => []): readonly Remark[] {
+    const byName = new Map(this.remaining.map((each) => [nameOf(each), each]));
+    return [...byName].map(([name, transition]) => {
+      const text = `no search or proof takes the transition of ${name}`;
+      if (!hasChosenFaults)
+        return remark('never-ran', `${text}: remove it, ${orMark(transition.machine, transition.trigger)}`);
+      const faults = faultsOf(transition);
+      const advice = faults.length === 0 ? 'leave --allow out' : `add ${faults.join(' or ')} to --allow`;
+      return remark('needs-more-faults', `${text}: ${advice} to try it`);
+    });
+  }
+}

@@ -1,0 +1,46 @@
+/** `finality sim` as a view of the judge: only seeded runs are permitted. */
+
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
+import { type CampaignResult, CUT_BY_WITHIN } from '../../../properties/results/result.ts';
+import { counted } from '../../../reports/characters.ts';
+import type { Searched } from '../../../sims/run/campaign/search-campaign.ts';
+import type { System } from '../../../sims/system.ts';
+import { judge } from '../judge/judge.ts';
+import type { Check, Counterexample, Findings } from '../judge/plan.ts';
+import { findingsIn, verdictOfAnswer } from './one-engine.ts';
+
+/** `campaign` makes the runs. After an interruption the verdicts cover the runs so far, and the result says how many those are. */
+export async function simulationOf<Model extends Pick<System, 'properties'>>(
+  system: Model,
+  campaign: (system: Model) => Promise<Searched>,
+): Promise<Searched> {
+  const runs: Check<Model, Counterexample, Findings<Counterexample> & Searched> = {
+    role: 'search',
+    takes: () => true,
+    isIndispensable: true,
+    async run(model) {
+      const searched = await campaign(model);
+      return { ...searched, ...findingsIn(searched.result.properties) };
+    },
+  };
+  const questions = system.properties.map(({ id }) => ({ property: id }));
+  const judgment = await judge(system, { questions, checks: [runs] }, { stop: () => false });
+  const { result, found, interrupted } = judgment.findingsOf(runs) as Searched;
+  const properties = result.properties.map((row) => {
+    const answer = judgment.answerOn(row.property);
+    return answer === undefined ? row : { ...row, verdict: verdictOfAnswer(answer) };
+  });
+  return { result: { ...result, properties }, found, interrupted };
+}
+
+/** A user's model may bound its states by `within`. The witness `cut-by-within: PROPERTY` counts the runs that end in a violation beyond it. */
+export function violationsBeyondWithin({ witnesses }: CampaignResult): readonly Remark[] {
+  const prefix = `${CUT_BY_WITHIN}: `;
+  return witnesses
+    .filter(({ id, count }) => id.startsWith(prefix) && count > 0)
+    .map(({ id, about, count }) => {
+      const subject = id.slice(prefix.length);
+      const text = `in ${counted(count, 'run')}, ${about}: finality verify shows the shortest`;
+      return remark('violated-beyond-within', text, { subject, rules: [subject] });
+    });
+}

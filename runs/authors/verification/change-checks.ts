@@ -1,0 +1,70 @@
+/**
+ * The bounds of `finality verify` have each usual fault once. A change may do harm only under another fault, or when a fault repeats.
+ * So without `--allow`, a changed draft also gets the proofs of `finality compare`, and searches for what those do not prove.
+ */
+
+import type { Draft } from '../../../model/composite/draft.ts';
+import { property } from '../../../properties/registry.ts';
+import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
+import type { Act } from '../../../sims/composite/act.ts';
+import { isAttempted } from '../../../sims/prover/provable.ts';
+import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { everyFaultOf } from '../../../sims/systems/composite/proved/faults.ts';
+import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
+import { isRequired } from '../../../sims/systems/composite/required.ts';
+import { faultsAround, faultsAroundText, proofScope, setsToProve } from '../judge/faults-of-proofs.ts';
+import type { Progression, Question } from '../judge/plan.ts';
+import { proofCheck, refutationCheck, type ShownFailure } from '../judge/proof-checks.ts';
+import type { CompositeCheck } from './composite-checks.ts';
+
+const CLAIMS: readonly string[] = Object.values(COMPOSITE_THEOREMS).map((theorem) => theorem.property);
+
+/** One proof: the properties that it is about, and its faults in words and as bounds. */
+interface Round {
+  readonly isAbout: (property: string) => boolean;
+  readonly faults: string;
+  readonly setsOf: (draft: Draft) => readonly CompositeBounds[];
+  readonly isForUntaken?: true;
+}
+
+function roundsAround(focus: readonly string[]): readonly Round[] {
+  const faults = faultsAroundText(focus);
+  return [
+    { isAbout: (id) => CLAIMS.includes(id), faults, setsOf: (draft) => setsToProve(draft, faultsAround(draft, focus)) },
+    // Under the usual faults alone, the search and the earlier proofs have dealt with the other properties.
+    {
+      isAbout: (id) => focus.length > 0 && !CLAIMS.includes(id),
+      faults,
+      setsOf: (draft) => [faultsAround(draft, focus)],
+    },
+    { isAbout: (id) => CLAIMS.includes(id), faults: 'all faults', setsOf: everyFaultOf, isForUntaken: true },
+  ];
+}
+
+/** `focus` has the unusual faults that the change handles. `isSettled` says that the checks so far have already decided the exit code. */
+export function changeChecks(
+  changed: Draft,
+  act: Act,
+  focus: readonly string[],
+  isSettled: (soFar: Progression<ShownFailure>) => boolean,
+): readonly CompositeCheck[] {
+  return roundsAround(focus).flatMap(({ isAbout, faults, setsOf, isForUntaken = false }) => {
+    const provableOf = (draft: Draft) => provableComposite(draft, act, setsOf(draft), focus);
+    const provable = provableOf(changed);
+    const isAsked = ({ property: id }: Question): boolean =>
+      isAbout(id) && isRequired(property(id), changed) && isAttempted(provable, id);
+    const proof: CompositeCheck = {
+      ...proofCheck(provableOf),
+      scope: () => proofScope(faults),
+      takes: (question, standing) => isAsked(question) && standing !== 'broken' && standing !== 'cut off',
+      isForUntaken,
+      isSkipped: isSettled,
+    };
+    const refutation: CompositeCheck = {
+      ...refutationCheck(provableOf),
+      takes: (question, standing) => isAsked(question) && standing === 'unproved',
+      isSkipped: (soFar) => soFar.findingsOf(proof) === undefined,
+    };
+    return [proof, refutation];
+  });
+}

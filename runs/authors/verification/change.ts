@@ -1,0 +1,18 @@
+/** What `verify` and `prove` know of the change that a draft makes. */
+
+import { type OutlineChange } from '../../../model/machine/outline-changes.ts';
+import { type Remark } from '../../../properties/results/remarks/index.ts';
+import { type WrittenTransitions } from '../judge/written-transitions.ts';
+
+export interface Change {
+  readonly written: WrittenTransitions;
+  /** The user has fixed the faults with `--allow`. */
+  readonly hasChosenFaults: boolean;
+  /** An untaken transition leaves nothing undecided, because the user has chosen the faults or accepts the warning `never-ran`. */
+  readonly mayLeaveUntaken: boolean;
+  /** Names the faults that are not allowed, and whose events the transition handles. */
+  readonly missingFaultsOf?: (transition: OutlineChange) => readonly string[];
+}
+
+export const untakenRemarks = (change: Change | undefined): readonly Remark[] =>
+  change?.written.remarks(change.hasChosenFaults, change.missingFaultsOf) ?? [];

@@ -1,0 +1,91 @@
+/** The main search of `finality verify` checks the safety of a composite on every path within the bounds. */
+
+import { type Draft } from '../../../model/composite/draft.ts';
+import { judgementFor, type Property, type PropertyId } from '../../../properties/property.ts';
+import { PROPERTIES, property } from '../../../properties/registry.ts';
+import { type Act } from '../../../sims/composite/act.ts';
+import { type Searchable } from '../../../sims/model-checker/assembly.ts';
+import { failureOf, type ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
+import { type Path } from '../../../sims/model-checker/counterexamples/path.ts';
+import { pathToViolation } from '../../../sims/model-checker/counterexamples/reconstruction.ts';
+import { LARGE_LEVEL } from '../../../sims/model-checker/search/options.ts';
+import { type SearchResult } from '../../../sims/model-checker/search/result.ts';
+import { exploring } from '../../../sims/model-checker/search/search.ts';
+import { type Slices } from '../../../sims/model-checker/slices.ts';
+import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
+import { findingShortestPaths } from '../../../sims/model-checker/verification.ts';
+import { type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { type Estimate, tooLarge } from '../../../sims/systems/composite/model-checked/estimate.ts';
+import { searchableComposite } from '../../../sims/systems/composite/model-checked/searchable.ts';
+import { type VerificationOptions } from '../../../sims/systems/composite/model-checked/verification-options.ts';
+import { isLeftOut, isRequired } from '../../../sims/systems/composite/required.ts';
+
+/** The composite that is verified, the faults that it may meet, and the limits. */
+export interface Setting {
+  readonly act: Act;
+  readonly bounds: CompositeBounds;
+  readonly options: VerificationOptions;
+}
+
+export interface MainSearch {
+  readonly search: SearchResult;
+  readonly space: StateSpace;
+  /** Present if the search cannot fit into the memory, and so has not begun. */
+  readonly estimate: Estimate | undefined;
+  readonly failures: readonly ReportedFailure[];
+}
+
+/** Once a draft is known to be wrong, a search stops at so many states. Such a draft may have endlessly many. */
+const MAX_STATES_OF_WRONG_DRAFT = 300_000;
+
+/** The draft, with the monitors that explain its failures. */
+export const withMonitors = (draft: Draft) => ({ ...draft, properties: PROPERTIES, judgement: judgementFor(draft.switches) });
+
+/** `isLikelyRight`: the draft has passed seeded runs, so the search will probably run to its end. */
+export function* mainSearch(
+  draft: Draft,
+  { act, bounds, options }: Setting,
+  monitors: readonly Property[],
+  isLikelyRight: boolean,
+): Slices<MainSearch> {
+  const searchable = searchableComposite(draft, act, bounds);
+  const space = new StateSpace(searchable.assembly(monitors), options);
+  const estimate = yield* tooLarge(draft, act, bounds, monitors, options);
+  const claimed = monitors.filter((monitor) => isRequired(monitor, draft)).map(({ id }) => id);
+  const explored = yield* exploring(space, {
+    ...options,
+    // There are no invariants on states besides the monitors.
+    never: [],
+    // A search that cannot fit stops after its first state, and the report gives the estimate as the reason.
+    mostStates: estimate === undefined ? options.mostStates : 0,
+    stopIfViolated: { afterStates: MAX_STATES_OF_WRONG_DRAFT, properties: claimed },
+    // A large level of the search is expanded faster in groups that share their global state.
+    groupedFrom: isLikelyRight ? LARGE_LEVEL : undefined,
+  });
+  const search = { ...explored, violated: explored.violated.filter(({ id }) => !isLeftOut(property(id as PropertyId), draft)) };
+  const paths = yield* findingCounterexamples(searchable, monitors, options, space, search);
+  const failures = [...paths].map(([id, path]) => failureOf(withMonitors(draft), searchable, property(id), path));
+  return { search, space, estimate, failures };
+}
+
+/** Returns a path for each violated property: the shortest in registry steps, or that of the main search if none is shorter. */
+function* findingCounterexamples(
+  searchable: Searchable,
+  monitors: readonly Property[],
+  options: VerificationOptions,
+  space: StateSpace,
+  { violated, ended }: SearchResult,
+): Slices<ReadonlyMap<string, Path>> {
+  const paths = new Map(
+    violated.map((violation) => [violation.id, pathToViolation(space, violation, options.symmetry, searchable.nameOf)]),
+  );
+  if (options.order === 'registry steps' || ended === 'interrupted') return paths;
+  // If the main search was cut short, the second search would not come to an end either.
+  const mostStates = ended === 'violated' ? MAX_STATES_OF_WRONG_DRAFT : options.mostStates;
+  const limited = { ...options, mostStates, never: [] };
+  const shortest = yield* findingShortestPaths(searchable, monitors, [...paths.keys()], limited);
+  for (const { property: violatedProperty, path } of shortest) {
+    if (path.length < (paths.get(violatedProperty.id)?.length ?? Infinity)) paths.set(violatedProperty.id, path);
+  }
+  return paths;
+}

@@ -1,0 +1,81 @@
+/** `finality verify` as a view of the judge, for a model whose properties one call of an engine checks: any model but a plain composite. */
+
+import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
+import { type ExploredProperty } from '../../../properties/results/result.ts';
+import { type PropertyVerdict } from '../../../properties/results/verdict.ts';
+import { type Slices } from '../../../sims/model-checker/slices.ts';
+import { type Verified } from '../../../sims/model-checker/verification-result.ts';
+import { judge } from '../judge/judge.ts';
+import { type Answer, type Check, type Control, type Counterexample, type Findings, interruptibly, type Progression } from '../judge/plan.ts';
+import { type Change, untakenRemarks } from './change.ts';
+
+export interface EnginePlan<Model> {
+  readonly properties: readonly { readonly id: string }[];
+  search(model: Model): Slices<Verified>;
+  /** The same with all faults, if the search has only the usual ones. */
+  readonly searchWithAllFaults?: ((model: Model) => Slices<Verified>) | undefined;
+  readonly change?: Change | undefined;
+}
+
+/** What an engine that gives its own verdicts has found. */
+export function findingsIn(rows: readonly { readonly property: string; readonly verdict: PropertyVerdict }[]): Findings<Counterexample> {
+  const idsWith = (wanted: PropertyVerdict) => rows.filter(({ verdict }) => verdict === wanted).map(({ property }) => property);
+  return {
+    counterexamples: idsWith('violated').map((property) => ({ property })),
+    exercised: idsWith('held'),
+    gaps: new Map(idsWith('not judged').map((property) => [property, 'the engine has not settled it'])),
+  };
+}
+
+/** The word that the results of `verify` and `sim` have for an answer. */
+export function verdictOfAnswer<Draft, Shown extends Counterexample>(answer: Answer<Draft, Shown>): PropertyVerdict {
+  if (answer.verdict === 'undecided') return answer.why === 'never comes up' ? 'not exercised' : 'not judged';
+  return answer.verdict === 'broken' ? 'violated' : 'held';
+}
+
+export const isUntaken = <Draft, Shown extends Counterexample>(answer: Answer<Draft, Shown> | undefined): boolean =>
+  answer?.verdict === 'undecided' && answer.why === 'untaken transition';
+
+/** The remarks of the result name the transition. */
+export const UNTAKEN_EXCUSE = 'a written transition never ran';
+
+export async function verificationBy<Model>(model: Model, plan: EnginePlan<Model>, control: Control): Promise<Verified> {
+  type Found = Findings<Counterexample> & { readonly verified: Verified };
+  const checkOf = (search: EnginePlan<Model>['search']): Check<Model, Counterexample, Found> => ({
+    role: 'search',
+    takes: () => true,
+    async run(searched) {
+      const verified = await interruptibly(search(searched), control);
+      return { ...findingsIn(verified.result.properties), tables: verified.tables ?? [], verified };
+    },
+  });
+  const { properties, search, searchWithAllFaults, change } = plan;
+  const first = { ...checkOf(search), isIndispensable: true };
+  const wider = searchWithAllFaults === undefined ? [] : [{ ...checkOf(searchWithAllFaults), isForUntaken: true }];
+  const latest = (soFar: Progression<Counterexample>): Verified =>
+    ([first, ...wider].flatMap((check) => soFar.findingsOf(check) ?? []).at(-1) as Found).verified;
+  /** A search that has failed or was cut off says nothing about what can be reached. */
+  const isSettled = (soFar: Progression<Counterexample>): boolean => {
+    const { failures, bounded } = latest(soFar).result;
+    return failures.length > 0 || bounded !== null;
+  };
+  const judgment = await judge(
+    model,
+    {
+      questions: properties.map(({ id }) => ({ property: id })),
+      checks: [first, ...wider],
+      written: change?.written,
+      mayLeaveUntaken: (soFar) => change?.mayLeaveUntaken === true || (soFar.findingsOf(first) !== undefined && isSettled(soFar)),
+    },
+    control,
+  );
+  const verified = latest(judgment);
+  const rowOf = (row: ExploredProperty): ExploredProperty => {
+    const answer = judgment.answerOn(row.property);
+    if (answer === undefined) return row;
+    return { ...row, verdict: verdictOfAnswer(answer), ...(isUntaken(answer) && { excuse: UNTAKEN_EXCUSE }) };
+  };
+  const { result } = verified;
+  const remarks = isSettled(judgment) ? [] : untakenRemarks(change);
+  return { ...verified, result: { ...result, properties: result.properties.map(rowOf), ...(remarks.length > 0 && engineRemarks(remarks, result)) } };
+}

@@ -1,0 +1,35 @@
+/** What the prover, the searches for a counterexample and the cross-check need to know of a draft. */
+
+import { type Property } from '../../properties/property.ts';
+import { type ProofResult } from '../../properties/results/result.ts';
+import { type ProofSetting, type Summary, type Unproved } from './attempt.ts';
+import { type CrossCheck } from './cross-check.ts';
+import { propertyIdsOf } from './problem.ts';
+import { type BoundedSearch, type refuting } from './refutation.ts';
+
+/** A system describes one draft to the prover in this form. A draft is one version of a model's rules. */
+export interface Provable extends Pick<ProofResult, 'subject' | 'assumptions'> {
+  /** The system has the draft's name and all its properties. */
+  readonly system: Parameters<typeof refuting>[0];
+  /** A property is proved if it is proved in every setting that has it. A property that no setting has is left to `verify`. */
+  readonly settings: readonly ProofSetting[];
+  /** If this is given, views cannot model the draft, and this says why. No proof is attempted then. */
+  readonly beyond?: Unproved;
+  /** Says why the draft does not claim a property, or returns null if it does. */
+  readonly unclaimed: (property: Property) => string | null;
+  /** These are the names of the properties that a user's draft file adds. They are all left to `verify`. */
+  readonly own: readonly string[];
+  readonly summarize: Summary;
+  /** These are the rounds of bounded searches for a counterexample, from the smallest to the largest. */
+  readonly searches: readonly (readonly BoundedSearch[])[];
+  readonly crossCheck: CrossCheck;
+  /** These mistakes in a user's file keep some event handler from being checked. They are passed on to the result. */
+  readonly unchecked?: readonly string[] | undefined;
+}
+
+/** The settings in which no problem has the property. */
+export const settingsWithout = ({ settings }: Pick<Provable, 'settings'>, id: string): readonly ProofSetting[] =>
+  settings.filter(({ problems }) => !problems.flatMap(propertyIdsOf).includes(id));
+
+export const isAttempted = (provable: Pick<Provable, 'settings'>, id: string): boolean =>
+  settingsWithout(provable, id).length < provable.settings.length;

@@ -1,0 +1,34 @@
+/** The legs carry out an order one after the other. Symmetry sorts them, so it is sound only if no monitor notices their sequence. */
+import { type Draft } from '../../../../model/composite/draft.ts';
+import { editedMachines, type MachineKind, machineOf } from '../../../../model/composite/machines.ts';
+import { type ClosedMachine, eventOfRow, isClosed } from '../../../../model/machine/closed-machine.ts';
+import { MachineTable } from '../../../../model/machine/table.ts';
+import { type ObservationBody } from '../../../../model/observation.ts';
+
+/** The built-in legs report only these on an order. A monitor reacts to each in the same way, whichever leg is first. */
+const COMMUTING: readonly ObservationBody['type'][] = ['prepare.sent', 'decision.sent', 'compensation.issued'];
+
+function tableOf(draft: Draft, kind: MachineKind): ClosedMachine {
+  const source = machineOf(draft, kind);
+  return isClosed(source) ? source : new MachineTable(source).closed();
+}
+
+/** The engine itself tells the legs of their coordinator's crash. */
+function ordersOf(draft: Draft): ReadonlySet<string> {
+  const outputs = (['head', 'operator'] as const).flatMap((kind) => tableOf(draft, kind).rows.flatMap(([, , own]) => own));
+  return new Set(['CRASH', ...outputs.flatMap((output) => (output.type === 'tell' ? [output.order] : []))]);
+}
+
+function reportsDiffer(leg: ClosedMachine, order: string): boolean {
+  const reported = leg.rows
+    .filter(([row]) => leg.alphabet[eventOfRow(leg, row)]?.type === order)
+    .flatMap(([, , outputs]) => outputs.flatMap((output) => (output.type === 'observe' ? [output.observation] : [])));
+  const kinds = new Set(reported.map((each) => (each.type === 'decision.sent' ? each.value : each.type)));
+  return kinds.size > 1 || reported.some(({ type }) => !COMMUTING.includes(type));
+}
+
+export function sequenceOfLegsMatters(draft: Draft): boolean {
+  if (!editedMachines(draft).includes('leg')) return false;
+  const leg = tableOf(draft, 'leg');
+  return [...ordersOf(draft)].some((order) => reportsDiffer(leg, order));
+}

@@ -1,0 +1,37 @@
+/** This file prepares a delegated task for the replay of a failure that a search has found. */
+import * as z from 'zod';
+import { type Explorable, explorableOf } from '../../../model-checker/explorer/explorable.ts';
+import { FAIR } from '../../../model-checker/liveness/fairness.ts';
+import { type DelegationSystem, delegationSchema } from '../system.ts';
+import { SAFETY, searchableTask } from './verification.ts';
+
+const budget = z.int().min(0).max(15);
+
+export const taskSettingSchema = z.strictObject({
+  delegation: delegationSchema,
+  bounds: z.strictObject({
+    revocations: budget,
+    failures: budget,
+    restarts: z.enum(['any', 'one each', 'none']),
+    losses: budget,
+    identityRevocations: budget,
+    writeOffs: budget,
+    lateAnswers: budget,
+    refusals: z.boolean(),
+    forgeries: z.boolean(),
+    jobs: z.boolean(),
+  }),
+});
+
+/** The only safety property that an endless run can violate is GATE-ALERT, which must hold by the delegator's timers alone. */
+export const taskExplorable = (
+  system: DelegationSystem,
+  { delegation, bounds }: z.infer<typeof taskSettingSchema>,
+): Explorable =>
+  explorableOf(
+    system,
+    delegation.taskId,
+    searchableTask(system.draftFor(delegation), delegation, bounds),
+    SAFETY,
+    ({ kind }) => (kind === 'safety' ? { ...FAIR, onlyChildTimersFire: true } : FAIR),
+  );

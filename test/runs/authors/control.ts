@@ -1,0 +1,2 @@
+/** Lets the judge run to its end. */
+export const UNINTERRUPTED = { stop: () => false };

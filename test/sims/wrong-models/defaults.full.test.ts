@@ -1,0 +1,53 @@
+/** Every wrong draft of the corpus goes through `compare`, `verify` and `prove` as its author would run them, without an option. */
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { folder } from '../../bin/folder.ts';
+import { isLeftOut } from '../../conformance/left-out.ts';
+
+const CORPUS = fileURLToPath(new URL('../../corpus/wrong-models/', import.meta.url));
+const WRONG = ['crashes-and-messages', 'timers-and-hidden-state'].flatMap((batch) =>
+  Object.keys(JSON.parse(readFileSync(`${CORPUS}${batch}/expected.json`, 'utf8')))
+    .filter((name) => name.startsWith('drafts') && !isLeftOut(`wrong-models/${batch}`, name))
+    .map((name) => `${batch}/${name}`),
+);
+
+const { finality, remove } = folder();
+afterAll(remove);
+
+interface Row {
+  readonly property: string;
+  readonly verdict: string;
+  readonly coordinator?: string;
+}
+
+const idsWith = (rows: readonly Row[] = [], wanted: string): readonly string[] =>
+  rows
+    .filter(({ verdict, coordinator }) => verdict === wanted && coordinator === undefined)
+    .map(({ property }) => property);
+
+/** A command that refuses the file prints no result. */
+function answersOf(...words: readonly string[]) {
+  const { code, out } = finality([...words, '--json']);
+  expect([0, 1, 2, 64, 65], words.join(' ')).toContain(code);
+  const result = out === '' ? {} : JSON.parse(out).result;
+  const rows: readonly Row[] | undefined = result.claims ?? result.properties;
+  return {
+    code,
+    proved: [...idsWith(rows, 'proved'), ...(result.proved ?? []), ...(result.provedBeyondBounds?.properties ?? [])],
+    broken: [...idsWith(rows, 'broken'), ...idsWith(rows, 'violated')],
+  };
+}
+
+test.each(WRONG)('%s', { timeout: 1_800_000 }, (name) => {
+  const file = `${CORPUS}${name}.mjs`;
+  const [compared, verified, proof] = [
+    answersOf('compare', 'reference', file),
+    answersOf('verify', '--draft', file),
+    answersOf('prove', '--draft', file),
+  ];
+  expect([compared.code, proof.code]).not.toContain(0);
+  const all = [compared, verified, proof];
+  const broken = all.flatMap((each) => each.broken);
+  expect(all.map(({ proved }) => proved.filter((id) => broken.includes(id)))).toEqual([[], [], []]);
+});
