@@ -20,18 +20,16 @@ export type Replayed =
   /** `step` counts the recorded steps from 1. */
   | { readonly verdict: 'DIVERGED'; readonly step: number; readonly expected: string; readonly got: string };
 
-export type ReplayRules = Pick<System, 'properties' | 'isRequired' | 'ownsStimuli'> &
-  Partial<Pick<System, 'name' | 'replayedUnder'>>;
+export type ReplayRules = Pick<System, 'name' | 'replayedUnder' | 'properties' | 'isRequired' | 'ownsStimuli'>;
 
 export function checkReplay(
-  failure: Pick<Failure, 'property' | 'recorded'> & Partial<Pick<Failure, 'draft'>>,
+  failure: Pick<Failure, 'draft' | 'property' | 'recorded'>,
   system: ReplayRules,
   run: Pick<Run, 'trace' | 'steps' | 'violations'>,
 ): Replayed {
   const difference = firstDifference(failure.recorded, recordedSteps(run, run.trace.length));
   /** A draft file may have been edited since it has failed. */
-  const mayBeRepaired =
-    typeof system.replayedUnder === 'string' || (system.name !== undefined && system.name !== failure.draft);
+  const mayBeRepaired = system.name !== failure.draft || system.replayedUnder !== null;
   if (difference !== undefined && isOfSimulator(difference, system) && !(mayBeRepaired && isOfTimer(difference))) {
     const { step, expected, got } = difference;
     return { verdict: 'DIVERGED', step, expected, got };
