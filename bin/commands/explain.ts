@@ -1,9 +1,10 @@
-/** `finality explain ID`: what a clause, assumption, ambiguity, mutation, control or property says, and what here stands for it. */
+/** `finality explain ID`: what a clause, assumption, ambiguity, mutation, control or property says. `explained-ids.ts` has the other ids. */
 
 import { Command } from 'commander';
 import type { Role } from '../../conformance/harness/role.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../model/composite/switches.ts';
 import { idOfAlias } from '../../model/mutation-aliases.ts';
+import { nearestText } from '../../model/nearest-name.ts';
 import {
   AMBIGUITIES,
   ambiguity,
@@ -25,21 +26,20 @@ import { coverageOf } from '../../runs/review/clause-coverage.ts';
 import { breachName, needsWitness, runBreach, whyUnnoticed, witnessesOf } from '../../runs/review/clause-witnesses.ts';
 import { ROLE_RULES } from '../../runs/role-rules.ts';
 import { ROLES } from '../../runs/roles.ts';
+import { type Explanation, labelled } from '../output/explanation.ts';
 import { print } from '../output/terminal.ts';
-
-interface Explanation {
-  readonly id: string;
-  readonly lines: readonly string[];
-  readonly data: unknown;
-}
+import { explainIdOfReport, IDS_OF_REPORTS } from './explained-ids.ts';
 
 export function explainCommand(): Command {
   return new Command('explain')
-    .argument('<id>', 'id of a clause, assumption, ambiguity, mutation, control, property or reason code')
+    .argument(
+      '<id>',
+      'id of a warning, case, rule, fault, clause, assumption, ambiguity, mutation, control, property or reason code',
+    )
     .option('--json', 'print as JSON')
     .addHelpText(
       'after',
-      '\nExit codes: 0 printed; 64 usage.\n\nExamples:\n  finality explain CEF-TIM-06\n  finality explain M-20\n  finality explain NoSplit\n  finality explain A7\n',
+      '\nExit codes: 0 printed; 64 usage.\n\nExamples:\n  finality explain books-not-seen\n  finality explain hooks-time\n  finality explain CEF-TIM-06\n  finality explain M-20\n  finality explain NoSplit\n  finality explain A7\n',
     )
     .action((id: string, options: { readonly json?: boolean }) => {
       /** `test effects` names a check by its rule and its effect: SAGA-DOUBLE.charge. */
@@ -47,7 +47,9 @@ export function explainCommand(): Command {
       if (found === undefined) {
         const near = CLAUSES.filter((each) => each.id.startsWith(id.toUpperCase().slice(0, 7))).slice(0, 8);
         const hint =
-          near.length > 0 ? `did you mean ${near.map((each) => each.id).join(', ')}?` : 'see `finality list clauses`';
+          near.length > 0
+            ? `did you mean ${near.map((each) => each.id).join(', ')}?`
+            : `${nearestText(id, IDS_OF_REPORTS)}; see also \`finality list clauses\``;
         throw usageError(`explain: nothing has the id "${id}"; ${hint}`);
       }
       print(
@@ -57,9 +59,6 @@ export function explainCommand(): Command {
       );
     });
 }
-
-const labelled = (label: string, items: readonly string[]): readonly string[] =>
-  items.length === 0 ? [] : ['', label, ...items.map((item) => `  ${item}`)];
 
 const PARAPHRASE = 'This is a paraphrase, and not the wording of the source.';
 
@@ -91,6 +90,10 @@ function sourceOfRule(id: string): string {
 }
 
 export function explain(text: string): Explanation | undefined {
+  return explainIdOfSource(text) ?? explainIdOfReport(text);
+}
+
+function explainIdOfSource(text: string): Explanation | undefined {
   const id = isPropertyId(text) ? text : idOfAlias(text).toUpperCase();
   const statement = ROLE_RULES.get(id);
   if (statement !== undefined) {

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { explain } from '../../../bin/commands/explain.ts';
+import { IDS_OF_REPORTS } from '../../../bin/commands/explained-ids.ts';
 import { AMBIGUITIES, CLAUSES, CONTROLS, MUTATION_ROWS } from '../../../model/registry/index.ts';
 import { ALL_PROPERTIES } from '../../../properties/registry.ts';
+import { ROLES } from '../../../runs/roles.ts';
 
 const textOf = (id: string): string => explain(id)?.lines.join('\n') ?? '';
 
@@ -35,4 +37,22 @@ test.each([
   ['NO-DEADLOCK', 'no party still waits'],
 ])('explains %s, which reports name', (id, meaning) => {
   expect(explain(id)?.lines[0]).toContain(meaning);
+});
+
+test('every id of a remark, a case, a rule or a fault is explained', () => {
+  const rules = ROLES.flatMap(({ cases }) => cases.flatMap(({ clauses }) => clauses));
+  const unexplained = [...IDS_OF_REPORTS, ...rules].filter(
+    (id) => !/\S{3}/.test(textOf(id)) || textOf(id).includes(': undefined'),
+  );
+  expect(unexplained).toEqual([]);
+});
+
+test('a warning says how to accept it for its subject, and a note does not', () => {
+  expect(textOf('clock-not-moved:store')).toContain('--accept-warnings clock-not-moved:store');
+  expect(textOf('late-hold')).not.toContain('--accept-warnings');
+});
+
+test('a case has its rules and its usual repair, and a fault what happens', () => {
+  expect(textOf('hooks-time')).toMatch(/it checks\n {2}HOOK-.*the usual repair.*--case hooks-time/s);
+  expect(textOf('reply-lost')).toMatch(/in test effects: .*reply.*in test saga: /s);
 });

@@ -1,0 +1,93 @@
+/** What `finality explain` says of the ids that a report of a test prints: those of remarks, cases and faults. */
+import { POWER_FAULTS } from '../../conformance/harness/power/faults.ts';
+import { FAULT_NAMES, type FaultKind, faultNamed } from '../../conformance/harness/search/faults.ts';
+import { WIRE_FAULTS } from '../../conformance/hooks/schedules/kit-run.ts';
+import { SINK_FAULTS } from '../../conformance/sink/search/faults.ts';
+import { FAULTS as AGENT_FAULTS } from '../../extras/a2a/agent/generator.ts';
+import { FAULTS as DELEGATOR_FAULTS } from '../../extras/a2a/delegator/faults.ts';
+import { FAULTS as COORDINATOR_FAULTS } from '../../extras/production/conformance/coordinator/faults.ts';
+import { FAULTS as SYSTEM_FAULTS } from '../../extras/production/conformance/system/scenario.ts';
+import { FAULTS as SAGA_FAULTS } from '../../extras/sagas/conformance/faults.ts';
+import { clause } from '../../model/registry/index.ts';
+import { nameInId, REMARKS } from '../../properties/results/remarks/index.ts';
+import { ROLE_RULES } from '../../runs/role-rules.ts';
+import { ROLES } from '../../runs/roles.ts';
+import { FAULTS as MODEL_FAULTS } from '../../sims/composite/faults.ts';
+import { type Explanation, labelled } from '../output/explanation.ts';
+
+type FaultTable = Readonly<Record<string, Pick<FaultKind, 'text'>>>;
+
+/** By the command that injects them. One name may stand in several tables. */
+const FAULT_TABLES: Readonly<Record<string, FaultTable>> = {
+  'test effects': Object.fromEntries(FAULT_NAMES.map((name) => [name, faultNamed(name)])),
+  'test sink, on hooks': WIRE_FAULTS,
+  'test sink': SINK_FAULTS,
+  'test coordinator': COORDINATOR_FAULTS,
+  'test system': SYSTEM_FAULTS,
+  'test saga': SAGA_FAULTS,
+  'test agent': AGENT_FAULTS,
+  'test delegator': DELEGATOR_FAULTS,
+  'test --power-loss': POWER_FAULTS,
+  'sim, verify, compare and prove': Object.fromEntries(MODEL_FAULTS.map(({ name, about }) => [name, { text: about }])),
+};
+
+export const IDS_OF_REPORTS: readonly string[] = [
+  ...Object.keys(REMARKS),
+  ...ROLES.flatMap(({ cases }) => cases.map(({ id }) => id)),
+  ...Object.values(FAULT_TABLES).flatMap(Object.keys),
+];
+
+/** An id may have several meanings, such as a case of two roles, or a case that is named after its fault. */
+export function explainIdOfReport(id: string): Explanation | undefined {
+  const [remark, cases, faults] = [remarkNamed(id), casesNamed(id), faultsNamed(id)];
+  const sections = [remark ?? [], cases, faults].flat();
+  if (sections.length === 0) return undefined;
+  const lines = sections.flatMap((section, index) => [...(index === 0 ? [] : ['']), ...section.lines]);
+  return { id, lines, data: { meanings: sections.map(({ data }) => data) } };
+}
+
+type Section = Omit<Explanation, 'id'>;
+
+function remarkNamed(id: string): Section | undefined {
+  const found = Object.entries(REMARKS).find(([name]) => name === nameInId(id));
+  if (found === undefined) return undefined;
+  const [name, { kind, meaning }] = found;
+  const acceptance = `write acceptWarnings: ["${id}"] into the test's options or its file, or give --accept-warnings ${id}`;
+  const lines = [`${name} (${kind}): ${meaning}`, ...labelled('to accept it', kind === 'warning' ? [acceptance] : [])];
+  return { lines, data: { kind, meaning } };
+}
+
+const statementOf = (rule: string): string | undefined =>
+  ROLE_RULES.get(rule) ?? clause(rule)?.statement.replaceAll('**', '');
+
+function casesNamed(id: string): readonly Section[] {
+  return ROLES.flatMap((role) =>
+    role.cases
+      .filter((each) => each.id === id)
+      .map(({ title, clauses, hint }) => {
+        const rules = clauses.map((rule) => [rule, statementOf(rule) ?? []].flat().join(': '));
+        const lines = [
+          `${id} (a case of the suite for the role ${role.name}): ${title}`,
+          ...labelled('it checks', rules),
+          ...labelled('the usual repair', [hint]),
+          ...labelled('to run it alone', [`give --case ${id}, or the option cases: ['${id}']`]),
+        ];
+        return { lines, data: { kind: 'case', role: role.name, title, clauses, hint } };
+      }),
+  );
+}
+
+function faultsNamed(name: string): readonly Section[] {
+  const uses = Object.entries(FAULT_TABLES).flatMap(([command, table]) =>
+    Object.hasOwn(table, name) ? [{ command, text: table[name]?.text }] : [],
+  );
+  if (uses.length === 0) return [];
+  const lines = [
+    `${name} (a fault): a run injects it, since it can happen in production. A right program keeps every rule under it.`,
+    ...labelled(
+      'what happens',
+      uses.map(({ command, text }) => `in ${command}: ${text}`),
+    ),
+  ];
+  return [{ lines, data: { kind: 'fault', uses } }];
+}
