@@ -21,3 +21,16 @@ export type RemarkTable = Readonly<Record<string, RemarkDefinition>>;
 export const warning = (meaning: string): RemarkDefinition => ({ kind: 'warning', meaning });
 export const notTested = (meaning: string): RemarkDefinition => ({ kind: 'not tested', meaning });
 export const note = (meaning: string): RemarkDefinition => ({ kind: 'note', meaning });
+
+/** What `finality explain` says of a remark after its meaning. Each field has one or two complete sentences. */
+export interface RemarkAdvice {
+  /** What the run did, and what it saw. */
+  readonly tried: string;
+  /** What that can cost in production, or why it does not matter. */
+  readonly why: string;
+  /** What to change in the program, the set-up or the file, and when it is right to change nothing. */
+  readonly repair: string;
+}
+
+/** The key of each row is the id of a remark. */
+export type AdviceTable = Readonly<Record<string, RemarkAdvice>>;
