@@ -10,7 +10,7 @@ import { MachineTable } from '../machine/table.ts';
 import { nameOf } from './changed-transitions.ts';
 import type { Draft } from './draft.ts';
 import { faultOfEvent } from './event-faults.ts';
-import { CHARTS, kindOfChart, MACHINES, type MachineKind, machineOf } from './machines.ts';
+import { builtInMachine, CHARTS, kindOfChart, MACHINES, type MachineKind, machineOf } from './machines.ts';
 
 interface Transition {
   readonly path: string;
@@ -52,9 +52,11 @@ function changesIn(now: readonly Transition[], before: readonly Transition[]): r
   });
 }
 
+/** The machines of a draft with roles have no tables. */
+const isWithoutTables = ({ written }: Draft): boolean => written?.isOpen === true;
+
 function faultsOfChangedRows(baseline: Draft, changed: Draft): readonly string[] {
-  // The machines of a draft with roles have no tables.
-  if ([baseline, changed].some(({ written }) => written?.isOpen === true)) return [];
+  if ([baseline, changed].some(isWithoutTables)) return [];
   return MACHINES.filter((machine) => machineOf(changed, machine) !== machineOf(baseline, machine))
     .flatMap((machine) => changesIn(transitionsOf(changed, machine), transitionsOf(baseline, machine)))
     .flatMap(({ fault }) => fault ?? []);
@@ -68,7 +70,8 @@ export function faultsOfTransition(
   const chart = CHARTS.find((each) => each === name);
   if (chart === undefined) return [];
   const machine = kindOfChart(chart);
-  const events = machineOf(draft, machine).alphabet.filter((event) => {
+  const { alphabet } = isWithoutTables(draft) ? builtInMachine(draft, machine) : machineOf(draft, machine);
+  const events = alphabet.filter((event) => {
     const ending = ` ${eventKey(event)}`;
     return rows === undefined ? isHandledBy(trigger, event.type) : rows.some((row) => row.endsWith(ending));
   });

@@ -13,8 +13,10 @@ import { readWorkflowDocument, type WorkflowDocument } from '../../model/saga/wo
 import { isPropertyId } from '../../properties/registry.ts';
 import { faultsFrom } from '../../sims/composite/faults-option.ts';
 import { readScenario, type Scenario } from '../../sims/composite/scenario.ts';
+import { SAVED_PATH_FORMAT } from '../../sims/model-checker/explorer/saved-path.ts';
 import { type Part, partFrom } from '../../sims/run/campaign/parts.ts';
 import type { CorpusSchedule } from '../../sims/run/failures/corpus.ts';
+import type { ReadFailure } from '../../sims/run/failures/failure-file.ts';
 import type { System } from '../../sims/system.ts';
 import { EXIT } from '../exit.ts';
 import { isDocumentName, readBytes, shownName, systemReason } from '../files.ts';
@@ -155,12 +157,18 @@ export function shardFrom(text: string): Part {
 export function corpusFrom(folder: string, system: System): readonly CorpusSchedule[] {
   const { failureFile } = system;
   /** A file that a failure names is never run: its schedule is read for what is simulated. */
-  const read = (value: unknown) =>
-    readAnyFailure(value, (draft) =>
-      isDraftFile(draft) && Object(value).format === failureFile.format ? parsed(system) : systemNamed(draft),
-    );
+  const read = (value: unknown): Parsed<ReadFailure | undefined> =>
+    Object(value).format === SAVED_PATH_FORMAT.format
+      ? parsed(undefined)
+      : readAnyFailure(value, (draft) =>
+          isDraftFile(draft) && Object(value).format === failureFile.format ? parsed(system) : systemNamed(draft),
+        );
   return filesOf(folder).flatMap((path) => {
-    const { failure } = fileFrom(path, { ...FAILURE_FILE, read });
+    const failure = fileFrom(path, { ...FAILURE_FILE, read })?.failure;
+    if (failure === undefined) {
+      notice(`note: ${path} has the steps of a search, which seeded runs cannot take: give it to finality replay`);
+      return [];
+    }
     const { format, id, property, act, scenario, tape } = failure;
     if (format !== failureFile.format)
       throw badInput(
