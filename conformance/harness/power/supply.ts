@@ -110,9 +110,9 @@ export class PowerSupply {
     this.adoptDisk(folder)?.syncAll();
   }
 
-  /** Kills the target, and takes all that the folder holds for durable, also what the harness itself has written there. */
-  async startOver(folder: string): Promise<void> {
-    await this.adoptDisk(folder)?.startOver();
+  /** Kills the target, and takes all that the folder holds for durable, also what the harness itself has written there. See `Disk.startOver`. */
+  async startOver(folder: string): Promise<{ readonly hasStaleHandles: boolean }> {
+    return (await this.adoptDisk(folder)?.startOver()) ?? { hasStaleHandles: false };
   }
 
   committed(folder: string, text: string): void {

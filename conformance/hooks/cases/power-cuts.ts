@@ -3,7 +3,7 @@
  * must still be true afterwards. For example, `reserve` returns "done" before its file is synced, and `post` then finds no hold.
  *
  * A `ledger` of the test writes to that folder from outside, and such a write cannot be taken back. So all accounts are opened before the
- * folder is watched, and the balances are read only after the last cut.
+ * folder is watched, and the balances are read only after the last cut. They are not read at all if the ledger keeps a file open.
  */
 import { NotApplicable } from '../../io/could-not-run.ts';
 import type { Order } from '../record/history.ts';
@@ -22,14 +22,15 @@ const cutPower = (trial: HooksTrial): Promise<unknown> => stopAll(trial, () => t
 
 /** Opens the accounts of all orders so far, and makes the folder durable as it is. */
 async function openAccounts(trial: HooksTrial, firstOrder: Order): Promise<void> {
-  const { driver, options } = trial;
-  if (driver.accounts === undefined) return;
+  const { driver, options, money } = trial;
+  if ((driver.accounts ?? driver.fixture.books.invariant) === undefined) return;
   await driver.prepare();
   /** The hooks may still be creating their tables, which the kill must not break off. */
   await trial.calls.untilDefinite('lookUp', firstOrder);
   await stopAll(trial, async () => {
     await driver.fixture.connection.kill();
-    await options.power?.startOver(driver.fixture.dataDir);
+    const folder = await options.power?.startOver(driver.fixture.dataDir);
+    if (folder?.hasStaleHandles === true) money.stopComparing();
   });
 }
 

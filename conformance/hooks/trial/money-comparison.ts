@@ -201,9 +201,10 @@ export class MoneyComparison {
 
   /** Runs the work without reading a balance or checking an invariant. The next comparison covers its calls. */
   async withoutComparing(work: () => Promise<void>): Promise<void> {
+    const wasStopped = this.isStopped;
     this.isStopped = true;
     await work();
-    this.isStopped = false;
+    this.isStopped = wasStopped;
   }
 
   /**

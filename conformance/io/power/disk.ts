@@ -2,7 +2,7 @@
  * A data folder on a machine whose power can be cut. The first process that starts turns the disk on, with a new `WatchedFolder`.
  * `cut` turns it off until the next process starts, and `close` ends it.
  */
-import { readdirSync, realpathSync, rmSync } from 'node:fs';
+import { copyFileSync, readdirSync, realpathSync, renameSync, rmSync, statSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { within } from '../clock.ts';
@@ -15,7 +15,7 @@ import { ANSWER, type Call, type Change, callIn, readLines } from './calls.ts';
 import { pathsIn } from './durable-names.ts';
 import { readable } from './inodes.ts';
 import { type Loss, type LossPlan, remainsOf, shapeOf } from './losses.ts';
-import { CannotRollBack, refuseOpenFiles, refuseOutsiders } from './outsiders.ts';
+import { CannotRollBack, openFilesIn, refuseOpenFiles, refuseOutsiders } from './outsiders.ts';
 import { rollBack } from './rollback.ts';
 import { WatchedFolder } from './watched-folder.ts';
 
@@ -191,12 +191,24 @@ export class Disk implements Supervision {
     return losses ?? [];
   }
 
-  /** Kills every supervised process, and turns the disk off without a loss. It does not matter who has written to the folder so far. */
-  async startOver(): Promise<void> {
+  /**
+   * Kills every supervised process, and turns the disk off without a loss. It does not matter who has written to the folder so far.
+   *
+   * A lock that this process keeps would outlive each cut, and SQLite, for one, then skips its recovery. So each file that this process has
+   * open is replaced by a copy. Returns whether there was such a file, whose handles show nothing new from then on.
+   */
+  async startOver(): Promise<{ readonly hasStaleHandles: boolean }> {
     this.watched?.close();
     this.watched = undefined;
     this.use.doubt = undefined;
     await this.kill();
+    const open = new Set(openFilesIn(realpathSync(this.folder), process.pid).map(([path]) => path));
+    const files = [...open].filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile() === true);
+    for (const path of files) {
+      copyFileSync(path, `${path}.finality-copy`);
+      renameSync(`${path}.finality-copy`, path);
+    }
+    return { hasStaleHandles: files.length > 0 };
   }
 
   /** Kills every supervised process, and leaves the folder as it is. */

@@ -47,12 +47,17 @@ export function refuseOutsiders(folder: WatchedFolder): void {
 
 const ACCESS_MODE = 0o3;
 
+/** The files of the folder that this process has open, each with its descriptor. */
+export const openFilesIn = (rootPath: string, pid: number): readonly (readonly [path: string, descriptor: string])[] =>
+  (attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? []).flatMap((descriptor) => {
+    const path = attempt(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`));
+    return path?.startsWith(`${rootPath}/`) === true ? [[path, descriptor] as const] : [];
+  });
+
 /** Throws if a process that has outlived the cut has a file of the folder open for writing. */
 export function refuseOpenFiles(rootPath: string, pids: readonly number[]): void {
   for (const pid of pids)
-    for (const descriptor of attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
-      const path = attempt(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`));
-      if (path?.startsWith(`${rootPath}/`) !== true) continue;
+    for (const [path, descriptor] of openFilesIn(rootPath, pid)) {
       const flags = /^flags:\s*(\d+)/m.exec(procFile(`${pid}/fdinfo/${descriptor}`))?.[1] ?? '0';
       if ((Number.parseInt(flags, 8) & ACCESS_MODE) !== 0)
         throw new CannotRollBack(

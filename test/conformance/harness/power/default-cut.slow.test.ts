@@ -1,7 +1,9 @@
 /** One case of hooks, of a sink and of a coordinator cuts the power without any option. */
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
-import { type ConformanceOptions, runConformance } from '../../../../index.ts';
+import { createRequire } from 'node:module';
+import Database from 'libsql';
+import { expect, onTestFinished, test } from 'vitest';
+import { type ConformanceOptions, type Ledger, runConformance } from '../../../../index.ts';
 import { fullTest } from '../../../level.ts';
 import { ledger, wallet } from '../../hooks/file-wallet.ts';
 import { inRepository, user } from './user.ts';
@@ -49,6 +51,40 @@ async function expectMissingSync(hook: string) {
 test('a release that does not sync fails', () => expectMissingSync('release'));
 fullTest('a reserve that does not sync fails', () => expectMissingSync('reserve'));
 fullTest('a post that does not sync fails', () => expectMissingSync('post'));
+
+/** The ledger's one connection has a lock in the folder, which no cut ends. */
+function testStarter(synchronous: string) {
+  const { path, written } = user();
+  const libsql = JSON.stringify(createRequire(import.meta.url).resolve('libsql'));
+  const starter = readFileSync(inRepository('starters/hooks/module/hooks.ts'), 'utf8');
+  written('hooks.mts', starter.replace("'libsql'", libsql).replace('= FULL', `= ${synchronous}`));
+  const connections = new Map<string, Database.Database>();
+  onTestFinished(() => {
+    for (const each of connections.values()) each.close();
+  });
+  function firstRow(dataDir: string, sql: string, ...values: unknown[]) {
+    const db = connections.get(dataDir) ?? new Database(`${dataDir}/ledger.db`);
+    connections.set(dataDir, db);
+    return Object(db.prepare(sql).all(values)[0]);
+  }
+  const ledger: Ledger = {
+    open: ({ dataDir, account, funds }) => firstRow(dataDir, 'INSERT INTO accounts VALUES (?, ?)', account, funds),
+    balance: ({ dataDir, account }) =>
+      firstRow(dataDir, 'SELECT available AS free FROM accounts WHERE name = ?', account),
+  };
+  return runConformance('hooks', `hooks:module:${path}/hooks.mts`, { ledger, cases: ['hooks-restarts'] });
+}
+
+test('the starter on SQLite passes, although its ledger keeps the database open', async () => {
+  const { exitCode, text } = await testStarter('FULL');
+  expect(exitCode, text).toBe(0);
+  expect(text).not.toContain(GAP);
+});
+
+fullTest('the starter fails if SQLite does not sync its log', async () => {
+  const { exitCode, result, text } = await testStarter('NORMAL');
+  expect([exitCode, result.cases[0]?.reasons?.[0]?.code], text).toEqual([1, 'power/sqlite-wal']);
+});
 
 fullTest('`powerLoss: false` switches the cut off, and the report names the gap', async () => {
   const { exitCode, text } = await testWallet([], { powerLoss: false });
