@@ -129,6 +129,7 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
     hasMeasuredFunds: trial.freeFunds !== undefined,
     serviceHasWorkers: hasOneReplica && fixture.service?.process?.hasWorkers() === true,
     callsOtherMachine: fixture.hasRemoteBypass,
+    areConnectionsSeen: fixture.isFunction || setup.program.where.startsWith('module:'),
     hasFiles: fixture.hasFiles,
     relayed: [...(hasSentRequests ? ['request'] : []), ...fixture.stores.map(({ kind }) => kind)],
     wayToRelay: setup.advice.howToUseRelay,
@@ -150,9 +151,10 @@ export function learntIn(trial: HooksTrial): Partial<Learnt> {
  * Returns a line if no fault could be injected anywhere. The line for a connection that bypasses the relays says the same more exactly, so
  * it takes the place of this one.
  */
-function faultsLeftOut({ relayed, bypasses, wayToRelay, hasFiles }: Learnt): readonly string[] {
+function faultsLeftOut({ relayed, bypasses, wayToRelay, hasFiles, areConnectionsSeen }: Learnt): readonly string[] {
   const canRun = [...REQUEST_FAULTS, ...STORE_FAULTS].some(({ at }) => at.some((kind) => relayed.includes(kind)));
-  if (canRun || bypasses.length > 0 || wayToRelay === null) return [];
+  const hasNoServer = hasFiles && areConnectionsSeen;
+  if (canRun || bypasses.length > 0 || hasNoServer || wayToRelay === null) return [];
   return [`lost requests and replies at a service or store${hasFiles ? ', if any' : ''}: ${wayToRelay}`];
 }
 

@@ -1,4 +1,4 @@
-/** What the suite cannot see of a sink, and what the harness put in the place of something real. */
+/** What this run cannot have shown of a sink. The limits of every run are in docs/adapter.md. */
 
 import { type Remark, remark } from '../../properties/results/remarks/index.ts';
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
@@ -6,13 +6,14 @@ import type { SummaryInput } from '../harness/role.ts';
 import type { Capabilities } from '../kit/contract/sink-methods.ts';
 import { LONG_TIME_CASES } from './cases/long-times.ts';
 
+const WITHOUT_VIRTUAL_CLOCK =
+  'a release on a timeout, since the sink has no virtual clock, and its promises lasted only seconds: give it the capability virtualClock (docs/adapter.md)';
+
 /** Returns the warning for a sink whose promises could not be tested for a release on a timeout, if the run has a case of that duty. */
 export function warningsOfClock({ prepare }: Capabilities, run: SummaryInput): readonly Remark[] {
   const lacksLongPromises = LONG_TIME_CASES.some(({ id }) => run.inapplicable.includes(id));
   if (!prepare || run.hasVirtualClock || !lacksLongPromises) return [];
-  const text =
-    'a release on a timeout was not tested, since the sink has no virtual clock, and its promises lasted only seconds: give it the capability virtualClock (docs/adapter.md)';
-  return [remark('clock-not-moved', text, { subject: 'sink' })];
+  return [remark('clock-not-moved', `the suite could not test ${WITHOUT_VIRTUAL_CLOCK}`, { subject: 'sink' })];
 }
 
 export function unseenAt(
@@ -22,7 +23,6 @@ export function unseenAt(
 ): readonly string[] {
   const isWorld = world === true;
   return [
-    'your real coordinator, decision log and network: the harness took their place',
     ...(isWorld
       ? ['your real provider: effects were counted where the sink calls world.*']
       : [
@@ -32,9 +32,7 @@ export function unseenAt(
           'a reply of the provider that is lost, and a crash at a named point of a post: it does not call world.*',
         ]),
     ...(isWorld && probe !== undefined ? ['the probe was not asked: it calls world.*'] : []),
-    hasVirtualClock
-      ? 'real timers: the harness drove the clock'
-      : 'what takes longer than seconds: it has no virtual clock, so promises were short',
+    ...(hasVirtualClock ? [] : [WITHOUT_VIRTUAL_CLOCK]),
     WITHOUT_POWER_LOSS,
     ...(reservesAt === 'sink' ? ['the reservations, since the sink keeps them itself'] : []),
     ...(compensation ? [] : ['the handle of a compensation (CEF-CMP-04): it has no capability compensation']),

@@ -233,7 +233,7 @@ function isTriedBefore({ isWrite, continuesWrite }: Step, { before }: Interrupti
 }
 
 const tooManySteps = (hook: keyof Hooks): string =>
-  `what happens at some of the changes that ${hook.toLowerCase()} makes in its books, since a case interrupts only a sample of so many statements, writes or requests`;
+  `what happens at some of the changes that ${hook.toLowerCase()} makes in its books, since a case interrupts only a sample of so many statements, writes or requests: switch off those that do not keep your books, such as the writes of a log`;
 
 function notAlwaysReached({ source, point: { label } }: PausePlace): string {
   if (source.kind === 'job')

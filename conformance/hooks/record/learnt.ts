@@ -50,6 +50,8 @@ export interface Learnt {
   readonly serviceHasWorkers: boolean;
   /** The hooks were seen to connect to another machine. */
   readonly callsOtherMachine: boolean;
+  /** The hooks are JavaScript, so the suite has seen to which addresses they connect. */
+  readonly areConnectionsSeen: boolean;
   /** The hooks have written to their data folder. */
   readonly hasFiles: boolean;
   /** The kinds of pause points at which a relay can inject faults, such as `request` and `statement`. */
@@ -97,6 +99,7 @@ export const learntSchema: z.ZodType<Learnt> = z
     hasOneReplica: z.boolean().default(false),
     serviceHasWorkers: z.boolean().default(false),
     callsOtherMachine: z.boolean().default(false),
+    areConnectionsSeen: z.boolean().default(false),
     hasFiles: z.boolean().default(false),
     relayed: lines,
     wayToRelay: z.string().nullable().default(null),

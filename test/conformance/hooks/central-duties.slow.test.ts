@@ -35,6 +35,11 @@ test('funds that can be neither read nor measured are a warning of the case hook
   expect(await endOf(wallet(), 'balance')).toEqual([0]);
 });
 
+test('hooks that keep their books in files and connect to nothing are not told of faults at a server', async () => {
+  const { result } = await runConformance('hooks', wallet(), { ledger: ledgerOfFiles, cases: ['hooks-plain'] });
+  expect(result.unseen).not.toContainEqual(expect.stringContaining('lost requests'));
+});
+
 test('hooks on the test provider keep no funds, and need no ledger', async () => {
   const { exitCode, text } = await testDesign((setting) => new OnProvider(setting), {
     cases: ['hooks-plain', 'hooks-balance'],
