@@ -6,7 +6,7 @@ import { SAVED_PATH_FORMAT, type SavedPath, savedPathSchema } from '../../sims/m
 import type { SystemKind } from '../../sims/run/systems/kind.ts';
 import type { System } from '../../sims/system.ts';
 import { kindRecordedAs } from '../kinds/index.ts';
-import { isOfGenericEngine, unfitForWalk, type Walkable } from '../kinds/searches.ts';
+import { isOfGenericEngine, type Walkable } from '../kinds/searches.ts';
 
 /** Finds a draft by its name, or the one that was asked for in its place. */
 export type Named = (recorded: string, kind: SystemKind['name']) => Parsed<System>;

@@ -1,14 +1,12 @@
 /** This file defines what a verification returns, and turns the results of searches into the parts of a report. */
-import { type Tables } from '../../model/composite/changed-transitions.ts';
+import type { Tables } from '../../model/composite/changed-transitions.ts';
 import { withNames } from '../../properties/party-names.ts';
 import type { Property } from '../../properties/property.ts';
 import type { VerificationResult } from '../../properties/results/result.ts';
 import type { PropertyVerdict } from '../../properties/results/verdict.ts';
-import type { Failure } from '../run/failures/failure.ts';
 import type { NamedDraft } from '../run/observations/trace-lines.ts';
 import { type FailureFile, type FoundTrace, failureOf, type ReportedFailure } from './counterexamples/failure.ts';
 import type { CheckedSystem } from './counterexamples/timeline.ts';
-import type { SavedPath } from './explorer/saved-path.ts';
 import { type Closure, closureCounterexamples } from './liveness/closure.ts';
 import type { SearchOptions } from './search/options.ts';
 import type { SearchResult } from './search/result.ts';
@@ -47,10 +45,7 @@ export function verdictOf(id: string, { violated, exercised, ended }: SearchResu
 }
 
 /** Returns the members of a report that describe the search itself. */
-export function searchFigures(
-  searched: SearchResult,
-  options: Limits & Reductions & Pick<SearchOptions, 'order'>,
-) {
+export function searchFigures(searched: SearchResult, options: Limits & Reductions & Pick<SearchOptions, 'order'>) {
   const { states, edges, changingEdges, depth, bytes } = searched;
   const reductions = [
     ...(searched.symmetry ? ['symmetry'] : []),

@@ -75,9 +75,7 @@ export function* verifyingAssembly(
 
   const { summaries, files, traces } = formsOf([
     ...counterexamples.map(({ property, path }) => failureOf(system, searched, property, path)),
-    ...violatedInitially.map((property) =>
-      violatedAtStart(failureOf(system, searched, property, prologueAlone())),
-    ),
+    ...violatedInitially.map((property) => violatedAtStart(failureOf(system, searched, property, prologueAlone()))),
     ...[...closures].flatMap(([property, checked]) => failuresOfClosure(system, property, checked)),
   ]);
   const reportOn = (property: Property): ExploredProperty => {

@@ -1,11 +1,11 @@
 /** What the prover, the searches for a counterexample and the cross-check need to know of a draft. */
 
-import { type Property } from '../../properties/property.ts';
-import { type ProofResult } from '../../properties/results/result.ts';
-import { type ProofSetting, type Summary, type Unproved } from './attempt.ts';
-import { type CrossCheck } from './cross-check.ts';
+import type { Property } from '../../properties/property.ts';
+import type { ProofResult } from '../../properties/results/result.ts';
+import type { ProofSetting, Summary, Unproved } from './attempt.ts';
+import type { CrossCheck } from './cross-check.ts';
 import { propertyIdsOf } from './problem.ts';
-import { type BoundedSearch, type refuting } from './refutation.ts';
+import type { BoundedSearch, refuting } from './refutation.ts';
 
 /** A system describes one draft to the prover in this form. A draft is one version of a model's rules. */
 export interface Provable extends Pick<ProofResult, 'subject' | 'assumptions'> {

@@ -3,7 +3,6 @@
  * only the model checker can show a violation. It searches with a few children and faults, in rounds of growing size.
  */
 import type { Property } from '../../properties/property.ts';
-import type { FailureSummary } from '../../properties/results/result.ts';
 import type { Searchable } from '../model-checker/assembly.ts';
 import { failureOf, type ReportedFailure } from '../model-checker/counterexamples/failure.ts';
 import { checkingClosure } from '../model-checker/liveness/closure.ts';
@@ -12,7 +11,6 @@ import { PLAIN_SEARCH } from '../model-checker/search/options.ts';
 import type { Slices } from '../model-checker/slices.ts';
 import { findingShortestPaths } from '../model-checker/verification.ts';
 import { failuresOfClosure } from '../model-checker/verification-result.ts';
-import type { Failure } from '../run/failures/failure.ts';
 
 export interface BoundedSearch {
   /** The name gives the search's bounds as options of `finality verify`. */
@@ -51,9 +49,7 @@ export function* refuting(
         safety.map(({ id }) => id),
         OPTIONS,
       );
-      const failures = paths.map(({ property, path }) =>
-        failureOf(system, searched, property, path),
-      );
+      const failures = paths.map(({ property, path }) => failureOf(system, searched, property, path));
       const openLiveness = properties.filter(({ id, kind }) => kind === 'liveness' && !found.has(id));
       for (const liveness of fairness === undefined ? [] : openLiveness)
         failures.push(

@@ -1,16 +1,14 @@
 /** What a search has found, as schedules: for a reader, and as files that can be replayed. */
 
-import { failureId } from '../../../sims/model-checker/explorer/saved-path.ts';
-import { traceToViolation } from '../../../sims/model-checker/counterexamples/path.ts';
-import { draftWord } from '../../../model/shell-word.ts';
 import type { Property } from '../../../properties/property.ts';
 import { hasProperty } from '../../../properties/property-set.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { FailureSummary } from '../../../properties/results/result.ts';
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
-import { type FoundTrace, describePath } from '../../../sims/model-checker/counterexamples/failure.ts';
-import { SAVED_PATH_FORMAT, type SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
+import { describePath, type FoundTrace } from '../../../sims/model-checker/counterexamples/failure.ts';
+import { traceToViolation } from '../../../sims/model-checker/counterexamples/path.ts';
+import { failureId, SAVED_PATH_FORMAT, type SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
 import { type Lasso, type Obligation, owedIn } from './liveness.ts';
 import type { Breach, Search } from './search.ts';

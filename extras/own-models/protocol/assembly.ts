@@ -1,7 +1,5 @@
 /** A protocol of one's own for the explorer: every schedule of its charts, with a set of messages that only grows between two sides. */
 
-import { sequenceOfMemoriesMatters } from './sequence-of-memories.ts';
-import { type Searchable } from '../../../sims/model-checker/assembly.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { Timer } from '../../../model/names.ts';
 import type { Letter } from '../../../properties/compiled/letter.ts';
@@ -11,6 +9,7 @@ import {
   type Count,
   type Fact,
   type MachineRole,
+  type Searchable,
   type Spontaneous,
   withoutLog,
 } from '../../../sims/model-checker/assembly.ts';
@@ -18,6 +17,7 @@ import { monitorObserver } from '../../../sims/model-checker/monitor-observer.ts
 import { Alphabet, type Subject, type SubjectNames } from '../../../sims/run/observations/alphabet.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
 import type { Happening, OfParticipants, Part } from './model/definition.ts';
+import { sequenceOfMemoriesMatters } from './sequence-of-memories.ts';
 
 const PLACES: Readonly<Record<Part, MachineRole>> = { coordinator: 'head', memory: 'leg', participant: 'child' };
 

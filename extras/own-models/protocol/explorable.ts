@@ -17,7 +17,10 @@ export function protocolExplorable(system: ProtocolSystem, participants: number)
     system,
     subject: system.nameOf({ participants }),
     setting: { participants },
-    closureOf: () => ({ searchable: searchableProtocol(protocol, participants, 'each once'), fairness: PROTOCOL_FAIRNESS }),
+    closureOf: () => ({
+      searchable: searchableProtocol(protocol, participants, 'each once'),
+      fairness: PROTOCOL_FAIRNESS,
+    }),
     context: {
       space,
       nameOf: participantName,

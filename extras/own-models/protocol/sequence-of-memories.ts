@@ -3,8 +3,8 @@
  * make the rule's conditions true, or only false, no state in between is worse than the last or the first. Otherwise the sequence matters.
  */
 import { eventOfRow, stateOfRow } from '../../../model/machine/closed-machine.ts';
-import { type ClosedProtocol } from './model/closed-protocol.ts';
-import { type Condition } from './model/definition.ts';
+import type { ClosedProtocol } from './model/closed-protocol.ts';
+import type { Condition } from './model/definition.ts';
 
 export function sequenceOfMemoriesMatters({ charts: { coordinator, memory }, properties }: ClosedProtocol): boolean {
   const orders = coordinator.rows.flatMap(([, , outputs]) =>

@@ -11,4 +11,9 @@ export const sagaSettingSchema = z.strictObject({
 });
 
 export const sagaExplorable = (system: SagaSystem, { plan, bounds }: z.infer<typeof sagaSettingSchema>): Explorable =>
-  explorableOf(system, plan.workflow, searchableSaga(system.draftFor(plan), plan, { ...NO_MISHAPS, ...bounds }), SAFETY);
+  explorableOf(
+    system,
+    plan.workflow,
+    searchableSaga(system.draftFor(plan), plan, { ...NO_MISHAPS, ...bounds }),
+    SAFETY,
+  );

@@ -22,7 +22,13 @@ export function engineRemarks(
 }
 
 /** `name` is how the report names the property, and `subject` how a user accepts the warning. */
-export const lostProofRemark = (property: string, baseline: string, obstacle: string, name = property, subject = property): Remark =>
+export const lostProofRemark = (
+  property: string,
+  baseline: string,
+  obstacle: string,
+  name = property,
+  subject = property,
+): Remark =>
   remark('lost-proof', `${name} is proved of ${baseline}, and the change has lost that proof; ${obstacle}`, {
     subject,
     rules: [property],

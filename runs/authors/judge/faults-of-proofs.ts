@@ -1,7 +1,7 @@
 /** The faults under which the judge proves the claims of a changed composite, for `compare` and `verify` alike. */
 
-import { type Draft } from '../../../model/composite/draft.ts';
-import { type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import type { Draft } from '../../../model/composite/draft.ts';
+import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { eachUpTo, USUAL, withBothAccesses, withFaults } from '../../../sims/systems/composite/proved/faults.ts';
 
 const isRogue = ({ rules }: Draft): boolean => rules.coordinator === 'rogue';

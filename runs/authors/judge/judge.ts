@@ -1,7 +1,7 @@
 /** The one place where the prover, the model checker and seeded runs are combined into an answer on each property of a draft. */
 
 import { Evidence } from './evidence.ts';
-import { type Answer, type Check, type Control, type Counterexample, type Findings, type Judgment, type Plan, type Question, type Standing } from './plan.ts';
+import type { Answer, Check, Control, Counterexample, Findings, Judgment, Plan, Question, Standing } from './plan.ts';
 
 /** Every question gets one answer, also after an interruption. */
 export async function judge<Draft, Shown extends Counterexample>(
@@ -76,7 +76,8 @@ class Trial<Draft, Shown extends Counterexample> implements Judgment<Draft, Show
   }
 
   private skips(check: Check<Draft, Shown>): boolean {
-    const hasEnded = (earlier: object): boolean => this.findings.has(earlier) && !this.findings.get(earlier)?.gaps?.size;
+    const hasEnded = (earlier: object): boolean =>
+      this.findings.has(earlier) && !this.findings.get(earlier)?.gaps?.size;
     if (this.control.stop() || (check.widens !== undefined && !hasEnded(check.widens))) return true;
     return (check.isForUntaken === true && this.untakenText() === undefined) || check.isSkipped?.(this) === true;
   }
@@ -109,12 +110,19 @@ export async function lostProofs<Draft, Shown extends Counterexample>(
   control: Control,
 ): Promise<ReadonlyMap<Question, string>> {
   const failed = answers.flatMap((answer) =>
-    answer.verdict === 'passed' && answer.failedProof !== undefined ? [{ ...answer.failedProof, question: answer.question }] : [],
+    answer.verdict === 'passed' && answer.failedProof !== undefined
+      ? [{ ...answer.failedProof, question: answer.question }]
+      : [],
   );
   const lost = new Map<Question, string>();
   for (const check of new Set(failed.map(({ by }) => by))) {
     const own = failed.filter(({ by }) => by === check);
-    const ofBaseline = await judgeBy(baseline, check, own.map(({ question }) => question.property), control);
+    const ofBaseline = await judgeBy(
+      baseline,
+      check,
+      own.map(({ question }) => question.property),
+      control,
+    );
     for (const { question, obstacle } of own)
       if (ofBaseline.answerOn(question.property)?.verdict === 'proved') lost.set(question, obstacle);
   }

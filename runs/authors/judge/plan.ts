@@ -1,8 +1,8 @@
 /** What the judge is given, and what it answers. The README of this folder has the rules that lead from one to the other. */
 
-import { type Tables } from '../../../model/composite/changed-transitions.ts';
-import { type Progress, type Slices } from '../../../sims/model-checker/slices.ts';
-import { type WrittenTransitions } from './written-transitions.ts';
+import type { Tables } from '../../../model/composite/changed-transitions.ts';
+import type { Progress, Slices } from '../../../sims/model-checker/slices.ts';
+import type { WrittenTransitions } from './written-transitions.ts';
 
 /** Does the draft have this property? Theorem 1 is asked twice, the second time of a dishonest coordinator. */
 export interface Question {
@@ -109,7 +109,10 @@ export interface Judgment<Draft, Shown extends Counterexample> extends Progressi
 }
 
 /** Does the work of an engine in this thread. */
-export async function interruptibly<Result>(slices: Slices<Result>, { stop, pause, onSlice }: Control): Promise<Result> {
+export async function interruptibly<Result>(
+  slices: Slices<Result>,
+  { stop, pause, onSlice }: Control,
+): Promise<Result> {
   for (let slice = slices.next(); ; slice = slices.next(stop())) {
     if (slice.done !== true) onSlice?.(slice.value);
     await pause?.();

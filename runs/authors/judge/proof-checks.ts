@@ -1,6 +1,6 @@
 /** The checks that a `Provable` offers: its proof, its searches for a counterexample, and its seeded runs. */
 
-import { type ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
+import type { ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
 import { type Attempt, attempting, type Unproved } from '../../../sims/prover/attempt.ts';
 import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
 import { refuting } from '../../../sims/prover/refutation.ts';
@@ -19,7 +19,10 @@ export interface ProofFindings extends Findings<never> {
 }
 
 /** What a plan adds to say when a check is tried. */
-type Unconditional<Draft, Shown extends Counterexample, Found extends Findings<Shown>> = Pick<Check<Draft, Shown, Found>, 'role' | 'run'>;
+type Unconditional<Draft, Shown extends Counterexample, Found extends Findings<Shown>> = Pick<
+  Check<Draft, Shown, Found>,
+  'role' | 'run'
+>;
 
 /** Says in a few words why a proof has failed. A view ends with the messages in flight, which a reader can do without. */
 const obstacleText = ({ why, view }: Unproved): string =>
@@ -36,7 +39,10 @@ export function proofCheck<Draft, Shown extends Counterexample>(
       const provable = provableOf(draft);
       const { settings, beyond, summarize } = provable;
       const attempted = properties.filter((id) => isAttempted(provable, id));
-      const attempt = await interruptibly(attempting(settings, beyond === undefined ? attempted : [], maxViews, summarize), control);
+      const attempt = await interruptibly(
+        attempting(settings, beyond === undefined ? attempted : [], maxViews, summarize),
+        control,
+      );
       if (beyond !== undefined) for (const id of attempted) attempt.unproved.set(id, beyond);
       const gaps = new Map([...attempt.unproved].map(([id, unproved]) => [id, obstacleText(unproved)]));
       return { attempt, gaps, exercised: [...attempt.exercised], tables: attempt.tables };

@@ -5,7 +5,7 @@
  * rows that were used, and a written transition lists the rows that it stands for.
  */
 
-import { type Tables } from '../../../model/composite/changed-transitions.ts';
+import type { Tables } from '../../../model/composite/changed-transitions.ts';
 import { MACHINES } from '../../../model/composite/machines.ts';
 import { type Outlines, rowsHeardIn } from '../../../model/machine/outline.ts';
 import { type OutlineChange, outlineChanges } from '../../../model/machine/outline-changes.ts';
@@ -26,7 +26,8 @@ export class WrittenTransitions {
   /** `unreachable` is the field of the draft's file, which declares the transitions that need not be taken. */
   constructor(transitions: readonly OutlineChange[], unreachable?: Unreachable) {
     const isDeclared = ({ machine, trigger }: OutlineChange): boolean =>
-      isMarked(unreachable, machine, trigger) || (COPIES_OF_CHILD.includes(machine) && isMarked(unreachable, 'child', trigger));
+      isMarked(unreachable, machine, trigger) ||
+      (COPIES_OF_CHILD.includes(machine) && isMarked(unreachable, 'child', trigger));
     // Only a transition that a file has written has rows.
     this.remaining = transitions.filter((each) => each.rows !== undefined && !isDeclared(each));
   }
@@ -57,7 +58,10 @@ export class WrittenTransitions {
   }
 
   /** If the user has chosen the faults, another fault may reach the transition. `faultsOf` names those whose events it handles. */
-  remarks(hasChosenFaults: boolean, faultsOf: (transition: OutlineChange) => readonly string[] = () => []): readonly Remark[] {
+  remarks(
+    hasChosenFaults: boolean,
+    faultsOf: (transition: OutlineChange) => readonly string[] = () => [],
+  ): readonly Remark[] {
     const byName = new Map(this.remaining.map((each) => [nameOf(each), each]));
     return [...byName].map(([name, transition]) => {
       const text = `no search or proof takes the transition of ${name}`;

@@ -50,7 +50,8 @@ export function propertiesCheckedIn(setting: Setting): readonly Property[] {
 
 /** Returns the model checker's input. The draft must be of the same kind as the transaction of the setting. */
 export function searchableIn(draft: Draft | FamilyDraft, setting: Setting): Searchable {
-  if ('act' in setting) return searchableComposite(draft as Draft, setting.act, setting.bounds, setting.onlyActingChild);
+  if ('act' in setting)
+    return searchableComposite(draft as Draft, setting.act, setting.bounds, setting.onlyActingChild);
   if ('task' in setting) return gate.searchableTask(draft as DelegationDraft, setting.task, setting.bounds);
   const kind = kindSearchOf(setting);
   const transaction: unknown = Object(setting)[kind.member];

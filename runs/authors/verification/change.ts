@@ -1,8 +1,8 @@
 /** What `verify` and `prove` know of the change that a draft makes. */
 
-import { type OutlineChange } from '../../../model/machine/outline-changes.ts';
-import { type Remark } from '../../../properties/results/remarks/index.ts';
-import { type WrittenTransitions } from '../judge/written-transitions.ts';
+import type { OutlineChange } from '../../../model/machine/outline-changes.ts';
+import type { Remark } from '../../../properties/results/remarks/index.ts';
+import type { WrittenTransitions } from '../judge/written-transitions.ts';
 
 export interface Change {
   readonly written: WrittenTransitions;

@@ -1,23 +1,23 @@
 /** The main search of `finality verify` checks the safety of a composite on every path within the bounds. */
 
-import { type Draft } from '../../../model/composite/draft.ts';
+import type { Draft } from '../../../model/composite/draft.ts';
 import { judgementFor, type Property, type PropertyId } from '../../../properties/property.ts';
 import { PROPERTIES, property } from '../../../properties/registry.ts';
-import { type Act } from '../../../sims/composite/act.ts';
-import { type Searchable } from '../../../sims/model-checker/assembly.ts';
+import type { Act } from '../../../sims/composite/act.ts';
+import type { Searchable } from '../../../sims/model-checker/assembly.ts';
 import { failureOf, type ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
-import { type Path } from '../../../sims/model-checker/counterexamples/path.ts';
+import type { Path } from '../../../sims/model-checker/counterexamples/path.ts';
 import { pathToViolation } from '../../../sims/model-checker/counterexamples/reconstruction.ts';
 import { LARGE_LEVEL } from '../../../sims/model-checker/search/options.ts';
-import { type SearchResult } from '../../../sims/model-checker/search/result.ts';
+import type { SearchResult } from '../../../sims/model-checker/search/result.ts';
 import { exploring } from '../../../sims/model-checker/search/search.ts';
-import { type Slices } from '../../../sims/model-checker/slices.ts';
+import type { Slices } from '../../../sims/model-checker/slices.ts';
 import { StateSpace } from '../../../sims/model-checker/successors/state-space.ts';
 import { findingShortestPaths } from '../../../sims/model-checker/verification.ts';
-import { type CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { type Estimate, tooLarge } from '../../../sims/systems/composite/model-checked/estimate.ts';
 import { searchableComposite } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { type VerificationOptions } from '../../../sims/systems/composite/model-checked/verification-options.ts';
+import type { VerificationOptions } from '../../../sims/systems/composite/model-checked/verification-options.ts';
 import { isLeftOut, isRequired } from '../../../sims/systems/composite/required.ts';
 
 /** The composite that is verified, the faults that it may meet, and the limits. */
@@ -39,7 +39,11 @@ export interface MainSearch {
 const MAX_STATES_OF_WRONG_DRAFT = 300_000;
 
 /** The draft, with the monitors that explain its failures. */
-export const withMonitors = (draft: Draft) => ({ ...draft, properties: PROPERTIES, judgement: judgementFor(draft.switches) });
+export const withMonitors = (draft: Draft) => ({
+  ...draft,
+  properties: PROPERTIES,
+  judgement: judgementFor(draft.switches),
+});
 
 /** `isLikelyRight`: the draft has passed seeded runs, so the search will probably run to its end. */
 export function* mainSearch(
@@ -62,7 +66,10 @@ export function* mainSearch(
     // A large level of the search is expanded faster in groups that share their global state.
     groupedFrom: isLikelyRight ? LARGE_LEVEL : undefined,
   });
-  const search = { ...explored, violated: explored.violated.filter(({ id }) => !isLeftOut(property(id as PropertyId), draft)) };
+  const search = {
+    ...explored,
+    violated: explored.violated.filter(({ id }) => !isLeftOut(property(id as PropertyId), draft)),
+  };
   const paths = yield* findingCounterexamples(searchable, monitors, options, space, search);
   const failures = [...paths].map(([id, path]) => failureOf(withMonitors(draft), searchable, property(id), path));
   return { search, space, estimate, failures };

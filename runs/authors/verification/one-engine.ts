@@ -1,12 +1,20 @@
 /** `finality verify` as a view of the judge, for a model whose properties one call of an engine checks: any model but a plain composite. */
 
 import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
-import { type ExploredProperty } from '../../../properties/results/result.ts';
-import { type PropertyVerdict } from '../../../properties/results/verdict.ts';
-import { type Slices } from '../../../sims/model-checker/slices.ts';
-import { type Verified } from '../../../sims/model-checker/verification-result.ts';
+import type { ExploredProperty } from '../../../properties/results/result.ts';
+import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
+import type { Slices } from '../../../sims/model-checker/slices.ts';
+import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { judge } from '../judge/judge.ts';
-import { type Answer, type Check, type Control, type Counterexample, type Findings, interruptibly, type Progression } from '../judge/plan.ts';
+import {
+  type Answer,
+  type Check,
+  type Control,
+  type Counterexample,
+  type Findings,
+  interruptibly,
+  type Progression,
+} from '../judge/plan.ts';
 import { type Change, untakenRemarks } from './change.ts';
 
 export interface EnginePlan<Model> {
@@ -18,8 +26,11 @@ export interface EnginePlan<Model> {
 }
 
 /** What an engine that gives its own verdicts has found. */
-export function findingsIn(rows: readonly { readonly property: string; readonly verdict: PropertyVerdict }[]): Findings<Counterexample> {
-  const idsWith = (wanted: PropertyVerdict) => rows.filter(({ verdict }) => verdict === wanted).map(({ property }) => property);
+export function findingsIn(
+  rows: readonly { readonly property: string; readonly verdict: PropertyVerdict }[],
+): Findings<Counterexample> {
+  const idsWith = (wanted: PropertyVerdict) =>
+    rows.filter(({ verdict }) => verdict === wanted).map(({ property }) => property);
   return {
     counterexamples: idsWith('violated').map((property) => ({ property })),
     exercised: idsWith('held'),
@@ -39,7 +50,11 @@ export const isUntaken = <Draft, Shown extends Counterexample>(answer: Answer<Dr
 /** The remarks of the result name the transition. */
 export const UNTAKEN_EXCUSE = 'a written transition never ran';
 
-export async function verificationBy<Model>(model: Model, plan: EnginePlan<Model>, control: Control): Promise<Verified> {
+export async function verificationBy<Model>(
+  model: Model,
+  plan: EnginePlan<Model>,
+  control: Control,
+): Promise<Verified> {
   type Found = Findings<Counterexample> & { readonly verified: Verified };
   const checkOf = (search: EnginePlan<Model>['search']): Check<Model, Counterexample, Found> => ({
     role: 'search',
@@ -65,7 +80,8 @@ export async function verificationBy<Model>(model: Model, plan: EnginePlan<Model
       questions: properties.map(({ id }) => ({ property: id })),
       checks: [first, ...wider],
       written: change?.written,
-      mayLeaveUntaken: (soFar) => change?.mayLeaveUntaken === true || (soFar.findingsOf(first) !== undefined && isSettled(soFar)),
+      mayLeaveUntaken: (soFar) =>
+        change?.mayLeaveUntaken === true || (soFar.findingsOf(first) !== undefined && isSettled(soFar)),
     },
     control,
   );
@@ -77,5 +93,12 @@ export async function verificationBy<Model>(model: Model, plan: EnginePlan<Model
   };
   const { result } = verified;
   const remarks = isSettled(judgment) ? [] : untakenRemarks(change);
-  return { ...verified, result: { ...result, properties: result.properties.map(rowOf), ...(remarks.length > 0 && engineRemarks(remarks, result)) } };
+  return {
+    ...verified,
+    result: {
+      ...result,
+      properties: result.properties.map(rowOf),
+      ...(remarks.length > 0 && engineRemarks(remarks, result)),
+    },
+  };
 }

@@ -1,17 +1,23 @@
 /** `finality prove` as a view of the judge: only a proof counts. Searches and seeded runs can still break a property. */
 
-import { isUntaken, UNTAKEN_EXCUSE } from './one-engine.ts';
-import { type Property } from '../../../properties/property.ts';
+import type { Property } from '../../../properties/property.ts';
 import { remarksField } from '../../../properties/results/remarks/index.ts';
-import { type ProofResult, type ProvedProperty } from '../../../properties/results/result.ts';
-import { type FailureFile, type FoundTrace } from '../../../sims/model-checker/counterexamples/failure.ts';
+import type { ProofResult, ProvedProperty } from '../../../properties/results/result.ts';
+import type { FailureFile, FoundTrace } from '../../../sims/model-checker/counterexamples/failure.ts';
 import { formsOf } from '../../../sims/model-checker/verification-result.ts';
-import { type Attempt } from '../../../sims/prover/attempt.ts';
+import type { Attempt } from '../../../sims/prover/attempt.ts';
 import { isAttempted, type Provable, settingsWithout } from '../../../sims/prover/provable.ts';
 import { judge } from '../judge/judge.ts';
-import { type Answer, type Check, type Control, type Question } from '../judge/plan.ts';
-import { crossCheck, type ProofFindings, proofCheck, refutationCheck, type ShownFailure } from '../judge/proof-checks.ts';
+import type { Answer, Check, Control, Question } from '../judge/plan.ts';
+import {
+  crossCheck,
+  type ProofFindings,
+  proofCheck,
+  refutationCheck,
+  type ShownFailure,
+} from '../judge/proof-checks.ts';
 import { type Change, untakenRemarks } from './change.ts';
+import { isUntaken, UNTAKEN_EXCUSE } from './one-engine.ts';
 
 export interface ProofOptions {
   readonly maxViews: number;
@@ -52,10 +58,18 @@ export async function proofOfDraft(
     takes: (question, standing) => only === undefined && isClaimed(question) && standing === 'unproved',
   };
   /** Seeded runs check every claimed property, including those that are proved or left to `verify`. */
-  const seededRuns = { ...crossCheck(runs), takes: ((question, standing) => runs > 0 && isClaimed(question) && standing !== 'broken') as typeof proof.takes };
+  const seededRuns = {
+    ...crossCheck(runs),
+    takes: ((question, standing) => runs > 0 && isClaimed(question) && standing !== 'broken') as typeof proof.takes,
+  };
   const judgment = await judge(
     provable,
-    { questions, checks: [proof, refutation, seededRuns], written: change?.written, mayLeaveUntaken: () => change?.mayLeaveUntaken === true },
+    {
+      questions,
+      checks: [proof, refutation, seededRuns],
+      written: change?.written,
+      mayLeaveUntaken: () => change?.mayLeaveUntaken === true,
+    },
     control,
   );
 
@@ -66,7 +80,12 @@ export async function proofOfDraft(
     const needsProof = isAttempted(provable, id) && claimed.includes(id) && verdict.exercised !== false;
     return { property: id, rule, required: verdict.verdict === 'violated' || needsProof, ...verdict };
   });
-  const ofFile = provable.own.map((property) => ({ property, rule: "A property of the draft's file.", required: false, ...LEFT_TO_VERIFY }));
+  const ofFile = provable.own.map((property) => ({
+    property,
+    rule: "A property of the draft's file.",
+    required: false,
+    ...LEFT_TO_VERIFY,
+  }));
   const { summaries, files, traces } = formsOf(
     properties.flatMap(({ id }) => {
       const answer = judgment.answerOn(id);
@@ -79,7 +98,9 @@ export async function proofOfDraft(
     subject,
     assumptions,
     settings: settings.map(({ name }) => ({ name, views: attempt.viewCounts.get(name) ?? 0 })),
-    invariant: [...attempt.summary.keys()].sort().map((given) => ({ given, states: [...(attempt.summary.get(given) ?? [])].sort() })),
+    invariant: [...attempt.summary.keys()]
+      .sort()
+      .map((given) => ({ given, states: [...(attempt.summary.get(given) ?? [])].sort() })),
     seededRuns: judgment.findingsOf(seededRuns)?.runs ?? 0,
     unreached: hasSomeProof ? (change?.written.untakenNames ?? []) : [],
     ...remarksField(hasSomeProof ? untakenRemarks(change) : []),
@@ -116,5 +137,9 @@ function verdictOn(
   if (whyUnclaimed !== null) return { verdict: 'not claimed', remark: whyUnclaimed, view: null };
   if (unproved !== undefined) return { verdict: 'not proved', remark: unproved.why, view: unproved.view };
   if (!isAttempted(provable, property.id)) return LEFT_TO_VERIFY;
-  return { verdict: 'not proved', remark: isUntaken(answer) ? UNTAKEN_EXCUSE : 'the proof was interrupted', view: null };
+  return {
+    verdict: 'not proved',
+    remark: isUntaken(answer) ? UNTAKEN_EXCUSE : 'the proof was interrupted',
+    view: null,
+  };
 }

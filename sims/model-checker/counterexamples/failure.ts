@@ -1,13 +1,13 @@
 /** This file turns a counterexample into what the user gets: a summary for the report, a failure file for `finality replay`, and a trace. */
+
 import { draftWord } from '../../../model/shell-word.ts';
-import { type Failure } from '../../run/failures/failure.ts';
-import { type Searchable } from '../assembly.ts';
-import { type SavedPath, savedPathOfSearch } from '../explorer/saved-path.ts';
-import { actDigest } from '../../../model/composite/digest.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { FailureSummary } from '../../../properties/results/result.ts';
 import { scheduleWithOutcomes, seenIn } from '../../../properties/sentences.ts';
+import type { Failure } from '../../run/failures/failure.ts';
 import { type NamedDraft, traceLines } from '../../run/observations/trace-lines.ts';
+import type { Searchable } from '../assembly.ts';
+import { type SavedPath, savedPathOfSearch } from '../explorer/saved-path.ts';
 import { type Path, traceToViolation } from './path.ts';
 import { type CheckedSystem, counterexampleTimeline } from './timeline.ts';
 

@@ -1,10 +1,11 @@
 /** Seeded runs go with a search or a proof. This file reports a violation that only such a run has found, in the form of a search's counterexample. */
-import { type NamedDraft, traceLines } from '../../run/observations/trace-lines.ts';
+
 import { replayableFailure } from '../../run/failures/replayable-failure.ts';
+import { type NamedDraft, traceLines } from '../../run/observations/trace-lines.ts';
 import { cutAt } from '../../run/run.ts';
-import { type Counterexample } from '../../run/shrinking/shrink.ts';
-import { type AnyScenario, type System } from '../../system.ts';
-import { type ReportedFailure } from './failure.ts';
+import type { Counterexample } from '../../run/shrinking/shrink.ts';
+import type { AnyScenario, System } from '../../system.ts';
+import type { ReportedFailure } from './failure.ts';
 
 /** `draft` is what the first line of the trace names. Without it, the failure gets no trace. */
 export function sampledFailure<Act, Scenario extends AnyScenario>(

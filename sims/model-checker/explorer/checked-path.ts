@@ -15,13 +15,20 @@ export interface CheckedPath {
 }
 
 /** `recorded` is a property whose violation counts even if the draft does not claim it. */
-export function checkPath({ context, system }: Explorable, steps: readonly Successor[], recorded?: string): CheckedPath {
+export function checkPath(
+  { context, system }: Explorable,
+  steps: readonly Successor[],
+  recorded?: string,
+): CheckedPath {
   const path = pathOfSteps(context.space, steps, context.nameOf);
   const monitorsByComposite = new Map<string, CompositeJudge>();
-  const notYetViolated = new Set(system.properties.filter((each) => system.isRequired(each) || each.id === recorded).map(({ id }) => id));
+  const notYetViolated = new Set(
+    system.properties.filter((each) => system.isRequired(each) || each.id === recorded).map(({ id }) => id),
+  );
   const violations: CheckedPath['violations'][number][] = [];
   for (const [traceIndex, observation] of path.trace.entries()) {
-    const monitors = monitorsByComposite.get(observation.composite) ?? new CompositeJudge(system.properties, system.judgement);
+    const monitors =
+      monitorsByComposite.get(observation.composite) ?? new CompositeJudge(system.properties, system.judgement);
     monitorsByComposite.set(observation.composite, monitors);
     for (const property of monitors.observe(observation))
       if (notYetViolated.delete(property)) violations.push({ property, traceIndex });

@@ -4,7 +4,6 @@
  * have been seen first. So this file sorts the steps of a state by child, name and description.
  */
 import { type Naming, storedStepWords } from '../counterexamples/step-words.ts';
-import type { ExplorationContext } from '../no-return/context.ts';
 import { areEqual } from '../state/int-arrays.ts';
 import type { StateVector } from '../state/state-vector.ts';
 import { type Successor, Successors } from '../successors/successors.ts';

@@ -1,11 +1,12 @@
 /** An explorable is one act under one draft, with all that `finality explore` needs to show its paths and to save them. */
-import { propertySet } from '../../../properties/property-set.ts';
-import { type Searchable } from '../assembly.ts';
-import { FAIR, type Fairness } from '../liveness/fairness.ts';
-import { StateSpace } from '../successors/state-space.ts';
+
 import type { Property } from '../../../properties/property.ts';
+import { propertySet } from '../../../properties/property-set.ts';
+import type { Searchable } from '../assembly.ts';
 import type { CheckedSystem } from '../counterexamples/timeline.ts';
+import { FAIR, type Fairness } from '../liveness/fairness.ts';
 import type { ExplorationContext } from '../no-return/context.ts';
+import { StateSpace } from '../successors/state-space.ts';
 
 /** The members of a `System` that the explorer reads. */
 interface ExploredSystem extends CheckedSystem {

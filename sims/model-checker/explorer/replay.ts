@@ -3,22 +3,23 @@
  * longer possible is left out, since the repair may have made the parties do something else. After the last saved step the
  * replay goes on without faults, so that it notices a violation that the repair has only delayed.
  */
-import { type Property, type PropertyId } from '../../../properties/property.ts';
-import { NO_PROPERTIES } from '../../../properties/property-set.ts';
-import { propertyOf } from '../../run/failures/summary.ts';
-import { type Path } from '../counterexamples/path.ts';
-import { type Naming } from '../counterexamples/step-words.ts';
-import { type Closure, checkingClosure, closureCounterexamples } from '../liveness/closure.ts';
-import { finished } from '../slices.ts';
-import { type StateSpace } from '../successors/state-space.ts';
+
 import type { Observation } from '../../../model/observation.ts';
+import type { Property, PropertyId } from '../../../properties/property.ts';
+import { NO_PROPERTIES } from '../../../properties/property-set.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { ReplayResult } from '../../../properties/results/result.ts';
 import { scheduleOf, seenIn } from '../../../properties/sentences.ts';
 import { observationLine } from '../../run/failures/failure.ts';
+import { propertyOf } from '../../run/failures/summary.ts';
+import type { Path } from '../counterexamples/path.ts';
+import type { Naming } from '../counterexamples/step-words.ts';
+import { type Closure, checkingClosure, closureCounterexamples } from '../liveness/closure.ts';
 import { isAnyFault } from '../no-return/context.ts';
+import { finished } from '../slices.ts';
 import { keyOfVector } from '../state/state-vector.ts';
 import { isTimerAction } from '../successors/action.ts';
+import type { StateSpace } from '../successors/state-space.ts';
 import type { Successor } from '../successors/successors.ts';
 import { type CheckedPath, checkPath } from './checked-path.ts';
 import { StepChoices } from './choices.ts';
@@ -62,7 +63,8 @@ function waysToRetake(naming: Naming, schedule: readonly SavedStep[]): readonly 
 /** Of several ways, one that ends in a violation is preferred. */
 export function retakeSteps({ context }: Explorable, schedule: readonly SavedStep[]): RetakenSteps {
   const ways = waysToRetake(context, schedule);
-  const violates = ({ steps }: RetakenSteps): boolean => steps.slice(-1).some(({ violated }) => violated !== NO_PROPERTIES);
+  const violates = ({ steps }: RetakenSteps): boolean =>
+    steps.slice(-1).some(({ violated }) => violated !== NO_PROPERTIES);
   return ways.find(violates) ?? (ways[0] as RetakenSteps);
 }
 

@@ -2,11 +2,12 @@
  * This file defines the failure file for a path that violates a property. The file lists the steps by the names of their
  * actions, and not by index, so that `replay.ts` can take them again after a repair, or under another draft.
  */
-import { actDigest } from '../../../model/composite/digest.ts';
-import { type Searchable } from '../assembly.ts';
-import { type Path, type PathStep, traceToViolation } from '../counterexamples/path.ts';
+
 import * as z from 'zod';
+import { actDigest } from '../../../model/composite/digest.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
+import type { Searchable } from '../assembly.ts';
+import { type Path, type PathStep, traceToViolation } from '../counterexamples/path.ts';
 import { storedWordsOf } from '../counterexamples/step-words.ts';
 import type { Successor } from '../successors/successors.ts';
 import { checkPath, stepIndexOf } from './checked-path.ts';

@@ -4,7 +4,6 @@
  * (`stuck-states.ts`), and every fair path must reach one (`fair-cycles.ts`).
  */
 
-import { type Successor } from '../successors/successors.ts';
 import type { Tables } from '../../../model/composite/changed-transitions.ts';
 import type { Property } from '../../../properties/property.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
@@ -14,6 +13,7 @@ import { stepName } from '../counterexamples/step-words.ts';
 import { counting, reporting, type Slices } from '../slices.ts';
 import type { StateVector } from '../state/state-vector.ts';
 import { StateSpace } from '../successors/state-space.ts';
+import type { Successor } from '../successors/successors.ts';
 import { findFairLasso } from './fair-cycles.ts';
 import { FAIR, type Fairness } from './fairness.ts';
 import { buildingGraph, stepsTo } from './graph.ts';
@@ -59,7 +59,10 @@ export function* checkingClosure(
   const results: Closure[] = [];
   let states = 0;
   for (const setting of settings) {
-    const slices = reporting(checkingSetting(setting, property, mostStates, fairness, beginning), (more) => states + more);
+    const slices = reporting(
+      checkingSetting(setting, property, mostStates, fairness, beginning),
+      (more) => states + more,
+    );
     const closure = yield* counting('closure', slices);
     results.push(closure);
     states += closure.states;
@@ -86,7 +89,13 @@ function* checkingSetting(
   const { closure, reliesOnMessages } = yield* checkingGraph(searchable, assembly, mostStates, fairness, beginning);
   const hasEdits = (assembly.edited ?? []).length > 0;
   if (!hasEdits || closure.verdict !== 'held' || !reliesOnMessages()) return closure;
-  const { closure: once } = yield* checkingGraph(searchable, { ...assembly, delivery: 'once' }, mostStates, fairness, beginning);
+  const { closure: once } = yield* checkingGraph(
+    searchable,
+    { ...assembly, delivery: 'once' },
+    mostStates,
+    fairness,
+    beginning,
+  );
   return once.verdict === 'held' ? closure : { ...once, tables: [...closure.tables, ...once.tables] };
 }
 
@@ -113,7 +122,14 @@ function* checkingGraph(
   }
   const graph = slice.done === true ? slice.value : undefined;
   if (graph === undefined) {
-    const closure: Closure = { verdict: 'not judged', searchable, tables, stuck: null, lasso: null, states: statesSoFar };
+    const closure: Closure = {
+      verdict: 'not judged',
+      searchable,
+      tables,
+      stuck: null,
+      lasso: null,
+      states: statesSoFar,
+    };
     return { closure, reliesOnMessages: () => false };
   }
 
@@ -130,7 +146,10 @@ function* checkingGraph(
     lasso:
       lasso === undefined
         ? null
-        : { stem: pathOfSteps(space, [...begun, ...lasso.stem], nameOf), loop: lasso.loop.map((step) => stepName(step, nameOf)) },
+        : {
+            stem: pathOfSteps(space, [...begun, ...lasso.stem], nameOf),
+            loop: lasso.loop.map((step) => stepName(step, nameOf)),
+          },
     states: graph.states.length,
   };
   const reliesOnMessages = () => findFairLasso(graph, isClosed, { ...fairness, owesNoMessage: true }) !== undefined;

@@ -3,7 +3,7 @@
  * stores one representative for all of them: the vector whose local states are sorted by id. The README of this folder
  * says why that loses no violation.
  */
-import { type Assembly } from '../assembly.ts';
+import type { Assembly } from '../assembly.ts';
 import { FIRST_CHILD_FIELD, localIdsIn, type StateVector } from '../state/state-vector.ts';
 
 /** Whether a search that is asked for symmetry may use it. */

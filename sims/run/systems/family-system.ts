@@ -41,8 +41,7 @@ export abstract class FamilySystem<
 
   compiled(act: Act): Compiled {
     const key = JSON.stringify(act);
-    const compiled =
-      this.compiledByAct.get(key) ?? this.compile(this.draftFor(act), act);
+    const compiled = this.compiledByAct.get(key) ?? this.compile(this.draftFor(act), act);
     this.compiledByAct.set(key, compiled);
     return compiled;
   }

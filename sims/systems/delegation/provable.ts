@@ -8,7 +8,6 @@ import type { Summary } from '../../prover/attempt.ts';
 import { crossCheckOf } from '../../prover/cross-check.ts';
 import type { Provable } from '../../prover/provable.ts';
 import { childStatePaths } from '../../prover/views/view-words.ts';
-import { replayableFailure } from '../../run/failures/replayable-failure.ts';
 import type { Delegation } from './delegation.ts';
 import { DELEGATION_BOUNDS } from './model-checked/bounds.ts';
 import { SAFETY, searchableTask } from './model-checked/verification.ts';

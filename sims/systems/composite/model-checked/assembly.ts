@@ -3,7 +3,7 @@
  * the faults from the bounds. `spontaneous-events.ts` adds the events that no party sends, and `arrivals.ts` says how a
  * message or an access to the log may arrive.
  */
-import { sequenceOfLegsMatters } from './sequence-of-legs.ts';
+
 import { narratedMachineOf } from '../../../../model/composite/added-messages.ts';
 import { boundsOf, type Fold, foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../../model/composite/draft.ts';
@@ -21,6 +21,7 @@ import type { Assembly, ChildKind, Count, Fact, MachineRole } from '../../../mod
 import { eventsAtChild, eventsAtLog, outcomesOfAccess } from './arrivals.ts';
 import type { CompositeBounds } from './bounds.ts';
 import { compositeObserver } from './observer.ts';
+import { sequenceOfLegsMatters } from './sequence-of-legs.ts';
 import { budgetsOf, ENOUGH_HAVE_PROMISED, hasOperator, spontaneousEvents } from './spontaneous-events.ts';
 
 /** The groups of the children that are not optional. */

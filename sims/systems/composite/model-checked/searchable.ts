@@ -1,8 +1,9 @@
 /** This file hands a composite to the model checker. It also builds the plain composite that is searched if the user gives none. */
-import { allowedText } from './allow-option.ts';
+
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type Act, childAt } from '../../../composite/act.ts';
 import type { Searchable } from '../../../model-checker/assembly.ts';
+import { allowedText } from './allow-option.ts';
 import { compositeAssembly } from './assembly.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 import type { Setting } from './settings.ts';

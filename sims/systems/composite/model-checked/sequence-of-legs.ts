@@ -1,9 +1,9 @@
 /** The legs carry out an order one after the other. Symmetry sorts them, so it is sound only if no monitor notices their sequence. */
-import { type Draft } from '../../../../model/composite/draft.ts';
+import type { Draft } from '../../../../model/composite/draft.ts';
 import { editedMachines, type MachineKind, machineOf } from '../../../../model/composite/machines.ts';
 import { type ClosedMachine, eventOfRow, isClosed } from '../../../../model/machine/closed-machine.ts';
 import { MachineTable } from '../../../../model/machine/table.ts';
-import { type ObservationBody } from '../../../../model/observation.ts';
+import type { ObservationBody } from '../../../../model/observation.ts';
 
 /** The built-in legs report only these on an order. A monitor reacts to each in the same way, whichever leg is first. */
 const COMMUTING: readonly ObservationBody['type'][] = ['prepare.sent', 'decision.sent', 'compensation.issued'];
@@ -15,7 +15,9 @@ function tableOf(draft: Draft, kind: MachineKind): ClosedMachine {
 
 /** The engine itself tells the legs of their coordinator's crash. */
 function ordersOf(draft: Draft): ReadonlySet<string> {
-  const outputs = (['head', 'operator'] as const).flatMap((kind) => tableOf(draft, kind).rows.flatMap(([, , own]) => own));
+  const outputs = (['head', 'operator'] as const).flatMap((kind) =>
+    tableOf(draft, kind).rows.flatMap(([, , own]) => own),
+  );
   return new Set(['CRASH', ...outputs.flatMap((output) => (output.type === 'tell' ? [output.order] : []))]);
 }
 

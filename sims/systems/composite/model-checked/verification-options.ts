@@ -1,7 +1,7 @@
 /** The options of `finality verify` for a composite, whichever engine searches it. */
-import { type ClosureScope } from '../../../model-checker/liveness/closure.ts';
-import { type SearchOptions } from '../../../model-checker/search/options.ts';
-import { type Reductions } from '../../../model-checker/successors/state-space.ts';
+import type { ClosureScope } from '../../../model-checker/liveness/closure.ts';
+import type { SearchOptions } from '../../../model-checker/search/options.ts';
+import type { Reductions } from '../../../model-checker/successors/state-space.ts';
 
 export interface VerificationOptions
   extends Reductions,

@@ -8,12 +8,10 @@ import type { GhostWhole } from '../../../../properties/composite/uncounted.ts';
 import { judgementFor } from '../../../../properties/property.ts';
 import { PROPERTIES } from '../../../../properties/registry.ts';
 import { type Act, groupOf, withChildren } from '../../../composite/act.ts';
-import { sampledFailure } from '../../../model-checker/counterexamples/sampled-failure.ts';
 import type { Summary } from '../../../prover/attempt.ts';
 import { crossCheckOf } from '../../../prover/cross-check.ts';
 import type { Provable } from '../../../prover/provable.ts';
 import { childStatePaths } from '../../../prover/views/view-words.ts';
-import { allowedNames } from '../model-checked/allow-option.ts';
 import type { CompositeBounds } from '../model-checked/bounds.ts';
 import { mixesComposites } from '../model-checked/settings.ts';
 import { hasSweeper } from '../model-checked/spontaneous-events.ts';
@@ -43,7 +41,12 @@ const summarize: Summary = (states, view) => {
  * Of the act `like`, only the join rule and the kinds of children matter. Each element of `faults` is one set of faults to prove under.
  * The searches for a counterexample try the faults of `focus` early.
  */
-export function provableComposite(draft: Draft, like: Act, faults: readonly CompositeBounds[], focus: readonly string[] = []): Provable {
+export function provableComposite(
+  draft: Draft,
+  like: Act,
+  faults: readonly CompositeBounds[],
+  focus: readonly string[] = [],
+): Provable {
   const act = everyKindOf(like);
   const unprepared = act.children.some((child) => groupOf(child) === 'unprepared')
     ? ', also such that cannot prepare'

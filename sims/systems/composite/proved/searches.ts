@@ -89,7 +89,10 @@ export function searchesFor(
     // The first round has no faults, and the second one kind at a time. The third looks where the change is, and the fourth has many kinds together.
     searchesWith(2, [...withoutFaults, ...(mixesComposites(draft) ? [{ ...FAULT_FREE, composites: 2 } as const] : [])]),
     [...searchesWith(2, withOneKindOfFault), ...searchesWith(fewestChildren, withoutFaults, WITH_OPTIONAL_CHILD)],
-    searchesWith(2, pairsAround(focus).map((pair) => ({ ...pair, rogueActs: withoutFaults[0]?.rogueActs ?? 0 }))),
+    searchesWith(
+      2,
+      pairsAround(focus).map((pair) => ({ ...pair, rogueActs: withoutFaults[0]?.rogueActs ?? 0 })),
+    ),
     [...searchesWith(2, restrictedTo(USUAL)), ...searchesWith(fewestChildren, faults)],
     // This round has each pair of the usual faults and a lost message.
     searchesWith(2, faultSets({ ...USUAL, losses: 1 }, 2).flatMap(restrictedTo)),
