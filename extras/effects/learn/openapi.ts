@@ -10,7 +10,7 @@ import { IdMakers, type Link } from './id-makers.ts';
 import { AMOUNT } from './leaves.ts';
 import { actionOf, has, isLater, type Node, type Operation, parentOf, shapeOf } from './operations.ts';
 import { listOf, Schemas } from './schemas.ts';
-import { ABORTS, COMMITS, HOLDS, MAKES, REGISTERS, UNDOES, WEBHOOK } from './words.ts';
+import { ABORTS, COMMITS, ENVELOPE, HOLDS, MAKES, REGISTERS, UNDOES, WEBHOOK } from './words.ts';
 
 export function openApiRecording(document: Node): Parsed<Recording> {
   const client = new MadeUpClient(document);
@@ -234,10 +234,16 @@ class MadeUpClient {
       .sort((a, b) => a.split('.').length - b.split('.').length);
     const isLogin = this.api.logsIn(operation);
     if (isLogin && code === '204') return { status: 204, json: undefined, text: '' };
-    const wanted = isLogin ? [/access/i, /token|jwt/i] : [/^id$/, /^[^.]*(id|reference)$/i, /\.id$/];
+    const wanted = isLogin ? [/access/i, /token|jwt/i] : [/^[^.]*(id|reference)$/i, /\.id$/];
+    const isWrappedId = (field: string): boolean => {
+      const [last, ...wrappers] = field.split('.').reverse();
+      return !isLogin && last === 'id' && wrappers.length > 0 && wrappers.every((each) => ENVELOPE.test(each));
+    };
     const name =
       this.links.find(({ earlier }) => earlier === operation)?.given ??
       names.find((each) => parameter?.endsWith(each.toLowerCase())) ??
+      names.find((each) => each === 'id' && !isLogin) ??
+      names.find(isWrappedId) ??
       wanted.flatMap((pattern) => names.filter((each) => pattern.test(each)))[0] ??
       (isLogin ? 'token' : 'id');
     if (isLogin) this.token = id;

@@ -2,7 +2,7 @@
 import { isObject, pointedAt } from '../../../conformance/io/values.ts';
 import { numberFor, textFor } from './leaves.ts';
 import type { Node } from './operations.ts';
-import { STANDS } from './words.ts';
+import { ENVELOPE, STANDS } from './words.ts';
 
 const MAX_DEPTH = 5;
 const MAX_MEMBERS = 40;
@@ -36,12 +36,9 @@ export class Schemas {
   sample(written: unknown, name: string, isRequest: boolean, above: readonly Node[] = []): unknown {
     const node = this.node(written);
     if (above.length === 0) this.expanded.length = 0;
-    if (
-      written === undefined ||
-      above.includes(node) ||
-      above.filter((each) => each.properties).length > (isRequest ? MAX_DEPTH : 1)
-    )
-      return undefined;
+    /** A response is read down to the fields of its resource, so the objects that only wrap the resource do not count. */
+    const depth = above.filter((each) => each.properties && (isRequest || !this.isEnvelope(each))).length;
+    if (written === undefined || above.includes(node) || depth > (isRequest ? MAX_DEPTH : 1)) return undefined;
     const inner = (each: unknown, member = name) => this.sample(each, member, isRequest, [...above, node]);
     const [first] = Object.values(isObject(node.examples) ? node.examples : {});
     const example = node.example ?? (Array.isArray(node.examples) ? first : this.node(first).value);
@@ -84,6 +81,12 @@ export class Schemas {
     if (type === 'object' || type === 'boolean') return type === 'object' ? {} : false;
     if (node.format === 'uuid') return `00000000-0000-4000-8000-${String(this.countOfRequests()).padStart(12, '0')}`;
     return textFor(node, name);
+  }
+
+  /** An envelope has a field such as `data`, or only one field, such as `hold`. */
+  private isEnvelope({ properties }: Node): boolean {
+    const fields = Object.keys(this.node(properties));
+    return fields.length === 1 || fields.some((field) => ENVELOPE.test(field));
   }
 
   /** Follows local references. Whatever is no object counts as an empty one. */

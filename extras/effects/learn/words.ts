@@ -6,6 +6,9 @@ export const ABORTS = /cancel|void|abort|release|roll.?back|unfreeze/i;
 export const UNDOES = /refund|revers|revoke|undo|delete|remove|unbook|restock/i;
 export const READS = /^(get|list|read|find|search|lookup|check(?!out))|token$|login$|search$|completions$/i;
 
+/** The field of a response that wraps its resource, as in `{ "data": { "id": … } }`. */
+export const ENVELOPE = /^(data|result|payload|response|body|attributes)$/i;
+
 /** Requests that move money, and those that take anything else which is scarce. */
 export const PAYS =
   /pay(?!ment.?(method|source|option|link))|charge|checkout|purchase|buy|sale|transfer|top.?up|debit/i;

@@ -100,3 +100,20 @@ test('a hold that a verb of the collection makes is captured and canceled by its
     { after: 'capture' },
   ]);
 });
+
+const objectOf = (properties: object) => ({ type: 'object', properties });
+const HOLD = objectOf({ id: { type: 'string' }, status: { type: 'string', enum: ['authorized', 'captured'] } });
+
+test.each([
+  ['/data/id', objectOf({ data: HOLD })],
+  ['/data/id', objectOf({ requestId: { type: 'string' }, data: HOLD })],
+  ['/hold/id', objectOf({ hold: HOLD })],
+  ['/result/data/id', objectOf({ ok: { type: 'boolean' }, result: objectOf({ data: HOLD }) })],
+])('the id is found at %s inside an envelope', async (pointer, schema) => {
+  const responses = { 200: { content: { 'application/json': { schema } } } };
+  const { holds } = await actionsOf({
+    '/holds': { post: { requestBody: json({ amount: 100 }), responses } },
+    '/holds/{id}/capture': { post: { responses } },
+  });
+  expect(Object.values(holds?.keep ?? {})).toEqual([pointer]);
+});
