@@ -23,9 +23,10 @@ import { hasObjects, withObjectsOf } from './object-identity.ts';
 import { ABANDONED, INVOKED, PlayedMachine, type PlayedStep } from './played-machine.ts';
 import { ReactionChecks, reactionText } from './reaction-checks.ts';
 import { assignedBy } from './short-cut.ts';
-import { countOfObjectReads, strict, viewOf } from './state-view.ts';
+import { viewOf } from './state-view.ts';
 import { type ResultTest, type StepResult, sameAs } from './step-results.ts';
 import { StepSamples } from './step-samples.ts';
+import { countOfObjectReads, strict } from './strict-data.ts';
 import { prefixesOf } from './torn-steps.ts';
 
 /** An event as a machine gets it, and the same with its data in other orders. */

@@ -5,7 +5,7 @@
 import type { AnyMachineSnapshot, AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { actionOf } from '../../../model/system/chart.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
-import { countAsRead } from './state-view.ts';
+import { countAsRead } from './strict-data.ts';
 
 /** What a guard or an assignment gets. XState gives an assignment three more members, and only XState can. */
 class Given {

@@ -7,8 +7,6 @@ import type { ModelRemarkName } from '../../../model/model-remark.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import type { StateView } from '../../../model/system/model.ts';
 import type { MachineParty } from './action-outputs.ts';
-import type { ContextFields } from './context-fields.ts';
-import { hasObjects } from './object-identity.ts';
 
 /** XState would drop all arguments but the first. */
 export function anyOf<Asked>(
@@ -71,35 +69,3 @@ export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: Machin
     ),
   };
 }
-
-let objectReads = 0;
-
-/** How often an array, object, Set or Map has been read from strict data. Code that leaves this unchanged has seen none of them. */
-export const countOfObjectReads = (): number => objectReads;
-
-/** For fields that code gets without their guard, so that its reads of them cannot be counted. */
-export function countAsRead(fields: object): void {
-  if (hasObjects(fields)) objectReads++;
-}
-
-/** A field that is misspelt would be undefined, and make a guard or a property false or true for ever. */
-export const strict = <Data extends object>(data: Data, name: string, fields?: ContextFields): Data =>
-  new Proxy(data, {
-    get(target, field): unknown {
-      if (field in target || typeof field === 'symbol' || MAY_BE_ABSENT.includes(field)) {
-        const value: unknown = Reflect.get(target, field);
-        if (typeof value === 'object' && value !== null) objectReads++;
-        return value;
-      }
-      if (fields?.mayLack(field) === true) return undefined;
-      if (fields !== undefined) throw new TypeError(`${name} has no field "${field}": ${fields.advice(field)}`);
-      if (field === 'output' && 'actorId' in target)
-        throw new TypeError(
-          'the output of a promise is read: list what it may give, in `invokes: { NAME: { outputs: […] } }` of the role',
-        );
-      const nearest = nearestText(field, Object.keys(target));
-      throw new TypeError(`${name} has no field "${field}": ${nearest}; if it may be absent, ask with \`in\` first`);
-    },
-  });
-
-const MAY_BE_ABSENT = ['from', 'toJSON', 'then'];

@@ -4,6 +4,7 @@
  * Later schedules with a confirmed cause are only counted.
  */
 import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
+import { OrderedWork } from './ordered-work.ts';
 import { isReached, isTimed, type Node, type Played } from './tree.ts';
 
 export interface ConfirmationOptions<Run extends Played> {
@@ -36,17 +37,19 @@ export class Confirmations<Run extends Played> {
   readonly announced: Sighting<Run>[] = [];
   /** What has failed once, and not in the careful play. */
   readonly unrepeated: Sighting<Run>[] = [];
-  /** Resolves when all failures that were seen so far have been dealt with. */
-  underway: Promise<unknown> = Promise.resolve();
   private readonly confirmedCauses = new Set<string>();
   private readonly replay: Replay<Run>;
   private readonly options: ConfirmationOptions<Run>;
-  /** Resolves when all schedules that have begun so far have their results. */
-  private begun: Promise<unknown> = Promise.resolve();
+  private readonly work = new OrderedWork();
 
   constructor(replay: Replay<Run>, options: ConfirmationOptions<Run>) {
     this.replay = replay;
     this.options = options;
+  }
+
+  /** Resolves when all failures that were seen so far have been dealt with. */
+  get underway(): Promise<unknown> {
+    return this.work.followUps;
   }
 
   /**
@@ -54,15 +57,9 @@ export class Confirmations<Run extends Played> {
    * before it, so the same ones are confirmed with any number of jobs.
    */
   settle(firstPlay: Promise<Node<Run> | undefined>): Promise<Node<Run> | undefined> {
-    const earlier = this.begun;
-    const settled = firstPlay.then((node) => {
-      if (node === undefined || !this.hasNewCause(node)) return node;
-      const confirming = earlier.then(() => (this.hasNewCause(node) ? this.confirm(node) : node));
-      this.underway = afterBoth(this.underway, confirming);
-      return confirming;
-    });
-    this.begun = afterBoth(earlier, settled);
-    return settled;
+    const isNew = (node: Node<Run> | undefined): node is Node<Run> => node !== undefined && this.hasNewCause(node);
+    // An earlier schedule may have confirmed the same cause while this one has waited.
+    return this.work.add(firstPlay, isNew, async (node) => (isNew(node) ? this.confirm(node) : node));
   }
 
   /** The careful play of a schedule that has failed. Undefined if the search was ended first. */
@@ -96,8 +93,4 @@ export class Confirmations<Run extends Played> {
   private causesOf({ run }: Node<Run>): readonly string[] {
     return this.options.causesOf?.(run) ?? run.broken;
   }
-}
-
-async function afterBoth(one: Promise<unknown>, other: Promise<unknown>): Promise<void> {
-  await Promise.allSettled([one, other]);
 }

@@ -60,9 +60,7 @@ export function withFakeTimers(
       dataDir,
       send: (to, event) => steps.send(to, event),
       invoke: (name, input, options) => steps.promises.invoke(name, input, options?.signal),
-      letMessageWait: () => {
-        steps.waits = true;
-      },
+      letMessageWait: () => steps.letMessageWait(),
     };
     const party = await steps.created(() => create(host));
     if (typeof party !== 'object' || party === null)

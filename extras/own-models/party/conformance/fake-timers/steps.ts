@@ -22,7 +22,8 @@ let lastStep: Promise<unknown> = Promise.resolve();
 export class Steps {
   readonly timers: PartyTimers;
   readonly promises = new PartyPromises();
-  waits = false;
+  /** True if the party has left the message of the present step in the network. */
+  private waits = false;
   private readonly sends: { readonly to: string; readonly event: PartyEvent }[] = [];
   /** Of the promises that the party's methods have returned. */
   private readonly rejections: unknown[] = [];
@@ -33,6 +34,11 @@ export class Steps {
 
   send(to: string, event: PartyEvent): void {
     this.sends.push({ to, event: cloneInOurRealm(event) });
+  }
+
+  /** Leaves the message of the present step in the network, from where it is delivered again. */
+  letMessageWait(): void {
+    this.waits = true;
   }
 
   /** Runs code of the party on its clock. */
