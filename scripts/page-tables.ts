@@ -7,7 +7,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as z from 'zod';
-import type { RemarkTable } from '../properties/results/remarks/definition.ts';
 import { ROUTE_NAMES, rowsOfBugs } from './verdict-table.ts';
 
 type Row = readonly [name: string, ...cells: string[]];
@@ -19,7 +18,6 @@ const HEADS = {
   methods: ['Method', 'Required params', 'Meaning'],
   functions: ['Function', 'What it does'],
   claims: ['Claim', 'What it says'],
-  remarks: ['Id', 'Kind', 'Meaning'],
   bugs: ['Bug', 'What is wrong', ...Object.values(ROUTE_NAMES)],
 } as const;
 type Kind = keyof typeof HEADS;
@@ -30,8 +28,7 @@ interface JsonSchema {
   readonly properties?: Readonly<Record<string, JsonSchema>>;
 }
 
-const MARKED_TABLE =
-  /^<!-- (fields|faults|interruptions|methods|functions|claims|remarks|bugs) of (.+) -->\n(?:\|.*\n)*/gm;
+const MARKED_TABLE = /^<!-- (fields|faults|interruptions|methods|functions|claims|bugs) of (.+) -->\n(?:\|.*\n)*/gm;
 /** A member of an interface, with the comment before it if it has one. */
 const MEMBER = /^(?: +\/\*\*(?<comment>(?:[^*]|\*(?!\/))*)\*\/\n)?(?<indent> +)readonly (?<name>\w+)\??:/gm;
 
@@ -103,11 +100,6 @@ async function rowsOfTexts(file: string, constant: string): Promise<readonly Row
   return Object.entries(entries).map(([name, entry]) => [name, typeof entry === 'string' ? entry : entry.text]);
 }
 
-async function rowsOfRemarks(file: string, constant: string): Promise<readonly Row[]> {
-  const table = (await exportsOf<RemarkTable>(file))[constant] ?? {};
-  return Object.entries(table).map(([id, { kind, meaning }]) => [id, kind, meaning]);
-}
-
 /** Of the overloads of a function, the last one is the most general, so its comment counts. */
 function rowsOfFunctions(file: string): readonly Row[] {
   const summaries = new Map<string, string>();
@@ -137,7 +129,6 @@ async function rowsOf(kind: Kind, source: string): Promise<readonly Row[]> {
     methods: rowsOfMethods,
     functions: rowsOfFunctions,
     claims: rowsOfTexts,
-    remarks: rowsOfRemarks,
     bugs: rowsOfBugs,
   }[kind];
   return selected(await read(file, place), selection);

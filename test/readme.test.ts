@@ -124,3 +124,21 @@ describe('docs/reference/formats.md', () => {
     expect(violated).toEqual(['I2', 'I2w', 'NO-TIMEOUT-RELEASE']);
   });
 });
+
+describe('the packed package', () => {
+  const { files }: { files: readonly string[] } = JSON.parse(read('package.json'));
+  const isPacked = (path: string) =>
+    ['package.json', 'LICENSE', ...files].some((entry) => path === entry || path.startsWith(`${entry}/`));
+  const packedPages = [...new Set([...pages, 'checker/README.md', 'starters/README.md'])].filter(
+    (page) => isPacked(page) && existsSync(join(root, page)),
+  );
+
+  it('has every file that one of its pages links to', () => {
+    const linksOf = (page: string) =>
+      [...read(page).matchAll(/\]\((?!https?:)([^)#]+)/g)].map(([, link = '']) => join(dirname(page), link));
+    const dead = packedPages.flatMap((page) =>
+      linksOf(page).flatMap((path) => (isPacked(path) ? [] : `${page}: ${path}`)),
+    );
+    expect(dead).toEqual([]);
+  });
+});

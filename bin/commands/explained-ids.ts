@@ -9,7 +9,10 @@ import { FAULTS as COORDINATOR_FAULTS } from '../../extras/production/conformanc
 import { FAULTS as SYSTEM_FAULTS } from '../../extras/production/conformance/system/scenario.ts';
 import { FAULTS as SAGA_FAULTS } from '../../extras/sagas/conformance/faults.ts';
 import { clause } from '../../model/registry/index.ts';
+import { REMARK_ADVICE } from '../../properties/results/remarks/advice/index.ts';
 import { nameInId, REMARKS } from '../../properties/results/remarks/index.ts';
+import { wrapped } from '../../reports/text/layout.ts';
+import { IDLE_EDITS } from '../../runs/inputs/drafts/file-details.ts';
 import { ROLE_RULES } from '../../runs/role-rules.ts';
 import { ROLES } from '../../runs/roles.ts';
 import { FAULTS as MODEL_FAULTS } from '../../sims/composite/faults.ts';
@@ -52,9 +55,19 @@ function remarkNamed(id: string): Section | undefined {
   const found = Object.entries(REMARKS).find(([name]) => name === nameInId(id));
   if (found === undefined) return undefined;
   const [name, { kind, meaning }] = found;
-  const acceptance = `write acceptWarnings: ["${id}"] into the test's options or its file, or give --accept-warnings ${id}`;
-  const lines = [`${name} (${kind}): ${meaning}`, ...labelled('to accept it', kind === 'warning' ? [acceptance] : [])];
-  return { lines, data: { kind, meaning } };
+  const advice = REMARK_ADVICE[name];
+  const canBeAccepted = kind === 'warning' && !IDLE_EDITS.includes(name);
+  const acceptance = `Write acceptWarnings: ["${id}"] into the test's options or its file, or give --accept-warnings ${id}`;
+  const paragraph = (label: string, text: string | undefined) =>
+    labelled(label, text === undefined ? [] : wrapped(text));
+  const lines = [
+    `${name} (${kind}): ${meaning}`,
+    ...paragraph('what was tried', advice?.tried),
+    ...paragraph('why it matters', advice?.why),
+    ...paragraph('to repair it', advice?.repair),
+    ...labelled('to accept it', canBeAccepted ? [acceptance] : []),
+  ];
+  return { lines, data: { kind, meaning, ...advice } };
 }
 
 const statementOf = (rule: string): string | undefined =>

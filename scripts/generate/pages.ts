@@ -10,6 +10,7 @@ import { machinePictures } from '../machine-pictures.ts';
 import { pagesWithTables } from '../page-tables.ts';
 import { planEntriesPage } from '../plan-entries-page.ts';
 import { publishedSchemas } from '../published-schemas.ts';
+import { remarksPage } from '../remarks-page.ts';
 import { switchesPage } from '../switches-page.ts';
 import { traceLinesPage } from '../trace-lines-page.ts';
 
@@ -20,6 +21,7 @@ writeFileSync(docs('generated/commands.md'), await commandsPage());
 writeFileSync(docs('generated/coverage.md'), coveragePage());
 writeFileSync(docs('generated/effects-fields.md'), await effectsFieldsPage());
 writeFileSync(docs('generated/plan-entries.md'), planEntriesPage());
+writeFileSync(docs('generated/remarks.md'), remarksPage());
 writeFileSync(docs('generated/trace-lines.md'), traceLinesPage());
 writeFileSync(docs('generated/exploration.md'), explorationPage());
 writeFileSync(docs('generated/switches.md'), switchesPage());

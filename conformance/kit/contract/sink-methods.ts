@@ -105,9 +105,7 @@ export const capabilitiesSchema = object({
   compensation: z
     .unknown()
     .optional()
-    .describe(
-      'With `true`, you respond to `sink.compensate`, from version 0.3 on. Otherwise the report says that CEF-CMP-04 was not seen.',
-    ),
+    .describe('With `true`, you respond to `sink.compensate`. Otherwise the report says that CEF-CMP-04 was not seen.'),
 });
 export type Capabilities = z.infer<typeof capabilitiesSchema>;
 export const KNOWN_CAPABILITIES = Object.keys(capabilitiesSchema.shape);

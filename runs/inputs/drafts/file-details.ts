@@ -37,7 +37,7 @@ export const withRemarks = (file: FileWarnings | undefined, ofDocument: readonly
   remarks: [...(file?.remarks ?? []), ...ofDocument],
 });
 
-const IDLE_EDITS: readonly string[] = ['lost-edit', 'unchanged-machine'];
+export const IDLE_EDITS: readonly string[] = ['lost-edit', 'unchanged-machine'];
 
 /** A verdict on such a file would be about another draft than its author means. `draft show` still takes the file. */
 export function refuseIdleEdits({ remarks = [] }: FileWarnings = {}): void {

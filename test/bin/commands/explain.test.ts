@@ -48,7 +48,9 @@ test('every id of a remark, a case, a rule or a fault is explained', () => {
 });
 
 test('a warning says how to accept it for its subject, and a note does not', () => {
-  expect(textOf('clock-not-moved:store')).toContain('--accept-warnings clock-not-moved:store');
+  expect(textOf('clock-not-moved:store')).toMatch(
+    /what was tried.*why it matters.*to repair it.*--accept-warnings clock-not-moved:store/s,
+  );
   expect(textOf('late-hold')).not.toContain('--accept-warnings');
 });
 
