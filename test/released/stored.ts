@@ -3,7 +3,6 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
-import { isLess } from '../../reports/policy/policy.ts';
 
 /** The version of each release, by its commit. */
 export const VERSION_OF = {
@@ -22,9 +21,6 @@ export const VERSION_OF = {
 } as const;
 export type Release = keyof typeof VERSION_OF;
 export const RELEASES = Object.keys(VERSION_OF) as readonly Release[];
-
-export const releasesSince = (version: string): readonly Release[] =>
-  RELEASES.filter((release) => !isLess(VERSION_OF[release], version));
 
 /** The text of each file by its path. */
 export function storedFiles(release: Release): ReadonlyMap<string, string> {
