@@ -8,6 +8,9 @@ import type { ObservationBody } from '../../../../model/observation.ts';
 /** The built-in legs report only these on an order. A monitor reacts to each in the same way, whichever leg is first. */
 const COMMUTING: readonly ObservationBody['type'][] = ['prepare.sent', 'decision.sent', 'compensation.issued'];
 
+/** On the order RESEND, each built-in leg repeats its last message, so their reports differ. The monitors judge each one alone. */
+const REPEATED: readonly ObservationBody['type'][] = ['prepare.sent', 'decision.sent'];
+
 function tableOf(draft: Draft, kind: MachineKind): ClosedMachine {
   const source = machineOf(draft, kind);
   return isClosed(source) ? source : new MachineTable(source).closed();
@@ -25,6 +28,7 @@ function reportsDiffer(leg: ClosedMachine, order: string): boolean {
   const reported = leg.rows
     .filter(([row]) => leg.alphabet[eventOfRow(leg, row)]?.type === order)
     .flatMap(([, , outputs]) => outputs.flatMap((output) => (output.type === 'observe' ? [output.observation] : [])));
+  if (order === 'RESEND' && reported.every(({ type }) => REPEATED.includes(type))) return false;
   const kinds = new Set(reported.map((each) => (each.type === 'decision.sent' ? each.value : each.type)));
   return kinds.size > 1 || reported.some(({ type }) => !COMMUTING.includes(type));
 }
