@@ -13,7 +13,7 @@ const alerting = (actions: unknown) =>
   });
 
 test.each([
-  ['nothing', outputs.send({ type: 'DECISION', value: 'ABORT' }), true],
+  ['nothing', outputs.send({ type: 'DECISION', value: 'ABORT', evidence: true }), true],
   ['an observation that the built-in legs lack', outputs.observe({ type: 'alert', code: 'HOLD_LIMIT' }), false],
 ])(
   'if a leg reports %s on an order, the search uses symmetry only if the sequence cannot matter',
