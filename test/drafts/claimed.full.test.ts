@@ -87,6 +87,12 @@ describe('the messages that a draft adds', () => {
   });
 });
 
+test('the properties that a file adds are left out of the comparison of proofs', () => {
+  const { code, out } = run(`compare reference ${packaged('examples/drafts/own-properties.ts')} --allow none`);
+  // Without a fault no child enters HOLD.
+  expect([code, out]).toEqual([2, expect.stringMatching(/NOT\s+JUDGED\s+by\s+leaves/)]);
+});
+
 test('a change that ignores a message is not said to have no effect', () => {
   const { code, out, err } = run(
     `verify --draft ${input('ask-again')} --children 2 --allow store-down --runs 0 --no-closure`,

@@ -40,7 +40,9 @@ export async function lostProofsOf(
     lostProof === undefined ? [] : [{ property, why: lostProof }],
   );
   const settled = idsOf([...honestClaims.filter(({ verdict }) => verdict === 'proved'), ...ofClaims]);
-  const candidates = properties.filter((each) => !isViolatedIn(BASELINE, each) && !settled.includes(each.property));
+  // The prover does not know the properties that a draft's file adds.
+  const builtIn = properties.filter((each) => changed.system.properties.some(({ id }) => id === each.property));
+  const candidates = builtIn.filter((each) => !isViolatedIn(BASELINE, each) && !settled.includes(each.property));
   const violated = candidates.filter((each) => isViolatedIn(CHANGED, each));
   const unviolated = candidates.filter((each) => !isViolatedIn(CHANGED, each));
   const proofOf = (draft: Provable, ids: readonly string[]) =>
