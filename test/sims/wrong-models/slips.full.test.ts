@@ -44,7 +44,7 @@ test(
       /4\. bank receives PAY.*charges = 2.*Warning +once is violated in a state that `within` cuts/s,
     );
     expect((await simulate(file, { runs: 300 })).text).toMatch(
-      /runs, once is violated.*\d+ runs were cut by within; 1 warning$/s,
+      /runs, once is violated.*1 warning; \d+ runs were cut by within$/s,
     );
   },
 );
