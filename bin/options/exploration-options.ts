@@ -1,11 +1,10 @@
 /** What an exploration is of and what may go wrong in it: the same options wherever every schedule is meant. */
 import { type Command, Option } from 'commander';
-import { EARLIER } from '../../runs/inputs/exploration.ts';
 import { allowanceLines, MOST_ALLOWED } from '../../sims/systems/composite/model-checked/allow-option.ts';
 
 /** `allowed`: what may go wrong if `--allow` is not given. */
 export function withExploration(command: Command, allowed: string): Command {
-  command
+  return command
     .option('--children <n>', 'number of required children, each like the first (default: as in the document)')
     .option('--allow <list>', 'all that may go wrong, joined by commas, or none: see below', allowed)
     .option('--composites <n>', '2: another list under the same id has the same children at the same sinks', '1')
@@ -15,8 +14,6 @@ export function withExploration(command: Command, allowed: string): Command {
         .default('atomic'),
     )
     .option('--despite-lint', 'go on if the lint refuses the document');
-  for (const { option } of EARLIER) command.addOption(new Option(option).hideHelp());
-  return command;
 }
 
 export const ALLOWANCE_HELP = `What may go wrong (--allow). N counts over all parties together, ${MOST_ALLOWED} at most; a name alone means once, or always.

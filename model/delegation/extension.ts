@@ -71,8 +71,8 @@ export const statementSchema = z.discriminatedUnion('type', [
 export type Statement = z.infer<typeof statementSchema>;
 
 /** Why the agent has no statement yet. Under `waiting_for_others`, its delegates have still to answer. */
-export const PENDING_REASONS = ['task_not_ended', 'calls_under_way', 'reversing', 'waiting_for_others'] as const;
-export const ERROR_CODES = ['malformed', 'other_organization', 'unknown_task'] as const;
+const PENDING_REASONS = ['task_not_ended', 'calls_under_way', 'reversing', 'waiting_for_others'] as const;
+const ERROR_CODES = ['malformed', 'other_organization', 'unknown_task'] as const;
 
 /** In `metadata` of the message that answers, or of the task that answers CancelTask. */
 export const compensationAnswerSchema = z.discriminatedUnion('type', [

@@ -43,13 +43,7 @@ import { choiceFrom, draftFrom, draftUnder, integerFrom } from '../inputs/docume
 import { changeOf, compositeChange, focusOfChange } from '../inputs/drafts/draft-change.ts';
 import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
-import {
-  boundsFrom,
-  EARLIER,
-  exploredAct,
-  refuseBesideTwoComposites,
-  refuseUnknownFaults,
-} from '../inputs/exploration.ts';
+import { boundsFrom, exploredAct, refuseBesideTwoComposites, refuseUnknownFaults } from '../inputs/exploration.ts';
 import { type Given, refuseIdle } from '../library/given.ts';
 import { type ProveOptions, refuseProof } from '../library/prove-options.ts';
 import {
@@ -82,7 +76,7 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
     return async (settings, limits) => {
       const mostGraphStates = mostGraphStatesOf(options, limits.mostStates);
       return {
-        ...(await compositeSearch(settings, { ...limits, mostGraphStates }, generic, fixesFaults(options))),
+        ...(await compositeSearch(settings, { ...limits, mostGraphStates }, generic, options.allow !== undefined)),
         reported,
       };
     };
@@ -92,10 +86,6 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
     isOfGenericEngine(saved) ? (await generic()).walkable(saved, system) : compositeWalkable(saved, system),
   genericComparison: async () => (await generic()).comparison,
 });
-
-/** `--allow` fixes the faults, and so does each of the options that it has replaced. */
-const fixesFaults = (options: VerifyOptions): boolean =>
-  options.allow !== undefined || EARLIER.some(({ row }) => row.bound.limits in options);
 
 /** The draft that this one changes, and the unusual faults that the change handles. Undefined if no transition differs. */
 function changeOfStart(draft: Draft): { readonly baseline: Draft; readonly focus: readonly string[] } | undefined {

@@ -1,7 +1,6 @@
 /** The options of `verify`, for all kinds of model. */
 
 import type { Count } from '../inputs/documents.ts';
-import { EARLIER } from '../inputs/exploration.ts';
 import type { SettingOptions } from '../inputs/settings.ts';
 import { type DraftInput, type Given, refuseIdle } from './given.ts';
 import type { RunOptions } from './outcome.ts';
@@ -69,7 +68,6 @@ export const ORDERS = { steps: 'breadth first', registry: 'registry steps', dept
 const SPECIAL = [
   ...['draft', 'children', 'allow', 'composites', 'logAccess', 'order', 'symmetry', 'deadMessages', 'packing'],
   ...['closure', 'proofs', 'liveness', 'deadlock', 'without', 'runs', 'despiteLint'],
-  ...EARLIER.map(({ row }) => row.bound.limits),
 ];
 
 export type VerifySettings = Given &

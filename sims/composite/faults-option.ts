@@ -10,11 +10,8 @@ export function faultsFrom(text: string): Parsed<readonly Scenario[]> {
   const named = scenario(text === 'none' ? 'calm' : text);
   if (named !== undefined) return parsed([named]);
   const asked = text.split(',').map((item) => item.trim());
-  /** A fault may also be spelled as in a scenario file, such as `childCrash`, because released versions accept that. */
-  const isAsked = ({ name, key }: (typeof SIMULATED_FAULTS)[number]): boolean =>
-    asked.includes(name) || asked.includes(key);
-  const chosen = SIMULATED_FAULTS.filter(isAsked);
-  const unknown = asked.find((item) => !chosen.some(({ name, key }) => item === name || item === key));
+  const chosen = SIMULATED_FAULTS.filter(({ name }) => asked.includes(name));
+  const unknown = asked.find((item) => !chosen.some(({ name }) => item === name));
   if (unknown !== undefined) {
     const scenarios = SCENARIOS.map((each) => each.name).join(', ');
     const faults = SIMULATED_FAULTS.map(({ name }) => name).join(', ');

@@ -118,7 +118,7 @@ describe('finality', () => {
     [['verify', strict, '--children', '0']],
     [['verify', '--without', 'A4']],
     [['verify', '--order', 'random']],
-    [['verify', '--child-crashes', '-1']],
+    [['verify', '--allow', 'child-crash=-1']],
     [['list', 'constructor']],
     [['explain', 'CEF-NOWHERE-1']],
   ];

@@ -1,7 +1,7 @@
 /** The questions about compensation that an agent is asked: how each differs from a right one, and the code that it must get. */
 
 import type { Service } from '../../../conformance/harness/process/targets/target.ts';
-import type { ERROR_CODES } from '../../../model/delegation/extension.ts';
+import type { CompensationAnswer } from '../../../model/delegation/extension.ts';
 import type { Subject } from './statement.ts';
 
 export interface QuestionRow {
@@ -12,7 +12,7 @@ export interface QuestionRow {
   readonly members?: object;
   /** Instead of those of `--header`. */
   readonly headers?: (given: Service['headers']) => Service['headers'];
-  readonly code?: (typeof ERROR_CODES)[number];
+  readonly code?: Extract<CompensationAnswer, { type: 'error' }>['code'];
 }
 
 const organization = 'https://other.example';

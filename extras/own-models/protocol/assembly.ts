@@ -16,7 +16,8 @@ import {
 import { monitorObserver } from '../../../sims/model-checker/monitor-observer.ts';
 import { Alphabet, type Subject, type SubjectNames } from '../../../sims/run/observations/alphabet.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
-import type { Happening, OfParticipants, Part } from './model/definition.ts';
+import type { Happening, OfParticipants } from './model/definition.ts';
+import type { Part } from './model/parts.ts';
 import { sequenceOfMemoriesMatters } from './sequence-of-memories.ts';
 
 const PLACES: Readonly<Record<Part, MachineRole>> = { coordinator: 'head', memory: 'leg', participant: 'child' };

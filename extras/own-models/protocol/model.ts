@@ -7,7 +7,8 @@ import type { Judgement, Property } from '../../../properties/property.ts';
 import { CompiledModel } from '../engine/compiled.ts';
 import { participantName } from './assembly.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
-import { type Happening, type OfParticipants, PARTS, type Part } from './model/definition.ts';
+import type { Happening, OfParticipants } from './model/definition.ts';
+import { PARTS, type Part } from './model/parts.ts';
 
 const notesName = (place: number): string => `notes of ${participantName(place)}`;
 

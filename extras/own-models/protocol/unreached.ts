@@ -4,7 +4,7 @@ import { MachineTable } from '../../../model/machine/table.ts';
 import { isMarked } from '../../../model/machine/unreachable.ts';
 import type { MachineCoverage } from '../../../properties/results/result.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';
-import { PARTS, type Part } from './model/definition.ts';
+import { PARTS, type Part } from './model/parts.ts';
 
 /** A table has a row for each state that inherits a handler. So rows with the same event and the same outputs count as one handler. */
 function idleHandlersOf(

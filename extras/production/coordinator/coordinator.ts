@@ -1,5 +1,5 @@
 /**
- * `composite-finality/coordinator`: a durable coordinator that keeps every clause (docs/extras/production/coordinator-contract.md). The
+ * A durable coordinator that keeps every clause (docs/extras/production/coordinator-contract.md). The
  * log holds the decision and the sinks hold the effects, so after a crash it goes through the same steps again.
  */
 
@@ -11,12 +11,6 @@ import { firstDueTime, named, preparing, promisedIn } from './children.ts';
 import { FIRST_PAUSE_MS } from './pacing.ts';
 import type { Answer, Child, Composite, Join, Listed, Ports, Receipt } from './ports.ts';
 import { type Deadline, type Wait, Waits } from './waits.ts';
-
-export { settingsOver } from '../../../conformance/kit/settings-watch.ts';
-export { type Caller, callersIn } from '../callers.ts';
-export { preparing } from './children.ts';
-export { logOver } from './log-client.ts';
-export type * from './ports.ts';
 
 const FINAL: readonly CompositeState[] = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
 /** Any other state was saved after the log had said COMMIT, which a log that has lost its data must not take back. */
@@ -30,7 +24,7 @@ const CONTRADICTIONS: Readonly<Record<string, readonly string[]>> = {
   'sink.abort': ['POSTING', 'EFFECTUATED', 'CANNOT_POST'],
 };
 
-export const registerOf = ({ compositeId, compositeDigest }: Register): Register => ({ compositeId, compositeDigest });
+const registerOf = ({ compositeId, compositeDigest }: Register): Register => ({ compositeId, compositeDigest });
 
 export class Coordinator {
   readonly ports: Ports;

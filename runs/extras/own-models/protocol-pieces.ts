@@ -2,7 +2,7 @@
 
 import type { OpenSystem } from '../../../extras/own-models/engine/system.ts';
 import { type OpenVerificationOptions, verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
-import { PARTS } from '../../../extras/own-models/protocol/model/definition.ts';
+import { PARTS } from '../../../extras/own-models/protocol/model/parts.ts';
 import type { Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
 import { ProtocolSystem } from '../../../extras/own-models/protocol/system.ts';
 import {

@@ -7,7 +7,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { VerificationResult } from '../../../properties/results/result.ts';
 import { COMMAND } from '../../command.ts';
 
-const SMALL = ['--children', '2', '--log-outages', '0', '--child-crashes', '0'];
+const FEW_FAULTS = 'usual,log-outage=0,child-crash=0';
+const SMALL = ['--children', '2', '--allow', FEW_FAULTS];
 let cwd = '';
 
 beforeAll(() => {
@@ -72,7 +73,7 @@ describe('finality verify', () => {
   });
 
   it('judges beside every search whether an act always closes, and names the draft that never does', () => {
-    const within = ['--children', '2', '--coordinator-crashes', '0', '--child-crashes', '0', '--lost-replies', 'none'];
+    const within = ['--children', '2', '--allow', 'log-outage'];
     const { code, out } = finality('verify', ...within, '--draft', 'reference+M-19', '--verbose');
     expect(code).toBe(1);
     expect(out).toMatch(/T2 +violated +yes/);
@@ -82,8 +83,8 @@ describe('finality verify', () => {
   it.each([
     ['two composites', ['--composites', '2'], 'proved'],
     ['a log in three steps', ['--log-access', 'split'], 'proved'],
-    ['a child that is stopped by law', ['--stops', '1'], 'proved'],
-    ['the same without proofs', ['--stops', '1', '--no-proofs'], 'small composites'],
+    ['a child that is stopped by law', ['--allow', `${FEW_FAULTS},stop`], 'proved'],
+    ['the same without proofs', ['--allow', `${FEW_FAULTS},stop`, '--no-proofs'], 'small composites'],
     ['a draft without a log', ['--draft', 'reference+profile=mitigation_nocdl'], 'small composites'],
   ])('judges closure beside a search of %s', (_, options, method) => {
     const { out } = finality('verify', '--children', '1', ...SMALL.slice(2), ...options, '--json');

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { type IssuedChild, Issuer } from '../../../conformance/harness/simulated/issuer.ts';
-import { logOver } from '../../../extras/production/coordinator/coordinator.ts';
+import { logOver } from '../../../extras/production/coordinator/index.ts';
 import { openDecisionLog } from '../../../extras/production/log/open-log.ts';
 import { openJournal, type Row, type SinkOptions } from '../../../extras/production/sink/index.ts';
 import { served } from '../hooks/opened.ts';

@@ -8,9 +8,7 @@ import {
   COMPENSATION_URI,
   compensationAnswerSchema,
   compensationRequestSchema,
-  ERROR_CODES,
   extensionParamsSchema,
-  PENDING_REASONS,
   revocationSchema,
   STATEMENT_TYPE,
   statementSchema,
@@ -78,6 +76,8 @@ describe('docs/extras/a2a/a2a-compensation-extension.md', () => {
   });
 
   it('explains every reason and code', () => {
-    for (const word of [...PENDING_REASONS, ...ERROR_CODES]) expect(page).toContain(`\`${word}\``);
+    const [, pending, error] = compensationAnswerSchema.options;
+    for (const word of [...pending.shape.reason.options, ...error.shape.code.options])
+      expect(page).toContain(`\`${word}\``);
   });
 });

@@ -13,9 +13,10 @@ import { type Omission, omissionsOf, readLeftOut, without } from '../../../../mo
 import { MachineTable } from '../../../../model/machine/table.ts';
 import type { ObservationBody } from '../../../../model/observation.ts';
 import type { Output } from '../../../../model/outputs.ts';
-import { type Happening, PARTS, type Part, type ProtocolDefinition, type ProtocolProperty } from './definition.ts';
+import type { Happening, ProtocolDefinition, ProtocolProperty } from './definition.ts';
 import { definitionSchema } from './definition-schema.ts';
 import { deadHandlersIn, eventsOf, slipIn, uncheckedText } from './names.ts';
+import { PARTS, type Part } from './parts.ts';
 
 export interface ClosedProtocol {
   readonly name: string;
@@ -48,8 +49,7 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
       read.error.issues,
       'see docs/extras/own-models/your-own-system.md; for machines with data, use defineSystem (docs/extras/own-models/own-systems.md)',
     );
-  const { faults = [], ...written } = value as ProtocolDefinition;
-  const definition = { ...written, mishaps: [...faults, ...(written.mishaps ?? [])] };
+  const definition = value as ProtocolDefinition;
   const slip = slipIn(definition);
   if (slip !== undefined) return { ok: false, problems: [slip] };
   const machines = Object.fromEntries(
@@ -64,7 +64,7 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
       closed(part, definition, machines[part], left?.value.chart === part ? left.value.omission : undefined),
     ]),
   ) as Record<Part, ClosedMachine>;
-  const { name, participants, events, mishaps, losesMessages = false, timers = {}, properties } = definition;
+  const { name, participants, events, faults = [], losesMessages = false, timers = {}, properties } = definition;
   const named = definition.names && { names: definition.names };
   const dead = deadHandlersIn(definition);
   const unchecked = dead.map(uncheckedText);
@@ -78,7 +78,7 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
     ...named,
     charts,
     events,
-    mishaps,
+    mishaps: faults,
     losesMessages,
     timers,
     properties,

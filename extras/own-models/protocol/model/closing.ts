@@ -6,6 +6,7 @@ import { surplusNotes } from '../../../../model/machine/redraws.ts';
 import { type ModelRemark, remarksNamed } from '../../../../model/model-remark.ts';
 import { type ClosedProtocol, closedProtocol } from './closed-protocol.ts';
 import type { ProtocolDefinition } from './definition.ts';
+import { migratedProtocol } from './migration.ts';
 import { deadHandlersIn } from './names.ts';
 import { EACH_PIECE, type Incomplete, withoutEachPiece } from './pieces.ts';
 import { whenWarnings } from './when-reads.ts';
@@ -18,9 +19,10 @@ export interface ProtocolAnswer {
 
 /** `more`: what follows the name of the file, such as `omit=PIECE`. */
 export function protocolAnswer(
-  definition: unknown,
+  stored: unknown,
   more: readonly string[],
 ): ProtocolAnswer | { readonly problems: readonly InputProblem[] } {
+  const definition = migratedProtocol(stored);
   const omitted = more.find((each) => each.startsWith(OMIT))?.slice(OMIT.length);
   const isEachAsked = omitted === EACH_PIECE;
   const closed = closedProtocol(definition, isEachAsked ? undefined : omitted);

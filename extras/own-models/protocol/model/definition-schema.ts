@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import { unreachableSchema } from '../../../../model/machine/unreachable.ts';
-import { PARTS } from './definition.ts';
+import { PARTS } from './parts.ts';
 
 const name = z.string().min(1).max(128);
 const chart = z.looseObject({ initial: name, states: z.record(name, z.looseObject({})) });
@@ -39,7 +39,6 @@ export const definitionSchema = z.strictObject({
   participant: chart,
   events: z.array(happening).min(1).max(64),
   faults: z.array(happening).max(64).optional(),
-  mishaps: z.array(happening).max(64).optional(),
   losesMessages: z.literal(true).optional(),
   timers: z.record(name, z.int().min(1).max(1_000_000)).optional(),
   unreachable: unreachableSchema.optional(),

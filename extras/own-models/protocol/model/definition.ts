@@ -3,6 +3,7 @@
  * happens by itself; and what must never be true. A file exports one as its default, and `sim`, `verify`, `replay` and `mutate` take it.
  */
 import { warningOfSurplusData, warningOfSurplusStrings, withoutSurplus } from '../../../../model/machine/surplus.ts';
+import type { Part } from './parts.ts';
 
 /** An output of a chart: a message, an order, an alarm clock. */
 export interface Action {
@@ -29,10 +30,6 @@ export interface Chart extends ChartState {
   readonly initial: string;
   readonly states: Readonly<Record<string, ChartState>>;
 }
-
-/** Whose chart an event is for; `memory` is what the coordinator remembers of one participant. */
-export const PARTS = ['coordinator', 'memory', 'participant'] as const;
-export type Part = (typeof PARTS)[number];
 
 /** Something that is true of the states of a protocol at one moment. */
 export type Condition = { readonly of: 'coordinator'; readonly tag: string } | OfParticipants;
@@ -87,8 +84,6 @@ export interface ProtocolDefinition {
   readonly events: readonly Happening[];
   /** What may happen beside it. `verify` lets all of them happen; a simulated run has some of them. */
   readonly faults?: readonly Happening[];
-  /** @deprecated Use `faults`. */
-  readonly mishaps?: readonly Happening[];
   /** Messages may get lost, so that only a repeat brings them through. Absent: each one arrives in the end. */
   readonly losesMessages?: true;
   /** Timers of the coordinator and of participants, each with the ms after which its event `TIMER.name` arrives. */

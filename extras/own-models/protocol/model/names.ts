@@ -4,7 +4,8 @@ import type { InputProblem } from '../../../../model/input.ts';
 import { listOf } from '../../../../model/machine/redraw.ts';
 import { isMarked, orMark, unknownMark } from '../../../../model/machine/unreachable.ts';
 import { misspeltName, nearestText } from '../../../../model/nearest-name.ts';
-import { type Chart, type ChartState, PARTS, type Part, type ProtocolDefinition } from './definition.ts';
+import type { Chart, ChartState, ProtocolDefinition } from './definition.ts';
+import { PARTS, type Part } from './parts.ts';
 
 const statesOf = (state: ChartState): readonly ChartState[] => [
   state,
@@ -38,7 +39,7 @@ export const tagsOf = (chart: Chart): readonly string[] => statesOf(chart).flatM
 function untaggedIn({ coordinator, memory, participant, ...rest }: ProtocolDefinition): InputProblem | undefined {
   const known = { coordinator: tagsOf(coordinator), participants: [...tagsOf(memory), ...tagsOf(participant)] };
   const conditions = [
-    ...[...rest.events, ...(rest.mishaps ?? [])].flatMap(({ name, when }) =>
+    ...[...rest.events, ...(rest.faults ?? [])].flatMap(({ name, when }) =>
       listOf(when).map((each) => ({ by: name, when: each })),
     ),
     ...rest.properties.flatMap((each) =>
@@ -97,7 +98,7 @@ function unheardIn(definition: ProtocolDefinition): InputProblem | undefined {
 }
 
 function wordsIn(definition: ProtocolDefinition): readonly (readonly [by: string, word: string, to: Part])[] {
-  const { coordinator, memory, participant, events, faults = [], mishaps = [] } = definition;
+  const { coordinator, memory, participant, events, faults = [] } = definition;
   return [
     ...saidBy(coordinator, 'tell').map((word) => ['coordinator', word, 'memory'] as const),
     ...saidBy(memory, 'send').map((word) => ['memory', word, 'participant'] as const),
@@ -105,7 +106,7 @@ function wordsIn(definition: ProtocolDefinition): readonly (readonly [by: string
     ...(['coordinator', 'participant'] as const).flatMap((part) =>
       saidBy(definition[part], 'arm').map((timer) => [part, `TIMER.${timer}`, part] as const),
     ),
-    ...[...events, ...faults, ...mishaps].map(({ name, event, to }) => [name, event, to] as const),
+    ...[...events, ...faults].map(({ name, event, to }) => [name, event, to] as const),
   ];
 }
 

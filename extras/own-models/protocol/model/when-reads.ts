@@ -15,11 +15,6 @@ function warningOf({ name, to, when, readsOthers }: Happening, ofParticipants: r
   ];
 }
 
-export function whenWarnings({
-  participant,
-  events,
-  faults = [],
-  mishaps = [],
-}: ProtocolDefinition): readonly string[] {
-  return [...events, ...faults, ...mishaps].flatMap((each) => warningOf(each, tagsOf(participant)));
+export function whenWarnings({ participant, events, faults = [] }: ProtocolDefinition): readonly string[] {
+  return [...events, ...faults].flatMap((each) => warningOf(each, tagsOf(participant)));
 }

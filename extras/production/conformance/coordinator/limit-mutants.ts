@@ -2,7 +2,7 @@
 
 import { counter, type Mutant, mutant, variant, wrap } from '../../../../conformance/harness/mutant.ts';
 import { ERROR_CODES } from '../../../../conformance/kit/contract/errors.ts';
-import type { Coordinator, Join } from '../../coordinator/coordinator.ts';
+import type { Coordinator, Join } from '../../coordinator/index.ts';
 
 const DAY_MS = 86_400_000;
 const TICK_MS = 1_000;

@@ -1,7 +1,8 @@
 /** Faulty coordinators. Those that name a mutation of the model are its running twins. */
 
 import { type Mutant, mutant, wrap } from '../../../../conformance/harness/mutant.ts';
-import { type Coordinator, preparing } from '../../coordinator/coordinator.ts';
+import { preparing } from '../../coordinator/children.ts';
+import type { Coordinator } from '../../coordinator/index.ts';
 import { LIMIT_MUTANTS, never } from './limit-mutants.ts';
 
 const faulty = (does: string, apply: (coordinator: Coordinator) => void): Mutant<Coordinator> => mutant(does, apply);

@@ -82,7 +82,7 @@ export const smallProtocols: fc.Arbitrary<ProtocolDefinition> = fc.noBias(
       memory: chartOf('memory'),
       participant: chartOf('participant'),
       events: happenings('GO'),
-      mishaps: happenings('FAULT'),
+      faults: happenings('FAULT'),
       timers: fc.record({ wait: duration }),
       isLossy: fc.boolean(),
       pairs: fc.array(fc.tuple(fc.constantFrom(...STATES), tag), { minLength: 4, maxLength: 4 }),

@@ -45,7 +45,7 @@ const protocolWith = (states: States, more: Partial<ProtocolDefinition> = {}): P
   properties: [{ id: 'SOUND', rule: 'no participant is broken', never: [some('broken')] }],
   ...more,
 });
-const CRASHES = { mishaps: [{ name: 'it crashes', to: 'participant', event: 'CRASH' }] } as const;
+const CRASHES = { faults: [{ name: 'it crashes', to: 'participant', event: 'CRASH' }] } as const;
 const PLAN = { act: { participants: 1 }, scenarios: OPEN_SCENARIOS, seed: '1' };
 
 /** The violating runs of a campaign, which are not shrunk. */

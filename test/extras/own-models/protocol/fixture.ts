@@ -51,7 +51,7 @@ export const TWO_PHASE_COMMIT: ProtocolDefinition = {
     { name: 'all have prepared', to: 'coordinator', event: 'COMMIT', when: every('heard') },
     { name: 'the coordinator gives up', to: 'coordinator', event: 'ABORT', after: 500 },
   ],
-  mishaps: [{ name: 'a participant refuses', to: 'participant', event: 'REFUSE' }],
+  faults: [{ name: 'a participant refuses', to: 'participant', event: 'REFUSE' }],
   properties: [
     { id: 'AGREEMENT', rule: 'nobody commits beside an abort', never: [some('committed'), some('aborted')] },
     { id: 'PROMISE', rule: 'no refusal after COMMIT', never: [coordinatorIs('has committed'), some('may refuse')] },

@@ -99,7 +99,7 @@ describe('every schedule', () => {
         { id: 'ORDER', rule: 'none is told before another', never: [some('told'), some('heard')] },
         { id: 'LATER', rule: 'none aborts once all are told', never: [every('told'), some('aborted')] },
       ],
-      mishaps: [],
+      faults: [],
     });
     expect(verdictsOf(system, 3, true).verdicts).toEqual({ ORDER: 'violated', LATER: 'violated' });
   });

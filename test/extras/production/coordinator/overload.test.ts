@@ -1,6 +1,6 @@
 /** The coordinator lets a party catch up after a pause, and does not commit on promises that have run out. */
 import { expect, test, vi } from 'vitest';
-import { type Answer, Coordinator, type Ports } from '../../../../extras/production/coordinator/coordinator.ts';
+import { type Answer, Coordinator, type Ports } from '../../../../extras/production/coordinator/index.ts';
 import { backoffMs } from '../../../../extras/production/coordinator/pacing.ts';
 import { actDigest, compositeDigest } from '../../../../model/composite/digest.ts';
 import { fakeClockForEachTest } from '../../../conformance/kit/fake-clock.ts';

@@ -6,7 +6,7 @@ import {
   Coordinator,
   type Join,
   type Ports,
-} from '../../../../extras/production/coordinator/coordinator.ts';
+} from '../../../../extras/production/coordinator/index.ts';
 import { actDigest, compositeDigest } from '../../../../model/composite/digest.ts';
 import { fakeClockForEachTest } from '../../../conformance/kit/fake-clock.ts';
 import { MemoryLog } from '../../../conformance/kit/parties.ts';

@@ -1,6 +1,6 @@
 /** What the issuer signs, as a sink in production takes it. */
 import { expect, test, vi } from 'vitest';
-import { type Answer, Coordinator, type Join } from '../../../../extras/production/coordinator/coordinator.ts';
+import { type Answer, Coordinator, type Join } from '../../../../extras/production/coordinator/index.ts';
 import { createIssuerKeys, issueCompensation, issueComposite } from '../../../../extras/production/issuer/issuer.ts';
 import { verifyCompositeHandle } from '../../../../model/composite/composite-handle.ts';
 import { scene } from '../../../conformance/kit/scene.ts';

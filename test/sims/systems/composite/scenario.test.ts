@@ -77,16 +77,13 @@ describe('--faults', () => {
     expect(faultsFrom('main')).toEqual({ ok: true, value: MAIN_SCENARIOS });
   });
 
-  test.each(['child-crash,loss', 'childCrash,loss'])(
-    'takes %s with the weights of "everything" and nothing else',
-    (text) => {
-      const read = faultsFrom(text);
-      const faults = read.ok ? read.value[0]?.faults : undefined;
-      const on = FAULT_CLASSES.filter((name) => (faults?.[name] ?? 0) > 0);
-      expect(on).toEqual(['loss', 'childCrash']);
-      expect(on.map((name) => faults?.[name])).toEqual(on.map((name) => BASE.faults[name]));
-    },
-  );
+  test('takes a list of faults with the weights of "everything" and nothing else', () => {
+    const read = faultsFrom('child-crash,loss');
+    const faults = read.ok ? read.value[0]?.faults : undefined;
+    const on = FAULT_CLASSES.filter((name) => (faults?.[name] ?? 0) > 0);
+    expect(on).toEqual(['loss', 'childCrash']);
+    expect(on.map((name) => faults?.[name])).toEqual(on.map((name) => BASE.faults[name]));
+  });
 
   test.each(SIMULATED_FAULTS.map(({ name, key }) => [name, key] as const))(
     'takes %s, which then happens',

@@ -3,7 +3,7 @@
 import { type CreateTarget, Refusal } from '../../../../../conformance/harness/process/targets/in-process.ts';
 import { cloned } from '../../../../../conformance/io/cloned.ts';
 import { ERROR_CODES } from '../../../../../conformance/kit/contract/errors.ts';
-import { type Answer, type Composite, Coordinator, type Join, logOver } from '../../../coordinator/coordinator.ts';
+import { type Answer, type Composite, Coordinator, type Join, logOver } from '../../../coordinator/index.ts';
 
 export const referenceCoordinator =
   (mutate: (coordinator: Coordinator) => Coordinator): CreateTarget =>

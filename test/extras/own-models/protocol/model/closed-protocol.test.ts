@@ -41,7 +41,7 @@ describe('a definition that cannot be run', () => {
     ['no participants', { ...TWO_PHASE_COMMIT, participants: 0 }, '/participants', '>=1'],
     [
       'an event that no state hears',
-      { ...TWO_PHASE_COMMIT, mishaps: [{ name: 'it crashes', to: 'participant', event: 'CRASH' }] },
+      { ...TWO_PHASE_COMMIT, faults: [{ name: 'it crashes', to: 'participant', event: 'CRASH' }] },
       '/participant',
       '"CRASH" (it crashes) is heard in no state',
     ],

@@ -1,7 +1,7 @@
 /** The exported coordinator among parties that break their contracts, which the suite never plays. */
 import { setImmediate as breathe } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { Coordinator, type Join, type Ports } from '../../../../../extras/production/coordinator/coordinator.ts';
+import { Coordinator, type Join, type Ports } from '../../../../../extras/production/coordinator/index.ts';
 import { actDigest, compositeDigest } from '../../../../../model/composite/digest.ts';
 import { MemoryLog } from '../../../../conformance/kit/parties.ts';
 

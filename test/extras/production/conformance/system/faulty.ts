@@ -13,7 +13,7 @@ import {
   type Join,
   logOver,
   type Ports,
-} from '../../../../../extras/production/coordinator/coordinator.ts';
+} from '../../../../../extras/production/coordinator/index.ts';
 
 type Handle = (method: string, params: Members) => Promise<object>;
 
