@@ -1,13 +1,6 @@
 /** What `finality explain` says of the ids that a report of a test prints: those of remarks, cases and faults. */
 import { POWER_FAULTS } from '../../conformance/harness/power/faults.ts';
 import { FAULT_NAMES, type FaultKind, faultNamed } from '../../conformance/harness/search/faults.ts';
-import { WIRE_FAULTS } from '../../conformance/hooks/schedules/kit-run.ts';
-import { SINK_FAULTS } from '../../conformance/sink/search/faults.ts';
-import { FAULTS as AGENT_FAULTS } from '../../extras/a2a/agent/generator.ts';
-import { FAULTS as DELEGATOR_FAULTS } from '../../extras/a2a/delegator/faults.ts';
-import { FAULTS as COORDINATOR_FAULTS } from '../../extras/production/conformance/coordinator/faults.ts';
-import { FAULTS as SYSTEM_FAULTS } from '../../extras/production/conformance/system/scenario.ts';
-import { FAULTS as SAGA_FAULTS } from '../../extras/sagas/conformance/faults.ts';
 import { clause } from '../../model/registry/index.ts';
 import { REMARK_ADVICE } from '../../properties/results/remarks/advice/index.ts';
 import { nameInId, REMARKS } from '../../properties/results/remarks/index.ts';
@@ -23,13 +16,7 @@ type FaultTable = Readonly<Record<string, Pick<FaultKind, 'text'>>>;
 /** By the command that injects them. One name may stand in several tables. */
 const FAULT_TABLES: Readonly<Record<string, FaultTable>> = {
   'test effects': Object.fromEntries(FAULT_NAMES.map((name) => [name, faultNamed(name)])),
-  'test sink, on hooks': WIRE_FAULTS,
-  'test sink': SINK_FAULTS,
-  'test coordinator': COORDINATOR_FAULTS,
-  'test system': SYSTEM_FAULTS,
-  'test saga': SAGA_FAULTS,
-  'test agent': AGENT_FAULTS,
-  'test delegator': DELEGATOR_FAULTS,
+  ...Object.fromEntries(ROLES.map(({ name, faults = {} }) => [`test ${name}`, faults])),
   'test --power-loss': POWER_FAULTS,
   'sim, verify, compare and prove': Object.fromEntries(MODEL_FAULTS.map(({ name, about }) => [name, { text: about }])),
 };

@@ -67,6 +67,8 @@ interface RoleTargets<Named extends TargetBase, Tested extends TargetBase> {
 interface RoleSelection<Case, Learnt> {
   /** The cases, in the order in which they run. The others depend on what the first one finds out. */
   readonly cases: readonly Case[];
+  /** The faults of its schedules by name, for `finality explain`. */
+  readonly faults?: Readonly<Record<string, { readonly text: string }>>;
   /** False if the case is for another *profile* of the specification, such as that of sinks which cannot reserve. A case that the user has named runs all the same. */
   isInProfile?(testCase: Case, learnt: Learnt): boolean;
   /** True if `--case short` has the case. Without `learnt`, true if it has the case for some target. */

@@ -26,7 +26,7 @@ import { learntIn, notTested, warningsOfBooks } from './not-tested.ts';
 import type { Records } from './record/history.ts';
 import { learntSchema } from './record/learnt.ts';
 import { HOOK_RULES } from './record/violation.ts';
-import { KIT_GENERATOR } from './schedules/kit-run.ts';
+import { KIT_GENERATOR, WIRE_FAULTS } from './schedules/kit-run.ts';
 import { resolveSetup } from './setup/resolve.ts';
 import type { HooksTarget } from './setup/setup.ts';
 import { fileOfHooks, hooksGiven, hooksNamed } from './setup/target.ts';
@@ -73,6 +73,7 @@ export const HOOKS = defineRole({
   name: 'hooks',
   suite: '0.9',
   cases: HOOKS_CASES,
+  faults: WIRE_FAULTS,
   requirements: REQUIREMENTS,
   rules: HOOK_RULES,
   published: { methods: {} },

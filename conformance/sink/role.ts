@@ -27,6 +27,7 @@ import { runSinkCase, type SinkCase } from './cases/steps/sink-case.ts';
 import { SINK_RULES } from './contract/rules.ts';
 import { sinkDoctor } from './doctor.ts';
 import { REQUIREMENTS } from './requirements.ts';
+import { SINK_FAULTS } from './search/faults.ts';
 import { SINK_GENERATOR } from './search/generator.ts';
 import { Trial } from './trial.ts';
 import { unseenAt, warningsOfClock } from './unseen.ts';
@@ -60,6 +61,7 @@ export const SINK = defineRole({
   name: 'sink',
   suite: SUITE_VERSION,
   cases: CASES,
+  faults: SINK_FAULTS,
   requirements: REQUIREMENTS,
   rules: SINK_RULES,
   // The methods that `finality schema` prints.

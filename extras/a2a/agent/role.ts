@@ -9,7 +9,7 @@ import { agentTarget } from './agent-target.ts';
 import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { agentDoctor } from './doctor.ts';
 import { EFFECTS_PROBE } from './effects-probe.ts';
-import { GENERATOR } from './generator.ts';
+import { FAULTS, GENERATOR } from './generator.ts';
 import { isAlone, notApplicable, play } from './play.ts';
 import { postureTowards } from './posture.ts';
 import { sharedIn } from './shared.ts';
@@ -19,6 +19,7 @@ export const AGENT = defineRole({
   name: 'agent',
   suite: SUITE_VERSION,
   cases: CASES,
+  faults: FAULTS,
   requirements: { id: 'a2a-compensation-gate/1' },
   rules: AGENT_RULES,
   published: { methods: {}, probe: EFFECTS_PROBE },

@@ -11,6 +11,7 @@ import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { BUDGET_PROBE, capabilitiesSchema, DELEGATOR_METHODS, KNOWN_CAPABILITIES } from './contract/methods.ts';
 import { DELEGATOR_RULES } from './contract/rules.ts';
 import { delegatorDoctor } from './doctor.ts';
+import { FAULTS } from './faults.ts';
 import { GENERATOR } from './generator.ts';
 import { notApplicable, play } from './scene.ts';
 import { DelegatorTrial } from './trial.ts';
@@ -19,6 +20,7 @@ export const DELEGATOR = defineRole({
   name: 'delegator',
   suite: SUITE_VERSION,
   cases: CASES,
+  faults: FAULTS,
   requirements: { id: 'a2a-compensation-gate/1' },
   rules: DELEGATOR_RULES,
   published: { methods: DELEGATOR_METHODS, probe: BUDGET_PROBE },

@@ -11,6 +11,7 @@ import { CASES, SUITE_VERSION } from './cases/index.ts';
 import { KNOWN_CAPABILITIES, SAGA_METHODS, SERVICE_CALLS } from './contract/methods.ts';
 import { SAGA_RULES } from './contract/rules.ts';
 import { sagaDoctor } from './doctor.ts';
+import { FAULTS } from './faults.ts';
 import { learntSchema, SAGA_GENERATOR } from './generator.ts';
 import { migratedLearnt } from './migration.ts';
 import { SagaTrial } from './trial.ts';
@@ -28,6 +29,7 @@ export const SAGA = defineRole({
   name: 'saga',
   suite: SUITE_VERSION,
   cases: CASES,
+  faults: FAULTS,
   requirements: { id: 'agent-workflow-compensation/1' },
   rules: SAGA_RULES,
   published: { methods: { ...SAGA_METHODS, ...SERVICE_CALLS } },

@@ -11,6 +11,7 @@ import { refused } from '../../../../model/input.ts';
 import { one } from './case.ts';
 import { CASES, playCase, SUITE_VERSION } from './cases.ts';
 import { COORDINATOR_CALLS, COORDINATOR_METHODS, COORDINATOR_RULES, KNOWN_CAPABILITIES } from './contract.ts';
+import { FAULTS } from './faults.ts';
 import { GENERATOR, learntSchema } from './generator.ts';
 import { MUTANTS } from './mutants.ts';
 import { pathCoverage } from './paths.ts';
@@ -22,6 +23,7 @@ export const COORDINATOR = defineRole({
   name: 'coordinator',
   suite: SUITE_VERSION,
   cases: CASES,
+  faults: FAULTS,
   requirements: { id: 'draft-das-composite-execution-finality-01/1' },
   rules: COORDINATOR_RULES,
   published: { methods: { ...COORDINATOR_METHODS, ...COORDINATOR_CALLS } },

@@ -7,6 +7,7 @@ import { systemJsonSchema } from './file.ts';
 import { GENERATOR, learntSchema } from './generator.ts';
 import { DEMONSTRATIONS } from './programs.ts';
 import { SYSTEM_RULES } from './rules.ts';
+import { FAULTS } from './scenario.ts';
 import { systemFile } from './target.ts';
 import { SystemTrial } from './trial.ts';
 
@@ -14,6 +15,7 @@ export const SYSTEM = defineRole({
   name: 'system',
   suite: SUITE_VERSION,
   cases: CASES,
+  faults: FAULTS,
   requirements: { id: 'draft-das-composite-execution-finality-01/1' },
   rules: SYSTEM_RULES,
   published: { methods: {} },
