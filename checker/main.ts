@@ -1,9 +1,10 @@
 // The command: it reads a file of tables, prints the verdicts, and sets the exit code.
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { check } from './check.ts';
 import { DamagedFile } from './tables.ts';
 
 const EXIT = { proved: 0, notProved: 2, usage: 64, badFile: 65 };
+const MAX_FILE_MIB = 64;
 
 function fail(exitCode: number, message: string): number {
   process.stderr.write(`${message}\n`);
@@ -28,11 +29,12 @@ function main([path, ...surplus]: readonly string[]): number {
   }
   let file: unknown;
   try {
-    file = JSON.parse(readFileSync(path, 'utf8'));
+    if (statSync(path).size > MAX_FILE_MIB * 2 ** 20) throw new Error(`it has more than ${MAX_FILE_MIB} MiB`);
+    file = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(path)));
   } catch (error) {
     const cause = error instanceof Error ? error.message : String(error);
     const advice = 'Check the path, or write the file with "finality prove --tables FILE".';
-    return fail(EXIT.badFile, `${path} cannot be read as JSON: ${cause}. ${advice}`);
+    return fail(EXIT.badFile, `${path} cannot be read as JSON in UTF-8: ${cause}. ${advice}`);
   }
   try {
     return report(file);

@@ -1,10 +1,19 @@
 /** A user's module, in JavaScript or TypeScript. */
 
+import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
+import { fenceProblem } from '../../model/files/pasted.ts';
 import { nativeImport } from './libraries/native.ts';
 import { importTypeScript } from './typescript/loader.ts';
 
 /** `cacheFolder`: where what is compiled can be kept for the next start. */
 export async function moduleAt(path: string, cacheFolder?: string): Promise<Readonly<Record<string, unknown>>> {
-  return /\.[cm]?ts$/.test(path) ? importTypeScript(path, cacheFolder) : nativeImport(pathToFileURL(path).href);
+  try {
+    return await (/\.[cm]?ts$/.test(path)
+      ? importTypeScript(path, cacheFolder)
+      : nativeImport(pathToFileURL(path).href));
+  } catch (error) {
+    const fence = await readFile(path, 'utf8').then(fenceProblem, () => undefined);
+    throw fence === undefined ? error : new Error(`${fence.reason}; ${fence.remedy}`);
+  }
 }

@@ -9,6 +9,7 @@ import { problemsOf } from '../json/schema-problems.ts';
 import { parseJson, strictText } from '../json/strict-json.ts';
 import { utf8Of } from './encoding.ts';
 import { declaredKind, type Expected, otherFormatProblem } from './other-formats.ts';
+import { noBreakSpaceProblem } from './pasted.ts';
 import { parseYaml, type YamlOptions } from './yaml.ts';
 
 const [TAB, LF, CR, SPACE, BACKTICK] = [0x09, 0x0a, 0x0d, 0x20, 0x60];
@@ -42,8 +43,9 @@ export function readDocument<T>(file: Uint8Array, kind: DocumentKind<T>): Parsed
   if (!bytes.ok) return bytes;
   const inner = withoutFence(bytes.value);
   const document = isJson(inner) ? fromJson(inner, maxBytes, kind) : fromYaml(inner, kind);
-  const other = document.ok ? undefined : otherFormatProblem(bytes.value, kind);
-  return other === undefined ? document : { ok: false, problems: [other] };
+  if (document.ok) return document;
+  const cause = otherFormatProblem(bytes.value, kind) ?? noBreakSpaceProblem(new TextDecoder().decode(bytes.value));
+  return cause === undefined ? document : { ok: false, problems: [cause] };
 }
 
 /** The end of the `format` of a document of ours, such as `workflow`. */

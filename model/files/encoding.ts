@@ -1,10 +1,11 @@
 /** Turns the bytes of a text file into UTF-8 without a byte order mark, whole or chunk by chunk. */
 import { gunzipSync } from 'node:zlib';
-import { type Parsed, parsed, refused } from '../input.ts';
+import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
+import { LIMITS, type Parsed, parsed, refused } from '../input.ts';
+import { fenceProblem } from './pasted.ts';
 
 const NOTHING: Uint8Array = new Uint8Array(0);
-/** Enough to tell UTF-8, UTF-16 and UTF-32 apart. */
-const SNIFFED_BYTES = 4;
+const LONGEST_MARK_BYTES = 3;
 
 export function concatenated(pieces: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
@@ -16,18 +17,7 @@ export function concatenated(pieces: readonly Uint8Array[]): Uint8Array {
   return whole;
 }
 
-export const hasUtf8Mark = (bytes: Uint8Array, at = 0): boolean =>
-  bytes[at] === 0xef && bytes[at + 1] === 0xbb && bytes[at + 2] === 0xbf;
-
 export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
-
-/** Without a mark, UTF-16 shows in the zero byte of the first character, which is ASCII in all our formats. */
-function encodingOf([a, b, c, d]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' | 'utf-32' {
-  if ((a === 0 && b === 0 && d !== 0) || (a !== 0 && c === 0 && d === 0)) return 'utf-32';
-  if ((a === 0xff && b === 0xfe) || (a !== 0 && b === 0)) return 'utf-16le';
-  if ((a === 0xfe && b === 0xff) || (a === 0 && b !== 0)) return 'utf-16be';
-  return 'utf-8';
-}
 
 export class Utf8Transcoder {
   /** The first bytes, until there are enough to tell the encoding. */
@@ -38,14 +28,14 @@ export class Utf8Transcoder {
   write(chunk: Uint8Array, isLast = false): Parsed<Uint8Array> {
     if (this.head === undefined) return this.transcoded(chunk);
     const bytes = this.head.length === 0 ? chunk : concatenated([this.head, chunk]);
-    if (bytes.length < SNIFFED_BYTES && !isLast) {
+    if (bytes.length < LONGEST_MARK_BYTES && !isLast) {
       this.head = Uint8Array.from(bytes);
       return parsed(NOTHING);
     }
     this.head = undefined;
-    const encoding = encodingOf(bytes);
-    if (encoding === 'utf-32') return refused('', 'The text is UTF-32, or no text.', 'Save it as UTF-8.');
-    if (encoding === 'utf-8') return parsed(hasUtf8Mark(bytes) ? bytes.subarray(3) : bytes);
+    const encoding = getBOMEncoding(bytes);
+    if (encoding === null) return parsed(bytes);
+    if (encoding === 'utf-8') return parsed(bytes.subarray(LONGEST_MARK_BYTES));
     this.utf16 = new TextDecoder(encoding, { fatal: true });
     return this.transcoded(bytes);
   }
@@ -69,19 +59,31 @@ export const damagedGzip = <T>(error: unknown): Parsed<T> =>
     'Copy or pack the file again.',
   );
 
-/** A whole file as UTF-8. `maxBytes` also bounds what gzip data unpacks to. */
-export function utf8Of(file: Uint8Array, maxBytes: number): Parsed<Uint8Array> {
-  if (!isGzip(file)) return new Utf8Transcoder().write(file, true);
+/** `maxBytes` bounds what gzip data unpacks to. */
+function unpacked(file: Uint8Array, maxBytes: number): Parsed<Uint8Array> {
   try {
-    return new Utf8Transcoder().write(gunzipSync(file, { maxOutputLength: maxBytes }), true);
+    return parsed(isGzip(file) ? gunzipSync(file, { maxOutputLength: maxBytes }) : file);
   } catch (error) {
     if (!(error instanceof RangeError)) return damagedGzip(error);
     return refused('', `The gzip data unpacks to more than ${maxBytes} bytes, which is the limit.`, 'Split the file.');
   }
 }
 
+/** A whole file as UTF-8. */
+export function utf8Of(file: Uint8Array, maxBytes: number): Parsed<Uint8Array> {
+  const bytes = unpacked(file, maxBytes);
+  return bytes.ok ? new Utf8Transcoder().write(bytes.value, true) : bytes;
+}
+
 /** A whole file that is not JSON, such as a PEM key or a program, as text. */
 export function textOf(file: Uint8Array, maxBytes: number): Parsed<string> {
-  const bytes = utf8Of(file, maxBytes);
-  return bytes.ok ? parsed(new TextDecoder().decode(bytes.value)) : bytes;
+  const bytes = unpacked(file, maxBytes);
+  return bytes.ok ? parsed(legacyHookDecode(bytes.value)) : bytes;
+}
+
+/** The text of a draft, a protocol or a system. */
+export function programTextOf(file: Uint8Array): Parsed<string> {
+  const text = textOf(file, LIMITS.draftBytes);
+  const fence = text.ok ? fenceProblem(text.value) : undefined;
+  return fence === undefined ? text : { ok: false, problems: [fence] };
 }

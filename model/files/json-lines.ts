@@ -6,11 +6,12 @@
  * gives those bytes to the JSON parser. It holds one object at a time, up to a limit.
  */
 
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { type InputProblem, LIMITS } from '../input.ts';
 import { isJsonObject, type JsonObject } from '../json/canonical-json.ts';
 import { nativeJson } from '../json/native-json.ts';
 import { type JsonLimits, parseJson } from '../json/strict-json.ts';
-import { concatenated, hasUtf8Mark, Utf8Transcoder } from './encoding.ts';
+import { concatenated, Utf8Transcoder } from './encoding.ts';
 import { type Expected, HEAD_BYTES, otherFormatProblem } from './other-formats.ts';
 
 /** `line`: where the object begins, counted from 1. Pointers of a problem are relative to the object. */
@@ -148,7 +149,7 @@ export class JsonLines {
           continue;
         }
         // If several files were joined, each may begin with a byte order mark, which has three bytes.
-        if (hasUtf8Mark(bytes, at)) {
+        if (getBOMEncoding(bytes.subarray(at)) === 'utf-8') {
           at += 2;
           continue;
         }

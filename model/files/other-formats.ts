@@ -32,6 +32,7 @@ const FORMATS: readonly Format[] = [
   ['a tar archive', [/^[\s\S]{200,257}ustar/], UNPACK],
   ['an SQLite database', [/^SQLite format 3/], `Export its entries ${AS_TRACE}.`],
   ['a PDF document', [/^%PDF-/], 'Give a JSON file; docs/reference/formats.md lists the formats.'],
+  ['UTF-16 without a byte order mark, UTF-32, or binary data', [/\0/], 'Save it as UTF-8.'],
   ['a Git LFS pointer', [/^version https:\/\/git-lfs/], 'Run git lfs pull.'],
   ['a BPMN process model', [/^\s*</, /omg\.org\/spec\/BPMN|<bpmn2?:/], AS_WORKFLOW],
   ['an HTML page', [/^\s*<(?:!doctype html|html)/i], 'Download the raw file, not the page that shows it.'],

@@ -1,6 +1,6 @@
 /** The way of a reader: `prove --tables` writes the file, and plain `node` runs the built checker on it. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { folder } from '../bin/folder.ts';
@@ -32,4 +32,16 @@ test('a claim without a proof gives exit code 2, and a missing argument 64', () 
   const wrong = written('wrong.json', JSON.stringify(WRONG_PROTOCOLS['a child drops its promise on a timer'].file));
   expect(checker(wrong)).toMatchObject({ status: 2, stdout: expect.stringContaining('T1: not proved') });
   expect(checker().status).toBe(64);
+});
+
+test('a byte order mark changes nothing, and UTF-16 and a huge file are refused with their causes', () => {
+  const text = `\uFEFF${JSON.stringify(WRONG_PROTOCOLS['a child drops its promise on a timer'].file)}`;
+  expect(checker(written('marked.json', text))).toMatchObject({
+    status: 2,
+    stdout: expect.stringContaining('T1: not'),
+  });
+  writeFileSync(join(path, 'wide.json'), text, 'utf16le');
+  expect(checker('wide.json')).toMatchObject({ status: 65, stderr: expect.stringContaining('UTF-8') });
+  truncateSync(join(path, 'wide.json'), 2 ** 30);
+  expect(checker('wide.json')).toMatchObject({ status: 65, stderr: expect.stringContaining('more than 64 MiB') });
 });

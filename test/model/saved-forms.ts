@@ -8,9 +8,7 @@ const utf16be = (text: string): Uint8Array => Buffer.from(text, 'utf16le').swap1
 export const ENCODINGS: Readonly<Record<string, (text: string) => Uint8Array>> = {
   'UTF-8': utf8,
   'UTF-8 with a mark': (text) => utf8(`\uFEFF${text}`),
-  'UTF-16 LE': utf16le,
   'UTF-16 LE with a mark': (text) => utf16le(`\uFEFF${text}`),
-  'UTF-16 BE': utf16be,
   'UTF-16 BE with a mark': (text) => utf16be(`\uFEFF${text}`),
   CRLF: (text) => utf8(text.replaceAll('\n', '\r\n')),
 };

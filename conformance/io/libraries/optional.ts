@@ -6,21 +6,21 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import satisfies from 'semver/functions/satisfies.js';
 import type { InputProblem } from '../../../model/input.ts';
 import { fieldsOf } from '../fields.ts';
 
-/** With `+`, later major versions work too. */
 export const OPTIONAL_VERSIONS = {
   '@a2a-js/sdk': '1',
   '@modelcontextprotocol/server': '2',
   '@nats-io/kv': '3',
   '@nats-io/transport-node': '3',
-  express: '5+',
-  'fast-check': '4+',
-  ioredis: '5+',
-  jose: '6+',
-  kysely: '0.28+',
-  mysql2: '3+',
+  express: '>=5',
+  'fast-check': '>=4',
+  ioredis: '>=5',
+  jose: '>=6',
+  kysely: '>=0.28',
+  mysql2: '>=3',
 } as const;
 
 export type OptionalLibrary = keyof typeof OPTIONAL_VERSIONS;
@@ -28,14 +28,10 @@ export type OptionalLibrary = keyof typeof OPTIONAL_VERSIONS;
 /** A library is not installed, or in a version that does not work. */
 export class MissingLibrary extends Error {}
 
-const oldestOf = (name: OptionalLibrary): string => OPTIONAL_VERSIONS[name].replace('+', '');
+const oldestOf = (name: OptionalLibrary): string => OPTIONAL_VERSIONS[name].replace('>=', '');
 
-export function isSupported(name: OptionalLibrary, version: string): boolean {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  const [oldestMajor = 0, oldestMinor = 0] = oldestOf(name).split('.').map(Number);
-  if (major === oldestMajor) return minor >= oldestMinor;
-  return major > oldestMajor && OPTIONAL_VERSIONS[name].endsWith('+');
-}
+export const isSupported = (name: OptionalLibrary, version: string): boolean =>
+  satisfies(version, OPTIONAL_VERSIONS[name], { includePrerelease: true });
 
 /** Many packages do not export their package.json, so it is looked for. */
 function installedVersion(name: OptionalLibrary): string | undefined {
@@ -57,7 +53,7 @@ function isUsable(name: OptionalLibrary): boolean {
 }
 
 const wanted = (name: OptionalLibrary, found: string | undefined): string =>
-  `${name} ${OPTIONAL_VERSIONS[name].replace('+', ' or later')} (${found ?? 'none'} is installed)`;
+  `${name} ${OPTIONAL_VERSIONS[name].replace(/^>=(.*)/, '$1 or later')} (${found ?? 'none'} is installed)`;
 
 const specifierOf = (name: OptionalLibrary): string => `${name}@${oldestOf(name)}`;
 

@@ -23,7 +23,7 @@ function textAt(path: string): string | undefined {
   const stats = statSync(path);
   if (!stats.isFile() || stats.size > LIMITS.documentBytes) return undefined;
   const text = textOf(readFileSync(path), LIMITS.documentBytes);
-  return text.ok ? text.value : readFileSync(path, 'latin1');
+  return text.ok ? text.value : undefined;
 }
 
 const ON_DISK: Files = {

@@ -3,8 +3,8 @@
 import type { ProtocolAnswer } from '../../../extras/own-models/protocol/model/closing.ts';
 import type { Incomplete } from '../../../extras/own-models/protocol/model/pieces.ts';
 import type { SentProtocol } from '../../../extras/own-models/protocol/system.ts';
-import { textOf } from '../../../model/files/encoding.ts';
-import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
+import { programTextOf } from '../../../model/files/encoding.ts';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { OMIT } from '../../../model/machine/omissions.ts';
 import { isSystem } from '../../../model/system/definition-schema.ts';
 import { withImported } from '../../fingerprints/imported-files.ts';
@@ -28,7 +28,7 @@ type Code =
 export function codeFromFile(name: string): Parsed<Code> {
   const { path, file, more, bytes } = fileNamed(name);
   if (!bytes.ok) return bytes;
-  const text = textOf(bytes.value, LIMITS.draftBytes);
+  const text = programTextOf(bytes.value);
   if (!text.ok) return text;
   const here = (): Parsed<Code> => {
     const loaded = definitionIn(path, text.value);

@@ -9,7 +9,7 @@ import { builtFile, IS_SOURCE, packaged } from '../../../conformance/io/package-
 import type { Draft } from '../../../model/composite/draft.ts';
 import { type DraftDefinition, draftOf, readDefinition } from '../../../model/composite/draft-definition.ts';
 import { readDocument } from '../../../model/files/document.ts';
-import { textOf } from '../../../model/files/encoding.ts';
+import { programTextOf } from '../../../model/files/encoding.ts';
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { Outlines } from '../../../model/machine/outline.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
@@ -86,7 +86,7 @@ export function draftFromValue(name: string, definition: object, keepsCharts = f
 
 /** A file that has come to its end in a process of its own, and whose functions are needed in this one. */
 function runHere(path: string, bytes: Uint8Array, more: readonly string[]): Parsed<Said> {
-  const text = textOf(bytes, LIMITS.draftBytes);
+  const text = programTextOf(bytes);
   if (!text.ok) return text;
   const loaded = definitionIn(path, text.value);
   return loaded.ok
@@ -165,7 +165,7 @@ export function said(
   reader: readonly string[],
   acts?: DraftText['acts'],
 ): Parsed<Said> {
-  const text = textOf(bytes, LIMITS.draftBytes);
+  const text = programTextOf(bytes);
   const answer = text.ok ? run({ path: resolve(path), text: text.value, more, acts }, reader) : text;
   return answer.ok ? withoutProblems(answer.value) : answer;
 }

@@ -129,6 +129,8 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ['typographic quotes', '{“a”: 1}', /straight double quotes/],
   ['a code page', Buffer.from('{"a":"é"}', 'latin1'), /Windows-1252/],
   ['UTF-32', Uint8Array.from([0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0]), /UTF-32/],
+  ['UTF-16 without a mark', Buffer.from('{"a":1}', 'utf16le'), /UTF-16 without a byte order mark/],
+  ['JSON that is indented by no-break spaces', '{\n\u00A0"a": 1}', /line 2: .*no-break spaces/],
   ['gzip that is cut off', gzipSync('{"a":1}').subarray(0, 20), /damaged or cut off/],
   [
     'gzip that unpacks past the limit',

@@ -7,7 +7,7 @@ import { warningsIn } from '../../../model/machine/surplus.ts';
 import * as authoring from '../../../runs/authoring.ts';
 
 type Untyped = (...given: unknown[]) => unknown;
-const { outputs, messages, PARTS: _parts, ...functions } = authoring;
+const { outputs, messages, ...functions } = authoring;
 const { eventKey: _, OUTPUT_ACTIONS: __, ...actions } = outputs;
 const tell = outputs.tell as Untyped;
 const holds = (): boolean => true;

@@ -50,7 +50,7 @@ function notExplored(name: string): string {
 }
 
 /** Parses what follows the `=` of one fault. Without a value, a budget is 1, a switch is on, and all replies may be lost. */
-function boundFrom({ bound }: Fault, value: string | undefined): Partial<CompositeBounds> | undefined {
+export function boundFrom({ bound }: Fault, value: string | undefined): Partial<CompositeBounds> | undefined {
   switch (bound.kind) {
     case 'number':
       return /^\d{1,2}$/.test(value ?? '1') && Number(value ?? 1) <= MOST_ALLOWED

@@ -10,8 +10,6 @@ import {
   every,
   type Happening,
   no,
-  PARTS,
-  type Part,
   type ProtocolDefinition,
   send,
   some,
@@ -20,6 +18,7 @@ import {
   type Transition,
   tell,
 } from '../../../../extras/own-models/protocol/model/definition.ts';
+import { PARTS, type Part } from '../../../../extras/own-models/protocol/model/parts.ts';
 
 const STATES = [0, 1, 2, 3] as const;
 const HEARD: Readonly<Record<Part, readonly string[]>> = {
