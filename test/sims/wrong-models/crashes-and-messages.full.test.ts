@@ -30,6 +30,7 @@ const MAX_STATES = 30_000;
 /** Its violation lies beyond that many states. */
 const DEEP = 'drafts/01-abort-after-an-empty-read';
 const WITH_MESSAGES_BETWEEN_CHILDREN = 'drafts/20-peer-in-hold';
+const WITH_IDLE_EDIT = 'drafts/10-tentative-vote';
 
 const verdictIn = ({ properties }: { properties: readonly { property: string; verdict: string }[] }, name: string) =>
   properties.find(({ property }) => property === LABELS[name]?.property)?.verdict;
@@ -52,15 +53,24 @@ test('prove refuses the draft with messages between children', async () => {
   await expect(proofFor(WITH_MESSAGES_BETWEEN_CHILDREN)).rejects.toThrow('cannot be proved');
 });
 
-test.each(drafts)('verify wrong-models/crashes-and-messages/%s', KNOWN, async (name) => {
-  const bounds = {
-    ...(name !== DEEP && { maxStates: MAX_STATES }),
-    allow: LABELS[name]?.allow ?? '',
-    ...LABELS[name]?.verify,
-  };
-  const { result } = await verify(STRICT_EXAMPLE, { draft: await definitionOf(name), ...bounds });
-  expect(verdictIn(result, name)).toBe('violated');
+test('verify refuses the draft whose edit of the leg has no effect', KNOWN, async () => {
+  const draft = await definitionOf(WITH_IDLE_EDIT);
+  await expect(verify(STRICT_EXAMPLE, { draft })).rejects.toThrow('it behaves as before');
 });
+
+test.each(drafts.filter((name) => name !== WITH_IDLE_EDIT))(
+  'verify wrong-models/crashes-and-messages/%s',
+  KNOWN,
+  async (name) => {
+    const bounds = {
+      ...(name !== DEEP && { maxStates: MAX_STATES }),
+      allow: LABELS[name]?.allow ?? '',
+      ...LABELS[name]?.verify,
+    };
+    const { result } = await verify(STRICT_EXAMPLE, { draft: await definitionOf(name), ...bounds });
+    expect(verdictIn(result, name)).toBe('violated');
+  },
+);
 
 test.each(namesIn('systems'))('verify wrong-models/crashes-and-messages/%s', KNOWN, async (name) => {
   const { result } = await verify(await definitionOf(name), { runs: 0 });
