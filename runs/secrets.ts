@@ -9,8 +9,10 @@ import { HEADER_OPTION, HIDDEN, patternOf, SHORT, secretsOfHeader } from '../mod
 const NAME =
   '(?:[\\w.-]*(?:token|secret|passw(?:or)?d|passphrase|(?:api|access|private|secret|signing|encryption|hmac|master|auth)[_-]?key|credentials?)|\\w+_(?:pwd|pass))';
 const VALUE = `(?:\\\\?"[^"\\n]*"|'[^'\\n]*'|[^\\s"'&,;)}\\]]+)`;
-/** The arguments of one command of a shell line. */
-const ARGUMENTS = '[^\\n|;&]{0,500}?\\s';
+/** A quoted argument may contain what otherwise ends a command, and a backslash continues the command on the next line. */
+const PIECE_OF_ARGUMENT = String.raw`\\\r?\n|'[^']{0,2000}'|"[^"]{0,2000}"|[^\n|;&'"]`;
+/** The arguments of one command of a shell line. The first form is for a text whose quotes have no partners. */
+const ARGUMENTS = String.raw`(?:[^\n|;&]{0,500}?|(?:${PIECE_OF_ARGUMENT}){0,500}?)\s`;
 /** An option of curl, also at the end of a cluster such as `-sfu`, up to where its value begins. */
 const optionOfCurl = (letters: string, long: string): string =>
   `\\b(?:curl|etcdctl)\\b${ARGUMENTS}(?:-[fgGiIkLsSv]*[${letters}]\\s*|--(?:${long})[\\s=]+)\\\\?["']?`;

@@ -14,6 +14,11 @@ test.each([
   { env: { MERCHANT: SECRET }, ...ledger('curl -u "$MERCHANT:" localhost') },
   ledger('curl -u me:$INHERITED localhost'),
   ledger(`curl -sf -u ${SECRET}: localhost`),
+  ledger(`curl -sf localhost \\\n  -u ${SECRET}:`),
+  ledger(`curl 'localhost/?a=1&b=2' -u me:${SECRET}`),
+  ledger(`curl -H "Content-Type: text/plain; charset=utf-8" -b sid=${SECRET} localhost`),
+  ledger(`mysql -e 'SELECT 1;' -p${SECRET}`),
+  ledger(`redis-cli -h cache \\\n  -a ${SECRET} ping`),
   ledger(`curl -sfu '${SECRET}:' localhost`),
   ledger(`curl -u${SECRET}:X localhost`),
   ledger(`curl --proxy-user me:${SECRET} localhost`),
@@ -35,4 +40,9 @@ test('a plain user, a cookie jar, a setting and the data of a request stay', () 
   const run = 'curl -u alice:wonderland -b cookies.txt localhost';
   const conceal = concealingRun({ described: { run, env: { MODE: 'strict' }, body: { password: 'wrong' } } });
   expect(conceal(`${run} is strict and wrong`)).toBe('curl -u alice:*** -b cookies.txt localhost is strict and wrong');
+});
+
+test('the option of a later command is no login of curl', () => {
+  const run = "curl 'localhost/?a=1&b=2' && docker run -u 1000:1000 ledger";
+  expect(concealingRun({ described: { run } })(run)).toBe(run);
 });
