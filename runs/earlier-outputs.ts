@@ -1,21 +1,28 @@
 /**
  * A run that is refused, is killed or cannot write must not leave the green report of the run before it. So each run begins by
- * removing the JUnit report, the page and the tables that it is asked to write. Any file that we have not written stays.
+ * removing the reports, the page and the tables that it is asked to write. Any file that we have not written stays.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { normalize } from 'node:path';
 import { fileBehind, systemReason } from './files.ts';
 import { badInput } from './input-error.ts';
 
 export const OUR_JUNIT = /^(<\?xml[^>]*>\s*)?<testsuites name="composite-finality/;
 export const OUR_PAGE = /^<!doctype html>.*<script type="application\/json" id="data">\{"timelines":/s;
 export const OUR_TABLES = /^\{\s*"format":\s*"composite-finality\/tables"/;
+const OUR_MARKDOWN = /^###? composite-finality \w+: /;
+const OUR_JSON = /^[\s[]*\{\s*"format":\s*"composite-finality\/report"/;
+const OUR_CTRF = /^\{\s*"reportFormat":\s*"CTRF",[^{]*"generatedBy":\s*"composite-finality /;
+const OUR_SARIF =
+  /^\{\s*"\$schema":\s*"[^"]*sarif[^[]*\[\s*\{\s*"tool":\s*\{\s*"driver":\s*\{\s*"name":\s*"composite-finality"/;
 
-/** By option: the kinds of file that it writes. `output` is that of `finality report`. */
+/** By option: the kinds of file that it writes. `output` is that of `finality report`, and `summary` that of `finality gate`. */
 const KINDS = {
   junit: [OUR_JUNIT],
   html: [OUR_PAGE],
   tables: [OUR_TABLES],
-  output: [OUR_JUNIT, OUR_PAGE],
+  output: [OUR_JUNIT, OUR_PAGE, OUR_MARKDOWN, OUR_JSON, OUR_CTRF, OUR_SARIF],
+  summary: [OUR_MARKDOWN],
 } as const;
 
 /** The file behind `path`, if it is of one of these kinds. A file that cannot be read is not known to be ours. */
@@ -49,12 +56,13 @@ export function removeEarlierOutputs(options: { readonly [Option in 'junit' | 'h
   }
 }
 
-/** For a command line, which is not parsed yet, since it may be refused. */
-export function removeOutputsNamedIn(words: readonly string[]): void {
-  if (words.includes('--help') || words.includes('-h')) return;
+/** For a command line, which is not parsed yet, since it may be refused. A file that it also names as an input stays. */
+export function removeOutputsNamedIn(line: readonly string[]): void {
+  if (line.includes('--help') || line.includes('-h')) return;
+  const words = line.flatMap((word) => /^(--[\w-]+)=(.*)$/s.exec(word)?.slice(1) ?? word);
+  const inputs = words.filter((_, index) => !Object.keys(KINDS).some((option) => words[index - 1] === `--${option}`));
+  const isInput = (path: string): boolean => inputs.some((word) => normalize(word) === normalize(path));
   for (const [option, kinds] of Object.entries(KINDS))
-    for (const [index, word] of words.entries()) {
-      if (word === `--${option}`) removeOurs(words[index + 1] ?? '', kinds);
-      else if (word.startsWith(`--${option}=`)) removeOurs(word.slice(`--${option}=`.length), kinds);
-    }
+    for (const path of words.filter((_, index) => words[index - 1] === `--${option}`))
+      if (!isInput(path)) removeOurs(path, kinds);
 }

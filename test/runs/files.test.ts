@@ -71,3 +71,22 @@ test.each([
     expect(fs.existsSync(at('file'))).toBe(stays);
   }
 });
+
+test.each([
+  ['output', '### composite-finality conformance: held: 10 passed (10)', false],
+  ['output', '# My notes on composite-finality', true],
+  ['output', '[{"format":"composite-finality/report"}]', false],
+  ['output', '{"format":"composite-finality/events"}', true],
+  ['output', '{"reportFormat":"CTRF","specVersion":"0.0.0","generatedBy":"composite-finality 1"}', false],
+  ['output', '{"reportFormat":"CTRF","specVersion":"0.0.0","generatedBy":"jest"}', true],
+  ['output', '{"$schema":"sarif.json","runs":[{"tool":{"driver":{"name":"composite-finality"}}}]}', false],
+  ['output', '{"$schema":"sarif.json","runs":[{"tool":{"driver":{"name":"eslint"}}}]}', true],
+  ['summary', '## composite-finality gate: yes', false],
+])('when a command with --%s begins, the file %j stays: %s', (option, text, stays) => {
+  const file = folder()('file');
+  fs.writeFileSync(file, text);
+  removeOutputsNamedIn(['report', file, `--${option}`, file]);
+  expect(fs.existsSync(file)).toBe(true);
+  removeOutputsNamedIn(['report', 'absent', `--${option}`, file]);
+  expect(fs.existsSync(file)).toBe(stays);
+});
