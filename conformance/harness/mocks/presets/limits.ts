@@ -18,10 +18,11 @@ export function tooLong(field: string, value: unknown, maxLength: number): Viola
 }
 
 /** An amount in the smallest unit of its currency, if the request has that field. */
-export function noInteger(fields: unknown, field: string, least: number): Violation | undefined {
+export function noInteger(fields: unknown, field: string, least?: number): Violation | undefined {
   const text = asText(fieldOf(fields, field));
-  if (text === undefined || (/^\d+$/.test(text) && Number(text) >= least)) return undefined;
-  return { field, rule: 'integer', message: `${field} is "${text}", and must be an integer from ${least}` };
+  if (text === undefined || (/^-?\d+$/.test(text) && Number(text) >= (least ?? -Infinity))) return undefined;
+  const range = least === undefined ? '' : ` from ${least}`;
+  return { field, rule: 'integer', message: `${field} is "${text}", and must be an integer${range}` };
 }
 
 /** The most entries that `metadata` may have, and the most characters of a name and of a value. */

@@ -1,15 +1,17 @@
 /** What Stripe refuses before it carries a request out. */
 import type { Call, Reply } from '../request.ts';
 import { noInteger, tooLong, tooMuchMetadata } from './limits.ts';
-import { itemsOf } from './stripe-objects.ts';
+import { CHARGES, INTENTS, itemsOf, REFUNDS } from './stripe-objects.ts';
 
 const MAX_KEY_LENGTH = 255;
 const METADATA = { entries: 50, name: 40, value: 500 };
 
-export function invalid({ fields }: Call, key: string | null): Reply | undefined {
+export function invalid({ fields, route }: Call, key: string | null): Reply | undefined {
+  /** Elsewhere an amount may be zero or negative, as that of an invoice item or of a customer's credit. */
+  const isOfPayment = [INTENTS, CHARGES, REFUNDS].some((path) => route.path.startsWith(path));
   const violation = [
     tooLong('Idempotency-Key', key, MAX_KEY_LENGTH),
-    noInteger(fields, 'amount', 1),
+    noInteger(fields, 'amount', isOfPayment ? 1 : undefined),
     noInteger(fields, 'amount_to_capture', 0),
     ...itemsOf(fields.line_items).flatMap((item) =>
       ['price_data.unit_amount', 'quantity'].map((name) => noInteger(item, name, 0)),

@@ -62,3 +62,9 @@ test('Stripe refuses a capture, a refund and a price that are no integers', asyn
   expect(await ask('POST /v1/refunds', 'payment_intent=pi_n_1&amount=4.5')).toMatchObject(refused);
   expect(await ask('POST /v1/checkout/sessions', 'line_items[0][price_data][unit_amount]=9.99')).toMatchObject(refused);
 });
+
+test('Stripe takes a negative amount for an invoice item, and no fraction', async () => {
+  const ask = mock({ do: 'POST /v1/invoiceitems' }, { preset: 'stripe' });
+  expect((await ask('POST /v1/invoiceitems', 'amount=-4.5'))[0]).toBe(400);
+  expect((await ask('POST /v1/invoiceitems', 'amount=-450'))[0]).toBe(200);
+});
