@@ -2,15 +2,23 @@
 import type { Setting } from '../../../conformance/kit/contract/decision-log.ts';
 import { setting, unread } from './store.ts';
 
+/** A backup, an archiver of the WAL and a reader of changes, such as Debezium, are sent the WAL too. No failover promotes them. */
+const IS_NO_STANDBY = `application_name IN ('pg_basebackup', 'pg_receivewal', 'barman_receive_wal', 'barman_streaming_backup')
+  OR EXISTS (SELECT FROM pg_replication_slots WHERE slot_type = 'logical' AND active_pid = pid)`;
+/** A commit may then wait for this receiver in place of a standby. */
+const MAY_BE_AWAITED = `application_name <> 'pg_basebackup' AND current_setting('synchronous_standby_names') <> '' AND (
+  strpos(current_setting('synchronous_standby_names'), '*') > 0
+  OR strpos(lower(current_setting('synchronous_standby_names')), lower(application_name)) > 0)`;
+
 /**
  * Every role sees a row for each standby, but only `pg_read_all_stats` sees its state. A standby that is away is known by
- * its slot. A running backup is no standby.
+ * its slot.
  */
 export const SETTINGS = `SELECT
   current_setting('fsync') AS fsync,
   current_setting('full_page_writes') AS pages,
   current_setting('synchronous_standby_names') AS names,
-  ARRAY(SELECT coalesce(sync_state, 'hidden') FROM pg_stat_replication WHERE application_name <> 'pg_basebackup') AS states,
+  ARRAY(SELECT coalesce(sync_state, 'hidden') FROM pg_stat_replication WHERE NOT (${IS_NO_STANDBY}) OR (${MAY_BE_AWAITED})) AS states,
   (SELECT count(*)::int FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active) AS away`;
 
 type Shown = Readonly<Record<'fsync' | 'pages' | 'commit' | 'names', string>> & {

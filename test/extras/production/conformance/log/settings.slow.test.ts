@@ -1,6 +1,6 @@
 /** What the settings of real servers come to, for roles that see all of them and roles that do not. */
-import { execFileSync } from 'node:child_process';
-import { afterAll, expect, test, vi } from 'vitest';
+import { execFileSync, spawn } from 'node:child_process';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { freePort } from '../../../../free-port.ts';
 import { fullRows, fullTest, IS_FULL } from '../../../../level.ts';
 import { broken, examined, judged, wrongAt } from './judged.ts';
@@ -40,6 +40,31 @@ test('PostgreSQL: a standby is never taken for synchronous unless the role sees 
     const result = await judged({ url: `postgres://app@127.0.0.1:1/postgres?${query}` }, ['connections-are-cut']);
     expect(result.cases.map(({ verdict }) => verdict)).toEqual([{ verdict: 'passed' }]);
   }
+  await Promise.all([primary.stop(), standby.stop()]);
+});
+
+test('PostgreSQL: a reader of changes is no standby, unless a commit may wait for it in place of one', async () => {
+  const primary = await servers.running(await servers.postgres('wal_level=logical'));
+  await eventually(primary.url);
+  const url = primary.url.replace('postgres:', '');
+  const sql = (command: string) => execFileSync('psql', [url, '-Atc', command], { encoding: 'utf8' }).trim();
+  const reader = spawn('pg_recvlogical', ['-d', url, ...'-S changes --create-slot --start -f -'.split(' ')], {
+    stdio: 'ignore',
+  });
+  onTestFinished(() => void reader.kill('SIGKILL'));
+  await vi.waitFor(() => expect(sql('SELECT state FROM pg_stat_replication')).toBe('streaming'), 60_000);
+  const app = `postgresql://app@127.0.0.1:${portOf(primary)}/postgres`;
+  expect([await wrongAt(primary.url), await wrongAt(app)]).toEqual([[], []]);
+
+  const standby = await servers.running(await servers.standbyOf(primary));
+  sql("ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (*)'");
+  sql('SELECT pg_reload_conf()');
+  await vi.waitFor(
+    () => expect(sql("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'")).toBe('2'),
+    60_000,
+  );
+  await eventually(primary.url, /^asynchronous standbys: 1/);
+  reader.kill('SIGKILL');
   await Promise.all([primary.stop(), standby.stop()]);
 });
 
