@@ -11,16 +11,16 @@ import {
   renameSync,
   writeFileSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import {
+  becomeSoleWriter,
   type Composite,
   Coordinator,
   type Join,
   logOver,
   type Ports,
-  settingsOver,
 } from 'composite-finality/coordinator';
 import type { DecisionLog } from 'composite-finality/log';
 import { CALLER_OPTIONS, demandFrom } from './callers.ts';
@@ -87,10 +87,7 @@ function logInStore(): DecisionLog {
   };
 }
 
-function logBehindServer(): DecisionLog {
-  const ask = (method: string, params: object) => call(logUrl, method, params, timeoutMs);
-  return { ...logOver(ask), settings: () => settingsOver(ask('log.settings', {})) };
-}
+const logBehindServer = (): DecisionLog => logOver((method, params) => call(logUrl, method, params, timeoutMs));
 
 /** Under test the log is the harness's, and shows no settings. */
 function decisionLog(): DecisionLog {
@@ -136,6 +133,15 @@ async function until(time: number): Promise<void> {
 
 if (mkdirSync(data, { recursive: true, mode: 0o700 }) !== undefined)
   warn(`${data} is a new folder. If this coordinator has run before, its composites are not here`);
+/** A second coordinator would abort the open composites of the first, and overwrite their files. Under test, the folder is the harness's. */
+if (!values['under-test'])
+  await becomeSoleWriter(
+    resolve(data, 'writers'),
+    'another coordinator runs on this folder: stop that one first',
+  ).catch((error: Error) => {
+    warn(`error: --data ${data}: ${error.message}`);
+    process.exit(3);
+  });
 for (const name of readdirSync(data)) if (/\.join(\.new)?$/.test(name)) chmodSync(join(data, name), PRIVATE_FILE);
 const coordinator = new Coordinator({
   name: 'coordinator',

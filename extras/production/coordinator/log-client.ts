@@ -1,6 +1,7 @@
-/** A {@link DecisionLog} behind the calls `log.read` and `log.cas`. */
+/** A {@link DecisionLog} behind the calls `log.read`, `log.cas` and `log.settings`. */
 import { type DecisionLog, type FromLog, type Held, valueIn } from '../../../conformance/kit/contract/decision-log.ts';
 import { ERROR_CODES } from '../../../conformance/kit/contract/errors.ts';
+import { settingsOver } from '../../../conformance/kit/settings-watch.ts';
 
 type Members = Readonly<Record<string, unknown>>;
 
@@ -15,6 +16,7 @@ const originOf = ({ registerId }: Members): FromLog => (typeof registerId === 's
 
 /** `call` rejects with an error that has the `code` of JSON-RPC. */
 export const logOver = (call: (method: string, params: object) => Promise<Members>): DecisionLog => ({
+  settings: () => settingsOver(call('log.settings', {})),
   async read(register) {
     const answer = await call('log.read', register);
     return { value: heldIn(answer), ...originOf(answer) };

@@ -22,8 +22,8 @@ const isAlive = (path: string): Promise<boolean> =>
     socket.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code !== 'ECONNREFUSED' && code !== 'ENOENT'));
   });
 
-/** The result gives the lock back. `folder` is an absolute path. */
-export async function becomeSoleWriter(folder: string): Promise<() => void> {
+/** The result gives the lock back. `folder` is an absolute path. `inUse` is the message if another process has the lock. */
+export async function becomeSoleWriter(folder: string, inUse = IN_USE): Promise<() => void> {
   const own = randomBytes(8).toString('hex');
   const near = Buffer.byteLength(folder) > LONGEST_FOLDER ? join(tmpdir(), `finality-${own}`) : folder;
   const server = createServer((socket) => socket.destroy()).unref();
@@ -37,11 +37,11 @@ export async function becomeSoleWriter(folder: string): Promise<() => void> {
     await once(server.listen(join(near, own)), 'listening');
     server.on('error', () => {});
     for (const other of readdirSync(folder).filter((name) => name !== own)) {
-      if (await isAlive(join(near, other))) throw new Error(IN_USE);
+      if (await isAlive(join(near, other))) throw new Error(inUse);
       rmSync(join(folder, other), { force: true });
     }
     /** Another contender may have taken this socket for dead in the instant before it listened. */
-    if (!existsSync(join(folder, own))) throw new Error(IN_USE);
+    if (!existsSync(join(folder, own))) throw new Error(inUse);
     return unlock;
   } catch (error) {
     unlock();

@@ -61,6 +61,7 @@ export class Session {
       this.noteAlert(params);
       return NO_RESULT;
     }
+    if (method === 'log.settings') return { kind: 'result', result: { settings: [] } };
     const call = this.callOf(method, params);
     if (typeof call !== 'string')
       return this.listener?.called(call) ?? { kind: 'result', result: call.composite.apply(call) };

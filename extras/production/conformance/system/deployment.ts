@@ -283,6 +283,8 @@ export class Deployment {
   private async serve(name: string, method: string, given: Members): Promise<Answer> {
     if (method === 'alert') return { kind: 'result', result: {} };
     if (method === 'ped.check') return { kind: 'result', result: { current: true } };
+    /** The stores are sandboxes, whose settings do not matter. */
+    if (method === 'log.settings') return { kind: 'result', result: { settings: [] } };
     const { childId } = given;
     const isToLog = method === 'log.read' || method === 'log.cas';
     const isToSink =

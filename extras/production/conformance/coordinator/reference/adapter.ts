@@ -11,10 +11,12 @@ export const referenceCoordinator =
     let now = 0;
     const timers = new Map<() => void, number>();
     const call = (method: string, params: object) => host.call(method, params) as Promise<Answer>;
+    /** The harness's log has no settings to watch. */
+    const { read, write } = logOver(call);
     const coordinator = mutate(
       new Coordinator({
         name: 'coordinator',
-        log: logOver(call),
+        log: { read, write },
         call,
         alert: (params) => host.notify('alert', params),
         compensates: true,
