@@ -27,6 +27,7 @@ const ANOTHER_JOURNAL = 'ANOTHER_JOURNAL';
 const FOREIGN =
   'the log knows this sink by another journal, so it promises nothing: stop it, and bring that journal back or give --restored';
 const NO_REGISTER = 'the log answers for composites, but not for the register of this journal';
+const NO_LOG = 'the log has not answered for the register of this journal';
 const UNCHECKED = 'a second journal of this sink would not be noticed';
 
 /** The log has given no answer that the claim could use. */
@@ -85,14 +86,27 @@ export class JournalClaim extends Part<{
     outside.warn(UNCHECKED, new Error(NO_REGISTER), {});
   }
 
+  /**
+   * Throws the response to a new commit at a post-only sink, if another journal has the claim. Such a sink needs no log for its
+   * work, so it goes on in an outage. A journal that has had a claim before does not even wait for the log.
+   */
+  async requireForPost(): Promise<void> {
+    const isFirstContact = this.standing === 'unknown' && !this.sink.journal.hasHadClaim;
+    if (isFirstContact && !this.isRefusedByLog) await this.updateStanding();
+    if (this.standing === 'foreign') throw notNow(ANOTHER_JOURNAL, FOREIGN, { isDefinite: false });
+    if (!isFirstContact || this.isOwn) return;
+    this.letThrough();
+    this.notePromise(NO_LOG);
+  }
+
   /** A promise without the claim may also be another replica's, so an operator is told of the first one. */
-  notePromise(): void {
+  notePromise(why = NO_REGISTER): void {
     if (this.isOwn) return;
     const { reminders, clock } = this.sink;
     reminders.set('unclaimed journal', clock.now(), () => ({
       compositeId: '',
       reasonCode: 'JOURNAL_UNCLAIMED',
-      message: `${NO_REGISTER}, so ${UNCHECKED}`,
+      message: `${why}, so ${UNCHECKED}`,
     }));
   }
 

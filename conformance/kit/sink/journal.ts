@@ -143,6 +143,12 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
     return claimProgress[log] ?? { phase: 'begun' };
   }
 
+  /** Whether this journal has won the claim in any log. */
+  get hasHadClaim(): boolean {
+    const { claimProgress = {} } = this.about.get('journal') as About;
+    return Object.values(claimProgress).some(({ phase }) => phase === 'confirmed');
+  }
+
   setClaimIn(log: string, claim: Claim): void {
     const about = this.about.get('journal') as About;
     const otherLogs = (about.claimedLogs ?? []).filter((other) => other !== log);

@@ -6,20 +6,24 @@ import { type Answer, INVALID_HANDLE, notNow, rejected } from './answers.ts';
 import type { Effects } from './effects.ts';
 import { handleIdOf, type Presented } from './handles.ts';
 import { isPosting } from './journal.ts';
+import type { JournalClaim } from './journal-claim.ts';
 import type { Messages } from './messages.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 import { newEntry } from './prepare.ts';
 
-export class Mitigation extends Part<Ports & { readonly effects: Effects; readonly messages: Messages }> {
+export class Mitigation extends Part<
+  Ports & { readonly effects: Effects; readonly messages: Messages; readonly claim: JournalClaim }
+> {
   async prepare(_: Presented): Promise<Answer> {
     throw notNow('NO_PREPARE', 'this sink cannot reserve', { isDefinite: true });
   }
 
   async commit(message: Presented): Promise<Answer> {
-    const { journal, handles, effects, messages, losses } = this.sink;
+    const { journal, handles, effects, messages, losses, claim } = this.sink;
     const entry = journal.get(message);
     if (entry === undefined) {
+      if (!claim.isOwn && handles.isGenuine(message)) await claim.requireForPost();
       const code = handles.verify(message);
       if (code === 'ok')
         return journal.claim(handleIdOf(message), message) ? this.send(message) : rejected(INVALID_HANDLE);

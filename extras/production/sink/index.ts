@@ -111,7 +111,7 @@ export async function createSink(options: Given<SinkOptions>): Promise<Sink> {
     made.clock.source = options.clock ?? MACHINE_CLOCK;
     return made;
   });
-  if (kit.canReserve) void kit.claim.begin();
+  void kit.claim.begin();
   if (kit.canReserve && log?.settings) kit.durability.watch('the log', log.settings, acceptSettings);
   if (journal.settings) kit.durability.watch('the journal', journal.settings.bind(journal), acceptSettings);
   void kit.resume();

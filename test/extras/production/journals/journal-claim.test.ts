@@ -179,3 +179,32 @@ test('in any order of calls, and whichever of them fail, at most one journal win
   });
   await fc.assert(property, { numRuns: 300 });
 });
+
+const postOnly = (log: SinkOptions['log'], rows = new Map<string, Row>()) =>
+  scene(({ post, lookUp }) => ({ log, hooks: { post, lookUp } }), rows);
+
+async function commitAt({ sink }: Awaited<ReturnType<typeof scene>>, child = nextChild()): Promise<object> {
+  await sink.handle('sink.stage', child);
+  return sink.handle('sink.commit', child);
+}
+
+test('a post-only sink with a new journal does not post a repeated commit again', async () => {
+  const [log, child] = [new MemoryLog(), nextChild()];
+  expect(await commitAt(await postOnly(log), child)).toMatchObject({ decision: 'EFFECTUATED' });
+  const second = await postOnly(log);
+  await expect(commitAt(second, child)).rejects.toMatchObject(REFUSED);
+  expect(second.provider.effects.size).toBe(0);
+});
+
+test('a post-only sink posts while its log is away, and alerts only if its journal has never had a claim', async () => {
+  const away = () => Promise.reject(new Error('away'));
+  const rows = new Map<string, Row>();
+  const first = await postOnly(new MemoryLog(), rows);
+  await commitAt(first);
+  await first.sink.close();
+  const known = await postOnly({ read: away, write: away }, rows);
+  const unknown = await postOnly({ read: away, write: away });
+  for (const each of [known, unknown]) expect(await commitAt(each)).toMatchObject({ decision: 'EFFECTUATED' });
+  await vi.waitFor(() => expect(unknown.alerts).toMatchObject([{ reasonCode: 'JOURNAL_UNCLAIMED' }]));
+  expect(known.alerts).toEqual([]);
+});
