@@ -52,3 +52,6 @@ export function endOfConnection(at: Address, withinMs: number): Promise<boolean>
     });
   });
 }
+
+/** `host` is a name or an address, without brackets. */
+export const isLoopback = (host: string): boolean => /^(localhost|127(\.\d+){3}|::1)$/i.test(host);

@@ -42,6 +42,7 @@ export function sidecarCommand(): Command {
     .option('--port <number>', 'the port to listen on; 0 takes a free one', between(0, 65_535), 8470)
     .option('--tls-cert <file>', 'serve HTTPS with this certificate (PEM)')
     .option('--tls-key <file>', 'the private key of that certificate (PEM)')
+    .option('--allow-plain-http', 'listen beyond loopback without TLS, as behind a proxy that ends TLS')
     .option(
       '--retry <ms>',
       'the pause between two attempts for one child, at a hook or the log',

@@ -6,6 +6,7 @@ import type { Client } from 'pg';
 import type { JournalStore, Row } from '../../../conformance/kit/sink/options.ts';
 import { SETTINGS, settingsIn } from '../log/postgres-settings.ts';
 import { connectToPostgres } from '../log/reach.ts';
+import { IS_A_COPY, isCopiedTable } from './copies.ts';
 import { IN_USE } from './sole-writer.ts';
 
 type Store = Required<Omit<JournalStore, 'signOfLoss'>>;
@@ -20,7 +21,7 @@ const SESSION = `SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 5; 
   SET tcp_user_timeout = 25000; SET lock_timeout = 2000; SET enable_seqscan = off;
   SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') = 'off'`;
 
-export async function openPostgresJournal(url: string): Promise<JournalStore> {
+export async function openPostgresJournal(url: string, restored = false): Promise<JournalStore> {
   const table = TABLE_IN_URL.exec(url)?.[1] ?? 'finality_sink_journal';
   if (!/^[a-z_][a-z\d_]{0,57}$/.test(table))
     throw new Error('the table of a journal has a name of at most 58 small letters, digits and _');
@@ -28,12 +29,15 @@ export async function openPostgresJournal(url: string): Promise<JournalStore> {
   try {
     await client.query(SESSION);
     await lock(client, `"${table}"`, `"${table}_live"`);
+    /** A role that does not own the table may not comment on it. */
+    const isCopy = await isCopiedTable(client, `"${table}"`, restored).catch(() => false);
+    const store = (): Store => ({ ...storeIn(client, `"${table}"`), ...(isCopy && { signOfLoss: IS_A_COPY }) });
     const [{ server_encoding: encoding }] = (await client.query('SHOW server_encoding')).rows;
-    if (encoding === 'UTF8' || encoding === 'SQL_ASCII') return storeIn(client, `"${table}"`);
+    if (encoding === 'UTF8' || encoding === 'SQL_ASCII') return store();
     const { rows: unescaped } = await client.query<Row>(
       `SELECT key, value, live AS "isLive" FROM "${table}" WHERE key ~ '[^ -~]'`,
     );
-    return await inAscii(storeIn(client, `"${table}"`), unescaped);
+    return await inAscii(store(), unescaped);
   } catch (error) {
     await client.end();
     throw Object(error).code === LOCK_NOT_AVAILABLE ? new Error(IN_USE) : error;

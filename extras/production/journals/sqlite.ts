@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { setImmediate as breathe } from 'node:timers/promises';
 import type { JournalStore, Row } from '../../../conformance/kit/sink/options.ts';
 import { createdFile, inTransaction, openSqliteFile, type SqliteFile } from '../log/sqlite-file.ts';
+import { IS_A_COPY, isWithoutWal } from './copies.ts';
 import { becomeSoleWriter } from './sole-writer.ts';
 
 const SCHEMA = `
@@ -21,6 +22,9 @@ const CHECKPOINT = `INSERT OR IGNORE INTO finality_sink_marks VALUES ('needs its
 const ROWS_PER_CHECKPOINT = 2_000;
 /** The mark `loss` stays until an operator removes it. */
 const NOTE_LOSS = `INSERT OR IGNORE INTO finality_sink_marks VALUES ('loss')`;
+/** The mark `copy` stays until the journal is opened as restored. A file without records is no copy of a journal. */
+const NOTE_COPY = `INSERT OR IGNORE INTO finality_sink_marks SELECT 'copy' FROM finality_sink_journal LIMIT 1`;
+const FORGET_COPY = `DELETE FROM finality_sink_marks WHERE mark = 'copy'`;
 /** An earlier release left no mark, but a young journal of it has even its table in the WAL. */
 const BYTES_WITHOUT_TABLES = 4_096;
 const LOSS =
@@ -30,7 +34,14 @@ const SELECT = 'SELECT key, value, live FROM finality_sink_journal';
 const READ = `SELECT json_group_array(json_object('key', key, 'value', value, 'live', live)) AS found
   FROM finality_sink_journal WHERE key IN (SELECT value FROM json_each(?))`;
 
-const hasMark = ({ db }: SqliteFile): boolean => db.prepare('SELECT 1 FROM finality_sink_marks').get() !== undefined;
+const hasMark = ({ db }: SqliteFile, condition: string): boolean =>
+  db.prepare(`SELECT 1 FROM finality_sink_marks WHERE ${condition}`).get() !== undefined;
+const hasLostWal = (file: SqliteFile): boolean => hasMark(file, `mark <> 'copy'`);
+
+function signOfLossIn(file: SqliteFile): Pick<JournalStore, 'signOfLoss'> {
+  if (hasLostWal(file)) return { signOfLoss: LOSS };
+  return hasMark(file, `mark = 'copy'`) ? { signOfLoss: IS_A_COPY } : {};
+}
 
 function rowOf(stored: unknown): Row {
   const { key, value, live } = Object(stored);
@@ -46,7 +57,7 @@ function keepPrivate(path: string): void {
   }
 }
 
-export async function openSqliteJournal(named: string): Promise<JournalStore> {
+export async function openSqliteJournal(named: string, restored = false): Promise<JournalStore> {
   mkdirSync(dirname(named), { recursive: true });
   const path = createdFile(named);
   const unlock = await becomeSoleWriter(`${path}.writers`);
@@ -54,10 +65,13 @@ export async function openSqliteJournal(named: string): Promise<JournalStore> {
   try {
     for (const suffix of ['', '-wal', '-shm']) keepPrivate(`${path}${suffix}`);
     const [bytes, walBytes] = [path, `${path}-wal`].map((each) => statSync(each, { throwIfNoEntry: false })?.size);
+    const mayBeCopy = isWithoutWal(path);
     file = await openSqliteFile(path, 'wal', SCHEMA);
-    if (walBytes ? bytes === 0 : bytes === BYTES_WITHOUT_TABLES || hasMark(file)) file.db.exec(NOTE_LOSS);
+    if (walBytes ? bytes === 0 : bytes === BYTES_WITHOUT_TABLES || hasLostWal(file)) file.db.exec(NOTE_LOSS);
+    if (restored) file.db.exec(FORGET_COPY);
+    else if (mayBeCopy) file.db.exec(NOTE_COPY);
     file.db.exec(CHECKPOINT);
-    return { ...storeIn(file, unlock), ...(hasMark(file) && { signOfLoss: LOSS }) };
+    return { ...storeIn(file, unlock), ...signOfLossIn(file) };
   } catch (error) {
     file?.db.close();
     unlock();

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import * as z from 'zod';
+import { isLoopback } from '../../../conformance/io/address.ts';
 import { within } from '../../../conformance/io/clock.ts';
 import { type OpenOptions, openHooks } from '../../../conformance/kit/hooks/open.ts';
 import { type Callers, callersIn } from '../../../extras/production/callers.ts';
@@ -27,6 +28,7 @@ export interface SidecarOptions {
   readonly callers?: string;
   readonly tlsCert?: string;
   readonly tlsKey?: string;
+  readonly allowPlainHttp?: boolean;
   readonly host: string;
   readonly port: number;
   /** In ms. */
@@ -43,7 +45,6 @@ export interface Sidecar {
   close(): Promise<void>;
 }
 
-const LOOPBACK = /^(localhost|127(\.\d+){3}|::1)$/;
 /** For the last answers to leave. */
 const DRAINING_MS = 1_000;
 /** Longer than the minute for which proxies keep a connection. */
@@ -87,16 +88,21 @@ function callersFrom(path: string): Callers {
   }
 }
 
-function checkOptions({ log, keys, callers, tlsCert, tlsKey, host, underTest }: SidecarOptions): void {
+function checkOptions({ log, keys, callers, tlsCert, tlsKey, host, underTest, allowPlainHttp }: SidecarOptions): void {
   if ((tlsCert === undefined) !== (tlsKey === undefined)) throw usageError('give both --tls-cert and --tls-key');
   if (underTest !== undefined) {
     if (log !== undefined || keys !== undefined)
       throw usageError('under test the harness names the log and the keys', 'leave out --log and --keys');
-    if (!LOOPBACK.test(host)) throw usageError('under test a sidecar listens on loopback only', 'leave out --host');
+    if (!isLoopback(host)) throw usageError('under test a sidecar listens on loopback only', 'leave out --host');
     return;
   }
   const missing = Object.entries({ log, keys, callers }).flatMap(([name, is]) => (is === undefined ? `--${name}` : []));
   if (missing.length > 0) throw usageError(`a sidecar needs ${missing.join(', ')}`, 'see finality sidecar --help');
+  if (!isLoopback(host) && tlsCert === undefined && allowPlainHttp !== true)
+    throw usageError(
+      `at --host ${host}, tokens and handles would cross the network in clear`,
+      'Give --tls-cert and --tls-key. If TLS ends in front of the sidecar, or only trusted machines are on the network, give --allow-plain-http.',
+    );
   if (log?.startsWith('sqlite:'))
     throw usageError(
       'a log in SQLite belongs to one machine, and the coordinator must reach it too',
@@ -112,7 +118,14 @@ async function serverFor({ tlsCert, tlsKey }: SidecarOptions): Promise<Server> {
 /** Resolves once it listens. */
 export async function startSidecar(target: string, options: SidecarOptions, write: Report): Promise<Sidecar> {
   checkOptions(options);
-  const { sinkId, log = '', underTest, acceptSetting: acceptSettings = [], callTimeout: timeoutMs } = options;
+  const {
+    sinkId,
+    log = '',
+    restored = false,
+    underTest,
+    acceptSetting: acceptSettings = [],
+    callTimeout: timeoutMs,
+  } = options;
   const callers = options.callers === undefined ? undefined : callersFrom(options.callers);
   const { keys = [] } = options.keys === undefined ? {} : fileOf(options.keys, z.object({ keys: keysSchema }));
   const where = journalUrl(options.journal);
@@ -159,7 +172,7 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
     opened.unshift(hooks.close);
     const own: kit.OwnOptions & Pick<kit.SinkOptions, 'alert'> = {
       ...{ sinkId, hooks, timeoutMs, retryMs: options.retry, graceMs: options.grace, alertAfterMs: options.alertAfter },
-      journal: options.restored ? { ...journal, signOfLoss: 'it was restored from a backup' } : journal,
+      journal,
       alert,
       warn: (what, error, about) => write('warn', what, { ...about, error: conceal(messageOf(error)) }),
     };
@@ -173,7 +186,7 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
 
   try {
     const server = await serverFor(options);
-    const { close: closeJournal, ...journal } = await kit.openJournal(where).catch((error) => {
+    const { close: closeJournal, ...journal } = await kit.openJournal(where, { restored }).catch((error) => {
       throw new Error(`the journal ${conceal.command(where)} cannot be opened: ${messageOf(error)}`);
     });
     opened.push(async () => closeJournal?.());
@@ -202,8 +215,6 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
     const url = `http${options.tlsCert ? 's' : ''}://${family === 'IPv6' ? `[${address}]` : address}:${port}`;
     write('info', 'listening', { url, sinkId, journal: conceal.command(where), underTest });
     if (isNew) write('warn', NEW_JOURNAL, { journal: conceal.command(where) });
-    if (!LOOPBACK.test(options.host) && options.tlsCert === undefined)
-      write('warn', 'tokens cross the network in clear: give --tls-cert and --tls-key, or end TLS before the sidecar');
     return {
       failed,
       async close() {

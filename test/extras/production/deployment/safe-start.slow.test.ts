@@ -1,7 +1,8 @@
 /** What the parties refuse with their default settings. */
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, readdirSync, statSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
+import { openJournal } from '../../../../extras/production/sink/index.ts';
 import { COMMAND } from '../../../command.ts';
 import { post, TOKENS } from '../sidecar/sidecars.ts';
 import { PATIENCE_MS, postgres, site } from './fixtures.ts';
@@ -26,7 +27,8 @@ test('the coordinator obeys only its service, and files with handles are private
     expect((await post(coordinator.url, { method: 'coordinator.effectuate', params: composite }, token)).status).toBe(
       401,
     );
-  expect(readdirSync(here.path('joins'))).toEqual([]);
+  const joins = () => readdirSync(here.path('joins')).filter((name) => name.endsWith('.join'));
+  expect(joins()).toEqual([]);
   await coordinator.call('coordinator.effectuate', composite);
   await vi.waitFor(
     async () => expect(await coordinator.call('coordinator.list')).toEqual({ composites: [] }),
@@ -34,13 +36,26 @@ test('the coordinator obeys only its service, and files with handles are private
   );
   expect(here.count('bank', 'paid')).toBe(1);
 
-  const files = [`joins/${readdirSync(here.path('joins'))[0]}`, 'bank.sqlite'].map((name) => here.path(name));
+  const files = [`joins/${joins()[0]}`, 'bank.sqlite'].map((name) => here.path(name));
   const modes = () => files.map((file) => statSync(file).mode & 0o777);
   expect(modes()).toEqual([0o600, 0o600]);
   await Promise.all([bank.stop('SIGTERM'), coordinator.stop('SIGKILL')]);
   for (const file of files) chmodSync(file, 0o644);
   await Promise.all([bank.start(), coordinator.start()]);
   expect(modes()).toEqual([0o600, 0o600]);
+});
+
+test('a second coordinator on a folder does not start while the first one lives', async () => {
+  const here = site();
+  const first = await here.coordinator((await here.logServer()).url);
+  const second = spawnSync(process.execPath, [...first.args, '--port', '0'], {
+    cwd: here.folder,
+    encoding: 'utf8',
+    timeout: PATIENCE_MS,
+  });
+  expect([second.status, second.stderr]).toEqual([3, expect.stringContaining('another coordinator runs')]);
+  await first.stop('SIGKILL').then(() => first.start());
+  expect(await first.call('coordinator.list')).toEqual({ composites: [] });
 });
 
 test('a sidecar without --journal does not start, and names the journal in its folder', async () => {
@@ -91,4 +106,19 @@ test('under fsync = off the parties alert, settle what is open, and promise noth
   const hotel = await here.sidecar('hotel', (await here.logServer(undefined, 'safe')).url, ['--journal', database.url]);
   await alertOf(hotel, /^the journal .* fsync is off/);
   expect(await hotel.call('sink.prepare', (await here.order('stay', { hotel: {} })).messages[0])).toMatchObject(UNSAFE);
+});
+
+test('a journal from pg_dump is suspect at each start until it is opened as restored', async () => {
+  const database = await postgres();
+  await database.sql('CREATE ROLE bank LOGIN; GRANT CREATE ON SCHEMA public TO bank');
+  async function signOf(restored = false) {
+    const journal = await openJournal(database.urlOf('bank'), { restored });
+    await journal.close?.();
+    return journal.signOfLoss?.slice(0, 12);
+  }
+  expect([await signOf(), await signOf()]).toEqual([undefined, undefined]);
+  const input = execFileSync('pg_dump', ['--clean', '--table', 'finality_sink_journal', database.url]);
+  execFileSync('psql', ['-v', 'ON_ERROR_STOP=1', database.url], { input });
+  const signs = [await signOf(), await signOf(), await signOf(true), await signOf()];
+  expect(signs).toEqual(['it is a copy', 'it is a copy', 'it was resto', undefined]);
 });

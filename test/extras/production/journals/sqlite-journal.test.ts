@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import Sqlite from 'libsql';
 import { afterAll, expect, test } from 'vitest';
 import { openJournal } from '../../../../extras/production/sink/index.ts';
 
@@ -26,4 +27,27 @@ test('of several that start at once, at most one writes', async () => {
   const opened = tries.flatMap((each) => (each.status === 'fulfilled' ? each.value : []));
   expect(opened.length).toBeLessThan(2);
   await opened[0]?.close?.();
+});
+
+test('a backup is suspect at each start until it is opened as restored, and its original is not', async () => {
+  const [live, copy] = [join(folder, 'live'), join(folder, 'backup')];
+  const journal = await openJournal(`sqlite:${live}`);
+  await journal.write([{ key: '["a","b"]', value: '1', isLive: true }]);
+  await journal.close?.();
+  const db = new Sqlite(live);
+  db.exec(`VACUUM INTO '${copy}'`);
+  db.close();
+  const signs = [];
+  for (const [file, restored] of [
+    [live, false],
+    [copy, false],
+    [copy, false],
+    [copy, true],
+    [copy, false],
+  ] as const) {
+    const opened = await openJournal(`sqlite:${file}`, { restored });
+    signs.push(opened.signOfLoss?.slice(0, 12));
+    await opened.close?.();
+  }
+  expect(signs).toEqual([undefined, 'it is a copy', 'it is a copy', 'it was resto', undefined]);
 });

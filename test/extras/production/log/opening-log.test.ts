@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import Sqlite from 'libsql';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { openDecisionLog } from '../../../../extras/production/log/open-log.ts';
+import { wayToLog } from '../../../../extras/production/log/reach.ts';
 import { SCHEMA } from '../../../../extras/production/log/sqlite.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'finality-opening-'));
@@ -57,3 +58,14 @@ test('a PostgreSQL that falls silent after the login, as a pooler without its se
   const url = `postgres://app@127.0.0.1:${(pooler.address() as AddressInfo).port}/app?sslmode=disable`;
   await expect(openDecisionLog(url, { timeoutMs: 50 })).rejects.toThrow('timeout');
 });
+
+test.each(['postgres://app@db.example/app', 'etcd://127.0.0.1,b.example'])('%s must say whether it has TLS', (url) => {
+  expect(() => wayToLog(url)).toThrow('says nothing of TLS');
+  expect(wayToLog(`${url}?sslmode=verify-full`).transports).toEqual([{ mode: 'verify-full' }]);
+  expect(wayToLog(`${url}?sslmode=disable`).transports).toEqual([null]);
+});
+
+test.each(['postgres://localhost/app', 'postgres:///app', 'etcd://[::1]:2379', 'etcds://a.example'])(
+  '%s needs no sslmode',
+  (url) => expect(wayToLog(url).transports).not.toEqual([]),
+);

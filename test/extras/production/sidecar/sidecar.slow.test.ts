@@ -120,6 +120,7 @@ test('a second one is refused; after SIGKILL the next one keeps the promise, and
 
 test.each([
   ['--callers broken.json', 65, 'broken.json is not JSON'],
+  ['--host 0.0.0.0', 64, '--allow-plain-http'],
   ['--under-test sink', 64, 'leave out --log and --keys'],
 ])('%s is refused without a word of a secret', async (options, code, said) => {
   writeFileSync(join(site.folder, 'broken.json'), TOKENS.service);
