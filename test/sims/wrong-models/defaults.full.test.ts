@@ -30,7 +30,7 @@ const idsWith = (rows: readonly Row[] = [], wanted: string): readonly string[] =
 function answersOf(...words: readonly string[]) {
   const { code, out } = finality([...words, '--json']);
   expect([0, 1, 2, 64, 65], words.join(' ')).toContain(code);
-  const result = out === '' ? {} : JSON.parse(out).result;
+  const result = out === '' ? {} : JSON.parse(out);
   const rows: readonly Row[] | undefined = result.claims ?? result.properties;
   return {
     code,
