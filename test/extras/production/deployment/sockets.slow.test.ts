@@ -29,6 +29,9 @@ test.each(Object.entries(STORES))('with a log in %s, each party listens on its o
   const ownPort = ({ url }: Party) => new URL(url).host;
   const lockOfTheJournal = expect.stringContaining('bank.sqlite.writers/');
   expect(listeningSockets(log)).toEqual([ownPort(log)]);
-  expect(listeningSockets(coordinator)).toEqual([ownPort(coordinator)]);
+  expect(listeningSockets(coordinator).toSorted()).toEqual([
+    expect.stringContaining('joins/writers'),
+    ownPort(coordinator),
+  ]);
   expect(listeningSockets(bank).toSorted()).toEqual([lockOfTheJournal, ownPort(bank)]);
 });
