@@ -1,4 +1,4 @@
-/** Every wrong draft of the corpus goes through `compare`, `verify` and `prove` as its author would run them, without an option. */
+/** Every wrong model of the corpus goes through the commands as its author would run them, without an option. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
@@ -6,11 +6,12 @@ import { folder } from '../../bin/folder.ts';
 import { isLeftOut } from '../../conformance/left-out.ts';
 
 const CORPUS = fileURLToPath(new URL('../../corpus/wrong-models/', import.meta.url));
-const WRONG = ['crashes-and-messages', 'timers-and-hidden-state'].flatMap((batch) =>
-  Object.keys(JSON.parse(readFileSync(`${CORPUS}${batch}/expected.json`, 'utf8')))
-    .filter((name) => name.startsWith('drafts') && !isLeftOut(`wrong-models/${batch}`, name))
-    .map((name) => `${batch}/${name}`),
-);
+const wrong = (kind: string) =>
+  ['crashes-and-messages', 'timers-and-hidden-state'].flatMap((batch) =>
+    Object.keys(JSON.parse(readFileSync(`${CORPUS}${batch}/expected.json`, 'utf8')))
+      .filter((name) => name.startsWith(kind) && !isLeftOut(`wrong-models/${batch}`, name))
+      .map((name) => `${batch}/${name}`),
+  );
 
 const { finality, remove } = folder();
 afterAll(remove);
@@ -39,7 +40,7 @@ function answersOf(...words: readonly string[]) {
   };
 }
 
-test.each(WRONG)('%s', { timeout: 1_800_000 }, (name) => {
+test.each(wrong('drafts'))('%s', { timeout: 1_800_000 }, (name) => {
   const file = `${CORPUS}${name}.mjs`;
   const [compared, verified, proof] = [
     answersOf('compare', 'reference', file),
@@ -50,4 +51,8 @@ test.each(WRONG)('%s', { timeout: 1_800_000 }, (name) => {
   const all = [compared, verified, proof];
   const broken = all.flatMap((each) => each.broken);
   expect(all.map(({ proved }) => proved.filter((id) => broken.includes(id)))).toEqual([[], [], []]);
+});
+
+test.each(wrong('systems'))('%s', (name) => {
+  expect(answersOf('verify', `${CORPUS}${name}.mjs`).code).not.toBe(0);
 });
