@@ -49,6 +49,9 @@ const isKnown = existsSync(portFile);
 /** How the server looks for a process that is gone: soon at first, and for about a week. Then it pauses the saga. */
 const retryPolicy = { initialInterval: 100, exponentiationFactor: 1.15, maxInterval: 10_000, maxAttempts: 60_000 };
 
+/** Restate knows an id only while it keeps the saga's record, by default for a day. A later repeat of the order would pay again. */
+const workflowRetention = { days: 365 };
+
 async function main(): Promise<void> {
   /** YOURS: set `identityKeys` before other machines can reach this process. Without them it obeys every caller. */
   const handler = restate.createEndpointHandler({
@@ -59,7 +62,7 @@ async function main(): Promise<void> {
           run: (ctx: restate.WorkflowContext, saga: Saga) =>
             (isAtFirst ? placeOrderAtFirst : placeOrder)(engineOf(ctx), saga),
         },
-        options: { retryPolicy },
+        options: { retryPolicy, workflowRetention },
       }),
     ],
     /** stdout is for answers. */
