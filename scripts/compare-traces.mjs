@@ -16,8 +16,8 @@ const environments = [
 ];
 const runs = Object.entries(golden.runs);
 const different = runs.filter(([run, expected], index) => {
-  const options = ['--run', run, '--seed', golden.seed, '--draft', golden.draft];
-  const trace = execFileSync(process.execPath, [command, 'trace', document, ...options], {
+  const options = ['--trace', run, '--seed', golden.seed, '--draft', golden.draft];
+  const trace = execFileSync(process.execPath, [command, 'sim', document, ...options], {
     maxBuffer: 2 ** 26,
     env: { ...process.env, ...environments[index % environments.length] },
   });

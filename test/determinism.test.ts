@@ -54,7 +54,7 @@ describe('two processes', () => {
       { TZ: 'America/St_Johns', LANG: 'C', LC_ALL: 'C' },
     ];
     const [run = '0'] = Object.keys(golden.runs).slice(7);
-    const args = [...COMMAND, 'trace', 'examples/invoice-strict.composite.json', '--run', run];
+    const args = [...COMMAND, 'sim', 'examples/invoice-strict.composite.json', '--trace', run];
     for (const environment of environments) {
       const { stdout } = await promisify(execFile)(
         process.execPath,

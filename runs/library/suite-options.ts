@@ -190,12 +190,10 @@ export const SUITE_OPTIONS: OptionTable<ConformanceOptions> = {
   verbose: OUTPUT,
 };
 
-/** The further options of `describeConformance`. It turns `only` into `cases`, and `patienceMs` into `callTimeout`. */
+/** The further options of `describeConformance`. */
 export const RUNNER_OPTIONS: Readonly<Record<string, OptionRow>> = {
   describe: OUTPUT,
   it: harmless('the record of a suite has no end unless all its tests have run'),
-  only: AS_CHECKS,
-  patienceMs: SUITE_OPTIONS.callTimeout,
 };
 
 const effortsIn = (table: Readonly<Record<string, OptionRow>>): readonly EffortOf[] =>

@@ -92,7 +92,7 @@ describe('finality', () => {
     expect([code, out]).toEqual([0, expect.stringMatching(/^SAGA-DOUBLE: /)]);
   });
 
-  it.each(sample([...Object.keys(COMMANDS), 'trace', 'mutants', 'merge', 'test sink'], 3))(
+  it.each(sample([...Object.keys(COMMANDS), 'runs merge', 'test sink'], 3))(
     '%s --help shows examples and exits 0',
     (command) => {
       const { code, out } = finality([...command.split(' '), '--help']);

@@ -1,6 +1,5 @@
 format: composite-finality/effects
 version: 3
-failOnWarnings: true
 guessed:
   - "admin: it was left out, since dpage/pgadmin4 only watches or manages other services. Add it if a transaction needs it."
   - "These fields are for Docker, and need nothing here: restart."

@@ -20,14 +20,14 @@ const clientWith = (asking: object = {}) =>
 const server = createMachine({ on: { ASK: { actions: send('client', 'ANSWER') } } });
 const roles = { client: { machine: clientWith() }, server: { machine: server } };
 
-test('a deadlock is a warning with a shortest schedule, and changes no verdict', async () => {
+test('a deadlock is a warning with a shortest schedule, and breaks no property', async () => {
   const { exitCode, result, text } = await verify(leftFirst, { set: { seats: 2 }, runs: 0 });
-  expect([exitCode, result.properties.map(({ property }) => property)]).toEqual([0, ['exclusive']]);
+  expect([exitCode, result.properties.map(({ property }) => property)]).toEqual([2, ['exclusive']]);
   expect(result.deadlock?.waiting).toEqual(['fork in held', 'philosopher in holdingOne']);
   /** Each philosopher starts, has its request granted, and hears of that. */
   expect(result.deadlock?.schedule).toHaveLength(2 * 3 + 1);
   expect(result.deadlock?.schedule.at(-1)).toContain('fork 1 waits in held, and never takes TAKE from philosopher 2');
-  expect(text).toMatch(/Deadlock +1\. philosopher 1 starts[\s\S]*held: .*; there is a deadlock/);
+  expect(text).toMatch(/Deadlock +1\. philosopher 1 starts[\s\S]*inconclusive: .*deadlock/);
 });
 
 test('with `deadlock` it is a failure, which replays until the system is repaired', async () => {

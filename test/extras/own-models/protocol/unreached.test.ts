@@ -51,9 +51,11 @@ test('a timer that nothing starts makes verify and prove inconclusive, unless th
   expect(await exitCodesOf(seatsWith({ entry: startTimer('ttl') }))).toEqual([1, 1]);
 });
 
-test('a handler whose event never comes passes with a warning if that event would do no harm', async () => {
+test('a handler whose event never comes gets only a warning if that event would do no harm', async () => {
   const harmless = seatsWith({}, { ...MEANT, faults: [] });
-  expect(await exitCodesOf(harmless)).toEqual([0, 0]);
+  expect(await exitCodesOf(harmless)).toEqual([2, 2]);
+  expect((await verify(harmless, { failOnWarnings: false })).exitCode).toBe(0);
+  expect((await prove({ document: harmless, runs: 0, failOnWarnings: false })).exitCode).toBe(0);
   expect((await verify(harmless)).result.warnings).toEqual([expect.stringContaining('handles "FULL"')]);
 });
 
@@ -72,7 +74,7 @@ test('an unknown name in `unreachable` is refused', async () => {
 test('any other handler that no schedule triggers gets a warning', async () => {
   const { exitCode, result } = await verify(seatsWith({ entry: [startTimer('ttl'), stopTimer('ttl')] }));
   expect([exitCode, result.warnings]).toEqual([
-    0,
+    2,
     [expect.stringContaining('not checked: participant keeping on TIMER.ttl;')],
   ]);
 });

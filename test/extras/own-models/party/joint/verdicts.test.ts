@@ -51,7 +51,7 @@ test('a copy that the network of the model rules out gets a warning, and what fo
   expect(verdictsOn({ ...TOKEN_GAME, network: { repeats: true } }, logs, true).messages).toBe('held');
 });
 
-test('the warning about such a copy keeps the logs from passing under `failOnWarnings`, unless it is accepted', async () => {
+test('the warning about such a copy keeps the logs from passing, unless it is accepted', async () => {
   const logs = [left, renumbered([...right, right[1]])];
   const system = {
     ...UNOBSERVED,
@@ -59,9 +59,9 @@ test('the warning about such a copy keeps the logs from passing under `failOnWar
   } as never;
   const codeWith = async (options: object) =>
     (await checkPartyLog({ logs }, { system, complete: true, ...options })).exitCode;
-  expect(await codeWith({})).toBe(0);
-  expect(await codeWith({ failOnWarnings: true })).toBe(2);
-  expect(await codeWith({ failOnWarnings: true, acceptWarnings: ['misdelivered'] })).toBe(0);
+  expect(await codeWith({})).toBe(2);
+  expect(await codeWith({ failOnWarnings: false })).toBe(0);
+  expect(await codeWith({ acceptWarnings: ['misdelivered'] })).toBe(0);
 });
 
 test('a response that is taken before its request was sent fails', () => {
@@ -86,7 +86,7 @@ test('a violation only warns where the model may rule out its order, or beyond i
     { within: isEarly },
   ]) {
     const { exitCode, text } = await checked({ ...wrong, ...more }, { left, right });
-    expect([exitCode, text]).toEqual([0, expect.stringMatching(/Warning +early is violated in an order/)]);
+    expect([exitCode, text]).toEqual([2, expect.stringMatching(/Warning +early is violated in an order/)]);
   }
 });
 
@@ -96,7 +96,7 @@ test('under any timing, complete logs fail if a property is false at their end',
     return (await checked(system, { left, right }, true)).exitCode;
   };
   expect(await exitCodeIf((world) => world.left?.[0]?.context.round === 0)).toBe(1);
-  expect(await exitCodeIf((world) => world.right?.[0]?.matches('waiting') === true)).toBe(0);
+  expect(await exitCodeIf((world) => world.right?.[0]?.matches('waiting') === true)).toBe(2);
 });
 
 test('logs that are cut anywhere raise no alarm', () => {
@@ -114,5 +114,5 @@ test('a property that may be written for the data of its model fails on other da
     properties: { early: always((world: World) => world.left?.[0]?.context.round === 0) },
   };
   const logs = { left: left.with(1, { ...left[1], params: { event: { type: 'PASS', force: 9 } } }), right };
-  expect([(await checked(system, logs)).exitCode, (await checked(system, logs, true)).exitCode]).toEqual([0, 1]);
+  expect([(await checked(system, logs)).exitCode, (await checked(system, logs, true)).exitCode]).toEqual([2, 1]);
 });
