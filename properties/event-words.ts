@@ -175,7 +175,7 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
     case 'operator.act':
       return observation.value.startsWith('CAS')
         ? `tries ${observation.value}`
-        : `${observation.value}s ${child} by hand`;
+        : `${observation.value.startsWith('post') ? 'posts' : 'releases'} ${child} by hand`;
     case 'revoked':
       return childOf(observation) === undefined ? 'has its handle EH_C revoked' : 'has its handle revoked';
     case 'stopped':

@@ -22,6 +22,8 @@ export interface Fairness {
   readonly owesNoMessage?: true;
   /** A6 ends every outage of the log, but a child may still go without its answers for ever. */
   readonly owesNoAnswer?: true;
+  /** The coordinator keeps the decision in place of a log, so A6 says that a coordinator always comes back. */
+  readonly coordinatorKeepsDecision?: true;
 }
 
 export const FAIR: Fairness = { A5: true, A6: true, A7: true };
@@ -29,7 +31,7 @@ export const FAIR: Fairness = { A5: true, A6: true, A7: true };
 export const COORDINATOR_STARTS = 'the coordinator starts';
 const LOG_RETURNS = 'the log is reachable again';
 
-/** The names of the actions that only A7 makes owed. */
+/** The names of the actions that only A7 makes owed, as long as a log keeps the decision. */
 export const OWED_BY_A7: ReadonlySet<string> = new Set([
   COORDINATOR_STARTS,
   'the coordinator starts, second',
@@ -50,7 +52,8 @@ export function mayRepeatForEver(step: Successor, fairness: Fairness): boolean {
 
 /** Whether the assumptions say anything about the step's action. `isA7InForce` says that A7 is assumed and has not expired. */
 export function isCoveredByAssumptions(step: Successor, fairness: Fairness, isA7InForce: boolean): boolean {
-  if (OWED_BY_A7.has(step.name) && !isA7InForce) return false;
+  const mustCoordinatorRun = isA7InForce || (fairness.A6 && fairness.coordinatorKeepsDecision === true);
+  if (OWED_BY_A7.has(step.name) && !mustCoordinatorRun) return false;
   if (step.name === LOG_RETURNS && !fairness.A6) return false;
   return remainsPossible(step, fairness);
 }

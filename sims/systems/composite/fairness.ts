@@ -1,5 +1,5 @@
 /**
- * Theorem 2 holds only under assumptions of fairness, and two switches of a draft weaken them. This file applies those switches
+ * Theorem 2 holds only under assumptions of fairness, and three switches of a draft change them. This file applies those switches
  * for the model checker's check of closure and for the prover.
  */
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -14,4 +14,5 @@ export const fairnessOf = ({ switches }: Pick<Draft, 'switches'>, asked: Fairnes
   ...asked,
   A7: asked.A7 && switches.A7 === 'on',
   ...(switches.A6_scope === 'global' && { owesNoAnswer: true }),
+  ...(switches.profile === 'mitigation_nocdl' && { coordinatorKeepsDecision: true }),
 });

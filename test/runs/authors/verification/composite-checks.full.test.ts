@@ -80,3 +80,17 @@ test.each(sampleOf(EXAMPLES, 9, 2))('%s', async (file) => {
   const searchAlone = await verify(STRICT_EXAMPLE, { ...options, proofs: false });
   expect(violationsIn(withProofs.result)).toEqual(violationsIn(searchAlone.result));
 });
+
+test('without a log, closure is claimed only if the coordinator comes back, also after an act by hand', async () => {
+  const options = { children: 1, allow: 'coordinator-crash,operator', liveness: true, runs: 0 };
+  const closureUnder = async (more: object) => {
+    const { result } = await verify(STRICT_EXAMPLE, {
+      draft: 'reference+profile=mitigation_nocdl',
+      ...options,
+      ...more,
+    });
+    return result.properties.find(({ property }) => property === 'T2');
+  };
+  expect(await closureUnder({})).toMatchObject({ required: true, verdict: 'held' });
+  expect(await closureUnder({ without: 'A6' })).toMatchObject({ required: false, verdict: 'violated' });
+});
