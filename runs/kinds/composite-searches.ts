@@ -21,6 +21,7 @@ import {
   compositeBounds,
   compositeExplorable,
   compositeSettingSchema,
+  draftInSetting,
 } from '../../sims/systems/composite/model-checked/explorable.ts';
 import { plainAct } from '../../sims/systems/composite/model-checked/searchable.ts';
 import {
@@ -46,13 +47,7 @@ import { STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom, exploredAct, refuseBesideTwoComposites, refuseUnknownFaults } from '../inputs/exploration.ts';
 import { type Given, refuseIdle } from '../library/given.ts';
 import { type ProveOptions, refuseProof } from '../library/prove-options.ts';
-import {
-  mostGraphStatesOf,
-  ORDERS,
-  VERIFY_DEFAULTS,
-  type VerifyOptions,
-  type VerifySettings,
-} from '../library/verify-options.ts';
+import { mostGraphStatesOf, ORDERS, VERIFY_DEFAULTS, type VerifySettings } from '../library/verify-options.ts';
 import { notice, withoutNotices } from '../notices.ts';
 import {
   type AskedProof,
@@ -217,7 +212,8 @@ function compositeWalkable({ setting }: SavedPath, system: System): Parsed<Walka
   const misfit = misfitOf(read.data.act, system.draft.switches.profile);
   if (misfit !== undefined) return { ok: false, problems: [misfit] };
   const bounds = compositeBounds(read.data);
+  const draft = draftInSetting(system.draft, read.data);
   return bounds.ok
-    ? parsed({ explorable: compositeExplorable(system.draft, read.data.act, bounds.value, read.data) })
+    ? parsed({ explorable: compositeExplorable(draft, read.data.act, bounds.value, read.data) })
     : bounds;
 }

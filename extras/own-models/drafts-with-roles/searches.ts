@@ -11,8 +11,13 @@ import type { Slices } from '../../../sims/model-checker/slices.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { allowedText } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { compositeBounds, compositeSettingSchema } from '../../../sims/systems/composite/model-checked/explorable.ts';
+import {
+  compositeBounds,
+  compositeSettingSchema,
+  draftInSetting,
+} from '../../../sims/systems/composite/model-checked/explorable.ts';
 import { isStepProperty } from '../../../sims/systems/composite/model-checked/observer.ts';
+import { storedDishonesty } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { countKindsOfChildren, smaller } from '../../../sims/systems/composite/model-checked/small-closure.ts';
 import { isLeftOut } from '../../../sims/systems/composite/required.ts';
 import type { OpenSystem } from '../engine/system.ts';
@@ -63,29 +68,23 @@ export function endScenes(
 
 const isJudgedAtEnds = ({ id, kind }: Property): boolean => kind === 'liveness' && id !== 'TB';
 
-export function systemOfSearch(draft: Draft, search: OpenSearch): OpenSystem {
-  const judged = search.onlyOwn ? [] : PROPERTIES.filter(search.mode === 'search' ? isStepProperty : isJudgedAtEnds);
-  return openComposite(
-    draft,
-    search,
-    judged.filter((each) => !isLeftOut(each, draft)),
-  );
+function monitorsOf(draft: Draft, { mode, onlyOwn }: OpenSearch): readonly Property[] {
+  const judged = onlyOwn ? [] : PROPERTIES.filter(mode === 'search' ? isStepProperty : isJudgedAtEnds);
+  return judged.filter((each) => !isLeftOut(each, draft));
+}
+
+export function systemOfSearch(draft: Draft, search: OpenSearch, monitors = monitorsOf(draft, search)): OpenSystem {
+  const { act, bounds, mode, onlyOwn, ownFaults = true } = search;
+  const faults = { allow: allowedText(bounds), logAccess: bounds.logAccess, ...storedDishonesty(draft) };
+  return openComposite(draft, search, monitors, { composite: { act, ...faults, mode, onlyOwn, ownFaults } });
 }
 
 /** The result has the properties that this search judges, and no others. */
-export function* searching(
+export const searching = (
   draft: Draft,
   search: OpenSearch,
   options: Omit<OpenVerificationOptions, 'liveness'>,
-): Slices<Verified> {
-  const { act, bounds, mode, onlyOwn, ownFaults = true } = search;
-  const verified = yield* verifyingOpen(systemOfSearch(draft, search), { ...options, liveness: mode === 'ends' });
-  const composite = { act, allow: allowedText(bounds), logAccess: bounds.logAccess, mode, onlyOwn, ownFaults };
-  const files = verified.files.map((file) =>
-    'setting' in file ? { ...file, setting: { ...file.setting, composite } } : file,
-  );
-  return { ...verified, files };
-}
+): Slices<Verified> => verifyingOpen(systemOfSearch(draft, search), { ...options, liveness: search.mode === 'ends' });
 
 const savedSchema = compositeSettingSchema.extend({
   mode: z.enum(['search', 'ends']),
@@ -93,12 +92,13 @@ const savedSchema = compositeSettingSchema.extend({
   ownFaults: z.boolean(),
 });
 
-/** `saved`: what `searching` has put into the setting of a failure file. */
+/** `saved`: what `systemOfSearch` has put into the setting of a failure file. */
 export function systemOfSaved(draft: Draft, saved: unknown): Parsed<OpenSystem> {
   const read = savedSchema.safeParse(saved);
   if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, saved) };
   const misfit = misfitOf(read.data.act, draft.switches.profile);
   if (misfit !== undefined) return { ok: false, problems: [misfit] };
   const bounds = compositeBounds(read.data);
-  return bounds.ok ? parsed(systemOfSearch(draft, { ...read.data, bounds: bounds.value })) : bounds;
+  if (!bounds.ok) return bounds;
+  return parsed(systemOfSearch(draftInSetting(draft, read.data), { ...read.data, bounds: bounds.value }));
 }

@@ -1,7 +1,8 @@
 /** A composite act under a draft, as a system of the open engine. */
 
+import type * as z from 'zod';
 import type { Draft } from '../../../model/composite/draft.ts';
-import { type Parsed, refused } from '../../../model/input.ts';
+import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
 import { claimsOf } from '../../../model/system/claims.ts';
 import { type Judgement, judgementFor, type Property } from '../../../properties/property.ts';
@@ -14,7 +15,9 @@ import { keepInThread } from '../../../sims/run/systems/in-thread.ts';
 import type { SystemKind } from '../../../sims/run/systems/kind.ts';
 import { PlainSystem } from '../../../sims/run/systems/plain-system.ts';
 import type { CampaignFault, System } from '../../../sims/system.ts';
+import { allowedText } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { compositeBounds, compositeSettingSchema } from '../../../sims/systems/composite/model-checked/explorable.ts';
 import { canComeUp, isLeftOut, isRequired } from '../../../sims/systems/composite/required.ts';
 import { timingOf } from '../../../sims/systems/composite/simulated/timing.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
@@ -26,13 +29,19 @@ import { compositeJudging, compositeModel, type Setting } from './model.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/open-composite-failure', version: 1 } as const;
 
-/** `monitors`: the composite's own properties that are judged; the draft's own always are. */
-export function openComposite(draft: Draft, setting: Setting, monitors: readonly Property[]): OpenSystem {
+/** `monitors`: the composite's own properties that are judged; the draft's own always are. `stored` goes into failure files. */
+export function openComposite(
+  draft: Draft,
+  setting: Setting,
+  monitors: readonly Property[],
+  stored: object = {},
+): OpenSystem {
   const system = new OpenSystem({
     name: draft.name,
     digest: draft.written?.digest ?? '',
     model: compositeModel(draft, setting),
     judging: compositeJudging(draft, setting, monitors),
+    stored,
   });
   /** The header of a trace names the draft that the file starts from. */
   return Object.assign(system, { written: draft.written });
@@ -62,6 +71,22 @@ const IN_RUNS: CompositeBounds = {
   logCollections: 1,
 };
 
+/** The choices of a run mean something else under other faults. So an act with fewer faults names them, also in a failure file. */
+const simulatedActSchema = actSchema.extend({
+  faults: compositeSettingSchema.pick({ allow: true, logAccess: true }).optional(),
+});
+type SimulatedAct = z.infer<typeof simulatedActSchema>;
+
+/** `limits` replaces members of the usual bounds of seeded runs. */
+export function actUnder(act: Act, limits: Partial<CompositeBounds> = {}): SimulatedAct {
+  if (Object.keys(limits).length === 0) return act;
+  const bounds = { ...IN_RUNS, ...limits };
+  return { ...act, faults: { allow: allowedText(bounds), logAccess: bounds.logAccess } };
+}
+
+const boundsOf = ({ faults }: SimulatedAct): Parsed<CompositeBounds> =>
+  faults === undefined ? parsed(IN_RUNS) : compositeBounds(faults);
+
 /** The open engine's scenarios on the time scale of an act, and long enough for its slowest timer. */
 export function scenariosFor(draft: Draft, act: Act, scenarios: readonly OpenScenario[]): readonly OpenScenario[] {
   const { delays, quietWindow, retry } = timingOf(act, MAIN_SCENARIOS[0] as Scenario, draft.written?.timers);
@@ -82,18 +107,15 @@ export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implemen
   readonly ownsStimuli = true;
   readonly properties: readonly Property[];
   override readonly judgement: Judgement;
-  private readonly bounds: CompositeBounds;
   private readonly byAct = new Map<string, OpenSystem>();
 
-  /** `ruledOut`: faults that the runs must not have. */
-  constructor(draft: Draft, ruledOut: Partial<CompositeBounds> = {}) {
+  constructor(draft: Draft) {
     super();
     const { name, written } = draft;
     this.draft = draft;
     this.name = name;
     this.sent = { name, ...(written && { written }) };
     this.replayedUnder = name;
-    this.bounds = { ...IN_RUNS, ...ruledOut };
     this.properties = [...PROPERTIES, ...claimsOf(draft.open?.properties ?? {}).map(claimProperty)];
     this.judgement = judgementFor(draft.switches);
     keepInThread(this);
@@ -148,22 +170,30 @@ export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implemen
       .map((fault) => (fault.use === 'required' && !isOwn(fault) ? { ...fault, use: 'optional' } : fault));
   }
 
-  private of(act: Act): OpenSystem {
+  private of(act: SimulatedAct): OpenSystem {
     const key = JSON.stringify(act);
-    const system =
-      this.byAct.get(key) ?? openComposite(this.draft, { act, bounds: this.bounds, mode: 'run' }, PROPERTIES);
+    const system = this.byAct.get(key) ?? this.madeFor(act);
     this.byAct.set(key, system);
     return system;
+  }
+
+  private madeFor(act: SimulatedAct): OpenSystem {
+    const bounds = boundsOf(act);
+    if (!bounds.ok) throw new RangeError(`${act.faults?.allow} is no list of faults`);
+    return openComposite(this.draft, { act, bounds: bounds.value, mode: 'run' }, PROPERTIES);
   }
 }
 
 export const OPEN_COMPOSITE: SystemKind<Act, OpenScenario> = {
   name: 'open composite',
   failureFile: FAILURE_FILE,
-  act: actSchema,
+  act: simulatedActSchema,
   scenario: openScenarioSchema,
   propertyIds: null,
   named: (name: string): Parsed<System<Act, OpenScenario>> =>
     refused('/draft', `${name} has functions, which only its file says`, `name it: --draft ${name}`),
-  misfit: (system, act) => misfitOf(act, (system as OpenCompositeSystem).draft.switches.profile),
+  misfit(system, act) {
+    const bounds = boundsOf(act);
+    return bounds.ok ? misfitOf(act, (system as OpenCompositeSystem).draft.switches.profile) : bounds.problems[0];
+  },
 };

@@ -5,7 +5,6 @@
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';
-import { draftWord } from '../../../model/shell-word.ts';
 import type { Property } from '../../../properties/property.ts';
 import { PROPERTIES } from '../../../properties/registry.ts';
 import { distinctRemarks, nameInId, type Remark } from '../../../properties/results/remarks/index.ts';
@@ -29,7 +28,7 @@ import { OPEN_SCENARIOS } from '../engine/scenario.ts';
 import type { Tries } from '../engine/vacuity.ts';
 import { NO_CLOCK } from './model.ts';
 import { endScenes, hasOwnFaults, type OpenSearch, searching } from './searches.ts';
-import { OpenCompositeSystem, scenariosFor } from './system.ts';
+import { actUnder, OpenCompositeSystem, scenariosFor } from './system.ts';
 
 export interface OpenOptions extends VerificationOptions {
   /** One search for each kind of fault, since the open engine has more states for the same schedules. */
@@ -77,7 +76,7 @@ export function* verifyingOpenDraft(
   tuned?: Verified,
 ): Slices<Verified> {
   const onlyOwn = draft.open !== undefined && draft.written?.isOpen !== true;
-  const system = new OpenCompositeSystem(draft, ruledOut(bounds));
+  const system = new OpenCompositeSystem(draft);
   const judged = system.properties.slice(onlyOwn ? PROPERTIES.length : 0);
   const { closure } = options;
   const scenes =
@@ -107,7 +106,11 @@ export function* verifyingOpenDraft(
     done.set(search, verified);
     interrupted ||= verified.interrupted;
   }
-  const plan = { act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)), seed: '1' };
+  const plan = {
+    act: actUnder(act, ruledOut(bounds)),
+    scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)),
+    seed: '1',
+  };
   const runs = interrupted ? 0 : Math.ceil(options.runs / SHARE_OF_RUNS);
   const inRuns = yield* counting('seeded runs', sampling(system, [{ plan, runs }]));
   const properties = judged.map((property): ExploredProperty => {
@@ -127,13 +130,7 @@ export function* verifyingOpenDraft(
       result.failures.map((summary, index) => ({ summary, trace: traces[index], file: files[index] })),
     )
     .toSorted((a, b) => a.summary.steps - b.summary.steps);
-  const byRuns = [...inRuns.violated.values()].map((run) => {
-    const { summary, trace, file } = sampledFailure(system, run, draft);
-    if (Object.keys(ruledOut(bounds)).length === 0) return { summary, trace, file };
-    // A failure file does not say which faults were ruled out, and its choices would mean something else with all of them.
-    const replay = `finality check .finality/failures/${summary.id}.trace.ndjson --draft ${draftWord(draft.name)}`;
-    return { summary: { ...summary, replay }, trace, file: undefined };
-  });
+  const byRuns = [...inRuns.violated.values()].map((run) => sampledFailure(system, run, draft));
   const found = [...bySearch, ...byRuns].filter(
     ({ summary: { property } }, index, each) =>
       isShown(property) && each.findIndex(({ summary }) => summary.property === property) === index,

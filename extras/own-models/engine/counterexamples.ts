@@ -90,7 +90,12 @@ export function counterexampleOf(system: OpenSystem, walk: Walk, property: Prope
       draft: system.name,
       property: property.id,
       steps: length,
-      setting: { engine: 'open', isExact, ...(capacity !== compiled.model.network.capacity && { capacity }) },
+      setting: {
+        engine: 'open',
+        isExact,
+        ...(capacity !== compiled.model.network.capacity && { capacity }),
+        ...system.stored,
+      },
       schedule: walk.taken().slice(0, steps),
     },
   };

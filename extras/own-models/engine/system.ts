@@ -42,6 +42,8 @@ export interface OpenSource {
   /** What the model was made of, if that is a system of one's own. */
   readonly definition?: SystemDefinition;
   readonly judging?: Judging;
+  /** What the failure file of a search must say, beside the name, so that a replay can make this system again. */
+  readonly stored?: object;
 }
 
 /** States that are searched beforehand, to see whether the order of Sets and keys matters. */
@@ -67,14 +69,16 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
   readonly failureFile = FAILURE_FILE;
   readonly ownsStimuli = true;
   readonly definition: SystemDefinition | undefined;
+  readonly stored: object;
   readonly compiled: CompiledModel;
   readonly properties: readonly Property[];
   override readonly judgement: Judgement;
 
-  constructor({ name, digest, model, definition, judging = NO_MONITORS }: OpenSource) {
+  constructor({ name, digest, model, definition, judging = NO_MONITORS, stored = {} }: OpenSource) {
     super();
     this.name = name;
     this.definition = definition;
+    this.stored = stored;
     this.sent = { name, digest };
     this.replayedUnder = name;
     this.compiled = new CompiledModel(inItsOrder(model), judging);
@@ -87,7 +91,7 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
   inOrderAfter(error: unknown): OpenSystem {
     const { model, judging } = this.compiled;
     if (!(error instanceof OrderMatters) || model.remade === undefined) throw error;
-    return new OpenSystem({ ...this.sent, model: model.remade(true), judging });
+    return new OpenSystem({ ...this.sent, model: model.remade(true), judging, stored: this.stored });
   }
 
   /** Why a violation of a monitor's property does not count. */

@@ -1,10 +1,7 @@
 /** The searches for the claims of a composite whose draft needs the generic engine. */
 
-import {
-  OpenCompositeSystem,
-  openComposite,
-  scenariosFor,
-} from '../../../extras/own-models/drafts-with-roles/system.ts';
+import { systemOfSearch } from '../../../extras/own-models/drafts-with-roles/searches.ts';
+import { actUnder, OpenCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
 import { OPEN_SCENARIOS } from '../../../extras/own-models/engine/scenario.ts';
 import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -48,7 +45,7 @@ export function genericSearch(
     liveness,
   };
   const run: ClaimSearch['run'] = async (side, ids) => {
-    const systemOf = (draft: Draft) => openComposite(withoutOwnProperties(draft), search, ids.map(property));
+    const systemOf = (draft: Draft) => systemOfSearch(withoutOwnProperties(draft), search, ids.map(property));
     const verified = await interruptibly(verifyingOpen(systemOf(drafts[side]), limits), options);
     const { failures, properties, bounded } = verified.result;
     const violations = failures.flatMap(({ property: id, steps }) =>
@@ -80,9 +77,9 @@ export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): Cl
   checks: () => true,
   async run(side, ids) {
     const draft = drafts[side];
-    const system = new OpenCompositeSystem(draft, options.allowed);
+    const system = new OpenCompositeSystem(draft);
     const { properties } = system;
-    const act = plainAct(options.children);
+    const act = actUnder(plainAct(options.children), options.allowed);
     const plan = { act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)), seed: '1' };
     const others = properties.map(({ id }) => id).filter((id) => !ids.includes(id));
     const { violated } = await interruptibly(
@@ -96,8 +93,6 @@ export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): Cl
       const shown = sideBySide(violating, { trace: [], ending: 'was not given this run' });
       const setting = `seeded runs, ${run.scenario.name}`;
       const schedule = { property: id, rule, clauses, falls: side, setting, ...shown };
-      // A failure file does not say which faults were ruled out, and its choices would mean something else with all of them.
-      if (options.allowed !== undefined) return { steps: length.steps, run: schedule };
       const { failure, summary } = replayableFailure(system, { run, violation, length });
       return { steps: length.steps, run: withFile(schedule, failure, summary.replay) };
     });

@@ -17,6 +17,7 @@ import { classified } from '../../../reports/policy/plan-members.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import { allHold, type Limits, type Verified } from '../../../sims/model-checker/verification-result.ts';
 import type { System } from '../../../sims/system.ts';
+import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { verificationBy } from '../../authors/verification/one-engine.ts';
 import { usageError } from '../../input-error.ts';
 import { integerFrom } from '../../inputs/documents.ts';
@@ -151,7 +152,8 @@ function openWalkable(saved: SavedPath, system: System): Parsed<Walkable> {
   const on = (open: OpenSystem): Parsed<Walkable> =>
     parsed({ open: open as unknown as System, replayed: () => replayedOpenWalk(open, saved) });
   if (system instanceof OpenSystem) return on(system);
-  if (!(system instanceof OpenCompositeSystem))
+  // A comparison also runs a built-in baseline on the generic engine.
+  if (!(system instanceof OpenCompositeSystem || system instanceof CompositeSystem))
     return refused('/draft', `${system.name} is no system of one's own`, 'name the system of this file');
   const open = systemOfSaved(system.draft, saved.setting.composite);
   return open.ok ? on(open.value) : open;

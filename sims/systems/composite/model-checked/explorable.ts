@@ -1,6 +1,7 @@
 /** This file prepares a composite for `finality explore`, in which a user chooses each step by hand and can save a failing path. */
 
 import * as z from 'zod';
+import { withDishonestCoordinator } from '../../../../model/composite/dishonest.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { type Parsed, parsed } from '../../../../model/input.ts';
 import { judgementFor } from '../../../../properties/property.ts';
@@ -21,6 +22,7 @@ export const compositeSettingSchema = z.strictObject({
   logAccess: z.enum(['atomic', 'late', 'split']),
   composites: z.literal([1, 2]).optional(),
   onlyActingChild: z.int().min(0).optional(),
+  dishonest: z.literal(true).optional().describe('The coordinator may lie, although the draft does not say so.'),
   assumed: z
     .strictObject({ A5: z.boolean(), A6: z.boolean(), A7: z.boolean() })
     .optional()
@@ -50,6 +52,10 @@ export function compositeExplorable(
     context: compositeContext(draft, act, bounds),
   };
 }
+
+/** The draft as the search of a failure file has seen it. */
+export const draftInSetting = (draft: Draft, { dishonest }: Pick<StoredSetting, 'dishonest'>): Draft =>
+  dishonest === true ? withDishonestCoordinator(draft) : draft;
 
 /** Turns the setting of a failure file back into bounds. */
 export function compositeBounds({

@@ -26,6 +26,10 @@ export function plainAct(required: number, optional = 0): Act {
   };
 }
 
+/** A comparison makes a draft's coordinator dishonest without renaming the draft, so a failure file must say so. */
+export const storedDishonesty = ({ lies }: Draft): { readonly dishonest?: true } =>
+  lies === undefined ? {} : { dishonest: true };
+
 export function searchableComposite(
   draft: Draft,
   act: Act,
@@ -36,7 +40,14 @@ export function searchableComposite(
   const restriction = onlyActingChild === undefined ? {} : { onlyActingChild };
   return {
     setting: { act, bounds },
-    stored: { act, allow: allowedText(bounds), logAccess, ...(composites === 2 && { composites }), ...restriction },
+    stored: {
+      act,
+      allow: allowedText(bounds),
+      logAccess,
+      ...(composites === 2 && { composites }),
+      ...restriction,
+      ...storedDishonesty(draft),
+    },
     assembly: (properties) => compositeAssembly(draft, act, bounds, properties),
     nameOf: (child) => childAt(act, child),
     ...restriction,
