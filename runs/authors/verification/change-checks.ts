@@ -13,7 +13,7 @@ import { everyFaultOf } from '../../../sims/systems/composite/proved/faults.ts';
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { faultsAround, faultsAroundText, proofScope, setsToProve } from '../judge/faults-of-proofs.ts';
-import type { Progression, Question } from '../judge/plan.ts';
+import type { Progression, Question, Standing } from '../judge/plan.ts';
 import { proofCheck, refutationCheck, type ShownFailure } from '../judge/proof-checks.ts';
 import type { CompositeCheck } from './composite-checks.ts';
 
@@ -53,10 +53,12 @@ export function changeChecks(
     const provable = provableOf(changed);
     const isAsked = ({ property: id }: Question): boolean =>
       isAbout(id) && isRequired(property(id), changed) && isAttempted(provable, id);
+    // The proof under all faults has only atomic accesses to the log, so it cannot make up for an earlier proof that has failed.
+    const standings: readonly Standing[] = isForUntaken ? ['open', 'proved'] : ['open', 'proved', 'unproved'];
     const proof: CompositeCheck = {
       ...proofCheck(provableOf),
       scope: () => proofScope(faults),
-      takes: (question, standing) => isAsked(question) && standing !== 'broken' && standing !== 'cut off',
+      takes: (question, standing) => isAsked(question) && standings.includes(standing),
       isForUntaken,
       isSkipped: isSettled,
     };
