@@ -84,15 +84,11 @@ fullTest('a policy requires the proof, and notices one with fewer faults', () =>
 });
 
 test.each([
-  ...fullRows([['reference', 'child', 'invoice-strict.composite.json', ['--allow', 'none']]]),
-  ['gate-reference', 'delegator', 'a2a/hotel.task.json', []],
-])('a policy holds a file that extends %s to its switches and its document', (base, role, document, more) => {
+  ...fullRows([['reference', 'drafts/cas-first.ts', 'invoice-strict.composite.json', ['--allow', 'none']]]),
+  ['gate-reference', 'gate-drafts/patience.ts', 'a2a/hotel.task.json', []],
+])('a policy holds a file that extends %s to its switches and its document', (_base, draft, document, more) => {
   const own = folder();
-  own.written(
-    'draft.mjs',
-    `export default { extends: '${base}', machines: { ${role}: ({ redraw }) => redraw(() => {}) } };`,
-  );
-  own.finality(['prove', file(`examples/${document}`), '--draft', 'draft.mjs', ...more]);
+  own.finality(['prove', file(`examples/${document}`), '--draft', file(`examples/${draft}`), ...more]);
   own.finality('gate .finality/runs --write-policy policy.json'.split(' '));
   const policy = readFileSync(join(own.path, 'policy.json'), 'utf8');
   own.remove();
