@@ -7,6 +7,7 @@
  * asks `Choices` wherever something may go wrong. So the same choices always give the same run.
  */
 
+import type { Tables } from '../model/composite/changed-transitions.ts';
 import type { Observation } from '../model/observation.ts';
 import type { PartyNames } from '../properties/party-names.ts';
 import type { Judgement, Property } from '../properties/property.ts';
@@ -137,4 +138,6 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
   witnesses(counters: Counters): readonly WitnessCount[];
   /** Returns a warning if no run so far has reached anything that this draft changes in its original. */
   withoutEffect?(): string | undefined;
+  /** The machines' tables, which record the transitions that the runs of this act have taken so far. */
+  tables?(act: Act): Tables;
 }

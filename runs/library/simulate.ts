@@ -1,6 +1,6 @@
 /** A campaign: many seeded runs of one document or protocol, judged by every property. */
 
-import { remark } from '../../properties/results/remarks/index.ts';
+import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { CampaignResult } from '../../properties/results/result.ts';
 import { campaignText, earlyFailureText, PLAIN } from '../../reports/index.ts';
 import { journaled } from '../../sims/run/campaign/block-journal.ts';
@@ -14,14 +14,19 @@ import { traceLines } from '../../sims/run/observations/trace-lines.ts';
 import { runWithChoices } from '../../sims/run/run.ts';
 import { systemInThread } from '../../sims/run/systems/in-thread.ts';
 import type { AnyScenario, System } from '../../sims/system.ts';
-import { simulationOf, violationsBeyondWithin } from '../authors/verification/campaign.ts';
+import { simulationOf, unreachedChangeRemarks, violationsBeyondWithin } from '../authors/verification/campaign.ts';
 import { EXIT, type ExitCode } from '../exit.ts';
 import { shownName } from '../files.ts';
 import { formOfCampaign } from '../fingerprints/campaign-form.ts';
 import { usageError } from '../input-error.ts';
 import { fileFrom } from '../inputs/document-file.ts';
 import { type Count, corpusFrom, durationFrom, integerFrom, shardFrom } from '../inputs/documents.ts';
-import { FILE_DETAILS, type FileWarnings, refuseIdleEdits } from '../inputs/drafts/file-details.ts';
+import {
+  FILE_DETAILS,
+  type FileWarnings,
+  refuseIdleEdits,
+  transitionsWrittenIn,
+} from '../inputs/drafts/file-details.ts';
 import { draftOf } from '../inputs/recorded-system.ts';
 import type { SettingOptions } from '../inputs/settings.ts';
 import { kindRecordedAs, modelKindOf } from '../kinds/index.ts';
@@ -152,10 +157,11 @@ function subjectOf(asked: Given, options: TraceOptions): SimulationInput {
 /** `remarks` has what reading the document has found. A campaign that is put together from records lacks those. */
 type PlannedCampaign = ReadPlan & Pick<SimulationInput, 'remarks'>;
 
+/** A system or a protocol of one's own has no draft. */
+const draftIn = (system: System): object => ('draft' in system ? Object(system.draft) : {});
+
 function fileOf(kind: SimulationInput['kind'], system: System): FileWarnings | undefined {
-  return (
-    kindRecordedAs(kind).fileOf?.(system) ?? ('draft' in system ? FILE_DETAILS.get(Object(system.draft)) : undefined)
-  );
+  return kindRecordedAs(kind).fileOf?.(system) ?? FILE_DETAILS.get(draftIn(system));
 }
 
 export function planFrom(asked: Given, options: PlanOptions): PlannedCampaign {
@@ -191,7 +197,7 @@ export async function runCampaign(
   const preview = new CampaignPreview(system, plan);
   const isOnDemand = options.workers === undefined || workers === 1;
   const pool = isOnDemand ? onDemandPool(workers, system, plan.runs / (shard?.of ?? 1)) : workers;
-  let idle: string | undefined;
+  let ofChange: readonly Remark[] = [];
   const {
     result: judged,
     found,
@@ -199,7 +205,7 @@ export async function runCampaign(
   } = await onWorkers(pool, options, ({ runner, stop, campaign, show }) => {
     const failing = onFirstFailure && showingFirst(preview, onFirstFailure);
     /** Asked before the blocks, which may or may not use the same tables. */
-    idle = preview.warningIfChangeHasNoEffect(plan.runs);
+    ofChange = unreachedChangeRemarks(system, plan, preview, transitionsWrittenIn(draftIn(system)));
     return simulationOf(system, (model) =>
       searchCampaign(journaled(runner, run), model, plan, plan.runs, plan.minimum, {
         corpus: plan.corpus,
@@ -217,10 +223,7 @@ export async function runCampaign(
   const remarks = [
     ...(fileOf(plan.kind, system)?.remarks ?? []),
     ...ofDocument,
-    // A single scenario has the faults that the user has chosen.
-    ...(idle === undefined || interrupted
-      ? []
-      : [remark(plan.scenarios.length > 1 ? 'never-ran' : 'needs-more-faults', idle)]),
+    ...(interrupted ? [] : ofChange),
     ...(kindRecordedAs(plan.kind).afterCampaign?.(system, judged.runs, found.length > 0) ?? []),
     ...violationsBeyondWithin(judged),
   ];

@@ -307,7 +307,7 @@ export class TimedSimulator implements Simulation {
 
   private react(party: number, event: number): boolean {
     const table = this.tableOf((this.parties[party] as Party).part);
-    const row = table.row(this.states[party] as number, event);
+    const row = table.heard(this.states[party] as number, event);
     if (table.ignored[row] === 1) return false;
     this.states[party] = table.next[row] as number;
     for (const output of table.outputs[row] as readonly Output[]) this.carryOut(party, output);

@@ -119,6 +119,10 @@ export class SagaSystem
     return this.compiled(plan).compiled.trace(recorder, end);
   }
 
+  tables(plan: SagaPlan): Timed['tables'] {
+    return this.compiled(plan).tables;
+  }
+
   /** One step less, if no other builds on it. */
   override simpler(plan: SagaPlan, scenario: TimedScenario): readonly (readonly [SagaPlan, TimedScenario])[] {
     if (plan.steps.length === 1) return [];

@@ -1,5 +1,5 @@
 /**
- * Tracks which of the transitions that an author has written were taken by a search or a proof. The checks say nothing about the others.
+ * Tracks which of the transitions that an author has written were taken by a search, a proof or the runs of `finality sim`. The checks say nothing about the others.
  *
  * The engines run each machine as a table, with one *row* for each pair of a state and an event. A table remembers the
  * rows that were used, and a written transition lists the rows that it stands for.
@@ -11,6 +11,7 @@ import { type Outlines, rowsHeardIn } from '../../../model/machine/outline.ts';
 import { type OutlineChange, outlineChanges } from '../../../model/machine/outline-changes.ts';
 import { isMarked, orMark, type Unreachable } from '../../../model/machine/unreachable.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
+import { counted } from '../../../reports/characters.ts';
 import { neverRanText } from '../../../reports/proof-checks.ts';
 
 /** Each of these charts begins as a copy of the child's. */
@@ -21,6 +22,8 @@ const nameOf = ({ machine, from, trigger, guard }: OutlineChange): string =>
   `${machine} in ${from} on ${trigger}${guard === '' ? '' : ` if ${guard}`}`;
 
 export class WrittenTransitions {
+  /** The file has written no transition, not even one that it declares unreachable. */
+  readonly isEmpty: boolean;
   private remaining: readonly OutlineChange[];
 
   /** `unreachable` is the field of the draft's file, which declares the transitions that need not be taken. */
@@ -29,7 +32,9 @@ export class WrittenTransitions {
       isMarked(unreachable, machine, trigger) ||
       (COPIES_OF_CHILD.includes(machine) && isMarked(unreachable, 'child', trigger));
     // Only a transition that a file has written has rows.
-    this.remaining = transitions.filter((each) => each.rows !== undefined && !isDeclared(each));
+    const written = transitions.filter(({ rows }) => rows !== undefined);
+    this.isEmpty = written.length === 0;
+    this.remaining = written.filter((each) => !isDeclared(each));
   }
 
   /** All that a file has written, given the outlines of the machines that it edits. */
@@ -55,6 +60,14 @@ export class WrittenTransitions {
   get untakenText(): string | undefined {
     const caveat = neverRanText(this.untakenNames);
     return caveat && `no violation was found, ${caveat}`;
+  }
+
+  /** The same for seeded runs, which may miss a transition that a search takes. */
+  remarksAfterRuns(id: 'never-ran' | 'needs-more-faults', runs: number): readonly Remark[] {
+    const advice = 'finality verify tries every schedule, and more faults';
+    return this.untakenNames.map((name) =>
+      remark(id, `the transition of ${name} is not taken in ${counted(runs, 'run')}: ${advice}`),
+    );
   }
 
   /** If the user has chosen the faults, another fault may reach the transition. `faultsOf` names those whose events it handles. */

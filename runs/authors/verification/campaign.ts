@@ -3,10 +3,13 @@
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { type CampaignResult, CUT_BY_WITHIN } from '../../../properties/results/result.ts';
 import { counted } from '../../../reports/characters.ts';
+import type { CampaignPlan } from '../../../sims/run/campaign/campaign.ts';
+import type { CampaignPreview } from '../../../sims/run/campaign/preview.ts';
 import type { Searched } from '../../../sims/run/campaign/search-campaign.ts';
-import type { System } from '../../../sims/system.ts';
+import type { AnyScenario, System } from '../../../sims/system.ts';
 import { judge } from '../judge/judge.ts';
 import type { Check, Counterexample, Findings } from '../judge/plan.ts';
+import type { WrittenTransitions } from '../judge/written-transitions.ts';
 import { findingsIn, verdictOfAnswer } from './one-engine.ts';
 
 /** `campaign` makes the runs. After an interruption the verdicts cover the runs so far, and the result says how many those are. */
@@ -31,6 +34,36 @@ export async function simulationOf<Model extends Pick<System, 'properties'>>(
     return answer === undefined ? row : { ...row, verdict: verdictOfAnswer(answer) };
   });
   return { result: { ...result, properties }, found, interrupted };
+}
+
+/** A longer campaign is asked only whether so many of its runs reach the change. */
+const MOST_RUNS_FOR_CHANGE = 20_000;
+
+/**
+ * Names each transition of a draft's file that the runs do not take. Of a change without written transitions, such as another rule,
+ * it is only asked whether anything has come up. The runs are made here, since those of other threads or of a record leave no tables.
+ */
+export function unreachedChangeRemarks(
+  system: System,
+  { act, scenarios, runs }: CampaignPlan<unknown, AnyScenario> & { readonly runs: number },
+  preview: CampaignPreview<unknown, AnyScenario>,
+  written: WrittenTransitions,
+): readonly Remark[] {
+  const mostRuns = Math.min(runs, MOST_RUNS_FOR_CHANGE);
+  // A single scenario has the faults that the user has chosen.
+  const id = scenarios.length > 1 ? 'never-ran' : 'needs-more-faults';
+  if (written.isEmpty) {
+    preview.runUntil(() => system.withoutEffect?.() === undefined, mostRuns);
+    const idle = system.withoutEffect?.();
+    return idle === undefined ? [] : [remark(id, idle)];
+  }
+  const tables = system.tables?.(act);
+  if (tables === undefined) return [];
+  preview.runUntil(() => {
+    written.note(tables);
+    return written.untaken.length === 0;
+  }, mostRuns);
+  return written.remarksAfterRuns(id, mostRuns);
 }
 
 /** A user's model may bound its states by `within`. The witness `cut-by-within: PROPERTY` counts the runs that end in a violation beyond it. */

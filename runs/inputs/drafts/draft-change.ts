@@ -15,10 +15,9 @@ import { beyondTheUsual } from '../../../sims/systems/composite/proved/faults.ts
 import type { DraftChange } from '../../authors/comparison/comparison.ts';
 import { needsGenericEngine } from '../../authors/comparison/composite-settings.ts';
 import type { Pair } from '../../authors/comparison/options.ts';
-import { WrittenTransitions } from '../../authors/judge/written-transitions.ts';
 import type { Change } from '../../authors/verification/change.ts';
 import { type WarningOptions, warningRulesFrom } from '../../library/warning-rules.ts';
-import { FILE_DETAILS } from './file-details.ts';
+import { FILE_DETAILS, transitionsWrittenIn } from './file-details.ts';
 
 const editedIn = (draft: object): Outlines => FILE_DETAILS.get(draft)?.outlines ?? {};
 
@@ -102,12 +101,10 @@ export const focusOfChange = (
 
 /** What `verify` and `prove` must know of the transitions that the draft's file has written. */
 export function changeOf(draft: Draft | FamilyDraft, options: WarningOptions, hasChosenFaults = false): Change {
-  const file = FILE_DETAILS.get(draft);
-  const unreachable = file?.unreachable ?? (draft as Draft).written?.unreachable;
   return {
-    written: WrittenTransitions.inFile(file?.outlines, unreachable),
+    written: transitionsWrittenIn(draft),
     hasChosenFaults,
-    mayLeaveUntaken: hasChosenFaults || acceptsUntaken(options, file),
+    mayLeaveUntaken: hasChosenFaults || acceptsUntaken(options, FILE_DETAILS.get(draft)),
   };
 }
 

@@ -3,6 +3,7 @@
  * they reach neither a thread nor the digest of a policy.
  */
 
+import type { Draft } from '../../../model/composite/draft.ts';
 import type { Outlines } from '../../../model/machine/outline.ts';
 import type { Unreachable } from '../../../model/machine/unreachable.ts';
 import type { ModelRemark } from '../../../model/model-remark.ts';
@@ -10,6 +11,7 @@ import type { WarningFields } from '../../../model/warning-fields.ts';
 import type { Remark } from '../../../properties/results/remarks/index.ts';
 import { nameInId, textsOf } from '../../../properties/results/remarks/index.ts';
 import { remarkOfModel } from '../../../properties/results/remarks/of-models.ts';
+import { WrittenTransitions } from '../../authors/judge/written-transitions.ts';
 import { badInput } from '../../input-error.ts';
 import { notice } from '../../notices.ts';
 
@@ -59,6 +61,13 @@ export interface FileDetails extends FileWarnings {
 }
 
 export const FILE_DETAILS = new WeakMap<object, FileDetails>();
+
+/** Begins to track the transitions that the file of this draft has written. A built-in draft has none. */
+export function transitionsWrittenIn(draft: object): WrittenTransitions {
+  const file = FILE_DETAILS.get(draft);
+  const unreachable = file?.unreachable ?? (draft as Partial<Draft>).written?.unreachable;
+  return WrittenTransitions.inFile(file?.outlines, unreachable);
+}
 
 /** `late_prepare` for `reference+late_prepare=accept`. */
 export const switchesNamedIn = (draftName: string): readonly string[] =>

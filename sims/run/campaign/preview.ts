@@ -12,8 +12,6 @@ import { Campaign, type CampaignPlan, inputOf, WITHOUT_HASHES } from './campaign
 
 /** So many runs find the bug of most wrong drafts, and take a fraction of a second under a right one. */
 const RUNS_FOR_FAILURE = 400;
-/** If so many runs take no transition that the draft has changed, the user is warned. */
-const RUNS_FOR_EFFECT = 4_000;
 const BLOCK_RUNS = 20;
 
 export class CampaignPreview<Act, Scenario extends AnyScenario> {
@@ -46,12 +44,13 @@ export class CampaignPreview<Act, Scenario extends AnyScenario> {
     return shrunk && summaryOf(system as System, shrunk, first.run, failureOf(system, shrunk));
   }
 
-  /** Makes runs until one takes a transition that the draft has changed. If none does, the result is the system's warning about that. */
-  warningIfChangeHasNoEffect(plannedRuns: number): string | undefined {
-    for (let from = 0; from < Math.min(plannedRuns, RUNS_FOR_EFFECT); from += BLOCK_RUNS) {
-      if (this.system.withoutEffect?.() === undefined) return undefined;
-      this.campaign.block(from, BLOCK_RUNS, WITHOUT_HASHES);
+  /** Makes the first runs of the plan, until `isReached` says that they have done enough, or at most `mostRuns` of them. */
+  runUntil(isReached: () => boolean, mostRuns: number): void {
+    for (let done = 0; !isReached() && done < mostRuns; ) {
+      // The question costs as much as many runs, so it is asked ever more rarely.
+      const runs = Math.min(Math.max(BLOCK_RUNS, done), mostRuns - done);
+      this.campaign.block(done, runs, WITHOUT_HASHES);
+      done += runs;
     }
-    return this.system.withoutEffect?.();
   }
 }

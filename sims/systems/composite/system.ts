@@ -3,7 +3,13 @@
  * through that interface.
  */
 
-import { cameUp, changedTransitions, idleText, startOf } from '../../../model/composite/changed-transitions.ts';
+import {
+  cameUp,
+  changedTransitions,
+  idleText,
+  startOf,
+  type Tables,
+} from '../../../model/composite/changed-transitions.ts';
 import { type Draft, originalsOf, parseDraft } from '../../../model/composite/draft.ts';
 import { type InputProblem, mapped } from '../../../model/input.ts';
 import type { Observation } from '../../../model/observation.ts';
@@ -134,6 +140,10 @@ export class CompositeSystem implements System<Act, Scenario> {
 
   witnesses(counters: Counters): ReturnType<typeof countWitnesses> {
     return countWitnesses(this.compiled, counters);
+  }
+
+  tables(): Tables {
+    return this.compiled;
   }
 
   /** Returns a warning if no run has taken any transition in which the draft differs from its original. */

@@ -3,6 +3,7 @@
  * only through that interface.
  */
 import * as z from 'zod';
+import type { Tables } from '../../../model/composite/changed-transitions.ts';
 import { type DelegationDraft, GATE_FAMILY } from '../../../model/delegation/draft.ts';
 import { DELEGATION_PROPERTY_NAMES } from '../../../model/delegation/property-names.ts';
 import { mapped } from '../../../model/input.ts';
@@ -73,6 +74,12 @@ export class DelegationSystem
 
   trace(recorder: Recorder, delegation: Delegation, end?: number): readonly Observation[] {
     return this.compiled(delegation).trace(recorder, end);
+  }
+
+  /** The model checker gives the two parties the same places. */
+  tables(delegation: Delegation): Tables {
+    const { delegator, organization } = this.compiled(delegation);
+    return { head: delegator, child: organization };
   }
 
   /** Shrinking tries a failing run again with one copy of the task less. */

@@ -265,7 +265,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
 
   private step(machine: TaskMachine, event: MachineEvent): void {
     const { table } = machine;
-    const row = table.row(machine.state, event);
+    const row = table.heard(machine.state, event);
     this.world.steps++;
     machine.state = table.next[row] as number;
     for (const output of table.outputs[row] as readonly Output[]) {
