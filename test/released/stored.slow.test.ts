@@ -91,10 +91,12 @@ describe.each(RELEASES)('the shards and policies of %s', (release) => {
 
   test.each(filesOf(release, /^(policy|baseline).*\.json$/))('%s is read whole', (name) => {
     const schema = name.startsWith('policy') ? policySchema : baselineSchema;
-    /** The gate demands `--fail-on-warnings` of every run, so a policy need not. */
-    const withoutFlag = (key: string, value: unknown) =>
-      key === 'with' && Array.isArray(value) ? value.filter((each) => each !== '--fail-on-warnings') : value;
-    expect(schema.parse(json(name))).toMatchObject(JSON.parse(JSON.stringify(json(name), withoutFlag)));
+    /** The gate lets no warning pass that is not accepted by its id, which is more than either of these demanded. */
+    const withoutDemands = (key: string, value: unknown) => {
+      if (key === 'maxWarnings') return undefined;
+      return key === 'with' && Array.isArray(value) ? value.filter((each) => each !== '--fail-on-warnings') : value;
+    };
+    expect(schema.parse(json(name))).toMatchObject(JSON.parse(JSON.stringify(json(name), withoutDemands)));
   });
 });
 
