@@ -20,7 +20,7 @@ const { comparison } = GENERIC_SEARCHES;
 const ROLE = { roles: { bystander: { machine: createMachine({}) } } };
 /** A child believes its coordinator, which is safe only if that is honest. */
 const TRUSTING = { extends: 'reference+decision_trust=relay' };
-const RELEASING = { extends: 'reference', rules: { onEmptyRead: 'release' } };
+const RELEASING = { extends: 'reference', rules: { onEmptyRead: 'release' } } as const;
 
 const optionsUnder = (allow: string) => ({
   children: 2,
