@@ -16,4 +16,6 @@ export default defineDraft({
         PREPARED.states.waiting.on.EXTEND = { actions: outputs.start('reservation') };
       }),
   },
+  /** The prover cannot tell that the coordinator's deadline ends the extensions, so closure is only searched. */
+  acceptWarnings: ['lost-proof:T2'],
 });
