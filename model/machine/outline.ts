@@ -90,6 +90,21 @@ export function wholeOutline(
   ]);
 }
 
+/** The transitions that an author has written into a chart, each with XState's object. One that does nothing is left out. */
+export function writtenTransitionsOf(
+  machine: AnyStateMachine,
+  builtIn: AnyStateMachine,
+): ReadonlyMap<AnyTransitionDefinition, OutlinedTransition> {
+  const words = new ChartWords(machine, builtIn);
+  const builtInSignatures = new Set(wholeOutline(builtIn).map(signatureOf));
+  const all = nodesOf(machine.root)
+    .flatMap(transitionsOf)
+    .map((transition) => [transition, outlined(transition, words)] as const);
+  return new Map(
+    all.filter(([, each]) => !builtInSignatures.has(signatureOf(each)) && (each.to !== '' || each.actions !== '')),
+  );
+}
+
 /** Searches all states that the machine can reach, for the rows that take this transition. */
 function rowsThatTake(transition: AnyTransitionDefinition, role: RoleMachine): readonly string[] {
   const chart = statesOf(role);

@@ -138,13 +138,15 @@ async function compositeSearch(
   if (draft.open === undefined) return { plan, test, model, unchecked, file, verify: specialised };
   if (bounds.composites === 2 || options.without !== undefined)
     throw usageError('a draft with roles or properties of its own takes neither --composites 2 nor --without');
-  const { verifying } = await generic();
+  const { verifying, comparison } = await generic();
   const oneKindAtATime = isOpen && options.allow === VERIFY_DEFAULTS.allow;
   async function verify(control: Control): Promise<Verified> {
     const found = isOpen ? undefined : await specialised(control);
     const search = (each: Draft) => verifying(each, act, bounds, { ...settings, oneKindAtATime }, found);
     const properties = [...PROPERTIES, ...Object.keys(draft.open?.properties ?? {}).map((id) => ({ id }))];
-    return verificationBy(draft, { properties, search }, control);
+    // Otherwise the specialised engines have tracked the written transitions.
+    const ofRoles = isOpen ? { ...change, written: comparison.written(draft) } : undefined;
+    return verificationBy(draft, { properties, search, change: ofRoles }, control);
   }
   return { plan, test, model, unchecked, file, verify };
 }

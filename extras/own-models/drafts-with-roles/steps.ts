@@ -20,6 +20,11 @@ import { anyOf } from '../system/state-view.ts';
 /** The events that a chart has been asked about, which only grow. */
 const grown = new WeakMap<RoleMachine, RoleMachine & { readonly alphabet: EventObject[] }>();
 
+const taken = new WeakSet<object>();
+
+/** Whether a search or a run has taken this transition of XState. A draft's charts are made anew whenever its file is read. */
+export const wasTaken = (transition: object): boolean => taken.has(transition);
+
 export class Steps {
   readonly initial: ChartState;
   private readonly kind: MachineKind;
@@ -67,6 +72,7 @@ export class Steps {
     const reaction = this.chart.reaction(state, this.numberOf(event));
     if (reaction === null || this.checked.has(reaction)) return reaction;
     this.checked.add(reaction);
+    for (const transition of reaction.taken) taken.add(transition);
     for (const output of reaction.outputs) checkOutput(this.kind, event.type, output);
     return reaction;
   }

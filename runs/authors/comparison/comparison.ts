@@ -23,6 +23,8 @@ export interface Stages {
   readonly about: Pick<ComparisonResult, 'drafts' | 'children'>;
   /** A change under which nothing commits keeps the claims in vain, so this is asked first. Only composites have it. */
   preventsEveryCommit?(): Promise<boolean>;
+  /** Present if the engine has no tables, in which the transitions of the change could be tracked. */
+  readonly written?: WrittenTransitions | undefined;
   /** Stage 1 answers whether the changed draft keeps each claim. `written` tracks which transitions the engines take. */
   claims(written?: WrittenTransitions): Promise<readonly ClaimAnswer[]>;
   /** Stage 2 asks whether atomicity depends on our repairs of the specification. Only composites have this stage. */
@@ -62,7 +64,7 @@ async function runStages(stages: Stages, change: DraftChange, options: Compariso
   const preventsEveryCommit = (await stages.preventsEveryCommit?.()) === true;
   if (preventsEveryCommit) options.onNoCommit?.();
 
-  const written = new WrittenTransitions(change.transitions, change.unreachable);
+  const written = stages.written ?? new WrittenTransitions(change.transitions, change.unreachable);
   const claims = withShownRun(await stages.claims(written));
   // The searches end early once every claim of safety is broken, and then show nothing about what can be reached.
   const isSomeClaimUnbroken =

@@ -37,9 +37,8 @@ export function compositeStages(
   return {
     about: { drafts: [baseline.name, changed.name], children: options.children },
     preventsEveryCommit: () => preventsEveryCommit(drafts, options),
-    // The generic engine has no transition tables, so it cannot tell which transitions have run.
-    claims: (written) =>
-      answerClaims(compositeClaimPlan(drafts, seededRuns, options), options, isGeneric ? undefined : written),
+    written: isGeneric ? genericIn(options).written(changed) : undefined,
+    claims: (written) => answerClaims(compositeClaimPlan(drafts, seededRuns, options), options, written),
     repairs: async (claims) => rereading && repairsAnswer(changed, claims, rereading, options),
     async properties(claims) {
       if (isGeneric) return genericIn(options).allProperties(drafts, options, ALL_PROPERTIES);

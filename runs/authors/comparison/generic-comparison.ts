@@ -5,6 +5,7 @@ import type { ComparisonResult } from '../../../properties/results/result.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import type { ClaimSearch } from '../claims/search.ts';
+import type { WrittenTransitions } from '../judge/written-transitions.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 
 /** A setup is the generic engine's form of a setting. Its `mode` takes the place of the setting's `judgedBy`. */
@@ -23,10 +24,12 @@ export interface Setup {
 }
 
 /**
- * The first three methods serve the stage of the claims, and the last one is the stage of all properties. A
+ * The last method is the stage of all properties, and the others serve the stage of the claims. A
  * `ClaimSearch` is a way to look for violations that has not run yet: the caller runs it for one draft at a time.
  */
 export interface GenericComparison {
+  /** Begins to track which of the transitions of the draft's file the generic engine takes. */
+  written(draft: Draft): WrittenTransitions;
   /** Lists the searches to make, for safety and for liveness. Each is made on both drafts. */
   setups(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): readonly Setup[];
   /**

@@ -25,9 +25,18 @@ export class WrittenTransitions {
   /** The file has written no transition, not even one that it declares unreachable. */
   readonly isEmpty: boolean;
   private remaining: readonly OutlineChange[];
+  private readonly isTakenWithoutTable: (transition: OutlineChange) => boolean;
 
-  /** `unreachable` is the field of the draft's file, which declares the transitions that need not be taken. */
-  constructor(transitions: readonly OutlineChange[], unreachable?: Unreachable) {
+  /**
+   * `unreachable` is the field of the draft's file, which declares the transitions that need not be taken. The generic engine has no
+   * tables, and answers `isTakenWithoutTable` instead.
+   */
+  constructor(
+    transitions: readonly OutlineChange[],
+    unreachable?: Unreachable,
+    isTakenWithoutTable: (transition: OutlineChange) => boolean = () => false,
+  ) {
+    this.isTakenWithoutTable = isTakenWithoutTable;
     const isDeclared = ({ machine, trigger }: OutlineChange): boolean =>
       isMarked(unreachable, machine, trigger) ||
       (COPIES_OF_CHILD.includes(machine) && isMarked(unreachable, 'child', trigger));
@@ -49,11 +58,11 @@ export class WrittenTransitions {
   }
 
   get untaken(): readonly OutlineChange[] {
-    return this.remaining;
+    return this.remaining.filter((each) => !this.isTakenWithoutTable(each));
   }
 
   get untakenNames(): readonly string[] {
-    return [...new Set(this.remaining.map(nameOf))];
+    return [...new Set(this.untaken.map(nameOf))];
   }
 
   /** Undefined if every transition was taken. */
@@ -75,7 +84,7 @@ export class WrittenTransitions {
     hasChosenFaults: boolean,
     faultsOf: (transition: OutlineChange) => readonly string[] = () => [],
   ): readonly Remark[] {
-    const byName = new Map(this.remaining.map((each) => [nameOf(each), each]));
+    const byName = new Map(this.untaken.map((each) => [nameOf(each), each]));
     return [...byName].map(([name, transition]) => {
       const text = `no search or proof takes the transition of ${name}`;
       if (!hasChosenFaults)

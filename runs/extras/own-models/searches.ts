@@ -40,6 +40,7 @@ import { genericRuns, genericSearch } from './generic-searches.ts';
 import { compareOpenDrafts, setupsOf } from './open-comparison.ts';
 import { ownFrom, ownSystemFrom } from './own-system.ts';
 import { formOfSystem } from './system-form.ts';
+import { writtenHandlersOf } from './written-handlers.ts';
 
 export const OWN_SEARCHES: Searches = {
   verifier({ file, inline }, options) {
@@ -59,7 +60,13 @@ export const GENERIC_SEARCHES: GenericSearches = {
   verifying: (draft, act, bounds, options, specialised) =>
     verifyingOpenDraft(draft, act, bounds, { ...options, madeUpTries: someTrySucceeds }, specialised),
   walkable: openWalkable,
-  comparison: { setups: setupsOf, search: genericSearch, seededRuns: genericRuns, allProperties: compareOpenDrafts },
+  comparison: {
+    written: writtenHandlersOf,
+    setups: setupsOf,
+    search: genericSearch,
+    seededRuns: genericRuns,
+    allProperties: compareOpenDrafts,
+  },
 };
 
 /** `check` cannot judge the traces of an own model, because its properties are in its own file. */
