@@ -46,7 +46,7 @@ export function testCommand(): Command {
         'schedule',
       ]),
     )
-    .option('--fail-fast', 'end at the first failure; the other cases count as not judged')
+    .option('--fail-fast', 'end at the first failure, and judge no other case')
     .addOption(
       new Option('--level <level>', 'clauses that count: "should" adds SHOULD, "may" adds MAY as well')
         .choices(['must', 'should', 'may'])
@@ -56,7 +56,7 @@ export function testCommand(): Command {
       '--power-loss',
       'every kill also loses what was not synced in the data folder (Linux; docs/reference/power-loss.md)',
     )
-    .option('--no-power-loss', 'no kill does, not even in the one case in which that is the default')
+    .option('--no-power-loss', 'leave out the default cut of the power')
     .option('--timeout <s>', 'end after so many seconds; cases that are not done by then count as not judged')
     .option('--jobs <n>', 'the most cases that run at once, if the target can be started several times', DEFAULTS.jobs)
     .option(
@@ -70,7 +70,7 @@ export function testCommand(): Command {
       '--depth <n>',
       `most faults in a schedule (default: ${SEARCH_DEFAULTS.depth}); for effects 1, 2, or 3 for --runs seeded samples (default: 2)`,
     )
-    .option('--seed <text>', `the same seed gives the same schedules (default: ${SEARCH_DEFAULTS.seed})`)
+    .option('--seed <text>', `the seed of the schedules (default: ${SEARCH_DEFAULTS.seed})`)
     .option('--search-only', 'leave out the named cases')
     .option('--schedule <file>', 'run only this schedule, which an earlier run kept; test effects also takes a folder')
     .option('--corpus <folder>', 'first run the schedules in this folder, in which the target failed before')

@@ -34,12 +34,7 @@ export const withWarningRules = (command: Command, helpGroup = WARNINGS): Comman
         helpGroup,
       ),
     )
-    .addOption(
-      new Option(
-        '--accept-warnings <ids...>',
-        'the warnings that you mean, by the ids in their square brackets',
-      ).helpGroup(helpGroup),
-    );
+    .addOption(new Option('--accept-warnings <ids...>', 'the ids of the warnings that you mean').helpGroup(helpGroup));
 
 export const withWorkers = (command: Command): Command =>
   command.option('--workers <n>', 'number of threads (default: up to one per processor, at most 8)');

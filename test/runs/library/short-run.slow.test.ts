@@ -32,12 +32,14 @@ afterAll(() => {
 });
 
 const SHORT = { cases: ['short'] };
+/** The wallet keeps its books in memory, where no clock of the test reaches them. */
+const acceptWarnings = ['clock-not-moved:hooks'];
 const GAP = 'what the short run leaves out';
 const STORED = 'test/released/a1b72475/stored';
 
 async function run(options: ConformanceOptions, bug?: 'no-mark') {
   const { createHooks, ledger } = memoryWallet(bug);
-  const outcome = await runConformance('hooks', createHooks, { ledger, ...options });
+  const outcome = await runConformance('hooks', createHooks, { ledger, acceptWarnings, ...options });
   return { ...outcome, record: outcome.record ?? expect.unreachable('a run without shards has a record') };
 }
 
@@ -46,7 +48,7 @@ async function inRunner(options: Partial<DescribeOptions>, filter = /./) {
   const { createHooks, ledger } = memoryWallet();
   const tests = new Map<string, (context: object) => Promise<void>>();
   const it = (name: string, body: () => Promise<void>) => tests.set(name, body);
-  describeConformance('hooks', createHooks, { ledger, ...options, describe: (_, body) => body(), it });
+  describeConformance('hooks', createHooks, { ledger, acceptWarnings, ...options, describe: (_, body) => body(), it });
   const [notes, skips] = [[] as string[], new Map<string, string>()];
   /** vitest's tree of suites, by which each call here has the name of the first suite of its title. */
   const suite: TaskNode = { id: options.name ?? 'hooks', name: 'hooks conformance', tasks: [] };
@@ -136,7 +138,12 @@ describe('in a test runner', () => {
 if (IS_FULL)
   describe('the command, with an effects file', () => {
     const hooks = `node ${packaged('test/conformance/hooks/programs/over-stdio.mjs')} ${join(path, 'cards.mjs')}`;
-    const file = { format: 'composite-finality/effects', version: 3, services: { hooks: { run: `stdio:${hooks}` } } };
+    const file = {
+      format: 'composite-finality/effects',
+      version: 3,
+      acceptWarnings: ['books-not-seen'],
+      services: { hooks: { run: `stdio:${hooks}` } },
+    };
     const command = ['test', 'sink', 'hooks:cards.effects.json', '--case', 'short'];
     /** The gift cards of a release, with the async hooks and the names that `over-stdio.mjs` expects. */
     const cards = `import { createHooks as createCards } from '${pathToFileURL(packaged(`${STORED}/documents/cards.mjs`))}';
@@ -181,11 +188,17 @@ describe('the CI gate', () => {
   const answerTo = (policy: Policy, runs: readonly ReturnType<typeof current>[], baseline = EMPTY_BASELINE) =>
     decided(policy, baseline, runs, '2027-01-01').answer;
 
+  const accepting = (entries: readonly { name: string; kind: string; effort?: object }[]): Policy => {
+    const evidence = entries.map((entry) => ({
+      ...entry,
+      effort: { ...entry.effort, acceptedWarnings: acceptWarnings },
+    }));
+    return policySchema.parse({ ...stored, evidence });
+  };
   /** The release has written this policy from the whole suite on the same hooks. */
-  const ofRelease = (): Policy =>
-    policySchema.parse(JSON.parse(readFileSync(packaged(`${STORED}/policy-whole-hooks.json`), 'utf8')));
-  const withoutDemands = (): Policy =>
-    policySchema.parse({ ...ofRelease(), evidence: [{ name: 'hooks', kind: 'conformance' }] });
+  const stored = JSON.parse(readFileSync(packaged(`${STORED}/policy-whole-hooks.json`), 'utf8'));
+  const ofRelease = (): Policy => accepting(stored.evidence);
+  const withoutDemands = (): Policy => accepting([{ name: 'hooks', kind: 'conformance' }]);
 
   test.each([
     ['this release', () => policyOf([whole])],
