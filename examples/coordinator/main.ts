@@ -150,7 +150,7 @@ const coordinator = new Coordinator({
   call: route,
   alert: (alert) => warn(`ALERT ${JSON.stringify(alert)}`),
   alertAfterMs,
-  warn: (error, about = {}) => warn(`trying again after: ${Object(error).message} ${JSON.stringify(about)}`),
+  warn: (error, about) => warn(`trying again after: ${Object(error).message} ${JSON.stringify(about ?? {})}`),
   compensates: ped !== undefined,
   clock: { now: Date.now, until, pause },
   store,

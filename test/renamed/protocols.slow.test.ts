@@ -25,10 +25,10 @@ async function isSilentlyGreen(source: string): Promise<boolean> {
   return verdict === 0 && !/warning: .* nothing can trigger the handler/.test(notices.join('\n'));
 }
 
-test('a protocol with a spare handler is inconclusive under verify, and passes sim with a warning', async () => {
+test('a protocol with a spare handler is inconclusive under verify and under sim', async () => {
   const spare = protocol.replace('prepared: {},', "prepared: { on: { AUDIT: 'aborted' } },");
   expect(await verdictOf(spare)).toBe(2);
-  expect(await codeOf(simulate(exportOf(spare) ?? {}, { runs: 300 }))).toBe(0);
+  expect(await codeOf(simulate(exportOf(spare) ?? {}, { runs: 300 }))).toBe(2);
   expect([await isSilentlyGreen(protocol), await isSilentlyGreen(spare)]).toEqual([true, false]);
 });
 
