@@ -1,4 +1,4 @@
-"""Four ways to keep tables over a SIGKILL. Each put is atomic; None deletes."""
+"""Four ways to keep tables over a SIGKILL and a loss of power. Each put is atomic; None deletes."""
 import json
 import os
 from collections import defaultdict
@@ -7,10 +7,18 @@ from collections.abc import Iterable
 from proofs import sha256
 
 
+def sync(path: str) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    os.fsync(descriptor)
+    os.close(descriptor)
+
+
 def replace_file(path: str, value: object) -> None:
     with open(path + ".new", "w") as file:
         file.write(json.dumps(value))
+    sync(path + ".new")
     os.replace(path + ".new", path)
+    sync(os.path.dirname(path))
 
 
 class Store:
@@ -47,6 +55,7 @@ class Journal(Store):
 
     def load(self) -> Iterable[list]:
         self.file = open(os.path.join(self.folder, "journal"), "a+b")
+        sync(self.folder)
         self.file.seek(0)
         data = self.file.read()
         self.file.truncate(data.rfind(b"\n") + 1)
@@ -55,6 +64,7 @@ class Journal(Store):
     def write(self, row: list) -> None:
         self.file.write(json.dumps(row).encode() + b"\n")
         self.file.flush()
+        os.fsync(self.file.fileno())
 
 
 class Snapshot(Store):
@@ -89,7 +99,7 @@ class Sqlite(Store):
         import sqlite3
 
         self.db = sqlite3.connect(os.path.join(self.folder, "sink.db"), isolation_level=None)
-        self.db.execute("PRAGMA synchronous = OFF")
+        self.db.execute("PRAGMA synchronous = EXTRA")
         self.db.execute("CREATE TABLE IF NOT EXISTS entries (name TEXT PRIMARY KEY, body TEXT)")
         return [json.loads(body) for (body,) in self.db.execute("SELECT body FROM entries")]
 

@@ -46,12 +46,26 @@ def canonical(value):
     return json.dumps(value, ensure_ascii=False).encode('utf-8', 'backslashreplace')
 
 
+def sync(path):
+    descriptor = os.open(path, os.O_RDONLY)
+    os.fsync(descriptor)
+    os.close(descriptor)
+
+
+def replace(path):
+    """Puts the file with the suffix .new in the place of this one, for good."""
+    sync(path + '.new')
+    os.replace(path + '.new', path)
+    sync(os.path.dirname(path))
+
+
 class Journal:
     """One line for each change. Rows are keyed by tuples of texts."""
 
     def __init__(self, folder):
         self.path, self.rows = os.path.join(folder, 'journal'), {}
         self.file = open(self.path, 'a+b', buffering=0)
+        sync(folder)
         self.file.seek(0)
         data = self.file.read()
         data = data[:data.rfind(b'\n') + 1]
@@ -69,11 +83,12 @@ class Journal:
     def put(self, key, value):
         self.rows[key] = value
         self.file.write(self.encode(key, value) + b'\n')
+        os.fsync(self.file.fileno())
 
     def compact(self, rows):
         with open(self.path + '.new', 'wb') as file:
             file.writelines(self.encode(*row) + b'\n' for row in rows)
-        os.replace(self.path + '.new', self.path)
+        replace(self.path)
         self.file = open(self.path, 'ab', buffering=0)
 
 
@@ -88,14 +103,14 @@ class Snapshot:
         self.rows[key] = value
         with open(self.path + '.new', 'w') as file:
             file.write(json.dumps(list(self.rows.items())))
-        os.replace(self.path + '.new', self.path)
+        replace(self.path)
 
 
 class Sqlite:
     def __init__(self, folder):
         import sqlite3
         self.db = sqlite3.connect(os.path.join(folder, 'sink.db'), isolation_level=None, check_same_thread=False)
-        self.db.executescript('pragma synchronous=off; create table if not exists row(k text primary key, v text)')
+        self.db.executescript('pragma synchronous=extra; create table if not exists row(k text primary key, v text)')
         self.rows = {tuple(json.loads(k)): json.loads(v) for k, v in self.db.execute('select k, v from row')}
 
     def put(self, key, value):
