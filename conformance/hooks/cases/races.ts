@@ -41,7 +41,9 @@ export async function releaseMeetsReserve(trial: HooksTrial): Promise<void> {
       ready: async () => trial.driver.newOrder(),
       conclude: (attempt) => expectNoHold(trial, attempt),
     });
-    await interrupter.tryEach([OVERTAKING_RELEASE, LATE_RESERVE, ...RESERVE_WITH_RELEASE], MOST_POINTS.released);
+    const rows = [OVERTAKING_RELEASE, LATE_RESERVE, ...RESERVE_WITH_RELEASE];
+    await interrupter.tryEach(rows, MOST_POINTS.released);
+    await interrupter.tryAtOneReplica(rows, MOST_POINTS.released);
   }
   await tryLoneAbort(trial);
 }
@@ -64,4 +66,5 @@ export async function lookUpMeetsPost(trial: HooksTrial): Promise<void> {
     conclude: async ({ called }) => trial.calls.untilDefinite('lookUp', await endOrder(trial, called.order, 'post')),
   });
   await interrupter.tryEach([LOOKUP], MOST_POINTS.posted);
+  await interrupter.tryAtOneReplica([LOOKUP], MOST_POINTS.posted);
 }

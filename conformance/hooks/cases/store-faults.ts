@@ -108,6 +108,7 @@ export async function tryStoreFaults(trial: HooksTrial, hook: keyof Hooks): Prom
     const situation = { hook, ready: () => ready(trial), conclude: concludeAttempt };
     const interrupter = await Interrupter.of(trial, situation, IN_STORES);
     attempts += await interrupter.tryEach(rows, most);
+    await interrupter.tryAtOneReplica(rows, most);
   }
   if (attempts > 0 || trial.jobs.wereInterrupted) return;
   if (trial.findings.whyServiceIsDirect !== null) throw new NotApplicable(trial.findings.whyServiceIsDirect);

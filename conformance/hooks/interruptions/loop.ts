@@ -55,6 +55,9 @@ const TIME_IN_JOBS = { mostMs: 110_000, shareOfTimeout: 0.07 } as const;
 const SLOW_JOB =
   'some faults in a background job, for which the time of a case was too short: let the test start every server, so that time can be skipped, or give a longer `timeout`';
 
+const SLOW_REPLICA =
+  'some races and faults within one replica, for which the time of a case was too short: give a longer `timeout`';
+
 export class Interrupter {
   private readonly trial: HooksTrial;
   private readonly situation: Situation;
@@ -128,6 +131,20 @@ export class Interrupter {
       }
     }
     return attempts;
+  }
+
+  /**
+   * Tries the rows once more, with all calls at the same replica. Otherwise a concurrent call or a retry always meets another process, and
+   * never what the interrupted call has left in memory, such as a mark or a shared connection. A kill leaves no such thing. This needs a
+   * ledger, which opens the accounts of the further orders.
+   */
+  async tryAtOneReplica(rows: readonly Interruption[], mostPoints: number): Promise<void> {
+    const { driver, time, findings } = this.trial;
+    const { ofHooks, ofService } = driver.fixture.replicas;
+    if (Math.max(ofHooks, ofService) === 1 || driver.accounts === undefined) return;
+    if (!time.hasTimeLeft(TIME_IN_SERVICE)) return void findings.gaps.add(SLOW_REPLICA);
+    const withoutKills = rows.filter(({ kind }) => kind !== 'kill');
+    await driver.fixture.atOneReplica(() => this.tryEach(withoutKills, mostPoints));
   }
 
   /** A job gets a second order if it misses the point, since a client takes other steps on the new connection that follows a fault. */

@@ -120,6 +120,14 @@ test.each([
 });
 
 test.each([
+  ['copy is refused', 'post', undefined],
+  ['retry is done', 'release', 2],
+])('a second replica does not hide the design "%s" of %s', KNOWN, async (design, hook, replicas) => {
+  const run = await tested(design, [`${hook}-statements`], { replicas });
+  expect([run.exitCode, blamedIn(run.result)], run.text).toEqual([1, [expect.stringMatching(`^${hook} `)]]);
+});
+
+test.each([
   ['mutex', 'last-funds'],
   ['cache', 'plain'],
 ])('by default, the design "%s" is asked for one replica, and is not blamed', KNOWN, async (design, id) => {

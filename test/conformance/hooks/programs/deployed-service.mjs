@@ -1,6 +1,6 @@
 /**
  * A model-written wallet on PostgreSQL as an HTTP service with top-ups. DESIGN names one bug or one right design. Each bug needs a kill, a
- * second replica or a top-up in order to show.
+ * second replica, a top-up, or two calls at the same replica in order to show.
  */
 import cluster from 'node:cluster';
 import { createServer } from 'node:http';
@@ -125,7 +125,27 @@ async function postByJob({ key }) {
   return state === 'capturing' ? 'paid' : state;
 }
 
+const postsUnderWay = new Set();
+const failedReleases = new Set();
+
+/** Refuses a post if this process is at work on it. */
+async function postUnlessUnderWay(order) {
+  if (postsUnderWay.has(order.key)) return 'under way';
+  postsUnderWay.add(order.key);
+  return changeKey('post', order).finally(() => postsUnderWay.delete(order.key));
+}
+
+/** Takes a release for done if an earlier try has failed in this process. */
+async function releaseUnlessTried(order) {
+  if (failedReleases.has(order.key)) return;
+  await changeKey('release', order).catch((error) => {
+    failedReleases.add(order.key);
+    throw error;
+  });
+}
+
 function post(order) {
+  if (is('copy is refused')) return postUnlessUnderWay(order);
   if (DESIGN.startsWith('job')) return postByJob(order);
   if (is('retry in memory', 'finishes at start')) return postInTwoCommits(order);
   return is('mark for ever', 'lease') ? withMark(order.key, () => changeKey('post', order)) : changeKey('post', order);
@@ -150,7 +170,7 @@ const ROUTES = {
   },
   async release(order) {
     if (is('mark in memory')) releasedInMemory.add(order.key);
-    await changeKey('release', order);
+    await (is('retry is done') ? releaseUnlessTried(order) : changeKey('release', order));
     return 'done';
   },
   async lookup({ key }) {
