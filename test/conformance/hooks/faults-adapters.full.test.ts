@@ -17,9 +17,15 @@ test.each(Object.entries(caughtBy))('hooks/adapters/%s is caught by %s', KNOWN, 
   expectPinnedVerdict('adapters', name, run);
 });
 
+/** The service of these stacks is a test double, which keeps its books in memory. The database of `table` belongs to its hooks. */
+const ACCEPTED: Record<string, string[]> = {
+  'http/right': ['service-not-killed'],
+  'table/right': ['service-not-killed', 'needs-one-replica'],
+};
+
 for (const name of ['python/right', 'redis/right', 'redis/right-watch', 'http/right', 'table/right'])
   searchTest(`${name} passes the default run`, async () => {
     const { hooks, ...options } = setUp(name, { kind: 'postgres', setup: migrate });
-    const { ok, text } = await runConformance('hooks', hooks, options);
+    const { ok, text } = await runConformance('hooks', hooks, { ...options, acceptWarnings: ACCEPTED[name] });
     expect(ok, text).toBe(true);
   });
