@@ -23,7 +23,8 @@ test('while it runs', KNOWN, async () => {
   onTestFinished(() => void sim.kill('SIGKILL'));
   const ended = Promise.all([once(sim, 'exit'), text(sim.stderr)]);
   await vi.waitUntil(() => existsSync(join(cwd, '.finality', 'runs')), { timeout: 60_000 });
-  rmSync(cwd, { recursive: true, maxRetries: 20 });
+  /** The run may add a file while the folder is being emptied. */
+  await vi.waitFor(() => rmSync(cwd, { recursive: true }), { timeout: 60_000 });
   expect(await ended).toEqual([[65, null], GONE]);
 });
 

@@ -6,7 +6,9 @@ import { type Bug, claimSystem } from './journal-claim-model.ts';
 test.each([{ journals: 1, crashes: 3 }, { journals: 2, crashes: 2 }, ...searchRows([{ journals: 2, crashes: 3 }])])(
   'the claim holds for $journals journals and $crashes crashes or lost responses',
   async (size) => {
-    const { exitCode, text } = await verify(claimSystem(size));
+    /** A journal that is alone has no rival to exclude, and finds no register taken. */
+    const acceptWarnings = size.journals === 1 ? ['vacuous-property:exclusive', 'never-ran'] : [];
+    const { exitCode, text } = await verify(claimSystem(size), { acceptWarnings });
     expect(exitCode, text).toBe(0);
   },
 );
