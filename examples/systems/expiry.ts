@@ -75,6 +75,8 @@ export const expiry = (sinksCheck: boolean) =>
       sink: { machine: sink, count: 2, input: () => sinksCheck, faults: [{ type: 'EXPIRE' }] },
     },
     network: { repeats: true },
+    /** One branch is only for sinks that check. */
+    unreachable: sinksCheck ? {} : { sink: ['HOLDS'] },
     properties: {
       agree: always(
         ({ sink }) => !(sink.some((s) => s.matches('posted')) && sink.some((s) => s.matches('released'))),

@@ -63,6 +63,8 @@ export const nested = (register: Register) =>
       trip: { machine: party, input: (): Place => ({ parent: 'booking', children: 2, register: 'outer' }) },
       flight: { machine: party, count: 2, input: () => ({ parent: 'trip', children: 0, register }) },
     },
+    /** These parties have no children that could vote. */
+    unreachable: { hotel: ['PREPARED'], flight: ['PREPARED'] },
     properties: {
       agree: always(
         ({ hotel, flight }) => !(hotel.some((h) => h.matches('posted')) && flight.some((f) => f.matches('released'))),

@@ -77,6 +77,8 @@ export default defineSystem({
   },
   network: { timely: true },
   faults: { stop: { coordinator: 1 } },
+  /** PRECOMMIT reaches all participants or none, so one that has it is never asked. */
+  unreachable: { participant: ['ASK'] },
   properties: {
     agree: always(
       ({ participant }) =>

@@ -3,7 +3,7 @@
  * before the CAS counts too, and only the TTLs of children that have promised do.
  */
 import { defineSystem, leadsTo } from 'composite-finality';
-import { child, LATENCY, log, ROUND_TRIP } from './parties.ts';
+import { child, LATENCY, log, OUTAGE, ROUND_TRIP } from './parties.ts';
 
 const TTL = 1_000;
 export const [PRINTED, TIGHT] = [TTL + ROUND_TRIP, TTL + ROUND_TRIP + LATENCY];
@@ -20,6 +20,7 @@ export const bounded = (within: number) =>
         spontaneous: [{ type: 'PREPARE' }],
       },
     },
+    unreachable: { log: ['FAIL', 'READ', 'WRITE_ABORT', `after ${OUTAGE}`], child: ['UNREACHABLE', 'after retry'] },
     time: { latency: LATENCY },
     properties: {
       aborts: leadsTo(

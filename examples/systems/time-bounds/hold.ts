@@ -14,6 +14,8 @@ export const bounded = (within: number) =>
       log: { machine: log, faults: [{ type: 'FAIL' }] },
       child: { machine: child, input: () => ({ ttl: TTL, retry: RETRY }), spontaneous: [{ type: 'PREPARE' }] },
     },
+    /** A single child reads no more once it has written ABORT. */
+    unreachable: { log: ['READ'] },
     time: { latency: LATENCY },
     properties: {
       leaves: leadsTo(
