@@ -235,7 +235,8 @@ export class Interrupter {
       ({ source }) => bestKinds.includes(source.kind) && kinds.includes(source.kind) && canHappenAt(row, source),
     );
     if (row.before === 'the first write') return fitting[0]?.steps.slice(0, 1) ?? [];
-    const mostPerSource = Math.ceil(mostPoints / fitting.length);
+    const stepCount = fitting.reduce((sum, { steps }) => sum + steps.length, 0);
+    const mostPerSource = stepCount <= mostPoints ? mostPoints : Math.ceil(mostPoints / fitting.length);
     return fitting.flatMap(({ source, steps }) => {
       if (steps.length > mostPerSource && source.kind !== 'moment')
         trial.findings.gaps.add(tooManySteps(situation.hook));
