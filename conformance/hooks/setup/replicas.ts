@@ -37,14 +37,17 @@ export function replicasOf(hooks: NamedHooks, { ofHooks, service, hasStoreAndLed
   };
 }
 
-/** Names the settings that switch the default replicas off. */
-export function howToRunOneProcess({ source: { file } }: NamedHooks, { usual, asked }: HooksSetup['replicas']): string {
-  const inFile = (name: string | undefined): string => `give the service ${name} of the file \`replicas: 1\``;
-  const ofHooks = file?.spec.isSystem
-    ? inFile(file.spec.ownServices[0].name)
-    : 'give the test the option `replicas: 1`';
+/** Says where to write this number of replicas, for each program that has the default. */
+export function howToSetReplicas(
+  { source: { file } }: NamedHooks,
+  { usual, asked }: HooksSetup['replicas'],
+  count: number,
+): string {
+  const setting = `\`replicas: ${count}\``;
+  const inFile = (name: string | undefined): string => `give the service ${name} of the file ${setting}`;
+  const ofHooks = file?.spec.isSystem ? inFile(file.spec.ownServices[0].name) : `give the test the option ${setting}`;
   const ofService =
-    file?.service === undefined ? 'write `replicas: 1` into the option `provider`' : inFile(file.service.name);
+    file?.service === undefined ? `write ${setting} into the option \`provider\`` : inFile(file.service.name);
   return [
     ...(usual.ofService > asked.ofService ? [ofService] : []),
     ...(usual.ofHooks > asked.ofHooks ? [ofHooks] : []),

@@ -24,7 +24,7 @@ import { Webhooks } from '../provider/webhooks.ts';
 import type { Records } from '../record/history.ts';
 import { invariantsOfFile, ledgerOfFile, listingOfFile } from './file-books.ts';
 import { type CheckedOptions, checkOptions } from './options.ts';
-import { effortOfReplicas, howToRunOneProcess, replicasOf } from './replicas.ts';
+import { effortOfReplicas, howToSetReplicas, replicasOf } from './replicas.ts';
 import type { Advice, BackendsSetup, BooksSetup, HooksSetup, HooksTarget, ProgramSetup, RunLimits } from './setup.ts';
 import type { NamedHooks } from './target.ts';
 
@@ -175,7 +175,7 @@ function adviceFor(hooks: NamedHooks, checked: CheckedOptions, replicas: HooksSe
     howToUseRelay: howToUseRelay(hooks, checked),
     howToStartService: `let the test start the service, by ${file ? '"run"' : '`provider: { run }`'}`,
     howToAddStore: file ? 'add its store to the file' : 'give its store as `database`',
-    howToRunOneProcess: howToRunOneProcess(hooks, replicas),
+    howToSetReplicas: (count) => howToSetReplicas(hooks, replicas, count),
   };
 }
 

@@ -129,6 +129,6 @@ export interface Advice {
   readonly howToUseRelay: string;
   readonly howToStartService: string;
   readonly howToAddStore: string;
-  /** Says how to switch off the replicas that the user has not asked for. */
-  readonly howToRunOneProcess: string;
+  /** Says how to ask for this number of replicas, where the user has given none. */
+  howToSetReplicas(count: number): string;
 }

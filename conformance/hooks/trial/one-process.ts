@@ -55,6 +55,6 @@ export function warnOfReplicas(trial: TrialOnReplicas): void {
   const what = trouble.isOfStart
     ? 'one process starts, and two do not'
     : `${caseId} fails with two processes, and not with one`;
-  const advice = `If production never runs two, not even during a deployment, ${setup.advice.howToRunOneProcess}. Otherwise this is a bug, and \`replicas: 2\` shows its cause`;
+  const advice = `This is a bug if production ever runs two processes, even during a deployment. To see its cause, ${setup.advice.howToSetReplicas(2)}. Only if production never runs two, ${setup.advice.howToSetReplicas(1)}`;
   trial.remark('needs-one-replica', `${what}: ${trouble.saw.replace(/\.$/, '')}. ${advice}`);
 }

@@ -133,6 +133,7 @@ test.each([
 ])('by default, the design "%s" is asked for one replica, and is not blamed', KNOWN, async (design, id) => {
   const run = await tested(design, [id], DEFAULTS);
   expect([run.exitCode, warningsIn(run.result)], run.text).toEqual([2, ['needs-one-replica']]);
+  expect(flat(run)).toMatch(/This is a bug if .* write `replicas: 2` into the option `provider`/);
   expect(flat(run)).toContain('write `replicas: 1` into the option `provider`');
 });
 
