@@ -69,7 +69,7 @@ const MET = {
   'only-written-requests':
     'the branches of the program that need another request or an optional field: only the requests of the file were sent',
   'older-version':
-    'a refused commit, a vanished job, a slow message, and a webhook before a retry: version {version} of the file lacks these checks. To upgrade, see "Older versions" in docs/reference/effects-file.md',
+    'a refused commit, a vanished job, a slow message, and a webhook before a retry: version {version} of the file lacks these checks. To upgrade, see "Effects files of versions 1 and 2" in CHANGELOG.md',
 } as const;
 
 /** The limits of the method, which hold for every program of its kind. */
