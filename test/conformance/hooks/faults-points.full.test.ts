@@ -50,3 +50,8 @@ for (const name of searchRows(['the right design']))
     const { ok, text } = await testProgram('');
     expect(ok, text).toBe(true);
   });
+
+test('a release of one request and four writes is delayed at each of them', KNOWN, async () => {
+  const { exitCode, result, text } = await testProgram('', { cases: ['hooks-slow-call'] });
+  expect([exitCode, result.unseen.filter((line) => line.includes('only a sample'))], text).toEqual([0, []]);
+});
