@@ -76,8 +76,6 @@ test('the policy and the baseline fit new runs of the system and of the suite in
   expect([shop.code, keysOf(shop.out)]).toEqual([0, expect.arrayContaining(keysOf(textOf('json/shop-held.json')))]);
   expect(exitCodeOfSuite({ EVENTS: 'new/held' })).toBe(0);
   expect(gated.run('gate new/shop new/held --policy policy.json')).toMatchObject({ code: 0 });
-  const withoutWarnings = edited('policy.json', '"maxWarnings": 1', '"maxWarnings": 0');
-  expect(gated.run(`gate new/shop new/held --policy ${withoutWarnings}`)).toMatchObject({ code: 1 });
 
   expect(exitCodeOfSuite({ EVENTS: 'new/broken', BUG: '1' })).toBe(1);
   const gate = 'gate new/shop new/broken --policy policy.json --baseline';

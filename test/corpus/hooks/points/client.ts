@@ -2,7 +2,7 @@ export class PointsClient {
   url: string;
   constructor(url: string) { this.url = url; }
   async call(method: string, path: string[], body?: object): Promise<any> {
-    const res = await fetch(`${this.url}/${path.map(encodeURIComponent).join('/')}`, { method, body: body && JSON.stringify(body), signal: AbortSignal.timeout(5000) });
+    const res = await fetch(`${this.url}/${path.map(encodeURIComponent).join('/')}`, { method, body: body ? JSON.stringify(body) : null, signal: AbortSignal.timeout(5000) });
     const text = await res.text();
     if (res.status !== 200) throw new Error(`${res.status} ${text}`);
     return JSON.parse(text);
