@@ -4,10 +4,11 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { folder } from '../../bin/folder.ts';
+import { accepting } from '../accepting.ts';
 import { keysOfValue } from '../json-keys.ts';
 import { unpack } from '../stored.ts';
 
-const { path, finality, remove } = folder();
+const { path, finality, written, remove } = folder();
 unpack('170d170e', path);
 cpSync(join(path, 'failures'), join(path, '.finality', 'failures'), { recursive: true });
 afterAll(remove);
@@ -42,7 +43,7 @@ test('the gate reads the records, and asks for runs of this release', () => {
 
 test('the policy accepts new runs, whose results have all their keys', () => {
   const commands = {
-    'deadlock-warned': 'verify documents/philosophers-left-first.ts --set seats=2',
+    'deadlock-warned': 'verify documents/philosophers-left-first.ts --set seats=2 --accept-warnings deadlock',
     'deadlock-held': 'verify documents/philosophers.ts --deadlock --set seats=2',
     'outbox-held': 'test effects documents/outbox.effects.yaml --only reply-lost --depth 1 --jobs 1 --yes-sandbox',
   };
@@ -54,8 +55,10 @@ test('the policy accepts new runs, whose results have all their keys', () => {
   expect(run('gate --policy policy.json deadlock-held outbox-held')).toMatchObject({ code: 0 });
 });
 
-const HOOKS = 'test sink hooks:module:documents/cards.mjs';
-const GATE_OF_HOOKS = 'gate --policy policy-hooks.json --today 2027-01-01';
+/** The stored hooks never sync their file, and the stored test has no ledger. */
+const HOOKS = 'test sink hooks:module:documents/cards.mjs --no-power-loss --accept-warnings books-not-seen';
+written('upgraded.json', accepting(readFileSync(join(path, 'policy-hooks.json'), 'utf8'), ['books-not-seen']));
+const GATE_OF_HOOKS = 'gate --policy upgraded.json --today 2027-01-01';
 
 test('the policy for hooks accepts a new run', () => {
   expect(run(`${HOOKS} --seed 1 --runs 8 --events hooks-held`)).toMatchObject({ code: 0 });

@@ -1,13 +1,15 @@
 /** What is new in the files of 35caa7e3. ../stored.slow.test.ts opens its records, its shards and its policies. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, mkdirSync, symlinkSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { folder } from '../../bin/folder.ts';
 import { unpack } from '../stored.ts';
 
 const { path, finality, remove } = folder();
 unpack('35caa7e3', path);
+/** The stored hooks import libsql. */
+symlinkSync(resolve('node_modules'), join(path, 'node_modules'));
 afterAll(remove);
 
 test.each([

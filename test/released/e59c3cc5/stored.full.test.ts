@@ -2,6 +2,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { accepting } from '../accepting.ts';
 import { projectOf, TSC, VITEST } from '../installed.ts';
 
 /** The files of the tree that the records name. The other documents are inputs of the shards. */
@@ -60,8 +61,10 @@ test('the draft of the delegation gate still fails, and the result has all its k
 test('the policy and the baseline fit new runs, whose results have all their keys', () => {
   const compare = 'compare reference documents/silent-abort.ts --allow none --accept CLOSE --workers 1 --json';
   expectKeysOf('compare-accepted', expectResult(`${compare} --events new/compare`, 0, 'proved'));
-  expectResult(`${WALLET} --events new/wallet`, 0, 'held');
-  const gate = 'gate --policy policy.json new/wallet new/compare';
+  /** The stored wallet does not check the secret of its caller. */
+  expectResult(`${WALLET} --accept-warnings obeys-any-caller --events new/wallet`, 0, 'held');
+  written('new/policy.json', accepting(textOf('policy.json'), ['obeys-any-caller']));
+  const gate = 'gate --policy new/policy.json new/wallet new/compare';
   expectExitOfNode(VITEST, 0, { EVENTS: 'new/held' });
   expectKeysOf('decision', expectResult(`${gate} new/held --json`, 0, 'yes'));
   expectExitOfNode(VITEST, 1, { EVENTS: 'new/broken', BUG: '1' });
