@@ -34,7 +34,7 @@ describe('a file with a clock', () => {
   it('names the limits of its time ', () => {
     const shown = (changes: object) => scopeOf(specOf({ ...EXPIRY_SHOP, ...changes }), true).limitations.join();
     expect(shown(only('time-passes', 'rival'))).toMatch(
-      /also needs followed, together,the branches of the program.*,a refused commit.*effects-file.md,timers of more than/,
+      /also needs followed, together,the branches of the program.*,a refused commit.*CHANGELOG.md,timers of more than/,
     );
     expect(shown({ without: [] })).toMatch(/timers of more than.*a client's repeat after/);
   });
