@@ -20,7 +20,7 @@ wants() {
 }
 
 example=node_modules/composite-finality/examples/invoice-strict.composite.json
-node --input-type=module -e "import { parseDraft, PROPERTIES } from 'composite-finality'; if (!parseDraft('reference+M-17').ok || PROPERTIES.length < 17) process.exit(1)"
+node --input-type=module -e "import { simulate } from 'composite-finality'; process.exitCode = (await simulate('$example', { runs: 2000 })).exitCode"
 wants 0 lint "$example"
 wants 0 sim "$example" --runs 8000 --workers 2
 wants 1 sim "$example" --runs 2000 --draft reference+M-17 --workers 2

@@ -16,8 +16,8 @@ node_modules/.bin/finality sim node_modules/composite-finality/examples/invoice-
   { cat said.txt; exit 1; }
 node_modules/.bin/finality main --runs 120000 --workers 1 >said.txt 2>&1 || { cat said.txt; exit 1; }
 node --input-type=module -e "
-  import { parseDraft } from 'composite-finality';
+  import { simulate } from 'composite-finality';
   import { COMPENSATION_URI } from 'composite-finality/a2a';
-  process.exit(parseDraft('reference').ok && COMPENSATION_URI ? 0 : 1)"
+  process.exit(typeof simulate === 'function' && COMPENSATION_URI ? 0 : 1)"
 test -s node_modules/composite-finality/dist/index.d.ts
 echo 'the package works when it is installed from Git'

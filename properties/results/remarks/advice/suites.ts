@@ -212,7 +212,7 @@ export const SUITE_ADVICE = {
   },
   'system-file': {
     tried:
-      'The test read the file of `test system`, and found something that looks like a slip: an unknown placeholder, a field of `altered` that the act lacks, or `${name}` in place of `{name}`.',
+      'The test read the file of `test system`, and found something that looks like a slip: an unknown placeholder, a field of `altered` that the act lacks, or a dollar sign before `{name}`.',
     why: 'The file is used as it is written, so the parties may get other values than you intend.',
     repair: 'Correct the line that the message names. Nothing needs to change if the text is meant literally.',
   },
