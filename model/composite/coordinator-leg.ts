@@ -122,7 +122,10 @@ export function referenceLeg(): AnyStateMachine {
           RESEND: { actions: tellAgain('COMMIT') },
           REPORT: [
             childIs('EFFECTUATED', 'EFFECTUATED'),
-            /** AMB-17: only the sink itself can say that it will never post. */
+            /**
+             * AMB-17: only the sink itself can say that it will never post. NEVER_PREPARED does not say that, since a
+             * delayed prepare could still arrive.
+             */
             childIs('CANNOT_POST', 'CANNOT'),
           ],
         },
