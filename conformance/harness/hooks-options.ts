@@ -105,6 +105,8 @@ export interface HooksOptions {
    * a service that the test starts, send there meets races and faults.
    */
   readonly database?: string | StartedDatabase | NamedStores | undefined;
+  /** For hooks: weeks may pass although their store or service runs already. Their jobs may then delete all old data there. */
+  readonly longSkips?: boolean | undefined;
   /** For hooks: it throws, or returns false, if their books do not add up. */
   readonly always?: ((setting: BooksSetting) => unknown) | undefined;
 }
@@ -114,6 +116,7 @@ export const HOOKS_OPTIONS = [
   'provider',
   'database',
   'replicas',
+  'longSkips',
   'always',
 ] as const satisfies readonly (keyof HooksOptions)[];
 

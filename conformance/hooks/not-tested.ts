@@ -16,7 +16,7 @@ import { gapOfService, insideGap } from './cases/inside-service.ts';
 import { serviceNotKilled } from './cases/service-restart.ts';
 import { gapOfShortRun } from './cases/short-run.ts';
 import { CHECK_SLOW_CALLS_YOURSELF, WITHOUT_SLOW_CALL } from './cases/slow-call.ts';
-import { WITHOUT_TIME } from './cases/time.ts';
+import { WITHOUT_TIME } from './cases/time-skips.ts';
 import { REQUEST_FAULTS, STORE_FAULTS } from './interruptions/table.ts';
 import { addressOf } from './provider/vendor-service.ts';
 import type { Records } from './record/history.ts';

@@ -154,6 +154,7 @@ export const SUITE_OPTIONS: OptionTable<ConformanceOptions> = {
   },
   database: { ...adds(effortOfStores), members: { kind: UNDER_TEST, setup: UNDER_TEST } },
   replicas: IN_EFFORT_OF_TARGET,
+  longSkips: feature('longSkips', ({ longSkips }) => longSkips === true),
   always: ifGiven('always'),
 
   cases: AS_CHECKS,

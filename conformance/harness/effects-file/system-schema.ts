@@ -187,6 +187,12 @@ export const systemFileSchema = effectsFileSchema
       .optional()
       .describe('Invariants, by their names. Each is a `sum`, or a query for what must not exist.'),
     ledger: ledger.optional().describe('Only for hooks: how the test opens an account, and reads its balance.'),
+    longSkips: z
+      .boolean()
+      .optional()
+      .describe(
+        'Only for hooks: weeks may pass on a store or service that runs already, where your jobs may then delete all old data.',
+      ),
   });
 
 export type SystemFile = z.infer<typeof systemFileSchema>;

@@ -1,5 +1,8 @@
 /** Cases for which the harness must simulate the provider: it declines orders, or lets a day pass. */
+import { DAY } from '../../harness/effects-file/lengths.ts';
+import { NotApplicable } from '../../io/could-not-run.ts';
 import type { Order } from '../record/history.ts';
+import { longestHoldMs } from '../trial/hold-lengths.ts';
 import { endOrder, furtherHeldOrder, heldOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callTwice } from './repeats.ts';
@@ -31,8 +34,9 @@ export async function declinedOrders(trial: HooksTrial): Promise<void> {
 /** `hooks-a-day-later`: providers forget idempotency keys after a day, so a retry after that must not rely on them. */
 export async function aDayLater(trial: HooksTrial): Promise<void> {
   const { driver } = trial;
-  // One hold is for an hour, and the others for three days. The replies to one post and to one reserve are lost.
-  const forDays = { holdMs: THREE_DAYS_MS };
+  // One hold is for an hour, and the others for up to three days. The replies to one post and to one reserve are lost.
+  const forDays = { holdMs: trial.canReserve ? await longestHoldMs(trial, THREE_DAYS_MS) : THREE_DAYS_MS };
+  if (forDays.holdMs <= DAY) throw new NotApplicable('only for hooks that accept a hold of more than a day');
   const shortHold = await heldOrder(trial);
   const longHold = await furtherHeldOrder(trial, forDays);
   const lostPost = await withLostReply(trial, 'post', await furtherHeldOrder(trial, forDays));

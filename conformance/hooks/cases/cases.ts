@@ -23,7 +23,8 @@ import { skippingSilences } from './skipped-silence.ts';
 import { slowCalls } from './slow-call.ts';
 import { tryStoreFaults } from './store-faults.ts';
 import { callAsStranger } from './stranger.ts';
-import { letTimePass, noteThatNoTimeIsSkipped } from './time.ts';
+import { letTimePass } from './time.ts';
+import { noteThatNoTimeIsSkipped } from './time-skips.ts';
 
 const HOOKS = ['reserve', 'post', 'release', 'lookUp'] as const;
 

@@ -12,10 +12,10 @@ import { preciseTime } from '../../io/clock.ts';
 import type { Order } from '../record/history.ts';
 import type { HooksSetup } from '../setup/setup.ts';
 import { mayEnterService } from '../trial/first-play.ts';
-import { callUnchecked, heldOrder, postedOrder } from '../trial/steps.ts';
+import { callUnchecked } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { untilBooked } from './job-faults.ts';
-import { learnWhetherServiceSurvives } from './restart-experiment.ts';
+import { learnWhetherServiceSurvives, ordersBeforeRestart } from './restart-experiment.ts';
 
 /** A call must still end before its timeout after it has been held, and has waited for a concurrent call. */
 const SLOWEST_CALL_MS = 2_000;
@@ -106,9 +106,7 @@ async function problemBehindRelays(trial: HooksTrial, paid: Order, reserved: Ord
 /** Makes the experiment. If it fails, this restarts the service with the direct URLs. */
 async function tryRelays(trial: HooksTrial): Promise<void> {
   const { driver } = trial;
-  const [paid, reserved] = [await postedOrder(trial), await heldOrder(trial)];
-  /** The restart must not kill a job that is still booking one of these orders. */
-  for (const order of [paid, reserved]) await untilBooked(trial, order);
+  const [paid, reserved] = await ordersBeforeRestart(trial);
   const problem = await driver.offRecord(() => problemBehindRelays(trial, paid, reserved));
   /** The service may have lost these accounts. */
   for (const order of driver.history.orders) trial.money.forget(order);

@@ -41,13 +41,30 @@ async function lossInRestart(trial: HooksTrial, paid: Order, reserved: Order): P
     : `the account of a payment from before the restart ${difference}`;
 }
 
+/** Returns a paid order and a reserved one. The restart must not kill a job that is still booking one of them. */
+export async function ordersBeforeRestart(trial: HooksTrial): Promise<readonly [paid: Order, reserved: Order]> {
+  const orders = [await postedOrder(trial), await heldOrder(trial)] as const;
+  for (const order of orders) await untilBooked(trial, order);
+  return orders;
+}
+
+/** Makes the experiment for a case that needs none of its earlier orders any more. The service and the hooks run again afterwards. */
+export async function losesBooksInRestart(trial: HooksTrial): Promise<boolean> {
+  const { driver } = trial;
+  const [paid, reserved] = await ordersBeforeRestart(trial);
+  const loss = await driver.offRecord(() => lossInRestart(trial, paid, reserved));
+  for (const order of [paid, reserved]) trial.money.giveUpAccountOf(order);
+  driver.accounts?.forgetFailure();
+  /** The hooks may have a login that the service has lost. */
+  await driver.fixture.connection.kill();
+  return loss !== undefined;
+}
+
 /** Call this first in a case that kills the service. If the experiment is due, the case is then played again with its result. */
 export async function learnWhetherServiceSurvives(trial: HooksTrial): Promise<void> {
   const { driver, play } = trial;
   if (play.killsService !== 'if it works') return;
-  const [paid, reserved] = [await postedOrder(trial), await heldOrder(trial)];
-  /** The restart must not kill a job that is still booking one of these orders. */
-  for (const order of [paid, reserved]) await untilBooked(trial, order);
+  const [paid, reserved] = await ordersBeforeRestart(trial);
   const whyServiceIsNotKilled = await lossInRestart(trial, paid, reserved).catch((error: Error) =>
     driver.fixture.withoutSecrets(error.message),
   );

@@ -14,7 +14,7 @@ import type { HooksFile } from './file.ts';
 
 // biome-ignore format: each row is a list of names
 export const OBEYED_FIELDS = {
-  file: ['$schema', 'format', 'version', 'guessed', 'run', 'serve', 'setup', 'cwd', 'env', 'passEnv', 'services', 'database', 'redis', 'effects', 'always', 'without', 'ledger', 'failOnWarnings', 'acceptWarnings'],
+  file: ['$schema', 'format', 'version', 'guessed', 'run', 'serve', 'setup', 'cwd', 'env', 'passEnv', 'services', 'database', 'redis', 'effects', 'always', 'without', 'ledger', 'longSkips', 'failOnWarnings', 'acceptWarnings'],
   program: ['run', 'port', 'url', 'env', 'cwd', 'replicas', 'kills'],
   database: ['kind', 'env', 'setup', 'server', 'ignore'],
   redis: ['kind', 'env', 'password'],
@@ -31,11 +31,14 @@ const fieldsBeyond = (obeyed: readonly string[], place: string, written: unknown
   Object.keys(isObject(written) ? written : {}).flatMap((field) => (obeyed.includes(field) ? [] : `${place}/${field}`));
 
 /**
- * Adds `field` to the obeyed fields if the hooks are the routes of an existing API. Only those are sent with the file's `headers` and
- * `key`.
+ * Adds `fields` to the obeyed fields if the hooks are the routes of an existing API. Only those are sent with the file's `headers` and
+ * `key`, and are not told how long a hold must last.
  */
-const withBinding = ({ binding }: HooksFile, obeyed: readonly string[], field: string): readonly string[] =>
-  binding === undefined ? obeyed : [...obeyed, field];
+const withBinding = (
+  { binding }: HooksFile,
+  obeyed: readonly string[],
+  ...fields: readonly string[]
+): readonly string[] => (binding === undefined ? obeyed : [...obeyed, ...fields]);
 
 /** An entry of `services` may be a store (`isInstalled`), a program of the vendor (`isOwn`), a provider that runs already, or a mock. */
 function ignoredInService(file: HooksFile, name: string, written: object): readonly string[] {
@@ -43,7 +46,8 @@ function ignoredInService(file: HooksFile, name: string, written: object): reado
   if (isInstalled(written))
     return fieldsBeyond(OBEYED_FIELDS[written.kind === 'redis' ? 'redis' : 'database'], place, written);
   if (name === file.service?.name) return fieldsBeyond(OBEYED_FIELDS.program, place, written);
-  if (isOwn(written)) return fieldsBeyond(withBinding(file, OBEYED_FIELDS.program, 'headers'), place, written);
+  if (isOwn(written))
+    return fieldsBeyond(withBinding(file, OBEYED_FIELDS.program, 'headers', 'expires'), place, written);
   if (file.provided === undefined) return fieldsBeyond(OBEYED_FIELDS.upstream, place, written);
   const { has = [] } = file.spec.services.find((each) => each.name === name) ?? {};
   /** `has` lists the faults that only this provider has, such as a capture that stays pending. */

@@ -12,6 +12,8 @@
 import type { DocumentKind, LineOf } from '../../../model/files/document.ts';
 import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts';
 import { MEANING_NAMES } from '../../harness/effects-file/answer-schema.ts';
+import { msOf } from '../../harness/effects-file/lengths.ts';
+import { lifetimeOf } from '../../harness/effects-file/lifetimes.ts';
 import { EFFECTS_FILE, readSpec } from '../../harness/effects-file/reader/read.ts';
 import { SUBJECT_KINDS } from '../../harness/effects-file/schema.ts';
 import {
@@ -96,8 +98,15 @@ const UNUSED_FIELDS = ['mcp', 'worker', 'recover', 'outcome', 'allOrNone', 'answ
 /** The routes that are used after the first, which is `prepare`, or `do` for hooks that cannot reserve. */
 const LATER_VERBS = ['commit', 'abort', 'list'] as const;
 
-const withBinding = (file: HooksFile, bound: Parsed<Bound>): Parsed<HooksFile> =>
-  bound.ok ? parsed({ ...file, ...bound.value }) : bound;
+/** The kit asks for the time of its promise and an hour more, so it could promise next to nothing with a shorter hold. */
+const SHORTEST_HOLD = '2h';
+
+/** `holdMs` says how long the API keeps a hold, and is infinite if the file does not say. */
+function withBinding(file: HooksFile, bound: Parsed<Bound>, holdMs: number): Parsed<HooksFile> {
+  if (!bound.ok) return bound;
+  const binding = { ...bound.value.binding, ...(holdMs < Infinity && { longestHoldMs: holdMs }) };
+  return parsed({ ...file, ...bound.value, binding });
+}
 
 /**
  * The harness's reader demands a program. So a file without one gets the sidecar as its program. Returns undefined if the file has a
@@ -258,7 +267,15 @@ function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
   const lacks = whatRoutesLack(own);
   if (lacks !== undefined)
     return refused(`/effects/${own.name}`, `As hooks it needs ${lacks}.`, 'See docs/guides/existing-service.md.');
-  return withBinding(file, bind(spec, own, spec.key, LATER_VERBS));
+  const [{ name, expires }] = spec.ownServices;
+  const holdMs = expires === undefined ? Infinity : msOf(expires.hold);
+  if (holdMs < msOf(SHORTEST_HOLD))
+    return refused(
+      `/services/${name}/expires/hold`,
+      'The kit needs a hold to last an hour longer than its promise.',
+      `Let the API keep a hold for at least ${SHORTEST_HOLD}, and write that length.`,
+    );
+  return withBinding(file, bind(spec, own, spec.key, LATER_VERBS), holdMs);
 }
 
 /** Says what the routes of an existing API lack in order to serve as hooks, if they lack anything. */
@@ -274,13 +291,15 @@ function whatRoutesLack(effect: Effect): string | undefined {
 
 /** For a file without a program, the hooks are the routes that the preset of its provider has. */
 function withPreset(file: HooksFile): Parsed<HooksFile> {
-  const { preset, env, key } = file.spec.services.find(({ name }) => name === file.provided?.at) ?? {};
-  if (preset === undefined || env === undefined)
+  const service = file.spec.services.find(({ name }) => name === file.provided?.at);
+  const { preset, env, key } = service ?? {};
+  if (service === undefined || preset === undefined || env === undefined)
     return refused('', 'The file names no program.', 'Add "serve" or "run", or give its service "preset" and "env".');
   const { hooks } = PRESETS[preset];
   if (hooks === undefined) return refused('', `The preset ${preset} has no hooks.`, 'Add "serve" or "run".');
   return withBinding(
     { ...file, urlIn: env },
     bind(file.spec, { name: preset, ...hooks }, key, [...LATER_VERBS, 'read']),
+    lifetimeOf(service, 'hold'),
   );
 }

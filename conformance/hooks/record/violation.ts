@@ -28,12 +28,14 @@ export interface Violation {
   readonly isLeftToJob?: boolean;
   /** The post was done, and the money of its hold is free again although the time of that hold is not over. */
   readonly isHoldGivenBack?: boolean;
+  /** The hold is longer than the longest delay of a timer, and has ended at once. */
+  readonly overflowsTimer?: boolean;
   /** An invariant has found the violation. A broken invariant stays broken, so no control run can tell anything more. */
   readonly isOfInvariant?: true;
 }
 
 /** The hook to blame, and the code to report, if the calls that follow show any violation. */
-export type Suspect = Pick<Violation, 'hook' | 'code'>;
+export type Suspect = Pick<Violation, 'hook' | 'code' | 'overflowsTimer'>;
 
 /** The id of the rule that a report names for each hook. */
 export const RULE_OF = {
@@ -78,12 +80,14 @@ export function withBlame(violation: Violation, order: Order | undefined, suspec
 
 /** Returns the violation as a result stores it. `events` are the indexes of the events that the report shows. */
 export function reasonFor(violation: Violation, circumstances: Circumstances, events: readonly number[]): Reason {
-  const { hook, code, thrown, moved, isLeftToJob, isHoldGivenBack } = violation;
+  const { hook, code, thrown, moved, isLeftToJob, isHoldGivenBack, overflowsTimer } = violation;
   const exception = code === 'hooks/throws' && {
     exception: thrown ? thrownText(thrown) : '',
     stack: thrown?.stack.join(', ') ?? '',
   };
   const job = isLeftToJob === true && { job: 'not interrupted' };
   const hold = isHoldGivenBack === true && { hold: 'given back' };
-  return { code, facts: { hook, ...exception, ...job, ...hold, ...circumstances, ...(moved && { moved }) }, events };
+  const timer = overflowsTimer === true && { timer: 'overflows' };
+  const facts = { hook, ...exception, ...job, ...hold, ...timer, ...circumstances, ...(moved && { moved }) };
+  return { code, facts, events };
 }

@@ -7,7 +7,8 @@
  * already, so the harness's own search is not offered one.
  */
 import type { Injector } from '../../harness/search/injector.ts';
-import { almostExpire, clockOrWhyNot } from '../cases/time.ts';
+import { clockOrWhyNot } from '../cases/time.ts';
+import { almostExpire } from '../cases/time-skips.ts';
 import type { Order } from '../record/history.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import type { HooksTrial } from '../trial/trial.ts';

@@ -258,6 +258,8 @@ function refusalOfRemoteBackend({ stores, vendorService }: CheckedOptions): Pars
 export function checkOptions(hooks: NamedHooks, options: TargetExtras): Parsed<CheckedOptions> {
   const wrongBooks = refusalOfBooks(hooks, options);
   if (wrongBooks !== undefined) return wrongBooks;
+  if (options.longSkips !== undefined && typeof options.longSkips !== 'boolean')
+    return refused('', '`longSkips` is no boolean', 'write longSkips: true, or leave it out');
   const stores = storesOf(hooks, options.database);
   if (!stores.ok) return stores;
   const service = serviceOf(hooks, options);

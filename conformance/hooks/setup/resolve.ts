@@ -156,6 +156,7 @@ function limitsOf(hooks: NamedHooks, options: TargetExtras, { vendorService }: C
       file?.provided !== undefined && file.spec.services.some((each) => mayHaveQuirk(each, quirk)),
     whyNoClock: whyNoClock(hooks),
     hasNoProgram: file?.urlIn !== undefined,
+    allowsLongSkips: (options.longSkips ?? file?.spec.longSkips) === true,
     timeoutMs: 1000 * Number(options.timeout) || undefined,
     mayBeRemote: vendorService?.remoteHost !== undefined || hooks.isElsewhere === true || options.yesSandbox === true,
   };

@@ -113,6 +113,8 @@ export interface RunLimits {
   readonly whyNoClock: string | undefined;
   /** The hooks are the routes of a provider's preset, so no timer of the vendor could end a hold. */
   readonly hasNoProgram: boolean;
+  /** The user has allowed a skip of weeks on books that do not belong to the test. */
+  readonly allowsLongSkips: boolean;
   /** The option `timeout`. */
   readonly timeoutMs: number | undefined;
   /** The user has said that the hooks reach another machine, or may do so. The suite then makes few payments. */

@@ -8,20 +8,28 @@ import type { Store } from '../stores/store.ts';
 
 type StoreOnClock = Pick<Store, 'followers' | 'directUrl'>;
 
-/** The databases of one server share its clock, but each has seen only the times of its own cases. So each server has a map by URL. */
-const furthestSkips = new WeakMap<Followers, Map<string, number>>();
+export interface Lead {
+  readonly furthestMs: number;
+  /** A later case may begin so far ahead. That is less if the hooks have stopped working on the way, as they do once a token has expired. */
+  readonly usableMs: number;
+}
 
-const furthestSkipOfOne = ({ followers, directUrl }: StoreOnClock): number =>
-  (followers && furthestSkips.get(followers)?.get(directUrl)) ?? 0;
+/** The databases of one server share its clock, but each has seen only the times of its own cases. So each server has a map by URL. */
+const leads = new WeakMap<Followers, Map<string, Lead>>();
+
+const largestOf = (all: readonly Lead[]): Lead => ({
+  furthestMs: Math.max(0, ...all.map(({ furthestMs }) => furthestMs)),
+  usableMs: Math.max(0, ...all.map(({ usableMs }) => usableMs)),
+});
 
 /** Returns how far the clocks of these stores have been ahead in earlier cases. */
-export const furthestSkipOf = (stores: readonly StoreOnClock[]): number =>
-  Math.max(0, ...stores.map(furthestSkipOfOne));
+export const leadOf = (stores: readonly StoreOnClock[]): Lead =>
+  largestOf(stores.flatMap(({ followers, directUrl }) => (followers && leads.get(followers)?.get(directUrl)) ?? []));
 
-export function noteSkipOf(stores: readonly StoreOnClock[], skippedMs: number): void {
+export function noteLeadOf(stores: readonly StoreOnClock[], lead: Lead): void {
   for (const store of stores) {
     const { followers, directUrl } = store;
-    if (followers === undefined || skippedMs <= furthestSkipOfOne(store)) continue;
-    furthestSkips.set(followers, new Map(furthestSkips.get(followers)).set(directUrl, skippedMs));
+    if (followers !== undefined)
+      leads.set(followers, new Map(leads.get(followers)).set(directUrl, largestOf([leadOf([store]), lead])));
   }
 }

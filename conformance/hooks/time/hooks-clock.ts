@@ -20,7 +20,7 @@ import type { JobWait, Traffic } from '../pause-points/idle.ts';
 import type { Silence } from '../provider/silence.ts';
 import type { VendorService } from '../provider/vendor-service.ts';
 import type { Store } from '../stores/store.ts';
-import { furthestSkipOf, noteSkipOf } from './furthest-skips.ts';
+import { leadOf, noteLeadOf } from './furthest-skips.ts';
 import { restTogether } from './rest-together.ts';
 import { SkippingClock } from './skipping-clock.ts';
 import { SocketTimeouts } from './socket-timeouts.ts';
@@ -41,6 +41,9 @@ const SEGMENTS = [
   { endShare: 0.98, budget: 200 },
   { endShare: 1, budget: 200 },
 ] as const;
+/** A case makes several skips of days or weeks, so each gets only this share of those budgets. */
+const SHARE_IN_LONG_SKIP = 0.25;
+const LONG_SKIP_MS = 48 * 3_600_000;
 /** Any skip soon passes a due time that a store has from an earlier case, if that case has moved the clock by no more than this. */
 const HARMLESS_LEAD_OF_STORE_MS = 60_000;
 /** What one timer costs: if it does nothing in this process, if it does nothing in another process, and if its job sends anything. */
@@ -119,6 +122,7 @@ export class HooksClock {
   private failedIdleWaits = 0;
   /** A skip has jumped over timers because it could not wait for the threads. */
   private hasOnlyJumped = false;
+  private mostUsableMs = Infinity;
 
   constructor(setting: ClockSetting) {
     const { isOfFunction, dataDir, provider, stores, service } = setting;
@@ -129,8 +133,8 @@ export class HooksClock {
       this.followersOfStores ?? (this.hasPrograms ? new Followers(new SharedClock(dirname(dataDir))) : undefined);
     const ofStores = new Set(stores.flatMap(({ followers }) => followers ?? []));
     this.furtherFollowers = [...ofStores].filter((each) => each !== this.followers);
-    const furthestMs = furthestSkipOf(stores);
-    if (setting.resumesTime === true && furthestMs > 0) this.advance(furthestMs);
+    const { furthestMs, usableMs } = leadOf(stores);
+    if (setting.resumesTime === true && usableMs > 0) this.advance(usableMs);
     this.beganBehindStores = furthestMs - this.skippedMs > HARMLESS_LEAD_OF_STORE_MS;
   }
 
@@ -196,9 +200,10 @@ export class HooksClock {
     await this.untilJobsEnd();
     await this.untilIdle();
     const began = this.now;
+    const share = end - began > LONG_SKIP_MS ? SHARE_IN_LONG_SKIP : 1;
     for (const { endShare, budget } of SEGMENTS) {
       const segmentEnd = began + endShare * (end - began);
-      for (let spent = 0; spent < budget && canStep() && this.now + this.nextTimerMs < segmentEnd; )
+      for (let spent = 0; spent < share * budget && canStep() && this.now + this.nextTimerMs < segmentEnd; )
         spent += await this.step(this.nextTimerMs);
       this.hasOnlyJumped ||= !canStep();
       await this.step(segmentEnd - this.now);
@@ -244,9 +249,14 @@ export class HooksClock {
     }
   }
 
+  /** Call this if the hooks have stopped working since so much was skipped. No later case on the same stores then begins further ahead. */
+  resumeNoLaterThan(skippedMs: number): void {
+    this.mostUsableMs = skippedMs;
+  }
+
   /** Sets the clock of the hooks back to the real time. Hooks that are a process must not be running. */
   putBack(): void {
-    noteSkipOf(this.setting.stores, this.skippedMs);
+    this.noteLead();
     this.inProcess?.advance(-this.skippedMs);
     if (!this.setting.isOfFunction) this.followers?.clock.reset();
     this.skippedMs = 0;
@@ -268,12 +278,17 @@ export class HooksClock {
   }
 
   close(): void {
-    noteSkipOf(this.setting.stores, this.skippedMs);
+    this.noteLead();
     this.inProcess?.close();
     this.socketTimeouts.close();
     for (const { clock } of this.furtherFollowers) clock.reset();
     if (this.followers === this.followersOfStores) this.followers?.clock.reset();
     else this.followers?.close();
+  }
+
+  private noteLead(): void {
+    const { skippedMs, mostUsableMs } = this;
+    noteLeadOf(this.setting.stores, { furthestMs: skippedMs, usableMs: Math.min(skippedMs, mostUsableMs) });
   }
 
   private get isRestless(): boolean {

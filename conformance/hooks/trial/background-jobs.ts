@@ -8,7 +8,7 @@
 import { waitUntil, wallTime } from '../../io/clock.ts';
 import { applyResponse, type CompletedCall, type Order } from '../record/history.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
-import { furthestSkipOf } from '../time/furthest-skips.ts';
+import { leadOf } from '../time/furthest-skips.ts';
 import { growingSteps } from '../time/growing-steps.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import type { HooksDriver } from './driver.ts';
@@ -69,7 +69,7 @@ export class BackgroundJobs {
 
   /** True if this case runs in real time on stores in which a job may have left a lease or a due time from an earlier case's future. */
   get isBehindStores(): boolean {
-    return this.areKnown && !this.hasClock && furthestSkipOf(this.driver.fixture.stores) > 0;
+    return this.areKnown && !this.hasClock && leadOf(this.driver.fixture.stores).furthestMs > 0;
   }
 
   /** Call this once it is known that jobs may run early, and while all workers are alive. */

@@ -48,6 +48,10 @@ export class BalanceReader {
     if (hook === 'reserve' && called.outcome !== 'refused' && before.state === 'none') this.reserved.add(order);
   }
 
+  forget(order: Order): void {
+    this.positions.delete(order);
+  }
+
   expectedBalanceOf({ funds, orders }: TestAccount): ExpectedBalance {
     const positions = [...orders.keys()].flatMap((order) => this.positions.get(order) ?? []);
     return expectedBalance(funds, positions);

@@ -37,7 +37,7 @@ import type { HooksSetup, HooksTarget } from '../setup/setup.ts';
 /** The first order of a case is for 1901, the second for 1902, and so on. So an amount tells which order a request is for. */
 const BASE_AMOUNT = 1_900;
 /** An hour and a minute. */
-const USUAL_HOLD_MS = 3_660_000;
+export const USUAL_HOLD_MS = 3_660_000;
 
 const NO_RESPONSE_ON_STDIO =
   'the command answers no call on stdout: if it serves HTTP, leave out "stdio:"; else flush each line';

@@ -185,6 +185,12 @@ export class MoneyComparison {
     this.uncompared.delete(account);
   }
 
+  /** Like `forget`, for an account whose balance the responses do not tell. Its unclear calls keep no invariant from being checked. */
+  giveUpAccountOf(order: Order): void {
+    this.forget(order);
+    for (const each of this.driver.accounts?.of(order)?.account.orders.keys() ?? []) this.balances.forget(each);
+  }
+
   /** A request of this call has arrived only now, so its account is compared again. */
   noteLateRequest({ hook, order }: CallRecord): void {
     const { accounts } = this.driver;

@@ -63,6 +63,8 @@ export interface Binding {
   readonly where: Members | undefined;
   /** What a 404 at `list` means until the API has accepted the order. Afterwards it is always unknown. */
   readonly notFound: 'absent' | 'unknown';
+  /** How long the API keeps a reservation, if that is known. No request carries the length, so a longer reservation is refused. */
+  readonly longestHoldMs?: number;
 }
 
 /** The values that terms are evaluated with. An empty string is a value that is not known yet. */

@@ -20,6 +20,11 @@ const unclear = (states: readonly string[], before = ''): HookResponse => ({
   why: `${before}"list" shows ${states.join(', ') || 'nothing'}`,
 });
 
+const tooLong = (askedMs: number, longestMs: number): HookResponse => ({
+  outcome: 'refused',
+  why: `the reservation must last ${Math.ceil(askedMs / 1000)} s, and the API keeps one only for ${longestMs / 1000} s`,
+});
+
 export function byRoutes(binding: Binding, baseUrl: () => Promise<string>): Transport {
   /**
    * By key: the id under which the API has accepted a request whose outcome is still unknown. The kit's journal keeps it
@@ -27,6 +32,8 @@ export function byRoutes(binding: Binding, baseUrl: () => Promise<string>): Tran
    */
   const accepted = new Map<string, string | undefined>();
   return async (hook, given, signal) => {
+    const { longestHoldMs = Infinity } = binding;
+    if (hook === 'reserve' && given.holdMs > longestHoldMs) return tooLong(given.holdMs, longestHoldMs);
     const key = keyOf(given);
     const call = { ...given, acceptedAs: accepted.get(key) ?? given.acceptedAs };
     const routes = new Routes(binding, await baseUrl(), call, signal, call.reservationReference || call.acceptedAs);

@@ -48,6 +48,8 @@ export type Circumstances = {
   readonly job?: 'of the call' | 'timed' | 'not interrupted';
   /** The post was done, and the money of its hold is free again although the time of that hold is not over. */
   readonly hold?: 'given back';
+  /** A hold of more than 24.8 days, which is the longest delay of a timer with 32 bits, has ended at once. */
+  readonly timer?: 'overflows';
   /** No concurrent call was for the account of the failed order. */
   readonly accounts?: 'different';
   /** The transactions of the concurrent calls have locked what they update. */
@@ -109,6 +111,8 @@ export const HOOKS_REASONS = {
    * A post failed after a kill or a wait. Nothing shows whether its hold was still there, so `reserve` may be the one.
    */
   'hooks/hold-not-posted': FACTS,
+  /** A post or a release of a hold whose time was over has used funds that the expiry had given back. */
+  'hooks/uses-expired-hold': FACTS,
   /** A release responded "done", and the hold is still there. */
   'hooks/hold-left': FACTS,
   /** Every released hold can be posted. No books show whether `release` leaves it, or `post` does not look. */

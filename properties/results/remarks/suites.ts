@@ -11,6 +11,9 @@ export const SUITE_REMARKS = {
   'clock-not-moved': warning(
     'A clock could not be put forward, so no release on a timeout was tested. The subject is `hooks`, `service`, `store` or `sink`.',
   ),
+  'hold-length-not-stated': warning(
+    'An existing API ends a hold after more than an hour, and its effects file does not state how long a hold lasts.',
+  ),
   'books-not-seen': warning('The service keeps the funds, and the suite can neither read nor measure them.'),
   'service-not-killed': warning('The service cannot survive a restart, so the suite has not killed it.'),
   'needs-one-replica': warning(

@@ -27,6 +27,7 @@ interface CauseRow {
    * - `hook`: the hook to repair. `interrupted`: the hook whose call the fault hit.
    * - `killed`: the kill hit the vendor's `service`. `needs`: one process of that service does not show the failure.
    * - `hold`: the hold of a post that is done was `given back`, before its time was over.
+   * - `timer`: a hold beyond the longest delay of a timer has ended at once, so that delay `overflows`.
    * - `startUp`: what the start-up routine of the killed service was seen to do to its databases.
    * - `response`: what the interrupted call returned, or else the last call of the hook to repair.
    * - `moved`: how much money the hook to repair has moved, compared with the amount of the payment.
@@ -50,6 +51,8 @@ const FAULTS_AND_KILLS = [...FAULTS, 'kill'] as const;
 
 const ONE_STEP = 'one atomic step, such as a transaction, a script or a single update';
 const SHARED_LOCK = 'A lock must be one that all hooks and all replicas take';
+const KEEP_OR_REFUSE =
+  'let each timer, sweeper and TTL wait for at least `seconds`, and check the unit in which that time is passed on. If a hold cannot last so long, let reserve refuse it, or lower `expires.hold` in the file of an existing API';
 
 const WITHOUT_INTERRUPTION: readonly CauseRow[] = [
   {
@@ -288,6 +291,13 @@ const AFTER_FAULTS: readonly CauseRow[] = [
 
 const AFTER_RESTART_OR_WAIT: readonly CauseRow[] = [
   {
+    codes: ['hold-ends-early'],
+    when: { timer: ['overflows'] },
+    cause:
+      'the delay of a timer overflows: `setTimeout` takes more than 24.8 days (2^31 ms) for 1 ms, and an integer of 32 bits wraps there too',
+    fix: 'store the time at which the hold ends, and let a sweep compare the clock with that time. Or let reserve refuse more `seconds` than a timer can wait',
+  },
+  {
     codes: ['wrong-balance'],
     when: { job: ['not interrupted'], after: ['restart'], moved: ['too little'] },
     cause:
@@ -305,13 +315,13 @@ const AFTER_RESTART_OR_WAIT: readonly CauseRow[] = [
     codes: ['hold-ends-early'],
     when: { after: ['wait'] },
     cause: 'a timer, a job or an expiry ends the reservation before the time that reserve was given',
-    fix: 'let each timer, sweeper and TTL wait for at least `seconds`, and check the unit in which that time is passed on',
+    fix: KEEP_OR_REFUSE,
   },
   {
     codes: ['hold-not-posted'],
     when: { after: ['wait'] },
     cause: 'the reservation, or a record that post needs, expires before the time that reserve was given',
-    fix: 'let each timer, sweeper and TTL wait for at least `seconds`, and check the unit in which that time is passed on',
+    fix: KEEP_OR_REFUSE,
   },
   {
     codes: ['wrong-balance'],

@@ -3,8 +3,21 @@ import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CreateHooks, HookFields, Ledger } from '../../../index.ts';
 
-type Hold = { state: string; account: string; amount: number; at: number; seconds: number };
+type Hold = { state: string; account: string; amount: number; at: number; seconds: number; hasExpired?: true };
 type Books = { free: Record<string, number>; holds: Record<string, Hold> };
+
+const WEEK = 7 * 86_400;
+const TOKEN_ISSUED_AT = Date.now();
+/** With these traits, a hold ends after so many seconds at the latest. */
+const LONGEST_LIFE: Record<string, number> = {
+  limit: 7200,
+  'expires after a day': 86_400,
+  'expires after a week': WEEK,
+  'expires after 30 days': 30 * 86_400,
+  'accepts an hour too much': WEEK,
+  'refuses more than a week': WEEK,
+  'throws for more than a week': WEEK,
+};
 
 export const booksIn = (dataDir: string): Books =>
   existsSync(`${dataDir}/books`) ? JSON.parse(readFileSync(`${dataDir}/books`, 'utf8')) : { free: {}, holds: {} };
@@ -17,6 +30,9 @@ function change<Result>(dataDir: string, work: (books: Books) => Result): Result
   return result;
 }
 
+const hasOtherHold = ({ holds }: Books, key: string) =>
+  Object.values(holds).some(({ account, state }) => state === 'held' && account === holds[key]?.account);
+
 export const ledger = {
   open: ({ dataDir, account, funds }) => change(dataDir, ({ free }) => Object.assign(free, { [account]: funds })),
   balance: ({ dataDir, account }) => ({ free: booksIn(dataDir).free[account] ?? 0 }),
@@ -28,8 +44,11 @@ export const wallet =
     const is = (trait: string) => traits.includes(trait);
     const atomic =
       <const Answer>(hook: (books: Books, fields: HookFields) => Answer) =>
-      (fields: HookFields) =>
-        change(dataDir, (books) => hook(books, fields));
+      (fields: HookFields) => {
+        if (is('token for two weeks') && Date.now() > TOKEN_ISSUED_AT + 2 * WEEK * 1000)
+          throw new Error('the token has expired');
+        return change(dataDir, (books) => hook(books, fields));
+      };
     const add = ({ free }: Books, account: string, amount: number) => {
       free[account] = (free[account] ?? 1_000_000) + amount;
       return free[account];
@@ -42,11 +61,16 @@ export const wallet =
       for (const [key, hold] of Object.entries(books.holds)) {
         const age = (Date.now() - hold.at) / 1000;
         if (is('expiry keeps the money') && age > hold.seconds) hold.amount = 0;
-        if (hold.state === 'held' && age > (afterSeconds ?? hold.seconds)) giveBack(books, hold);
+        if (hold.state === 'held' && age > (afterSeconds ?? hold.seconds))
+          giveBack(books, Object.assign(hold, { hasExpired: true }));
+        if (is('prunes old keys') && hold.state !== 'held' && age > WEEK) delete books.holds[key];
         if (is(`purges ${hold.state}`) && age > 86_400) delete books.holds[key];
       }
     };
     const sweep = (afterSeconds?: number) => change(dataDir, (books) => expire(books, afterSeconds));
+    const sweepOne = (key: string) =>
+      change(dataDir, (books) => books.holds[key]?.state === 'held' && giveBack(books, books.holds[key]));
+    const longestLife = Math.min(...traits.map((trait) => LONGEST_LIFE[trait] ?? Infinity));
     const sweeper = setInterval(sweep, 600_000, is('sweeper') ? 300 : undefined);
     const closed = new AbortController();
     const sweepInLoop = async () => {
@@ -65,16 +89,21 @@ export const wallet =
         if (is('rounds down to minutes')) expire(books);
         if (is('lazy expiry')) expire(books, 3600);
         if (books.holds[key]) return books.holds[key].state === 'released' ? 'refused' : 'done';
-        if (typeof account !== 'string' || (is('limit') && amount > 5_000)) return 'refused';
+        if (typeof account !== 'string' || (is('limit') && (amount > 5_000 || seconds > 7200))) return 'refused';
+        if (is('refuses more than a week') && seconds > WEEK) return 'refused';
+        if (is('throws for more than a week') && seconds > WEEK) throw new Error('the hold is too long');
+        if (is('accepts an hour too much') && seconds > WEEK + 3600) return 'refused';
         if (add(books, account, 0) < amount && !is('overdraws')) return 'refused';
         add(books, account, -amount);
         const asked = is('rounds down to minutes') ? seconds - (seconds % 60) : seconds;
-        const life = is('drops whole days') ? asked % 86_400 : Math.min(asked, is('limit') ? 7200 : asked);
+        const life = is('drops whole days') ? asked % 86_400 : Math.min(asked, longestLife);
+        if (is('timer for each hold')) setTimeout(() => closed.signal.aborted || sweepOne(key), seconds * 1000).unref();
         books.holds[key] = { state: 'held', account, amount, at: Date.now(), seconds: life };
         return 'done';
       }),
       post: atomic((books, { key }) => {
         const hold = books.holds[key];
+        if (is('posts an expired hold') && hold?.hasExpired) hold.state = 'held';
         if (hold?.state !== 'held') return hold?.state === 'posted' ? 'done' : 'refused';
         hold.state = 'posted';
         purgeByTimer(key, 'posted');
@@ -83,6 +112,8 @@ export const wallet =
       }),
       release: atomic((books, { key }) => {
         books.holds[key] ??= { state: 'released', account: '', amount: 0, at: Date.now(), seconds: 0 };
+        if (is('releases an expired hold again') && books.holds[key].hasExpired && hasOtherHold(books, key))
+          books.holds[key].state = 'held';
         if (books.holds[key].state === 'held') giveBack(books, books.holds[key]);
         purgeByTimer(key, 'released');
         return 'done';

@@ -32,10 +32,17 @@ export const SUITE_ADVICE = {
   },
   'clock-not-moved': {
     tried:
-      'The test moves clocks forward, so that timers, expiries and clean-up jobs run early. It could not move the clock that the subject names, and the message says why.',
+      'The test moves clocks forward, so that timers, expiries and clean-up jobs run early. It could not move the clock that the subject names, or was not allowed to skip weeks there, and the message says why.',
     why: 'A program that frees a reservation on a timeout would pass. In production it then refuses the payment of a transaction that has been committed.',
     repair:
-      'Let the test start the program and its servers (`provider: { run }` and `database: { kind, setup }`, or `run` and `kind` in a file) on Linux with a C compiler, and give a whole sink the capability `virtualClock`. If that is impossible, check yourself that nothing ends a reservation early, and accept the id with its subject.',
+      'Let the test start the program and its servers (`provider: { run }` and `database: { kind, setup }`, or `run` and `kind` in a file) on Linux with a C compiler, and give a whole sink the capability `virtualClock`. If the jobs of your hooks may delete all old data of a store or service that runs already, allow a skip of weeks by `longSkips: true`. If a clock cannot be moved, check yourself that nothing ends a reservation early, and accept the id with its subject.',
+  },
+  'hold-length-not-stated': {
+    tried:
+      'The case `hooks-time` made a hold through the routes of your API, let days pass, and could not post the hold. The routes are not told how long a hold must last.',
+    why: 'The kit would promise a payment for longer than your API keeps its hold. In production, the API then refuses the payment of a transaction that has been committed.',
+    repair:
+      'State the length in the service of the effects file, as in `expires: { hold: 7d }`. The suite tests that length, and the kit refuses to promise more.',
   },
   'books-not-seen': {
     tried:

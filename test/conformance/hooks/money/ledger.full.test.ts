@@ -99,8 +99,8 @@ test('a repeating timer fires a bounded number of times', async () => {
     return { ...hooks, close: () => [clearInterval(timer), hooks.close?.()] };
   };
   expect(await tested(ticking, 'time')).toMatchObject({ exitCode: 0 });
-  expect(last - Date.now()).toBeGreaterThan(86_400_000);
-  expect(early).toBeLessThan(2_500);
+  expect(last - Date.now()).toBeGreaterThan(32 * 86_400_000);
+  expect(early).toBeLessThan(3_500);
 });
 
 test('a timer that `close` leaves does not fire early', async () => {

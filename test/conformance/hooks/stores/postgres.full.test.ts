@@ -55,6 +55,46 @@ test.each(sampleOf(RIGHT, 5, 1))('%s passes without a listener for the errors of
   expect([text, urls.size]).toEqual([expect.stringContaining('held: 24 passed'), 1]);
 });
 
+/** Returns the hooks of the wallet, and how far ahead their clock has been at a call. They throw once their token is so many days old. */
+function watchingClock(daysOfToken = Infinity) {
+  const issuedAt = Date.now();
+  const seen = { days: 0 };
+  const create: CreateHooks = (setting) => {
+    const hooks = createHooks(setting);
+    const reserve = (fields: object) => {
+      const days = (Date.now() - issuedAt) / 86_400_000;
+      seen.days = Math.max(seen.days, days);
+      return days > daysOfToken ? Promise.reject(new Error('the token has expired')) : hooks.reserve(fields);
+    };
+    return { ...hooks, reserve };
+  };
+  return { create, seen };
+}
+
+test('weeks pass on a database that is given by its URL only with `longSkips`', async () => {
+  await newTables('right-locks');
+  const { create, seen } = watchingClock();
+  const without = await suite({ cases: ['hooks-time'], acceptWarnings: [] }, create);
+  expect([without.exitCode, Math.floor(seen.days)], without.text).toEqual([2, 1]);
+  expect(without.result.remarks).toContainEqual(
+    expect.objectContaining({ id: 'clock-not-moved:store', text: expect.stringContaining('`longSkips: true`') }),
+  );
+  const allowed = await suite({ cases: ['hooks-time'], longSkips: true }, create);
+  expect([allowed.exitCode, Math.floor(seen.days)], allowed.text).toEqual([0, 33]);
+  expect(allowed.text).not.toContain('longSkips');
+});
+
+test.each([14, Infinity])('a second suite on a started server passes, with a token for %s days', async (days) => {
+  vi.stubEnv('BUG', 'right-locks');
+  const { create, seen } = watchingClock(days);
+  const database = { ...STARTED, setup: `TOKEN=${days} ${STARTED.setup}` };
+  for (const cases of [['hooks-time'], ['hooks-plain', 'hooks-time']]) {
+    const { exitCode, text } = await runConformance('hooks', create, { database, ledger, cases });
+    expect(exitCode, text).toBe(0);
+  }
+  expect(seen.days).toBeGreaterThan(32);
+});
+
 test('a pool of one connection passes, beside another suite on the same tables', async () => {
   await newTables('right-locks');
   vi.stubEnv('POOL', '1');

@@ -1,0 +1,98 @@
+/**
+ * A part of the case `hooks-time`. The kit may release or post a hold long after its time, for example once the decision log is back. By
+ * then another order may have taken what the expiry has freed. For example, a job frees the seats 1 to 5, a new order gets them, and the
+ * late release of the first order frees the seats 1 to 5 again.
+ *
+ * Each hold has an account of its own, whose funds cover only one order. Nothing says whether a hold has expired, so these accounts are
+ * left out of the usual comparisons, and `../record/judge-expired.ts` judges their balances.
+ */
+import { MINUTE } from '../../harness/effects-file/lengths.ts';
+import { waitUntil } from '../../io/clock.ts';
+import { type Charge, newAccount } from '../money/accounts.ts';
+import type { Order } from '../record/history.ts';
+import { differenceAfterExpiry, type ExpiredAccount } from '../record/judge-expired.ts';
+import { NEXT_CALLS } from '../record/next-calls.ts';
+import { MAX_LAG_MS } from '../record/retries.ts';
+import { callUnchecked } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { untilBooked } from './job-faults.ts';
+
+const USUAL_AMOUNT = 2_000;
+/** A job has so long to move the money of a call. */
+const JOB_MS = 10 * MINUTE;
+
+export interface ExpiringHold {
+  readonly order: Order;
+  readonly charge: Charge;
+  /** The call that the order gets after its time. */
+  readonly hook: 'post' | 'release';
+}
+
+/** Makes one hold for each call that the kit can make after a promise. Let their time pass, and then call `endExpiredHolds`. */
+export async function holdsThatWillExpire(trial: HooksTrial): Promise<readonly ExpiringHold[]> {
+  const { driver, money } = trial;
+  if (driver.accounts === undefined) return [];
+  const { scale, hasFree } = driver.accounts;
+  const amount = Math.max(2, scale.amountFor(USUAL_AMOUNT));
+  /** Half of the amount is room for a fee. */
+  const funds = hasFree === true ? Math.floor(1.5 * amount) : scale.funds;
+  const holds: ExpiringHold[] = [];
+  for (const hook of NEXT_CALLS.reserve.done) {
+    const charge = { account: newAccount(funds), amount };
+    const order = driver.furtherOrder({}, charge);
+    if ((await callUnchecked(trial, 'reserve', order)) === 'done') holds.push({ order, charge, hook });
+    await untilBooked(trial, order);
+    money.giveUpAccountOf(order);
+    trial.jobs.abandon(order);
+  }
+  return holds;
+}
+
+/** Returns what stays wrong with the account, once a job has had time to move the money. */
+async function lastingDifference(
+  { driver, jobs }: HooksTrial,
+  { account, amount }: Charge,
+  responses: Pick<ExpiredAccount, 'lateCall' | 'other'>,
+): Promise<string | undefined> {
+  let difference: string | undefined;
+  const isRight = async (): Promise<boolean> => {
+    const found = await driver.accounts?.balanceOf(account);
+    difference = found && differenceAfterExpiry({ funds: account.funds, amount, ...responses }, found);
+    return difference === undefined;
+  };
+  if (await isRight()) return undefined;
+  if (jobs.movesAllClocks) await jobs.skip(JOB_MS, isRight);
+  await waitUntil(isRight, MAX_LAG_MS);
+  return difference;
+}
+
+async function endExpiredHold(trial: HooksTrial, { order, charge, hook }: ExpiringHold): Promise<void> {
+  const other = trial.driver.furtherOrder({}, charge);
+  const reserved = await callUnchecked(trial, 'reserve', other);
+  const isTaken = reserved === 'done';
+  if (reserved === 'unknown') await callUnchecked(trial, 'release', other);
+  const stateOfOther = isTaken ? 'held' : 'none';
+  /** A balance that is wrong already is not the doing of the late call. */
+  const wasRight = (await lastingDifference(trial, charge, { other: stateOfOther })) === undefined;
+  const lateCall = { hook, outcome: await callUnchecked(trial, hook, order) };
+  const taken = isTaken ? `, and reserve(${other.name}) was done on its account` : '';
+  const story = `The time of the hold of ${order.name} was over${taken}. Then ${hook}(${order.name}) returned "${lateCall.outcome}"`;
+  const fail = (saw: string): void => trial.verdict.report({ hook, code: 'hooks/uses-expired-hold', saw }, order);
+  const difference = wasRight ? await lastingDifference(trial, charge, { lateCall, other: stateOfOther }) : undefined;
+  if (difference !== undefined) fail(`${story}, and the account ${difference}.`);
+  if (!isTaken) return;
+  /** The sums may be right although the other order has lost its hold. */
+  const posted = await callUnchecked(trial, 'post', other);
+  if (posted === 'refused') fail(`${story}, and post(${other.name}) returned "refused". Expected "done".`);
+  if (posted !== 'done' || !wasRight) return;
+  const afterPost = await lastingDifference(trial, charge, { lateCall, other: 'paid' });
+  if (afterPost !== undefined) fail(`${story}. After post(${other.name}), the account ${afterPost}.`);
+}
+
+/** For each hold, another order takes its funds if they are free. The hold is then posted or released, which must not touch that order. */
+export async function endExpiredHolds(trial: HooksTrial, holds: readonly ExpiringHold[]): Promise<void> {
+  for (const hold of holds) {
+    await endExpiredHold(trial, hold);
+    trial.money.giveUpAccountOf(hold.order);
+  }
+}

@@ -1,0 +1,160 @@
+/**
+ * A part of the case `hooks-time`: hooks that accept a hold of days or weeks must keep it. For example, `reserve` is done for 8 days, a
+ * sweep ends every hold after 7, and the post on the last day is refused.
+ *
+ * A hold of two days outlasts the day that the case skips anyway. The longer holds come last in the case, since right hooks may delete old
+ * keys and payments meanwhile. They are posted in *stages*, since a token or a certificate of the test system may expire on the way. A stage
+ * is judged only if a new order still works.
+ */
+import { DAY, HOUR, lengthText, MINUTE, SECOND } from '../../harness/effects-file/lengths.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import type { Order } from '../record/history.ts';
+import type { Suspect } from '../record/violation.ts';
+import type { HooksClock } from '../time/hooks-clock.ts';
+import { USUAL_HOLD_MS } from '../trial/driver.ts';
+import { holdIfAccepted, longestHoldMs } from '../trial/hold-lengths.ts';
+import { callUnchecked, endOrder } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { untilBooked } from './job-faults.ts';
+import { gapIfWeeksMustNotPass } from './long-skips.ts';
+import {
+  expectTimeLeft,
+  LEFT_MS,
+  noteGap,
+  paysNewOrder,
+  restartIfBalancesShow,
+  skipAndNoteGaps,
+  touchAccount,
+} from './time-skips.ts';
+
+/** With the ten minutes, a hold whose whole days the hooks drop lasts long enough to be made, and then ends too early. */
+const TWO_DAYS_MS = 2 * DAY + 10 * MINUTE;
+/** This is more than any month. */
+const LONGEST_HOLD_MS = 32 * DAY + 10 * MINUTE;
+const EARLIER_STAGES_MS = [3 * DAY, 8 * DAY];
+/** Every run of the case skips about so much, so a hold up to this length needs no permission. */
+const USUAL_SKIP_MS = 26 * HOUR;
+/** The longest delay of `setTimeout`, and the most milliseconds that fit into 32 bits. It is 24.8 days. */
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
+
+const ENDS_EARLY: Suspect = { hook: 'reserve', code: 'hooks/hold-ends-early' };
+
+const stoppedWorking = (passedMs: number): string =>
+  `a hold that ends too early, once ${lengthText(passedMs)} had passed, since the hooks then paid no new order either: let the tokens and certificates of the test last 40 days`;
+
+export interface LongHold {
+  readonly order: Order;
+  /** The time on the clock just before the hold was made. */
+  readonly since: number;
+}
+
+const expiryOf = ({ order, since }: LongHold): number => since + order.call.holdMs;
+
+async function longHold(trial: HooksTrial, clock: HooksClock, holdMs: number): Promise<LongHold | undefined> {
+  const since = clock.now;
+  const order = await holdIfAccepted(trial, holdMs);
+  if (order === undefined) return undefined;
+  trial.driver.note('timer', `the reservation of ${order.name} was asked for ${holdMs / SECOND} s`, order);
+  await untilBooked(trial, order);
+  return { order, since };
+}
+
+export const holdOfTwoDays = (trial: HooksTrial, clock: HooksClock): Promise<LongHold | undefined> =>
+  longHold(trial, clock, TWO_DAYS_MS);
+
+/** The routes of an existing API are not told `seconds`, so they have promised no length unless their file states one. */
+async function warnIfUnstatedHoldHasEnded(trial: HooksTrial, order: Order, passedMs: number): Promise<boolean> {
+  const outcome = await callUnchecked(trial, 'post', order);
+  trial.money.forget(order);
+  if (outcome === 'done') return true;
+  const text = `post returned "${outcome}" for a hold that was ${lengthText(passedMs)} old, and the file does not say how long the API keeps a hold: give the service "expires": { "hold": LENGTH }, with a length such as "7d"`;
+  trial.remark('hold-length-not-stated', text);
+  return false;
+}
+
+/**
+ * Expects the hold to be in the balance still, and posts it. Returns false if its end is only a warning. `suspect` is blamed for any
+ * violation.
+ */
+export async function expectHoldKept(
+  trial: HooksTrial,
+  clock: HooksClock,
+  hold: LongHold,
+  suspect?: Suspect,
+): Promise<boolean> {
+  const { order, since } = hold;
+  const { money, verdict, setup } = trial;
+  const passedMs = clock.now - since;
+  await touchAccount(trial, order);
+  expectTimeLeft(clock, expiryOf(hold));
+  const { ownRoutes } = setup.program;
+  if (ownRoutes !== undefined && ownRoutes.longestHoldMs === undefined)
+    return warnIfUnstatedHoldHasEnded(trial, order, passedMs);
+  const difference = await money.lastingDifference(order);
+  const passed = `${Math.round(passedMs / SECOND)} s of a reservation for ${order.call.holdMs / SECOND} s`;
+  if (difference !== undefined)
+    verdict.report({ ...(suspect ?? ENDS_EARLY), saw: `After ${passed}, the account ${difference}.` }, order);
+  order.outlived = 'a wait';
+  await verdict.blaming(suspect, () => endOrder(trial, order, 'post'));
+  await untilBooked(trial, order);
+  await money.compareAccountOf(order);
+  money.forget(order);
+  return true;
+}
+
+/** A timer whose delay overflows fires at once. So this posts the longest hold after two seconds. Returns what `expectHoldKept` does. */
+async function expectNoOverflow(trial: HooksTrial, clock: HooksClock, holdMs: number): Promise<boolean> {
+  trial.driver.beginTrace();
+  const hold = holdMs > LONGEST_TIMER_MS ? await longHold(trial, clock, holdMs) : undefined;
+  if (hold === undefined) return true;
+  await clock.jump(2 * SECOND);
+  return expectHoldKept(trial, clock, hold, { ...ENDS_EARLY, overflowsTimer: true });
+}
+
+/** The user's `ledger` may have a token too. */
+const stillWorks = (trial: HooksTrial): Promise<boolean> =>
+  trial.driver
+    .offRecord(() => paysNewOrder(trial))
+    .catch((error: unknown) => (error instanceof CouldNotRun ? false : Promise.reject(error)));
+
+/** Makes all holds at once, and posts each just before its end. Only the last stage restarts the hooks, since a restart ends their timers. */
+async function postInStages(trial: HooksTrial, clock: HooksClock, lengthsMs: readonly number[]): Promise<void> {
+  const { driver, money, findings } = trial;
+  const skippedBefore = clock.skippedMs;
+  driver.beginTrace();
+  const holds: LongHold[] = [];
+  for (const holdMs of lengthsMs) {
+    const hold = await longHold(trial, clock, holdMs);
+    if (hold !== undefined) holds.push(hold);
+    else
+      findings.gaps.add(
+        `a hold of ${lengthText(holdMs)}, which reserve has declined although it has accepted one at least as long`,
+      );
+  }
+  for (const hold of holds) {
+    const { holdMs } = hold.order.call;
+    const text = `the clock moves on, until a reservation for ${lengthText(holdMs)} has ${LEFT_MS / SECOND} s left`;
+    await skipAndNoteGaps(trial, clock, expiryOf(hold) - LEFT_MS, text);
+    if (!(await stillWorks(trial))) {
+      findings.gaps.add(stoppedWorking(holdMs));
+      clock.resumeNoLaterThan(skippedBefore);
+      driver.accounts?.forgetFailure();
+      return money.stopComparing();
+    }
+    if (hold === holds.at(-1)) await restartIfBalancesShow(trial);
+    if (!(await expectHoldKept(trial, clock, hold))) return;
+  }
+}
+
+/** Call this last in the case. The balances of all earlier orders are compared once more, and then never again. */
+export async function tryLongHolds(trial: HooksTrial, clock: HooksClock): Promise<void> {
+  const { driver, money } = trial;
+  await money.compareAtEnd();
+  for (const order of driver.history.orders) money.forget(order);
+  driver.beginTrace();
+  const longestMs = await longestHoldMs(trial, LONGEST_HOLD_MS);
+  if (longestMs <= USUAL_HOLD_MS || !(await expectNoOverflow(trial, clock, longestMs))) return;
+  const gap = longestMs > USUAL_SKIP_MS ? await gapIfWeeksMustNotPass(trial) : undefined;
+  if (gap !== undefined) return noteGap(trial, gap);
+  await postInStages(trial, clock, [...EARLIER_STAGES_MS.filter((ms) => ms < longestMs), longestMs]);
+}

@@ -1,0 +1,146 @@
+/**
+ * The steps by which a case lets time pass, and sees whether the hooks still work afterwards.
+ *
+ * The clocks are *skewed* if only some of them can be moved, such as that of the hooks but not that of their database. Right hooks may stop
+ * working then, for example if they sign their requests with the time. So such hooks are not blamed.
+ */
+
+import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
+import type { Order } from '../record/history.ts';
+import type { ClockGap, HooksClock } from '../time/hooks-clock.ts';
+import { callUnchecked } from '../trial/steps.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { writesDuring } from './job-faults.ts';
+
+/** A line under `Not tested` begins so if no time was skipped. */
+export const WITHOUT_TIME = 'a release on a timeout, and keys that are forgotten after a day';
+
+/** What is left of a reservation after the skip. It covers the calls that follow, and still exposes a fixed limit of one hour. */
+export const LEFT_MS = 45_000;
+/** With less time left than this, a hold may rightly have expired, and the case has no verdict. */
+const LEAST_LEFT_MS = 10_000;
+
+const KILLED_IN_SKIP =
+  'what later timers do, since an uncaught error ended the hooks while time was skipped: catch the errors of your timers and jobs';
+const CLOCKS_DISAGREE =
+  'the hooks do not work while their clock and that of their service or store disagree. A server that the test starts moves with them';
+
+/**
+ * A clock that the set-up keeps from moving is a warning, since a release on a timeout would pass. That needs hooks with holds, and a program
+ * of the vendor. A generated schedule that skips time adds no warning.
+ */
+export function noteGap(trial: HooksTrial, { line, unmovedClock }: ClockGap): void {
+  const mayReleaseOnTimeout = trial.canReserve && !trial.setup.limits.hasNoProgram;
+  trial.findings.unmovedClocks.add(line);
+  if (unmovedClock !== undefined && mayReleaseOnTimeout && trial.caseId === 'hooks-time')
+    trial.remark('clock-not-moved', `the suite could not test ${line}`, { subject: unmovedClock });
+}
+
+export function noteThatNoTimeIsSkipped(trial: HooksTrial, why: string): void {
+  noteGap(trial, { line: `${WITHOUT_TIME}: no time could be skipped, since ${why}`, unmovedClock: 'hooks' });
+}
+
+export function withoutVerdict(trial: HooksTrial, why: string): NotApplicable {
+  noteThatNoTimeIsSkipped(trial, why);
+  return new NotApplicable(`no time can be skipped, since ${why}`);
+}
+
+/**
+ * Pays a new order, to see whether the hooks work at all after a skip. A post that refuses a fresh hold counts as working, since no skip
+ * excuses it: the checks that follow are to report that.
+ */
+export async function paysNewOrder(trial: HooksTrial): Promise<boolean> {
+  const order = trial.driver.furtherOrder();
+  const isReserved = !trial.canReserve || (await callUnchecked(trial, 'reserve', order)) === 'done';
+  const outcome = isReserved ? await callUnchecked(trial, 'post', order) : 'unknown';
+  if (outcome !== 'done') return outcome === 'refused' && trial.canReserve;
+  return (
+    (await trial.driver.call('lookUp', order)).outcome === 'done' &&
+    (await trial.money.lastingDifference(order)) === undefined
+  );
+}
+
+/**
+ * Makes another order on the same account, since many books end old holds only when their account is used again. The responses are not
+ * checked.
+ */
+export async function touchAccount(trial: HooksTrial, { call: { act } }: Order): Promise<void> {
+  const other = trial.driver.furtherOrder({ act });
+  for (const hook of trial.canReserve ? (['reserve', 'release'] as const) : (['post'] as const))
+    await callUnchecked(trial, hook, other);
+}
+
+interface Skip {
+  /** A job has written to a store while the time passed. */
+  readonly hasWrites: boolean;
+}
+
+/** Moves the clocks to `end`, and lets timers and jobs run meanwhile. `text` describes the skip in the report. */
+export async function skipAndNoteGaps(trial: HooksTrial, clock: HooksClock, end: number, text: string): Promise<Skip> {
+  const { driver } = trial;
+  await trial.money.compareAll();
+  driver.note('timer', text);
+  driver.fixture.beforeFault();
+  const eventsBefore = driver.history.events.length;
+  const writes = await writesDuring(trial, clock.skipTo(end));
+  const meanwhile = driver.history.events.slice(eventsBefore);
+  if (meanwhile.some((event) => event.type === 'note' && event.kind === 'crash'))
+    trial.findings.unmovedClocks.add(KILLED_IN_SKIP);
+  trial.jobs.noteSkew();
+  for (const gap of clock.gaps) noteGap(trial, gap);
+  return { hasWrites: writes.length > 0 };
+}
+
+/** Like `skipAndNoteGaps`, but the case ends without a verdict if skew has stopped the hooks. */
+export async function skipAndCheckClocks(
+  trial: HooksTrial,
+  clock: HooksClock,
+  end: number,
+  text: string,
+): Promise<Skip> {
+  const { driver } = trial;
+  const skip = await skipAndNoteGaps(trial, clock, end, text);
+  /** The clock of the simulated provider never moves. */
+  const isSkewed = clock.isSkewed || driver.hasProviderRecords;
+  if (isSkewed && !(await driver.offRecord(() => paysNewOrder(trial)))) throw withoutVerdict(trial, CLOCKS_DISAGREE);
+  return skip;
+}
+
+/**
+ * Restarts the hooks, and their service if it may be killed, since many clean up when they start. It does so only with a ledger, whose
+ * balances show what the start has done. Returns whether it has restarted them.
+ */
+export async function restartIfBalancesShow({ driver, canKill, mayKillService }: HooksTrial): Promise<boolean> {
+  if (driver.accounts === undefined || !canKill) return false;
+  await driver.kill();
+  if (mayKillService) await driver.killService();
+  await driver.prepare();
+  await driver.fixture.clock?.untilJobsEnd();
+  return true;
+}
+
+/** Ends the case without a verdict if too little is left of a hold that may expire at this time on the clock. */
+export function expectTimeLeft(clock: HooksClock, expiry: number): void {
+  if (clock.now > expiry - LEAST_LEFT_MS)
+    throw new NotReached('the hooks were so slow that the reservation may rightly have expired');
+}
+
+/**
+ * Skips to 45 seconds before the end of the order's hold, and expects the balance to show the hold still, also after a restart. `since` is
+ * a time on the clock just before the hold was made.
+ */
+export async function almostExpire(trial: HooksTrial, clock: HooksClock, order: Order, since: number): Promise<void> {
+  const { holdMs } = order.call;
+  const [skipped, asked] = [Math.round((holdMs - LEFT_MS) / 1000), Math.ceil(holdMs / 1000)];
+  const passed = `${skipped} s of a reservation for ${asked} s`;
+  const step = `the clock moves on by ${skipped} s. The reservation was asked for ${asked} s`;
+  await skipAndCheckClocks(trial, clock, since + holdMs - LEFT_MS, step);
+  const expectHeld = async (when: string): Promise<void> => {
+    for (const each of trial.driver.history.orders) if (each.phase === 'held') each.outlived = 'a wait';
+    await touchAccount(trial, order);
+    expectTimeLeft(clock, since + holdMs);
+    await trial.money.compareAll({ hook: 'reserve', code: 'hooks/hold-ends-early' }, when);
+  };
+  await expectHeld(`After ${passed}`);
+  if (await restartIfBalancesShow(trial)) await expectHeld(`After ${passed}, and a restart`);
+}

@@ -1,0 +1,97 @@
+/** Holds of days and weeks. The wallets that end such a hold too early are in `WALLET_BUGS`. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { HOOKS_FILE, withoutSamples } from '../../../../conformance/hooks/file/file.ts';
+import { openHooks } from '../../../../conformance/kit/hooks/open.ts';
+import { type Conformance, runConformance } from '../../../../index.ts';
+import { ledger, wallet } from '../file-wallet.ts';
+import { blamedIn, inFolder, PROGRAMS, testFile, warningsIn } from '../run.ts';
+
+const cases = ['hooks-time'];
+const flat = ({ text }: Conformance) => text.replace(/\s+/g, ' ');
+
+test.each(['refuses more than a week', 'throws for more than a week', 'prunes old keys'])(
+  'a right wallet that %s passes, and no gap is left',
+  async (trait) => {
+    const run = await runConformance('hooks', wallet(trait), { ledger, cases });
+    expect(run.exitCode, run.text).toBe(0);
+    expect(run.result.unseen.join()).not.toContain('a hold');
+  },
+);
+
+test('a token that expires on the way is not blamed, and the stages before it still count', async () => {
+  const right = await runConformance('hooks', wallet('token for two weeks'), { ledger, cases });
+  expect(right.exitCode, right.text).toBe(0);
+  expect(right.result.unseen).toContainEqual(expect.stringContaining('once 32 days had passed'));
+  const wrong = await runConformance('hooks', wallet('token for two weeks', 'expires after a week'), { ledger, cases });
+  expect(blamedIn(wrong.result), wrong.text).toEqual(['reserve hooks/hold-ends-early']);
+});
+
+test.each([{ ledger }, {}])('only a timer that overflows is named as one (%#)', async (options) => {
+  const causeOf = async (trait: string) => flat(await runConformance('hooks', wallet(trait), { ...options, cases }));
+  expect(await causeOf('timer for each hold')).toMatch(/Cause .*the delay of a timer overflows: `setTimeout`/);
+  expect(await causeOf('expires after 30 days')).toMatch(/Cause .*before the time that reserve was given/);
+});
+
+/** The API ends a hold after `hours`, and its file states `hold`. */
+const fileOfApi = (hours: number, hold?: string) => ({
+  version: 3,
+  services: {
+    api: {
+      run: 'node expiring-api.mjs',
+      port: 'env:PORT',
+      env: { BOOKS: '{dir}/journal', LIFE: String(hours) },
+      ...(hold && { expires: { hold } }),
+    },
+  },
+  effects: {
+    pay: {
+      prepare: { call: 'POST /holds/{order}', body: { amount: 900 } },
+      commit: 'POST /holds/{order}/capture',
+      abort: 'POST /holds/{order}/void',
+      list: { call: 'GET /holds/{order}', state: '/state', held: ['held'], stands: ['captured'], gone: ['voided'] },
+    },
+  },
+});
+
+test.each<[number, string | undefined, unknown[]]>([
+  [Infinity, undefined, [0]],
+  [168, undefined, [2, 'hold-length-not-stated']],
+  [3, undefined, [2, 'hold-length-not-stated']],
+  [0.5, undefined, [1]],
+  [168, '7d', [0]],
+  [3, '3h', [0]],
+  [167, '7d', [1]],
+])('the routes of an API that keeps a hold for %s hours, whose file states %s', async (hours, hold, end) => {
+  const { exitCode, result, text } = await testFile(fileOfApi(hours, hold), { cases });
+  expect([exitCode, ...warningsIn(result)], text).toEqual(end);
+  expect(text).not.toContain('what the file says at');
+});
+
+test('a file whose holds are too short for any promise is refused', async () => {
+  await expect(testFile(fileOfApi(1, '1h'), { cases })).rejects.toThrow(/an hour longer than its promise/);
+});
+
+test('in production, the routes refuse a hold that is longer than their file states', () =>
+  inFolder(async (dataDir) => {
+    const written = { format: 'composite-finality/effects', cwd: PROGRAMS, ...fileOfApi(168, '7d') };
+    const path = join(dataDir, 'api.json');
+    writeFileSync(path, JSON.stringify(written));
+    const file = HOOKS_FILE.read(written);
+    const readFile = () => (file.ok ? withoutSamples(file.value) : expect.unreachable());
+    const hooks = await openHooks(path, { dataDir, timeoutMs: 10_000, readFile });
+    const ids = {
+      reservationReference: '',
+      compositeId: 'trip',
+      childId: 'pay',
+      handleId: 'handle',
+      act: { amount: 5 },
+    };
+    const reserve = (key: string, holdMs: number) =>
+      hooks.reserve?.({ ...ids, idempotencyKey: key, reservationId: key, holdMs });
+    const week = 7 * 86_400_000;
+    const responses = [await reserve('a', week), await reserve('b', week + 1)];
+    await hooks.close();
+    expect(responses).toMatchObject([{ outcome: 'done' }, { outcome: 'refused' }]);
+  }));
