@@ -15,7 +15,6 @@ export const ROLES: readonly Role[] = Object.values(ROLE_LOADERS).map((load) => 
 /** The JSON Schemas of the files that are targets, and of a party's wire and log, by role. */
 export const ROLE_FILES: Readonly<Record<string, () => object>> = Object.fromEntries([
   [EFFECTS.name, EFFECTS.jsonSchema],
-  [`${EFFECTS.name}-3`, EFFECTS.systemJsonSchema],
   [PARTY.name, PARTY.jsonSchema],
   ...ROLES.flatMap(({ name, file }) => (file?.jsonSchema === undefined ? [] : [[name, file.jsonSchema]])),
 ]);

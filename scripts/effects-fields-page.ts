@@ -1,4 +1,4 @@
-/** `docs/generated/effects-fields.md`: every field of an effects file of version 3, from the published schema. */
+/** `docs/generated/effects-fields.md`: every field of an effects file, from the published schema. */
 import { tableOf } from './page-tables.ts';
 
 const SERVICE = '/properties/services/additionalProperties/anyOf';
@@ -9,11 +9,11 @@ const REQUEST = 'call tool body with form graphql headers';
 const MATCHERS = 'unknown pending failed done';
 
 /** `place` is a pointer into the schema, which may end in `only` or `without` and some names. */
-const fieldsAt = (place: string): Promise<string> => tableOf('fields', `docs/effects-3.schema.json#${place}`);
+const fieldsAt = (place: string): Promise<string> => tableOf('fields', `docs/effects.schema.json#${place}`);
 
 export const effectsFieldsPage = async (): Promise<string> => `# The fields of an effects file
 
-These are the fields of version 3 of [the effects file](../reference/effects-file.md). An editor that knows [the schema](../effects-3.schema.json)
+These are the fields of [the effects file](../reference/effects-file.md). An editor that knows [the schema](../effects.schema.json)
 shows the same descriptions.
 
 ## The file

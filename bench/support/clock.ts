@@ -2,16 +2,16 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { specOf } from '../../conformance/harness/effects-file/reader/defaults.ts';
+import type { OlderFile } from '../../conformance/harness/effects-file/migration/older-schema.ts';
 import { EffectsPlayer } from '../../extras/effects/search/player.ts';
 import { testEffects } from '../../runs/extras/effects.ts';
-import type { EffectsFile } from '../../runs/roles.ts';
 import { BASE, EXPIRY, EXPIRY_SHOP, twin } from '../../test/extras/effects/clock/files.ts';
+import { specOfOlder } from '../../test/extras/effects/older-files.ts';
 import { rounded } from './applications.ts';
 
 const PLAYS = 7;
 
-export const BACKING_OFF: EffectsFile = {
+export const BACKING_OFF: OlderFile = {
   ...BASE,
   run: 'for try in 1 2 3; do curl -sf -H "Idempotency-Key: k" -d order={order} $BANK_URL/charges && exit; sleep 10; done; exit 1',
   services: { bank: { env: 'BANK_URL', key: 'header:Idempotency-Key' } },
@@ -25,8 +25,8 @@ async function secondsOf(work: () => Promise<unknown>): Promise<number> {
 }
 
 /** The median of the schedule without faults, each time in a new process. */
-async function scheduleSeconds(file: EffectsFile): Promise<number> {
-  const player = new EffectsPlayer({ spec: specOf(file), here: EXPIRY, isContained: false });
+async function scheduleSeconds(file: OlderFile): Promise<number> {
+  const player = new EffectsPlayer({ spec: specOfOlder(file), here: EXPIRY, isContained: false });
   const all: number[] = [];
   for (let play = 0; play < PLAYS; play++) all.push(await secondsOf(() => player.play([], undefined)));
   await player.close();
@@ -42,7 +42,7 @@ const compared = (without: number, withClock: number) => ({
 /** A horizon of two days beside the default one. */
 export async function twoDays() {
   const shop = twin(EXPIRY_SHOP, true);
-  const measured = async (file: EffectsFile) =>
+  const measured = async (file: OlderFile) =>
     compared(await scheduleSeconds({ ...file, clock: undefined }), await scheduleSeconds({ ...file, clock: '2d' }));
   return {
     server: await measured(shop),

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { EffectsFile } from '../../runs/roles.ts';
+import type { OlderFile } from '../../conformance/harness/effects-file/migration/older-schema.ts';
 import { EXPIRY_SHOP, twin } from '../../test/extras/effects/clock/files.ts';
 import { wallet } from '../../test/extras/effects/small-programs.ts';
 import { shopOnQueue, shopOnRedis } from '../../test/extras/effects/workers/files.ts';
@@ -19,7 +19,7 @@ const CHARGE = `curl -s -o /dev/null -w '%{http_code}' -H "Idempotency-Key: {ord
 const CAREFUL = `for try in 1 2 3; do case $(${CHARGE}) in 200) exit 0;; 402) exit 1;; esac; sleep 10; done; exit 2`;
 
 /** Without a written clock, the release would only measure the pauses of the script. */
-const FILES: Readonly<Record<string, EffectsFile>> = {
+const FILES: Readonly<Record<string, OlderFile>> = {
   shopWithClock: SHOP,
   shop: { ...SHOP, clock: undefined },
   databaseWithClock: { ...WALLET, clock: '2d' },

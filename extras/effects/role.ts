@@ -4,24 +4,22 @@
  */
 
 import { EFFECTS_FILE } from '../../conformance/harness/effects-file/reader/read.ts';
-import { effectsJsonSchema } from '../../conformance/harness/effects-file/schema.ts';
 import { flowPartsOf } from '../../conformance/harness/effects-file/spec.ts';
-import { systemJsonSchema } from '../../conformance/harness/effects-file/system-schema.ts';
+import { effectsJsonSchema } from '../../conformance/harness/effects-file/system-schema.ts';
 import { FAULT_NAMES, SYNC_FAULT_NAMES } from '../../conformance/harness/search/faults.ts';
 import { withClientPlayed } from './learn/client.ts';
 import { isComposeFile, learnCompose } from './learn/compose.ts';
 import { learnScript } from './learn/script.ts';
 import { learnServer } from './learn/server.ts';
 import { recordingIn } from './learn/source.ts';
-import { inVersion3 } from './learn/version-3.ts';
 import { whyNotContained } from './sandbox/network.ts';
 import { needForOwnHosts } from './sandbox/topology.ts';
 import { effectsPlanSchema, ROLE, SUITE, savedFailureSchema } from './search/plan.ts';
 import { scopeOf } from './search/scope.ts';
 import { mergedEffects, searchEffects } from './search/search.ts';
 
-export type { EffectsFile } from '../../conformance/harness/effects-file/schema.ts';
 export type { Spec as EffectsSpec } from '../../conformance/harness/effects-file/spec.ts';
+export type { EffectsFile, WrittenOwnService } from '../../conformance/harness/effects-file/system-schema.ts';
 export type { EffectsPlan, SavedFailure } from './search/plan.ts';
 export type { EffectsResult } from './search/result.ts';
 
@@ -29,7 +27,6 @@ export const EFFECTS = {
   name: ROLE,
   suite: SUITE,
   jsonSchema: effectsJsonSchema,
-  systemJsonSchema,
   planSchema: effectsPlanSchema,
   failureSchema: savedFailureSchema,
   file: EFFECTS_FILE,
@@ -42,7 +39,6 @@ export const EFFECTS = {
   merged: mergedEffects,
   isComposeFile,
   needForOwnHosts,
-  inVersion3,
   learnCompose,
   learnScript,
   learnServer,

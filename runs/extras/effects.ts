@@ -98,7 +98,7 @@ export async function testEffects(file: string | URL, options: EffectsOptions = 
   const run = openTest(
     {
       ...header,
-      test: { ...formOfFile(EFFECTS.name, written), ...formOfScripts(written, path), ...formOfOrder(spec) },
+      test: { ...formOfFile(EFFECTS.name, spec.source.file), ...formOfScripts(written, path), ...formOfOrder(spec) },
     },
     options,
     'the program is still the same',
@@ -183,14 +183,15 @@ function concealRun(run: unknown, conceal: <Value>(value: Value) => Value): unkn
 
 const routesOf = (spec: EffectsSpec) => [...spec.effects, ...EFFECTS.flowPartsOf(spec)].flatMap(({ routes }) => routes);
 
-/** Those that start no service. */
+/** Those that start no service of the user. */
 function otherCommandsOf(spec: EffectsSpec): readonly string[] {
-  const { client, setup, recover, installed } = spec;
+  const { client, setup, recover, installed, services } = spec;
   const commands = [
     client,
     setup,
     recover,
     ...installed.map((each) => each.setup),
+    ...services.map(({ sandbox }) => sandbox),
     ...routesOf(spec).map(({ run }) => run),
   ];
   return commands.filter((command) => command !== undefined);
@@ -204,14 +205,14 @@ function namedFiles(path: string, spec: EffectsSpec, sources: readonly string[])
   const services = spec.ownServices.map(({ run = '', cwd = spec.cwd }) => filesOfCommand(run, here, cwd));
   const others = otherCommandsOf(spec).map((run) => filesOfCommand(run, here, spec.cwd));
   const files = [...services, ...others].flatMap((each) => each.files);
-  const programs = (spec.isSystem ? services : services.slice(0, 1)).map(({ program }) => program);
+  const programs = services.map(({ program }) => program);
   const isNamed = programs.every((program) => program.length > 0);
   return { files: [path, ...files, ...sources], program: [...(isNamed ? programs.flat() : []), ...sources] };
 }
 
-/** The order of a file's fields means nothing, except that the first service gets the requests or is the script. */
-const formOfOrder = ({ isSystem, ownServices: [first] }: EffectsSpec): TestForm =>
-  isSystem ? { 'the first service': shortDigest(first.name) } : {};
+/** The order of a file's fields means nothing, except that the first service gets the requests or is the script, unless a migration has put it first. */
+const formOfOrder = ({ source, ownServices: [first] }: EffectsSpec): TestForm =>
+  `/services/${first.name}` in source.origins ? {} : { 'the first service': shortDigest(first.name) };
 
 interface Reach extends Partial<Pick<EffectsSpec, 'server'>> {
   readonly services: readonly Pick<EffectsSpec['services'][number], 'name' | 'upstream'>[];

@@ -5,8 +5,8 @@ import { ITS_SCRIPT, type TestForm } from '../../properties/results/test-form.ts
 import { INSTALLED, isFile, textOf, wordsOf } from './target-files.ts';
 import { shortDigest } from './test-form.ts';
 
-const COMMAND = /(^|\.)(run|client|probe|worker|setup|recover)$/;
-const OF_TEST = /^(client|(effects|given|books|always|ledger)\..+)$|probe$/;
+const COMMAND = /(^|\.)(run|client|probe|sandbox|setup|recover)$/;
+const OF_TEST = /^(client|(effects|given|books|always|ledger)\..+)$|(probe|sandbox)$/;
 /** A command also names data, which a run changes. */
 const SCRIPT = /\.([cm]?[jt]s|py|rb|php|pl|(ba|z)?sh|go|java|kts?|exs|lua|sql|jq|awk|hurl|http)$/;
 
@@ -28,17 +28,16 @@ export function formOfScripts(members: object, path = '.'): TestForm {
       ([name, text]) =>
         [name, wordsOf(String(text).replace(/^(\w+:)+/, '')).map((word) => from(cwdOf(name), word))] as const,
     );
-  /** Up to version 2, the command of a service stands in for a provider. Since then it is the program under test. */
-  const servicesAreMocks = !(Object(members).version >= 3);
-  const isOfTest = (name: string): boolean => OF_TEST.test(name) || (servicesAreMocks && name.startsWith('services.'));
-  const program = commands.flatMap(([name, files]) => (isOfTest(name) ? [] : files));
+  const program = commands.flatMap(([name, files]) => (OF_TEST.test(name) ? [] : files));
   const isScript = (file: string) =>
     isFile(file) && (SCRIPT.test(file) || (file.startsWith(here) && textOf(file).startsWith('#!')));
   return Object.fromEntries(
     commands.flatMap(([name, files]) => {
       const scripts = files.filter((file) => !program.includes(file) && !INSTALLED.test(file) && isScript(file));
       const lines = scripts.map((file) => textOf(file).split(/\r?\n/));
-      return scripts.length === 0 ? [] : [[`${name}${ITS_SCRIPT}`, shortDigest(lines)]];
+      /** Policies store the command of a sandbox under this name. */
+      const storedName = name.replace(/\.sandbox$/, '.run');
+      return scripts.length === 0 ? [] : [[`${storedName}${ITS_SCRIPT}`, shortDigest(lines)]];
     }),
   );
 }

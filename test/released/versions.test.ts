@@ -1,7 +1,7 @@
 /** A change of a format or a contract needs a new version of the package: add a row, and never edit a released one. */
 import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { systemFileSchema } from '../../conformance/harness/effects-file/system-schema.ts';
+import { effectsFileSchema } from '../../conformance/harness/effects-file/system-schema.ts';
 import { closedProtocol } from '../../extras/own-models/protocol/model/closed-protocol.ts';
 import { PROTOCOL } from '../../extras/own-models/protocol/system.ts';
 import { SAGA } from '../../extras/sagas/system/system.ts';
@@ -118,7 +118,7 @@ function versionsInCode(): Readonly<Record<string, unknown>> {
   const all = Object.entries({
     ...Object.fromEntries(written),
     events: EVENTS_VERSION,
-    effects: systemFileSchema.shape.version.value,
+    effects: effectsFileSchema.shape.version.value,
     trace: TRACE_VERSION,
     policy: policySchema.shape.version.value,
     baseline: baselineSchema.shape.version.value,

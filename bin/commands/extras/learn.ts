@@ -2,6 +2,7 @@
 
 import { realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { Command } from 'commander';
 import { LIMITS, type Parsed, parsed } from '../../../model/input.ts';
 import { EXIT } from '../../../runs/exit.ts';
@@ -10,7 +11,7 @@ import { isDocumentName, readBytes, shownName } from '../../../runs/files.ts';
 import { badInput, orThrow, usageError } from '../../../runs/input-error.ts';
 import { kindOf } from '../../../runs/inputs/document-file.ts';
 import { integerFrom } from '../../../runs/inputs/documents.ts';
-import { EFFECTS, type EffectsFile } from '../../../runs/roles.ts';
+import { EFFECTS, type EffectsFile, type WrittenOwnService } from '../../../runs/roles.ts';
 import { concealing } from '../../../runs/secrets.ts';
 import { attended } from '../../output/attended.ts';
 import { note, print } from '../../output/terminal.ts';
@@ -80,7 +81,7 @@ function pairsOf(option: string, texts: readonly string[] = [], value = /./): Re
 const fileIn = ([word = '', ...rest]: readonly string[]): string | undefined =>
   rest.length === 0 && (isDocumentName(word) || /\.har$/i.test(word)) ? word : undefined;
 
-function serverOf({ serve: run, port }: LearnOptions): EffectsFile['serve'] {
+function serverOf({ serve: run, port }: LearnOptions): WrittenOwnService | undefined {
   if (run === undefined && port !== undefined) throw usageError('--port needs --serve');
   if (run === undefined || (port === undefined && run.includes('{port}')))
     return run === undefined ? undefined : { run };
@@ -101,7 +102,7 @@ async function drafted(
   if (file !== undefined && kindOf(file) === 'effects') {
     unused(['serve', 'host', 'webhook', 'url', 'env', 'passEnv', 'allow', 'upstream'], 'beside an effects file');
     const { client, written } = await specFrom(file, { ...options, ...(signal && { signal }) });
-    if (client !== undefined && written.version !== 3) return parsed(written);
+    if (client !== undefined) return parsed(written);
     throw badInput(`${file} is an effects file already`, 'Give it to finality test effects.');
   }
   if (file === undefined) unused(['host'], 'without a HAR file');
@@ -168,10 +169,7 @@ async function learn(command: readonly string[], options: LearnOptions): Promise
     process.exitCode = EXIT.interrupted;
     return;
   }
-  /** The user's own file keeps its version, by which its saved failures name their points. */
-  const isOwnFile = file !== undefined && kindOf(file) === 'effects';
-  const clean = withoutSecrets(draft);
-  print(JSON.stringify(isOwnFile ? clean : EFFECTS.inVersion3(clean), null, 2));
+  print(JSON.stringify(withoutSecrets(draft), null, 2));
   note('Check each line under "guessed" and delete it; then: finality test effects FILE');
 }
 
@@ -186,16 +184,21 @@ function withoutSecrets({ env = {}, passEnv = [], ...draft }: EffectsFile): Effe
     .map(([name]) => name);
   const plain = variables.filter(([name]) => !secret.includes(name));
   const inherited = [...new Set([...passEnv, ...secret])];
-  const command = draft.run ?? draft.serve?.run;
-  const run = command && conceal.command(command);
+  const services = Object.fromEntries(
+    Object.entries(draft.services).map(([name, service]) => [
+      name,
+      'run' in service && service.run !== undefined ? { ...service, run: conceal.command(service.run) } : service,
+    ]),
+  );
+  const hadSecretInCommand = !isDeepStrictEqual(services, draft.services);
   return {
     ...draft,
     guessed: [
       ...conceal(draft.guessed ?? []),
       ...secret.map((name) => `${name} looks like a secret, so it is under "passEnv": set it when you run the test`),
-      ...(run === command ? [] : ['"run" held a secret, which is now ***: pass it by a variable under "passEnv"']),
+      ...(hadSecretInCommand ? ['"run" held a secret, which is now ***: pass it by a variable under "passEnv"'] : []),
     ],
-    ...(draft.serve === undefined ? { run } : { serve: { ...draft.serve, run } }),
+    services,
     ...(plain.length > 0 && { env: Object.fromEntries(plain) }),
     ...(inherited.length > 0 && { passEnv: inherited }),
   };

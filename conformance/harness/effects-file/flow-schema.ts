@@ -1,4 +1,4 @@
-/** The members of version 2 that describe an application by its actions. docs/extras/effects/applications.md explains them. */
+/** The fields that describe an application by its actions. docs/extras/effects/applications.md explains them. */
 import * as z from 'zod';
 import { MEANINGS } from './answer-schema.ts';
 import { command, matching, name, oneOrMore, pointer, request, sql, variable, without } from './parts.ts';
@@ -122,29 +122,6 @@ export const database = z.strictObject({
 });
 export type WrittenDatabase = z.infer<typeof database>;
 export type DatabaseKind = WrittenDatabase['kind'];
-
-export const FLOW_MEMBERS = {
-  redis: database
-    .pick({ env: true, ignore: true })
-    .optional()
-    .describe(
-      'The harness starts an empty Redis, and injects faults at its commands. It has the fields `env` and `ignore`, like `database`.',
-    ),
-  database: database
-    .optional()
-    .describe('The harness stands between the program and its database, and injects faults at the statements.'),
-  client: command
-    .optional()
-    .describe('A script or a test that sends its requests to BASE_URL, in place of `given` and `actions`.'),
-  given: z.array(step).optional().describe('The steps that each customer takes first, without faults.'),
-  actions: z.record(name, action).optional().describe('The requests under test, by their names.'),
-  always: z
-    .record(name, invariant)
-    .optional()
-    .describe(
-      'Invariants, by their names. Each is a query for what must not exist, so it must respond with nothing, `0`, `false` or `null`.',
-    ),
-};
 
 export type WrittenStep = z.infer<typeof step>;
 export type WrittenAction = z.infer<typeof action>;

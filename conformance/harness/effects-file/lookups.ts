@@ -5,7 +5,7 @@
 import * as z from 'zod';
 import { pointerOf } from '../../../model/input.ts';
 import { misspeltName, nearestName } from '../../../model/nearest-name.ts';
-import type { Spec } from './spec.ts';
+import { pointerInSource, type Spec } from './spec.ts';
 
 const missSchema = z.object({
   /** The JSON pointer of the name in the file. */
@@ -55,9 +55,9 @@ export class Lookups {
   }
 }
 
-export function placeOf({ lineOf }: Spec, path: Path): string {
+export function placeOf({ lineOf, source }: Spec, path: Path): string {
   const line = lineOf?.(pointerOf(path));
-  return line === undefined ? pointerOf(path) : `line ${line} of the file`;
+  return line === undefined ? pointerInSource(source, pointerOf(path)) : `line ${line} of the file`;
 }
 
 /** What no run has found, the decisive misses first. */

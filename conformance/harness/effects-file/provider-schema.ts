@@ -152,7 +152,7 @@ export const PROVIDER_EFFECT = {
 
 export const PROVIDER_SERVICE = {
   webhook: webhook.optional().describe('How the provider tells your server of each change.'),
-  run: command
+  sandbox: command
     .optional()
     .describe(
       'A command that starts a server on `{port}` for each schedule. That server responds in place of the mock.',

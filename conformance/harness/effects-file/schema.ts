@@ -1,8 +1,7 @@
-/** The effects file as it is written. docs/reference/effects-file.md explains it; `reader/` checks what a schema cannot. */
+/** The parts of an effects file as they are written. `system-schema.ts` puts them together, and `reader/` checks what a schema cannot. */
 import * as z from 'zod';
 import { allow } from './allow-schema.ts';
 import { KEY_FORMS, MEANINGS } from './answer-schema.ts';
-import { FLOW_MEMBERS } from './flow-schema.ts';
 import {
   call,
   command,
@@ -32,10 +31,6 @@ import {
 } from './provider-schema.ts';
 
 export const FORMAT = 'composite-finality/effects';
-
-/** The members that name the program under test. A file has one of them. */
-export const SUBJECT_KINDS = ['run', 'serve', 'mcp'] as const;
-export type SubjectKind = (typeof SUBJECT_KINDS)[number];
 
 export type PresetName = (typeof PRESET_NAMES)[number];
 
@@ -234,37 +229,14 @@ export const server = {
 /** Exit codes, and strings to look for on stdout. */
 const exitMatchers = z.array(z.union([z.int().min(0).max(255), z.string().min(1)])).optional();
 
-export const effectsFileSchema = z.strictObject({
+/** The fields at the top of a file that name no service. */
+export const generalFields = z.strictObject({
   $schema: z.string().optional().describe('The address of this schema, for an editor. The harness ignores it.'),
   format: z.literal(FORMAT).describe('It is always `composite-finality/effects`.'),
-  version: z.literal([1, 2]).describe('The version of this format. Version 3 has a schema of its own.'),
   guessed: z.array(z.string()).optional().describe('What `finality learn` guessed. Check each line, then delete it.'),
-  run: command.optional().describe('The command of a program that calls providers, does one job and exits.'),
-  serve: z
-    .strictObject({
-      ...server,
-      fresh: z
-        .boolean()
-        .optional()
-        .describe('With `true`, every schedule starts the server anew, which finds the faults of a first request.'),
-    })
+  client: command
     .optional()
-    .describe('An HTTP server to test.'),
-  mcp: z
-    .strictObject({
-      ...server,
-      path: pointer.optional().describe('The path of an MCP server over HTTP. The default is `/mcp`.'),
-    })
-    .optional()
-    .describe('An MCP server to test. It is reached over stdio, or over HTTP if it has a port or a URL.'),
-  worker: command
-    .optional()
-    .describe("The command of a queue's consumer. It runs beside the program, and is restarted when it exits."),
-  workers: z
-    .int()
-    .min(1)
-    .optional()
-    .describe('How many instances of the worker may run at once. Above 1, a second one races with the first.'),
+    .describe('A script or a test that sends its requests to BASE_URL, in place of `given` and `actions`.'),
   setup: command
     .optional()
     .describe('A command that runs before each schedule, or before each process if the server is reused.'),
@@ -314,13 +286,6 @@ export const effectsFileSchema = z.strictObject({
     .strictObject(MEANINGS)
     .optional()
     .describe('Matchers for `done`, `failed`, `pending` and `unknown` that apply to every request of the harness.'),
-  services: z.record(name, service).optional().describe('The providers that the harness mocks, by their names.'),
-  effects: z.record(name, effect).default({}).describe('The effects that the harness counts, by their names.'),
-  ...FLOW_MEMBERS,
-  books: z
-    .record(name, z.union([call, bookObject]))
-    .optional()
-    .describe("Queries for the program's own record of each effect, by the effect's name."),
   allOrNone: z
     .array(name)
     .min(2)
@@ -420,10 +385,7 @@ export const effectsFileSchema = z.strictObject({
     .describe('Timeouts, in milliseconds, and other limits.'),
 });
 
-export type EffectsFile = z.infer<typeof effectsFileSchema>;
 export type WrittenEffect = z.infer<typeof effect>;
 export type WrittenService = z.infer<typeof service>;
 export type WrittenRoute = z.infer<typeof routeObject>;
 export type WrittenList = z.infer<typeof listObject> & z.infer<typeof bookObject>;
-
-export const effectsJsonSchema = (): object => z.toJSONSchema(effectsFileSchema, { io: 'input' });

@@ -7,9 +7,9 @@
 import type { LineOf } from '../../../model/files/document.ts';
 import type { FaultName } from '../../harness/search/faults.ts';
 import type { DatabaseKind, WrittenAction, WrittenInvariant, WrittenStep } from './flow-schema.ts';
-import type { EffectsFile, SubjectKind, WrittenEffect, WrittenList, WrittenRoute, WrittenService } from './schema.ts';
+import type { WrittenEffect, WrittenList, WrittenRoute, WrittenService } from './schema.ts';
 import type {
-  SystemFile,
+  EffectsFile,
   WrittenInstalledService,
   WrittenMock,
   WrittenOwnService,
@@ -30,7 +30,9 @@ export const isRead = (verb: Verb | null): boolean => verb === 'read' || verb ==
 /** The method of a route that is an MCP tool; its path is the tool's name. */
 export const TOOL = 'tool';
 
-/** Matches a path such as `/stripe/events`. From version 2 on, such a path is taken for a webhook's. */
+export const WEBHOOK_PATH = /^[^:]*(webhook|\bhooks?\b|\bipn\b|callback)[^:]*$/i;
+
+/** Matches a path such as `/stripe/events`. Such a path is taken for a webhook's. */
 export const EVENTS_PATH = /^[^:]*\bevents?$/i;
 
 /** One request or query, such as `commit: POST /payments/:id/capture`. For a command or SQL, `method` and `path` may be empty. */
@@ -97,7 +99,13 @@ export const LIMITS = {
   repairMs: 10_000,
 };
 
-export type ServerSpec = NonNullable<EffectsFile['mcp']> & NonNullable<EffectsFile['serve']>;
+export type ServerSpec = Pick<
+  WrittenOwnService,
+  'run' | 'port' | 'url' | 'ready' | 'sign' | 'headers' | 'env' | 'fresh' | 'path'
+>;
+
+/** The program under test is a script (`run`), an HTTP server (`serve`) or an MCP server (`mcp`). */
+export type SubjectKind = 'run' | 'serve' | 'mcp';
 
 export const hasPort = ({ port, url, run }: ServerSpec = {}): boolean =>
   (port ?? url) !== undefined || run?.includes('{port}') === true;
@@ -133,20 +141,28 @@ export interface InstalledService extends WrittenInstalledService {
   readonly place: readonly string[];
 }
 
-/** A file of any version in one shape: the fields of version 3, and the `client` of version 2. Its `services` are only the mocks. */
-export interface CoreFile extends Omit<SystemFile, 'version' | 'services'>, Pick<EffectsFile, 'client'> {
-  readonly version: EffectsFile['version'] | SystemFile['version'];
+/** A file whose `services` are only the mocks. */
+export interface CoreFile extends Omit<EffectsFile, 'services'> {
   readonly services?: Readonly<Record<string, Omit<Service, 'name' | 'effects'>>> | undefined;
+}
+
+/** What the user has stored, which a migration may have rearranged. */
+export interface Source {
+  readonly file: object;
+  /** For each JSON pointer to a field that was moved, the pointer to where the user's file has that field. */
+  readonly origins: Readonly<Record<string, string>>;
+}
+
+/** Returns the JSON pointer under which the user's own file has this field. */
+export function pointerInSource({ origins }: Source, pointer: string): string {
+  const moved = Object.keys(origins).filter((each) => `${pointer}/`.startsWith(`${each}/`));
+  const [innermost] = moved.toSorted((a, b) => b.length - a.length);
+  return innermost === undefined ? pointer : `${origins[innermost]}${pointer.slice(innermost.length)}`;
 }
 
 type Completed = 'services' | 'effects' | 'limits' | 'given' | 'actions' | 'books' | 'always' | 'allow';
 
 export interface Spec extends Omit<CoreFile, Completed> {
-  /**
-   * True for version 3. Each process then has a host of its own, calls between services pass the harness, and a fault's place is
-   * named by the caller and the callee. Older files keep the names that their saved failures have.
-   */
-  readonly isSystem: boolean;
   /** The first is the one that the client drives, unless a request says otherwise. */
   readonly ownServices: readonly [OwnService, ...OwnService[]];
   /** In the order in which they are started. */
@@ -159,7 +175,6 @@ export interface Spec extends Omit<CoreFile, Completed> {
   readonly isSelected?: boolean;
   /** The faults that are in `without` only because of `--only`, and not because the file lists them. */
   readonly unselected?: readonly string[];
-  /** Whether the program is a script (`run`), an HTTP server (`serve`) or an MCP server (`mcp`). */
   readonly kind: SubjectKind;
   /** The ports and sockets of this machine to which the program may connect. */
   readonly allow?: readonly (number | string)[] | undefined;
@@ -177,8 +192,9 @@ export interface Spec extends Omit<CoreFile, Completed> {
   readonly limits: Readonly<typeof LIMITS & { holdMs?: number }>;
   /** The line of a field, by its JSON pointer. Absent if the file was not read from text. */
   readonly lineOf?: LineOf | undefined;
-  /** The file as written. If it names a `client` script, the requests that this script was seen to send are added later. */
-  readonly written: EffectsFile | SystemFile;
+  /** The file without its defaults. If it names a `client` script, the requests that this script was seen to send are added later. */
+  readonly written: EffectsFile;
+  readonly source: Source;
   /** Notes on what was left out of the client script's requests. */
   readonly clientNotes?: readonly string[];
 }
@@ -192,10 +208,7 @@ export const databasesOf = ({ installed }: Pick<Spec, 'installed'>) => installed
 export const hasWorker = ({ ownServices, installed }: Spec): boolean =>
   ownServices.some(({ kind }) => kind === 'worker') || installed.some(isBroker);
 
-/** Whether the program may finish a request's work after its response. In version 3 any server may, also without a worker. */
-export const mayHaveJobs = (spec: Spec): boolean => spec.isSystem || hasWorker(spec);
-
-/** The names of a service's instances in a system. */
+/** The names of a service's instances. */
 export const instanceNamesOf = ({ name, replicas }: OwnService): readonly string[] =>
   replicas === 1 ? [name] : Array.from({ length: replicas }, (_, index) => `${name}-${index + 1}`);
 

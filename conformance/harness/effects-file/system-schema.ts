@@ -1,13 +1,10 @@
-/**
- * Version 3 of the effects file, which describes a *system*: a set of named services. It has the fields of version 2, except for
- * those that name a program or a store. docs/extras/effects/applications.md and services.md explain it.
- */
+/** The whole effects file, which describes a *system*: a set of named services. docs/extras/effects/applications.md and services.md explain it. */
 import * as z from 'zod';
 import { isObject } from '../../io/values.ts';
 import { action, database, invariant, step } from './flow-schema.ts';
 import { call, command, length, matching, name, pointer, request, sql, text } from './parts.ts';
 import { webhook } from './provider-schema.ts';
-import { bookObject, effect, effectsFileSchema, listObject, server, service } from './schema.ts';
+import { bookObject, effect, generalFields, listObject, server, service } from './schema.ts';
 
 export const INSTALLED_KINDS = ['postgres', 'mysql', 'redis', 'rabbitmq', 'nats'] as const;
 export type InstalledKind = (typeof INSTALLED_KINDS)[number];
@@ -19,18 +16,6 @@ export const USUAL_PORTS: Readonly<Record<InstalledKind, number>> = {
   rabbitmq: 5672,
   nats: 4222,
 };
-
-/** The fields of version 2 that have become services, each with what to write in its place. */
-export const REPLACED_FIELDS = {
-  run: 'a first service with "run" and without a port',
-  serve: 'a service with "run" and "port"',
-  mcp: 'a first service with "run" and "mcp": true',
-  worker: 'a service with "run" and without a port',
-  workers: '"replicas" of that service',
-  database: 'a service with "kind": "postgres" or "mysql"',
-  redis: 'a service with "kind": "redis"',
-  client: '"given" and "actions", which finality learn --serve drafts',
-} as const;
 
 export const MAX_REPLICAS = 8;
 
@@ -96,7 +81,7 @@ const installedService = database.extend({
 
 const at = name.optional().describe('The service that gets this request. The default is the first one with a port.');
 
-const mock = service.omit({ run: true }).extend({
+const mock = service.extend({
   webhook: webhook.extend({ at }).optional().describe('How the provider tells your server of each change.'),
 });
 
@@ -162,40 +147,42 @@ const ledger = z.strictObject({
   pastOrders: z.int().min(0).optional().describe('How many payments `hooks-many-orders` makes on one account.'),
 });
 
-export const systemFileSchema = effectsFileSchema
-  .omit({ run: true, serve: true, mcp: true, worker: true, workers: true, database: true, redis: true, client: true })
-  .extend({
-    version: z.literal(3).describe('The version of this format. Write 3.'),
-    services: z
-      .record(name, z.union([ownService, installedService, mock]))
-      .describe('Your own services (`run`), the servers that the harness starts (`kind`), and mocks, by their names.'),
-    effects: z
-      .record(name, effect.extend({ list }))
-      .default({})
-      .describe('The effects that the harness counts, by their names.'),
-    given: z
-      .array(step.extend({ at }))
-      .optional()
-      .describe('The steps that each customer takes first, without faults.'),
-    actions: z.record(name, action.extend({ at })).optional().describe('The requests under test, by their names.'),
-    books: z
-      .record(name, z.union([call, bookObject.extend({ at })]))
-      .optional()
-      .describe("Queries for the services' own record of each effect, by the effect's name."),
-    always: z
-      .record(name, invariant.extend({ at, sum }))
-      .optional()
-      .describe('Invariants, by their names. Each is a `sum`, or a query for what must not exist.'),
-    ledger: ledger.optional().describe('Only for hooks: how the test opens an account, and reads its balance.'),
-    longSkips: z
-      .boolean()
-      .optional()
-      .describe(
-        'Only for hooks: weeks may pass on a store or service that runs already, where your jobs may then delete all old data.',
-      ),
-  });
+export const effectsFileSchema = z.strictObject({
+  ...generalFields.shape,
+  version: z.literal(3).describe('The version of this format. Write 3.'),
+  services: z
+    .record(name, z.union([ownService, installedService, mock]))
+    .describe('Your own services (`run`), the servers that the harness starts (`kind`), and mocks, by their names.'),
+  oneHost: z
+    .boolean()
+    .optional()
+    .describe(
+      'With `true`, your services share one host and one `{dir}`, and find each other by placeholders. In a service without a port, `{port}` is that of the first service.',
+    ),
+  effects: z
+    .record(name, effect.extend({ list }))
+    .default({})
+    .describe('The effects that the harness counts, by their names.'),
+  given: z.array(step.extend({ at })).optional().describe('The steps that each customer takes first, without faults.'),
+  actions: z.record(name, action.extend({ at })).optional().describe('The requests under test, by their names.'),
+  books: z
+    .record(name, z.union([call, bookObject.extend({ at })]))
+    .optional()
+    .describe("Queries for the services' own record of each effect, by the effect's name."),
+  always: z
+    .record(name, invariant.extend({ at, sum }))
+    .optional()
+    .describe('Invariants, by their names. Each is a `sum`, or a query for what must not exist.'),
+  ledger: ledger.optional().describe('Only for hooks: how the test opens an account, and reads its balance.'),
+  longSkips: z
+    .boolean()
+    .optional()
+    .describe(
+      'Only for hooks: weeks may pass on a store or service that runs already, where your jobs may then delete all old data.',
+    ),
+});
 
-export type SystemFile = z.infer<typeof systemFileSchema>;
+export type EffectsFile = z.infer<typeof effectsFileSchema>;
 export type WrittenOwnService = z.infer<typeof ownService>;
 export type WrittenInstalledService = z.infer<typeof installedService>;
 export type WrittenMock = z.infer<typeof mock>;
@@ -206,16 +193,16 @@ export const isOwn = (written: object): written is WrittenOwnService =>
   !isInstalled(written) && ('run' in written || 'url' in written);
 
 /** A mistake is reported against the one sort of service that was meant, so this schema has the right one under each name. */
-export function systemSchemaFor(file: unknown): z.ZodType<SystemFile> {
+export function schemaFor(file: unknown): z.ZodType<EffectsFile> {
   const services = isObject(file) && isObject(file.services) ? Object.entries(file.services) : [];
   const hasValidNames = services.every(([each]) => name.safeParse(each).success);
-  if (services.length === 0 || !hasValidNames) return systemFileSchema;
+  if (services.length === 0 || !hasValidNames) return effectsFileSchema;
   const sortOf = (written: object) => {
     if (isInstalled(written)) return installedService;
     return isOwn(written) || looksOwn(written) ? ownService : mock;
   };
   const shape = Object.fromEntries(services.map(([each, written]) => [each, sortOf(isObject(written) ? written : {})]));
-  return systemFileSchema.extend({ services: z.strictObject(shape) });
+  return effectsFileSchema.extend({ services: z.strictObject(shape) });
 }
 
 /** Whether the service has a field that only the user's own services have. `finality learn` may write such a service without `run`. */
@@ -223,4 +210,4 @@ export const looksOwn = (written: object): boolean =>
   ['cwd', 'ports', 'aliases', 'replicas', 'faults', 'ready'].some((field) => field in written) ||
   ('env' in written && isObject(written.env));
 
-export const systemJsonSchema = (): object => z.toJSONSchema(systemFileSchema, { io: 'input' });
+export const effectsJsonSchema = (): object => z.toJSONSchema(effectsFileSchema, { io: 'input' });

@@ -49,9 +49,9 @@ export class SandboxEffects {
     if (status < 300) this.unclearRequests.set(payload, 'cleared');
     if (status < 500 || isRead(route.verb)) return;
     const ifOwn =
-      this.service.run === undefined
+      this.service.sandbox === undefined
         ? ''
-        : '. To test your own service under faults, describe it in version 3 of the file';
+        : '. To test your own service under faults, describe it as a service with "run" and "port", in a file of version 3';
     const message = `the upstream answered ${routeText(route)} with ${status}: its effect is unknown${ifOwn}`;
     const error = new CouldNotRun('target', message);
     if (!hasBook) throw error;

@@ -6,7 +6,7 @@
  * The table lists the fields that are obeyed. So a field that is added to the format is named as ignored until it is listed here.
  */
 
-import { VERBS } from '../../harness/effects-file/spec.ts';
+import { pointerInSource, VERBS } from '../../harness/effects-file/spec.ts';
 import { isInstalled, isOwn } from '../../harness/effects-file/system-schema.ts';
 import { isObject } from '../../io/values.ts';
 import { OBEYED_QUIRKS } from '../provider/quirks.ts';
@@ -14,7 +14,7 @@ import type { HooksFile } from './file.ts';
 
 // biome-ignore format: each row is a list of names
 export const OBEYED_FIELDS = {
-  file: ['$schema', 'format', 'version', 'guessed', 'run', 'serve', 'setup', 'cwd', 'env', 'passEnv', 'services', 'database', 'redis', 'effects', 'always', 'without', 'ledger', 'longSkips', 'failOnWarnings', 'acceptWarnings'],
+  file: ['$schema', 'format', 'version', 'guessed', 'oneHost', 'setup', 'cwd', 'env', 'passEnv', 'services', 'effects', 'always', 'without', 'ledger', 'longSkips', 'failOnWarnings', 'acceptWarnings'],
   program: ['run', 'port', 'url', 'env', 'cwd', 'replicas', 'kills'],
   database: ['kind', 'env', 'setup', 'server', 'ignore'],
   redis: ['kind', 'env', 'password'],
@@ -72,13 +72,10 @@ function ignoredInEffect(name: string, written: Readonly<Record<string, unknown>
 
 /** Returns the JSON pointers of all ignored fields. */
 export function ignoredFields(file: HooksFile): readonly string[] {
-  const { written } = file.spec;
-  const { serve, redis } = written.version === 3 ? {} : written;
+  const { written, source } = file.spec;
   return [
     ...fieldsBeyond(withBinding(file, OBEYED_FIELDS.file, 'key'), '', written),
-    ...fieldsBeyond(withBinding(file, OBEYED_FIELDS.program, 'headers'), '/serve', serve),
-    ...fieldsBeyond(OBEYED_FIELDS.redis, '/redis', redis),
-    ...Object.entries(written.services ?? {}).flatMap(([name, service]) => ignoredInService(file, name, service)),
+    ...Object.entries(written.services).flatMap(([name, service]) => ignoredInService(file, name, service)),
     ...Object.entries(written.effects).flatMap(([name, effect]) => ignoredInEffect(name, effect)),
-  ];
+  ].map((pointer) => pointerInSource(source, pointer));
 }

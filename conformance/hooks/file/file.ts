@@ -2,8 +2,8 @@
  * Reads an *effects file* as hooks. Such a JSON or YAML file describes a program, its stores, its providers and the effect that it makes.
  * It may be one of three things:
  *
- * - a program that serves the hooks itself (`run`), with its database, ledger and invariants;
- * - an existing HTTP API (`serve`), whose routes `prepare`, `commit`, `abort` and `list` are used as the hooks (`bind.ts`);
+ * - a program that serves the hooks itself, with its database, ledger and invariants;
+ * - an existing HTTP API, whose routes `prepare`, `commit`, `abort` and `list` are used as the hooks (`bind.ts`);
  * - no program at all, but the preset of a provider such as Stripe, whose routes are used as the hooks.
  *
  * The harness's reader parses the file into a `Spec`. This file refuses what cannot work for hooks, with the place and a remedy.
@@ -14,8 +14,8 @@ import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts
 import { MEANING_NAMES } from '../../harness/effects-file/answer-schema.ts';
 import { msOf } from '../../harness/effects-file/lengths.ts';
 import { lifetimeOf } from '../../harness/effects-file/lifetimes.ts';
-import { EFFECTS_FILE, readSpec } from '../../harness/effects-file/reader/read.ts';
-import { SUBJECT_KINDS } from '../../harness/effects-file/schema.ts';
+import { migrated } from '../../harness/effects-file/migration/migrated.ts';
+import { checkedSpec, EFFECTS_FILE, withProblemsInSource } from '../../harness/effects-file/reader/read.ts';
 import {
   databasesOf,
   type Effect,
@@ -23,7 +23,9 @@ import {
   isBroker,
   isDatabase,
   type OwnService,
+  pointerInSource,
   routeOf,
+  type Source as SourceOfSpec,
   type Spec,
 } from '../../harness/effects-file/spec.ts';
 import { isOwn } from '../../harness/effects-file/system-schema.ts';
@@ -60,12 +62,13 @@ export const SIDECAR_FILE: DocumentKind<HooksFile> = {
   ...HOOKS_FILE,
   read(value, lineOf) {
     const file = readHooksFile(value, lineOf);
-    const pointer = file.ok ? firstFieldOfTests(file.value.spec) : undefined;
+    if (!file.ok) return file;
+    const pointer = firstFieldOfTests(file.value.spec);
     if (pointer === undefined) return file;
     const remedy =
       'Give the sidecar a file without it, and pass each URL on under "passEnv". Or give it the command of the hooks.';
     return refused(
-      pointer,
+      pointerInSource(file.value.spec.source, pointer),
       'Only a test obeys this. The sidecar runs one process of the hooks, with at most one database.',
       remedy,
     );
@@ -76,7 +79,7 @@ export const SIDECAR_FILE: DocumentKind<HooksFile> = {
 function firstFieldOfTests(spec: Spec): string | undefined {
   const [program, ...further] = spec.ownServices;
   const [database] = databasesOf(spec);
-  const furtherStores = spec.isSystem ? spec.installed.filter((each) => each !== database) : [];
+  const furtherStores = spec.installed.filter((each) => each !== database);
   return [
     ...spec.services.flatMap(({ name, upstream }) => (upstream === undefined ? [] : `/services/${name}/upstream`)),
     ...[...further, ...furtherStores].map(({ name }) => `/services/${name}`),
@@ -89,12 +92,12 @@ export function withoutSamples({ spec, binding, urlIn }: HooksFile): Described {
   const { run, server, env, passEnv, cwd } = spec;
   const services = spec.services.map(({ name, env }) => ({ name, env }));
   const [database] = databasesOf(spec).map(({ name, env }) => ({ name, env }));
-  const programName = spec.isSystem ? spec.ownServices[0].name : undefined;
+  const programName = spec.ownServices[0].name;
   return { spec: { run, server, env, passEnv, cwd, programName, services, database }, binding, urlIn };
 }
 
 /** The fields at the top of a file that only `finality test effects` has a use for. */
-const UNUSED_FIELDS = ['mcp', 'worker', 'recover', 'outcome', 'allOrNone', 'answers', 'keyForm', 'clock'] as const;
+const UNUSED_FIELDS = ['client', 'recover', 'outcome', 'allOrNone', 'answers', 'keyForm', 'clock'] as const;
 /** The routes that are used after the first, which is `prepare`, or `do` for hooks that cannot reserve. */
 const LATER_VERBS = ['commit', 'abort', 'list'] as const;
 
@@ -115,19 +118,16 @@ function withBinding(file: HooksFile, bound: Parsed<Bound>, holdMs: number): Par
 function withSidecarAsProgram(file: unknown): object | undefined {
   if (!isObject(file)) return undefined;
   const sidecar = { run: 'finality sidecar' };
-  if (file.version !== 3)
-    return SUBJECT_KINDS.some((kind) => file[kind] !== undefined) ? undefined : { ...file, ...sidecar };
   const { services } = file;
   if (!isObject(services) || Object.values(services).some((each) => isOwn(Object(each)))) return undefined;
   return { ...file, services: { sidecar, ...services } };
 }
 
 /**
- * Version 3 of the format (`isSystem`) lists several services, each with its own folder and variables. The kit knows one program and one
+ * A file lists several services, each with its own folder and variables. The kit knows one program and one
  * database, so this moves those of the first service to the top.
  */
 function asOneProgram(spec: Spec): Spec & Pick<Described['spec'], 'database' | 'programName'> {
-  if (!spec.isSystem) return spec;
   const [{ name: programName, env, cwd = spec.cwd }] = spec.ownServices;
   return { ...spec, env: { ...spec.env, ...env }, cwd, programName, database: databasesOf(spec)[0] };
 }
@@ -148,13 +148,12 @@ function refusalOfStore(store: InstalledService, spec: Spec, hasNoProgram: boole
     );
   if (hasNoProgram && isDatabase(store))
     return refused(place, 'The file names no program that could use it.', 'Add one with "run", or remove it.');
-  if (!spec.isSystem || isMentioned(store.name, spec)) return undefined;
+  if (isMentioned(store.name, spec)) return undefined;
   return refused(place, 'Nothing leads the hooks to this database.', 'Add "env", with the variable for its URL.');
 }
 
 /** The first of the vendor's own services is the hooks. A second one is the HTTP service that the hooks call, and a third is refused. */
 function refusalOfOwnService(spec: Spec): Parsed<never> | undefined {
-  if (spec.written.version !== 3) return undefined;
   const [, service, further] = spec.ownServices;
   for (const { name } of spec.ownServices) {
     const written = spec.written.services[name] ?? {};
@@ -182,7 +181,7 @@ function refusalOfProvider({ services, ownServices }: Spec): Parsed<never> | und
   const hasOwnService = ownServices.length > 1 || services.some(({ upstream }) => upstream !== undefined);
   for (const service of services) {
     const place = `/services/${service.name}`;
-    if (['host', 'command', 'run'].some((name) => name in service) || service.mcp === true)
+    if (['host', 'command', 'sandbox'].some((name) => name in service) || service.mcp === true)
       return refused(place, 'Hooks reach a provider only by its URL, over HTTP.', 'Lead them there by "env".');
     if (hasOwnService && services.length + ownServices.length > 2)
       return refused(
@@ -242,9 +241,16 @@ function refusalOfInvariants({ written }: Spec): Parsed<never> | undefined {
 }
 
 function readHooksFile(value: unknown, lineOf?: LineOf): Parsed<HooksFile> {
+  const current = migrated(value, { isOfHooks: true });
+  if (!current.ok) return current;
+  const { file, source } = current.value;
+  return withProblemsInSource(source, hooksIn(file, source, lineOf));
+}
+
+function hooksIn(value: unknown, source: SourceOfSpec, lineOf?: LineOf): Parsed<HooksFile> {
   const withSidecar = withSidecarAsProgram(value);
   const hasNoProgram = withSidecar !== undefined;
-  const read = readSpec(withSidecar ?? value, lineOf, { isOfHooks: true });
+  const read = checkedSpec(withSidecar ?? value, source, lineOf, { isOfHooks: true });
   if (!read.ok) return read;
   const spec = asOneProgram(read.value);
   const unused = UNUSED_FIELDS.find((name) => name in spec);
@@ -294,9 +300,9 @@ function withPreset(file: HooksFile): Parsed<HooksFile> {
   const service = file.spec.services.find(({ name }) => name === file.provided?.at);
   const { preset, env, key } = service ?? {};
   if (service === undefined || preset === undefined || env === undefined)
-    return refused('', 'The file names no program.', 'Add "serve" or "run", or give its service "preset" and "env".');
+    return refused('', 'The file names no program.', 'Add one with "run", or give its service "preset" and "env".');
   const { hooks } = PRESETS[preset];
-  if (hooks === undefined) return refused('', `The preset ${preset} has no hooks.`, 'Add "serve" or "run".');
+  if (hooks === undefined) return refused('', `The preset ${preset} has no hooks.`, 'Add a program with "run".');
   return withBinding(
     { ...file, urlIn: env },
     bind(file.spec, { name: preset, ...hooks }, key, [...LATER_VERBS, 'read']),

@@ -12,7 +12,7 @@ const USUAL_REPLICAS = 2;
 
 /** Returns the `replicas` that the user has written for this service of the file. */
 export function replicasInFile({ spec: { written } }: HooksFile, name: string): number | undefined {
-  const service = written.version === 3 ? written.services[name] : undefined;
+  const service = written.services[name];
   return service !== undefined && 'replicas' in service ? service.replicas : undefined;
 }
 
@@ -45,7 +45,7 @@ export function howToSetReplicas(
 ): string {
   const setting = `\`replicas: ${count}\``;
   const inFile = (name: string | undefined): string => `give the service ${name} of the file ${setting}`;
-  const ofHooks = file?.spec.isSystem ? inFile(file.spec.ownServices[0].name) : `give the test the option ${setting}`;
+  const ofHooks = file === undefined ? `give the test the option ${setting}` : inFile(file.spec.ownServices[0].name);
   const ofService =
     file?.service === undefined ? `write ${setting} into the option \`provider\`` : inFile(file.service.name);
   return [

@@ -77,7 +77,7 @@ export function hooksNamed(name: string, source: Source = sourceOf(name)): Parse
     ...OF_ALL_HOOKS,
     name,
     source,
-    written: file?.spec.written,
+    written: file?.spec.source.file,
     commands: commandsOf(source),
     ...(file && { effort: effortOf(file) }),
     cannotCrash: runsAlready ? 'the hooks run already, so they cannot be killed: give their command' : null,

@@ -60,8 +60,7 @@ export function explain(
   const deliveries = isAcrossServices ? [] : deliveriesIn(history.events);
   const jobSteps = jobStepsOf(deliveries);
   /** A worker's polls and heartbeats are left out, except for the statement by which it takes a job, or writes during a delay. */
-  const writesMeanwhile = (call: CallEvent) =>
-    spec.isSystem && hasChangedRows(call) && isDuringDelay(call, history.events);
+  const writesMeanwhile = (call: CallEvent) => hasChangedRows(call) && isDuringDelay(call, history.events);
   const errors = firstErrorsIn(history.events).slice(-MAX_ERRORS);
   const isWorthShowing = (event: Event) =>
     event.type !== 'call' ||

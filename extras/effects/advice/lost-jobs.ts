@@ -44,8 +44,7 @@ export function withAdviceOnTraces(explanation: Explanation, failure: FailureCon
     promisesOnlyJob(operation, spec, history) &&
     !requestsOf(operation, history).some(({ outcome }) => outcome === 'ok' && operation.wasPending === true);
   const isMissing = finding.rule === 'SAGA-SUCCESS' || finding.rule === 'EFFECT-ACK';
-  if (!spec.isSystem || !isMissing || history.isFaultless || !history.operations.some(isAcceptedJob))
-    return explanation;
+  if (!isMissing || history.isFaultless || !history.operations.some(isAcceptedJob)) return explanation;
 
   const failed = calls.findLast(({ fault }) => fault !== null);
   /** The reasons `missing/…` are about a response that has claimed the effect itself. */

@@ -43,7 +43,7 @@ export function luckIn(account: Account, spec: Spec, history: History): readonly
   const ownEvents = new Set(events);
   const withWebhooks = history.events.filter((event) => ownEvents.has(event) || isWebhookAbout(account, event));
   /** A call that the harness has held is recorded after its retry, although the program had given it up before. */
-  const asSent = spec.isSystem ? withWebhooks.toSorted((a, b) => sendingTimeOf(a) - sendingTimeOf(b)) : withWebhooks;
+  const asSent = withWebhooks.toSorted((a, b) => sendingTimeOf(a) - sendingTimeOf(b));
   const observations = [...observationsOf(asSent, takesKeys), ...reportedEndOf(account, spec)];
   const violated = violatedBySaga(PROPERTIES, [BEGIN, COMMIT], observations);
 
@@ -64,7 +64,7 @@ function isWebhookAbout({ effect, order }: Account, event: Event): boolean {
 
 /** The end of the saga, if the program has reported an outcome. A program that has given its job up has reported none. */
 function reportedEndOf({ expected }: Account, spec: Spec): readonly Observed[] {
-  const mayHaveGivenUp = expected === 'settled' && (hasWorker(spec) || (spec.isSystem && spec.server !== undefined));
+  const mayHaveGivenUp = expected === 'settled' && (hasWorker(spec) || spec.server !== undefined);
   if (expected === 'open' || mayHaveGivenUp) return [];
   return [[{ type: 'saga.closed', state: expected === 'gone' ? 'compensated' : 'success' }]];
 }

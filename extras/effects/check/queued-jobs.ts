@@ -31,7 +31,7 @@ export function demandOnPending(
   if (operation.isPending !== true || operation.hasLateWebhooks) return 'nothing';
   if (history.operations.some((other) => mayCompete(other, operation, spec))) return 'nothing';
   if (hasWorker(spec) && isUpToWorker(operation, spec, history)) return 'its effects';
-  if (!spec.isSystem || mayHaveEndedRightly(operation, spec, history)) return 'nothing';
+  if (mayHaveEndedRightly(operation, spec, history)) return 'nothing';
 
   const errors = callsIn(history.events).filter(isErrorSeenByProgram);
   const triesOfLast = errors.filter(({ place }) => place === errors.at(-1)?.place);
@@ -51,11 +51,11 @@ function isErrorSeenByProgram(call: CallEvent): boolean {
 }
 
 /** Nothing but the worker can have stopped the job: no time has passed, no provider has failed the server, and no saga was aborted. */
-function isUpToWorker(operation: Operation, spec: Spec, history: History): boolean {
+function isUpToWorker(operation: Operation, _spec: Spec, history: History): boolean {
   const calls = callsIn(history.events);
   const hasFaultOutsideJob = calls.some((call) => call.fault !== null && !call.isOfWorker && !isInternal(call));
   const hasSignOfAbort = calls.some(isFailedCallOfService) || isBookedAsFailed(operation, history);
-  const mayHaveAbortedSaga = spec.isSystem && history.events.some(isFault) && hasSignOfAbort;
+  const mayHaveAbortedSaga = history.events.some(isFault) && hasSignOfAbort;
   return !history.hasClockJumped && !hasFaultOutsideJob && !mayHaveAbortedSaga;
 }
 
@@ -133,7 +133,7 @@ export function isQueued(history: History): boolean {
 
 /** A script or a command can only say that it has queued the job. A server says so by `pending`, or by the status 202. */
 export function promisesOnlyJob(operation: Operation, spec: Spec, history: History): boolean {
-  if (!hasWorker(spec)) return spec.isSystem && saysOnlyAccepted(operation, history);
+  if (!hasWorker(spec)) return saysOnlyAccepted(operation, history);
   const isCommand = spec.actions.some(({ name, routes }) => name === operation.name && routes[0]?.run !== undefined);
   const isScript = operation.order === null;
   return isScript || isCommand || saysOnlyAccepted(operation, history);

@@ -34,7 +34,7 @@ export function hasVanished(operation: Operation, spec: Spec, history: History):
   const hasOtherOrder =
     (formOf(spec) === 'actions' && history.orders.length > 1) ||
     calls.some(({ from, subject }) => from === CLIENT && subject !== operation.order);
-  if (!spec.isSystem || hasOtherOrder || (spec.allow ?? []).length > 0) return false;
+  if (hasOtherOrder || (spec.allow ?? []).length > 0) return false;
 
   const own = calls.filter(isOwnCall);
   const firstError = own.find((call) => call.fault !== null && isUnclear(call));

@@ -49,10 +49,6 @@ function abandonedJob(operation: Operation, { spec, history, accounts }: RuleInp
   const job = operation.order === null ? 'the job' : `the job of ${operation.name}`;
   const details = { subject: operation.order === null ? undefined : operation.name, rules: ['EFFECT-ACK'] };
   const isGivenUp = excuseFor(operation, spec, history) === 'given up';
-  if (!spec.isSystem) {
-    const warning = `${job} was not tried again after errors of its provider, so only holds, books and invariants were checked: make sure that somebody learns of it`;
-    return isGivenUp ? [remark('job-not-done', warning, details)] : [];
-  }
   const isUndone = accounts.some(({ order, effect, changes }) => {
     const claim =
       operation.order === null || order.name === operation.order ? operation.claims[effect.name] : undefined;

@@ -83,11 +83,11 @@ export const claimIn = (words: Words): string | undefined =>
   words[0] === 'SETNX' || optionsOf(words).includes('NX') ? words[1] : undefined;
 
 /** From the first line of an answer. It shows no stored text, and a count or an amount only if it `showsNumbers`. */
-export function answerOf(line: string, showsNumbers = false): StatementResponse {
+export function answerOf(line: string): StatementResponse {
   if (/^([$*]-1|_)$/.test(line)) return { kind: 'nothing', text: 'nil' };
   if (/^[-!]/.test(line)) return { kind: 'error', text: `error ${/^-([A-Z]+)/.exec(line)?.[1] ?? ''}`.trimEnd() };
   if (line === ':0') return { kind: 'nothing', text: '0' };
   if (line === '+OK' || line === ':1') return { kind: 'ok', text: line.slice(1) };
-  if (showsNumbers && /^:-?\d{1,7}$/.test(line)) return { kind: 'value', text: line.slice(1) };
+  if (/^:-?\d{1,7}$/.test(line)) return { kind: 'value', text: line.slice(1) };
   return line === '' ? { kind: 'other', text: 'nothing' } : { kind: 'value', text: 'a value' };
 }

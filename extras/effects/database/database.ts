@@ -160,7 +160,7 @@ export class Database extends Store {
 
   private async setUp(host: Host): Promise<void> {
     const { setup, name } = this.service;
-    const title = `setup of ${host.spec.isSystem ? name : 'the database'}`;
+    const title = `setup of ${name}`;
     this.isSettingUp = true;
     try {
       if (setup !== undefined) await host.helper(title, setup, undefined, SETUP_PATIENCE);
@@ -210,7 +210,7 @@ export class Database extends Store {
   /** Two databases that became one would share their tables, such as that of the migrations. */
   private refuseMergedNames(asked: string): void {
     const isKnown = [this.first, ...this.further, ...OF_EVERY_SERVER].includes(asked);
-    if (isKnown || this.isSettingUp || this.host?.spec.isSystem !== true) return;
+    if (isKnown || this.isSettingUp || this.host === undefined) return;
     this.aliasOfFirst ??= asked;
     if (asked === this.aliasOfFirst) return;
     const names = [this.aliasOfFirst, asked].toSorted().join(' and ');

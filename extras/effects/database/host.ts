@@ -21,7 +21,6 @@ export interface Host {
   readonly deployment: {
     readonly credentials: { add(secret: string): void };
     callerOf(socket: Socket): Instance;
-    senderOf(socket: Socket): string | undefined;
   };
   readonly outputs: { unrecordedCount: number };
   readonly unseen: Unseen[];
@@ -42,9 +41,7 @@ export interface Host {
   meet(arrival: Arrival): Promise<void>;
   readonly polls: {
     noticeCall(place: string): void;
-    noticeChange(place: string): void;
     noticeCommit(fingerprint: string): void;
-    isPollOfSender(place: string, senderOf: () => string | undefined): boolean;
     isKnownPoll(fingerprint: string): boolean;
     /** The services are running, and no job can have been queued yet. */
     readonly isLearningRoutine: boolean;

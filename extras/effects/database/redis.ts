@@ -98,14 +98,13 @@ export class Redis extends Store {
   private async dealWith(request: Request, near: Socket): Promise<void> {
     const { commands, send, refuse, ask } = request;
     const kind = this.scripts.lacks(commands[0] ?? []) ? 'upkeep' : kindOfCommands(commands);
-    const showsValues = this.host?.spec.isSystem === true;
     const scriptCalls = commands.flatMap((words) => this.scripts.callsOf(words));
     if (kind === 'upkeep') return this.recordIfJobTaken(commands, answerOf(await send(true)), near);
     const text = commands.map((words) => words.slice(0, 4).join(' ')).join('; ');
     const isRefused = request.isAtReplica && kind === 'write';
     const sent = (isHeard: boolean) => {
       this.busy.delete(near);
-      return (isRefused ? refuse(isHeard) : send(isHeard)).then((line) => answerOf(line, showsValues));
+      return (isRefused ? refuse(isHeard) : send(isHeard)).then((line) => answerOf(line));
     };
     const failed = async () => {
       this.busy.delete(near);
@@ -126,7 +125,8 @@ export class Redis extends Store {
           identity: commands.map((words) => exactNameOf(words)).join('; '),
           label,
           kind,
-          ...(showsValues && { fields: commands.flatMap(argumentsOf).flatMap(fieldsIn), scriptCalls }),
+          fields: commands.flatMap(argumentsOf).flatMap(fieldsIn),
+          scriptCalls,
           plainWrites: plainWritesOfRedis(commands),
           followsPop: this.poppers.has(deployment.callerOf(near).name),
           tables: shapes.flatMap((shape) => shape.split(' ')[1] ?? []),

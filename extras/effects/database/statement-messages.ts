@@ -36,14 +36,14 @@ export async function passStatement(
   const isIgnored = service.ignore?.some((part) => statement.text.includes(part)) === true;
   if (host.isTrying && isIgnored) host.lookups.find(service.place);
   const isRecorded = host.isTrying || host.phase !== undefined || host.isRecordingStatements;
-  const mayBeRoutine = host.polls.isLearningRoutine && hasRoutine(host.deployment.callerOf(near), host);
+  const mayBeRoutine = host.polls.isLearningRoutine;
   if (isIgnored || !isRecorded) host.outputs.unrecordedCount++;
   if (isIgnored || !(isRecorded || mayBeRoutine)) return void (await statement.send(true));
 
   const caller = host.deployment.callerOf(near);
   const asSent = host.path.eventOf({ caller, callee: service.name, label: '' });
   const plain = await host.scheduler.holding(() => nameIt(host));
-  const named = host.spec.isSystem ? namedByEdge(plain, caller, service) : plain;
+  const named = namedByEdge(plain, caller, service);
   const { label, kind, tables, databases, branch, fields, scriptCalls, states, plainWrites } = named;
   const access = {
     ...(service.kind === 'redis' && { isRedis: true as const }),
@@ -61,12 +61,8 @@ export async function passStatement(
   else noteResponse(event, await statement.send(true));
   if (mayCommit(passing, named) && statement.hasEndedTransaction?.()) access.isInTransaction = false;
   if (mayBeRoutine) learnRoutine(host, named, event);
-  if (hasChangedRows(event)) host.polls.noticeChange(named.call);
   return isRecorded ? event : undefined;
 }
-
-/** In a system, every service is left alone before the first request. In an older file only the worker is. */
-const hasRoutine = ({ isWorker }: Instance, { spec }: Host): boolean => isWorker || spec.isSystem;
 
 function namedByEdge(named: Named, { service: caller }: Instance, store: InstalledService): Named {
   const { call, identity = call, transaction, commit } = named;
@@ -80,15 +76,14 @@ function namedByEdge(named: Named, { service: caller }: Instance, store: Install
   };
 }
 
-const nameInRoutine = ({ spec }: Host, { transaction, identity, call }: Named): string =>
-  transaction ?? (spec.isSystem ? identity : undefined) ?? call;
+const nameInRoutine = ({ transaction, identity, call }: Named): string => transaction ?? identity ?? call;
 
 /** A service may find its first job in the rows of the setup, and that work is no routine. */
 function learnRoutine(host: Host, named: Named, event: CallEvent): void {
-  const name = nameInRoutine(host, named);
+  const name = nameInRoutine(named);
   const mayHaveWritten = named.kind === 'commit' || (named.kind === 'write' && isToRedis(event));
-  if (host.spec.isSystem && (mayHaveWritten || hasChangedRows(event))) host.polls.noticeIdleWrite(name);
-  else if (!hasChangedRows(event)) {
+  if (mayHaveWritten || hasChangedRows(event)) host.polls.noticeIdleWrite(name);
+  else {
     host.polls.learnRoutine(name);
     Object.assign(event, { isRoutine: true });
   }
@@ -101,9 +96,7 @@ function messageOf(passing: Passing, named: Named, caller: Instance, facts: Call
   const { host, service, statement, near } = passing;
   const { call: place, label, kind, commit } = named;
   const arrival: Arrival = { caller, place, label, isWrite: kind !== 'read', isGone: () => !near.readable };
-  const isPollOfSender = () =>
-    (kind === 'read' || kind === 'write') && host.polls.isPollOfSender(place, () => host.deployment.senderOf(near));
-  const isRoutine = hasRoutine(caller, host) ? isOfRoutine(host, named) : isPollOfSender();
+  const isRoutine = isOfRoutine(host, named);
   /** A stored failure may name a statement that the search leaves out, such as `XA START`. */
   const isLeftOut = kind === 'upkeep' && !host.schedule.some(({ at }) => parsePoint(at).place === place);
   const isPoint = !isCommitOfPoll(host, named) && !isRoutine && !isLeftOut;
@@ -187,7 +180,7 @@ function isOfRoutine(host: Host, named: Named): boolean {
   const isStored = schedule.some(
     ({ at }) => parsePoint(at).place === named.call && !root?.points.some(({ id }) => id === at),
   );
-  return polls.isRoutine(nameInRoutine(host, named)) && !(isStored && schedule.length === 1);
+  return polls.isRoutine(nameInRoutine(named)) && !(isStored && schedule.length === 1);
 }
 
 function faultsFor(passing: Passing, named: Named, isOfJob: boolean, isOfWorker: boolean): readonly StatementFault[] {

@@ -53,10 +53,9 @@ export abstract class Store implements InstalledServer {
   open(host: Host): Promise<void> {
     this.host = host;
     const { name, place } = this.service;
-    /** A system may have a store that its actions do not need. */
-    const [what, isDecisive] = host.spec.isSystem ? [name, false] : [`this ${name}`, true];
-    const unused = `the program neither read nor wrote ${what} while it was tested`;
-    this.opening ??= this.begin(host).then(() => host.lookups.miss(place, unused, isDecisive));
+    /** A system may have a store that its actions do not need, so the miss is not decisive. */
+    const unused = `the program neither read nor wrote ${name} while it was tested`;
+    this.opening ??= this.begin(host).then(() => host.lookups.miss(place, unused, false));
     return this.opening;
   }
 

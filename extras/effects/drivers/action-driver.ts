@@ -9,11 +9,10 @@
 
 import { actionsBefore, sequelsOf, undoesAction } from '../../../conformance/harness/effects-file/flows.ts';
 import type { Action, Effect } from '../../../conformance/harness/effects-file/spec.ts';
-import { hasWorker, mayHaveJobs } from '../../../conformance/harness/effects-file/spec.ts';
-import { type CallEvent, callsIn } from '../../../conformance/harness/events/events.ts';
+import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
+import { callsIn } from '../../../conformance/harness/events/events.ts';
 import type { Sighting } from '../../../conformance/harness/events/records.ts';
 import type { Call } from '../../../conformance/harness/mocks/request.ts';
-import { preciseTime } from '../../../conformance/io/clock.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { accountsOf } from '../check/accounts.ts';
 import { check, type Violation } from '../check/check.ts';
@@ -21,10 +20,6 @@ import { effectsCommittedBy } from '../file/reservations.ts';
 import { stateOf } from '../history/counts.ts';
 import { gapBefore, isBeforeEnd } from '../history/gaps.ts';
 import type { Snapshot } from '../history/history.ts';
-import { isAtTransaction } from '../history/points.ts';
-import { decidesBranch } from '../history/statements.ts';
-import { timeOf } from '../history/time.ts';
-import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import type { Arrival } from '../messages/message.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import { disturbReservationIfDue } from './before-commit.ts';
@@ -50,7 +45,6 @@ export class ActionDriver implements Driver {
   /** The readings of the books, except for the one at the start, which `records` keeps. */
   private readonly snapshots: Snapshot[] = [];
   private clientFault: ServiceFault | null = null;
-  private spared: Recording['spared'];
 
   constructor(context: RunContext, clientOf: ClientOf, action: Action) {
     this.context = context;
@@ -73,7 +67,7 @@ export class ActionDriver implements Driver {
 
   /** After the responses, any service of a system may be working for any order. */
   private get isInSaga(): boolean {
-    return this.context.spec.isSystem && this.context.phase === 'background';
+    return this.context.phase === 'background';
   }
 
   sight(record: Effect): Promise<Sighting['values']> {
@@ -108,8 +102,6 @@ export class ActionDriver implements Driver {
       ...this.recorded(),
       ending: JSON.stringify([context.supervisor.restarts, meeting.points.met?.name, outcomes]),
       warnings: [...meeting.warnings, ...this.unkeptPromises(), ...this.refusedSequel()],
-      isDone: tested.outcomes.do === 'ok',
-      spared: this.spared,
       sequels: this.sequels.map(({ name }) => name),
       earlySequels: mayBeOvertaken ? this.earlySequels.map(({ name }) => name) : [],
     };
@@ -158,39 +150,27 @@ export class ActionDriver implements Driver {
     session.deliveries.repeatEarlier();
   }
 
-  /**
-   * Waits for what a worker, or the server itself, does after the last response. Those calls become fault points too. But if a
-   * server without a worker makes no effect then, they are only its housekeeping, and are marked as `spared`. What a
-   * transaction of SQLite makes cannot be told, so it keeps its faults, and so does all that a system sends beside its routine.
-   */
+  /** Waits for what a worker, or the server itself, does after the last response. Those calls become fault points too. */
   private async watchBackgroundWork(): Promise<void> {
     const { context, session } = this;
     const { faults, time } = context;
-    const { points } = faults.injector;
-    const [firstPoint, respondedAt] = [points.length, preciseTime()];
     await this.awaitBackgroundWork();
     if (context.sequel !== undefined) {
       /** The fault may be at a job that a timer has yet to begin. */
       await session.background.awaitPromises();
       await faults.within(null, () => this.sendSequel());
     }
-    const beforeDowntime = points.slice(firstPoint);
     /** The fault `time-passes` may kill the server after its response, and keep it down. No call is open that must be hung up. */
     if (context.target !== undefined && time?.at('answer', ['downtime'], this.tested.effect)) {
       await time.crash(() => {});
       await context.supervisor.ensureRunning();
     }
-    const firstPointOfHorizon = points.length;
     if (!context.isHurried || (await faults.within(null, () => this.violationsNow())).length > 0) {
       if (context.isHurried) await context.supervisor.awaitIdle();
       await session.background.passHorizon();
       /** A rival may have met a late job. */
       await faults.within(null, () => this.finishMeeting());
     }
-    if (!hasWorker(context.spec) && !context.spec.isSystem && !this.hasMadeEffectSince(respondedAt))
-      this.spared = [...beforeDowntime, ...points.slice(firstPointOfHorizon)]
-        .map(({ id }) => id)
-        .filter((id) => !isAtTransaction(id));
   }
 
   /** The order goes on if the tested action was accepted, and no other request has met it. Its customer has paid by then. */
@@ -210,7 +190,6 @@ export class ActionDriver implements Driver {
   /** Those that can follow the background work. */
   private get sequels(): readonly Action[] {
     const { spec, gaps } = this.context;
-    if (this.tested.outcomes.do !== 'ok' && !mayHaveJobs(spec)) return [];
     const isTooLateFor = ({ unpaid, name }: Action) => unpaid === true || isBeforeEnd(gapBefore(name, gaps));
     return this.nextActions.filter((action) => ![action, ...actionsBefore(action, spec)].some(isTooLateFor));
   }
@@ -278,20 +257,6 @@ export class ActionDriver implements Driver {
    * Whether the program has gone on with the order after that time: it has changed something at a provider, decided a branch, or
    * exchanged the order's id at a port, or all writes to some book came then.
    */
-  private hasMadeEffectSince(time: number): boolean {
-    const { spec, events, polls, faults } = this.context;
-    const isLater = (call: CallEvent) => timeOf(call) > time;
-    const isAfterPreparation = (call: CallEvent) => timeOf(call) > faults.firstTriedAt;
-    const books = countedEffectsOf(spec).filter(({ at }) => at === undefined);
-    const writesByBook = books.map((book) => writersOf(book, events, polls.isPoll).filter(isAfterPreparation));
-    const isWork = (call: CallEvent) =>
-      call.changes.length > 0 || decidesBranch(call) || call.exchange === 'order' || call.exchange === 'push';
-    return (
-      callsIn(events).filter(isLater).some(isWork) ||
-      writesByBook.some((writes) => writes.length > 0 && writes.every(isLater))
-    );
-  }
-
   /**
    * Waits for webhooks, the worker and the server. A rival may be sent during this wait; it is then finished, and the wait
    * repeated.

@@ -88,7 +88,7 @@ export class BackgroundWork {
   /** A step of `given` may begin a saga of its own, as when a new customer gets an account at another service. */
   async awaitSteps(): Promise<void> {
     const { spec, scheduler, deployment } = this.context;
-    if (!spec.isSystem || spec.given.length === 0) return;
+    if (spec.given.length === 0) return;
     const mayGoOnLater = scheduler.isVirtual && deployment.routine.size > 0;
     const calmMs = mayGoOnLater ? repairTimeOf(spec) : spec.limits.settleMs;
     await this.advance({ calmMs, mostMs: nearHorizonOf(spec) });
@@ -168,8 +168,7 @@ export class BackgroundWork {
       hasWorker(spec) &&
       isQueued(context.history(observer.recorded())) &&
       firstJobCallIn(events) === undefined;
-    const mayWorkLater = hasWorker(spec) || spec.isSystem;
-    const awaitsFault = () => mayWorkLater && faults.injectedCount === 0 && schedule.length > 0;
+    const awaitsFault = () => faults.injectedCount === 0 && schedule.length > 0;
     if (!this.hasWaitedInVain && (awaitsFirstJob() || awaitsFault())) {
       await this.advance({
         mostMs: Math.max(repairMs, runMs),
@@ -181,7 +180,7 @@ export class BackgroundWork {
     if (this.hasWaitedInVain) return;
     if (hasFaultAtWorker(events) || background().some(({ fault }) => fault !== null))
       await this.advance({ mostMs: repairMs, atRest });
-    else if (spec.isSystem && context.root?.hasBackground === true) {
+    else if (context.root?.hasBackground === true) {
       /** A sum is balanced before its saga has begun too, so that gets twice the time that it took to begin without faults. */
       const calmMs = spec.limits.settleMs + 2 * (context.root.jobTimes?.pickupMs ?? 0);
       await this.advance({ mostMs: repairMs, calmMs, atRest });
@@ -189,8 +188,7 @@ export class BackgroundWork {
     /** Any server may have a timer that has not fired yet. Only after a power cut is a missing write taken for lost at once. */
     const mayHaveTimer = spec.server !== undefined && context.deployment.machine === undefined;
     if (mayHaveTimer) await this.awaitEndOf(isUnfinished, () => this.patienceMs);
-    const mayRepair = mayWorkLater || background().some(({ isStatement }) => !isStatement);
-    if (mayRepair && !this.hasWaitedInVain) await this.awaitEndOf(isUnmended, () => repairMs);
+    if (!this.hasWaitedInVain) await this.awaitEndOf(isUnmended, () => repairMs);
   }
 
   /** Waits until the program has settled, and the checker finds no such violation. A job that has made an effect may still meet a fault. */

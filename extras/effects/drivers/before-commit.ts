@@ -11,7 +11,7 @@ const SHARE_OF_LIFETIME = 0.95;
 export async function disturbReservationIfDue(session: Session, effect: Effect): Promise<boolean> {
   const { context } = session;
   const { spec, time, faults } = context;
-  if (!spec.isSystem || faults.injectedCount > 0) return false;
+  if (faults.injectedCount > 0) return false;
 
   /** The fault `restart` at the prepare repeats that request, which would make a forgotten reservation anew. */
   if (session.canKill && context.faultAt(BEFORE_COMMIT, allowed(['restart'], spec, effect)) !== undefined) {

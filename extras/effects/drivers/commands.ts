@@ -11,8 +11,7 @@ function startCommand(context: RunContext, command: string, { route, values }: M
   /** If the command is a scheduled job, the report warns when it never changes anything. */
   const stopWatchingJob = watchJob(context, command);
   const instance = context.supervisor.replicaOf(route.at);
-  const variables = context.spec.isSystem ? instance.service.env : context.spec.server?.env;
-  const program = context.start(command, variables ?? {}, values, { instance });
+  const program = context.start(command, instance.service.env, values, { instance });
   instance.commands.push(program);
   program.process.child.stdin?.end();
   const answer = program.exited.then(({ code }): Answer => {

@@ -279,7 +279,7 @@ export class Deliveries implements Outbox {
     const send = await port.prepare(method, path, headers, json);
     return async () => {
       const event = eventOf(webhook, fault, receiver.incarnation);
-      if (context.spec.isSystem) event.receiver = receiver.name;
+      event.receiver = receiver.name;
       webhook.lastDelivery = event;
       context.record(event);
       context.watchdog.watch(`the ${event.label}`);

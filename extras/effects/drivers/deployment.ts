@@ -19,7 +19,7 @@ import { Database } from '../database/database.ts';
 import type { InstalledServer } from '../database/store.ts';
 import type { Host } from '../edges/host.ts';
 import { ServiceEdge } from '../edges/service-edge.ts';
-import { CAN_TELL_CALLERS, hasConnection, senderAmong } from '../sandbox/callers.ts';
+import { CAN_TELL_CALLERS, hasConnection } from '../sandbox/callers.ts';
 import { Instance } from '../sandbox/instance.ts';
 import type { Program } from '../sandbox/program.ts';
 import type { Site } from '../sandbox/site.ts';
@@ -42,23 +42,22 @@ export class Deployment {
   readonly followers: Followers | undefined;
   /** One for the whole search. Once the program was seen never to rest, its use of the processor says nothing. */
   readonly processor: { isAlwaysBusy: boolean };
-  /** Connects to a service that the harness has started, by its name. */
+  /** Connects to a sandbox that the harness has started, by the name of its provider. */
   readonly upstreams = new Map<string, () => Promise<Socket>>();
   readonly credentials = new Credentials();
   /** Every command that was started here. */
   readonly programs: Program[] = [];
   /** The servers and workers among them, which should run until the harness ends them, each with its name in a warning. */
   readonly lasting = new Map<Program, string>();
-  /** Those that are not under test, such as a `list`, or a service without faults. */
+  /** Those that are not under test, such as a `list` or a sandbox. */
   readonly bystanders: Program[] = [];
   readonly instances: readonly Instance[];
   /** The instance that the client drives. */
   readonly front: Instance;
   /** What has been looked up about each connection. */
   private readonly callers = new WeakMap<Socket, Instance>();
-  private readonly senders = new WeakMap<Socket, string | undefined>();
   private readonly bystanderConnections = new WeakMap<Socket, boolean>();
-  /** The statements and transactions that the worker, or any service of a system, has sent before the first request. */
+  /** The statements and transactions that any service has sent before the first request. */
   readonly routine = new Set<string>();
 
   /** The program has worked for one run after that run's end. Its runs may be mixed up, so it must not be reused. */
@@ -88,7 +87,7 @@ export class Deployment {
     this.stores = stores;
     this.databases = stores.filter((store) => store instanceof Database);
     this.dir = mkdtempSync(join(site.folder, 'run-'));
-    this.instances = spec.isSystem ? this.instancesOfSystem(spec) : this.instancesOfProgram(spec);
+    this.instances = this.instancesOf(spec);
     this.front = this.instances[0] as Instance;
   }
 
@@ -100,8 +99,7 @@ export class Deployment {
   /** Whether it can serve another run: its instances are up, and no earlier run has left a mark. */
   get isServing(): boolean {
     if (this.offset - this.firstOffset > MAX_CLOCK_OFFSET_MS) return false;
-    const isAsAtStart = ({ isSpare, program, isRunning }: Instance) => (isSpare ? program === undefined : isRunning);
-    return !this.isMixed && this.instances.every(isAsAtStart);
+    return !this.isMixed && this.instances.every(({ isRunning }) => isRunning);
   }
 
   get workers(): readonly Instance[] {
@@ -110,7 +108,7 @@ export class Deployment {
 
   /** Those of the service with this name, or else of the first one. */
   replicasOf(name: string = this.front.service.name): readonly Instance[] {
-    return this.instances.filter(({ service, isSpare }) => service.name === name && !isSpare);
+    return this.instances.filter(({ service }) => service.name === name);
   }
 
   /** The database of this name, or else the first one. */
@@ -135,21 +133,13 @@ export class Deployment {
     const { front, callers } = this;
     const { topology } = this.site;
     if (socket === null || !CAN_TELL_CALLERS) return front;
-    const isCaller = (each: Instance) => {
-      if (topology.hasOwnHosts) return each.name === topology.originOf(socket);
-      const isBystander = this.bystanders.some((program) => program === each.program);
-      return each !== front && !isBystander && hasConnection(each.pids, socket);
-    };
+    const isCaller = (each: Instance) =>
+      topology.hasOwnHosts
+        ? each.name === topology.originOf(socket)
+        : each !== front && hasConnection(each.pids, socket);
     const caller = callers.get(socket) ?? this.instances.find(isCaller) ?? front;
     callers.set(socket, caller);
     return caller;
-  }
-
-  /** One command may start several services. This tells which of them has the connection; undefined if there is only one. */
-  senderOf(socket: Socket): string | undefined {
-    if (!this.senders.has(socket))
-      this.senders.set(socket, senderAmong(this.callerOf(socket).program?.process.tree() ?? [], socket));
-    return this.senders.get(socket);
   }
 
   isOfBystander(socket: Socket): boolean {
@@ -229,24 +219,13 @@ export class Deployment {
     for (const store of this.stores) await store.close();
   }
 
-  /** They share the folder. The second replica of a worker is a spare. */
-  private instancesOfProgram({ ownServices }: Spec): readonly Instance[] {
-    const spares = ownServices.filter(({ replicas }) => replicas > 1);
-    return [...ownServices, ...spares].map((service, index) => {
-      const isSpare = index >= ownServices.length;
-      const name = isSpare ? `second ${service.name}` : service.name;
-      const host = this.site.topology.hostOf(service.name);
-      return new Instance(service, { name, title: `the ${name}`, host, dir: this.dir, isSpare });
-    });
-  }
-
-  /** The first has the deployment's folder, and each other one a folder in that. */
-  private instancesOfSystem({ ownServices }: Spec): readonly Instance[] {
+  /** The first has the deployment's folder, and each other one a folder in that, unless they share one host. */
+  private instancesOf({ ownServices, oneHost }: Spec): readonly Instance[] {
     const named = ownServices.flatMap((service) => instanceNamesOf(service).map((name) => ({ service, name })));
     return named.map(({ service, name }, index) => {
-      const dir = index === 0 ? this.dir : join(this.dir, '.hosts', name);
+      const dir = index === 0 || oneHost === true ? this.dir : join(this.dir, '.hosts', name);
       mkdirSync(dir, { recursive: true });
-      return new Instance(service, { name, title: name, host: this.site.topology.hostOf(name), dir });
+      return new Instance(service, { name, host: this.site.topology.hostOf(name), dir });
     });
   }
 }

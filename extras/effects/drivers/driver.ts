@@ -33,12 +33,6 @@ export interface Recording extends ClientHistory {
   readonly sequels?: readonly string[];
   /** Those that could come before the background work that has followed the fault. */
   readonly earlySequels?: readonly string[];
-  /** The action that the run is about has succeeded. */
-  readonly isDone?: boolean;
-  /**
-   * The ids of the fault points that are likely the program's housekeeping, so that the search skips them.
-   */
-  readonly spared?: readonly string[] | undefined;
   /** Of a script's run without faults: for each effect, the orders that it asked for. */
   readonly ordersByEffect?: Record<string, string[]>;
 }

@@ -26,12 +26,9 @@ export interface Setting {
   readonly values: Values;
 }
 
-/** A variable whose whole value is the order or its id. */
-const NAMES_ORDER = /^\{(order|id)\}$/;
-
 /**
  * `commandValues` fills the placeholders of this command. It may know more than the run does, such as the order that it is
- * asked for. In a system, a command with an `instance` runs on the host of that, and any other in the hub.
+ * asked for. A command with an `instance` runs on the host of that, and any other in the hub.
  */
 export function launchOf(
   setting: Setting,
@@ -42,12 +39,15 @@ export function launchOf(
 ): Omit<Launch, 'kind'> {
   const { spec, here, deployment } = setting;
   const { site } = deployment;
-  const { dir = deployment.dir, host, service } = (spec.isSystem && instance) || {};
+  const { dir = deployment.dir, host, service } = instance ?? {};
   const local = new Map<string, unknown>(host && Object.entries({ dir, port: host.port }));
   const runValues: Values = (name) => local.get(name) ?? setting.values(name);
   const values: Values = (name) => local.get(name) ?? commandValues(name);
   const written = { ...(host?.hostname && { HOSTNAME: host.hostname }), ...spec.env, ...extraVariables };
-  const variables = filledVariables(written, spec, runValues, values);
+  /** A variable has the same value in all commands of a run. */
+  const variables = Object.fromEntries(
+    Object.entries(written).map(([name, text]) => [name, filledText(text, runValues)]),
+  );
   const ofHarness = { secrets: secretsOf(spec), clock: deployment.followers?.clock.environment };
   /** The command may contain a credential, which reports must hide. */
   deployment.credentials.addCommand(filledText(command, values));
@@ -59,16 +59,4 @@ export function launchOf(
     prefix: (host ?? site).network.prefix,
     tag: announceTag(site.folder),
   };
-}
-
-/**
- * A variable has the same value in all commands of a run. The exception is in files of version 1, where a variable that names the
- * order tells a `list` command which order it is asked for.
- */
-function filledVariables(variables: Variables, spec: Spec, runValues: Values, commandValues: Values): Variables {
-  const filled = Object.entries(variables).map(([name, text]) => {
-    const isPerCommand = spec.version === 1 && NAMES_ORDER.test(text);
-    return [name, filledText(text, isPerCommand ? commandValues : runValues)];
-  });
-  return Object.fromEntries(filled);
 }

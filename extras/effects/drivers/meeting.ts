@@ -218,8 +218,7 @@ export class Meeting {
   }
 
   private isOfJob({ caller, isDelivery }: Arrival): boolean {
-    const { spec, phase } = this.context;
-    return caller.isWorker || isDelivery === true || (spec.isSystem && phase === 'background');
+    return caller.isWorker || isDelivery === true || this.context.phase === 'background';
   }
 
   /** A careful client repeats a request only while its key is sure to be remembered. */

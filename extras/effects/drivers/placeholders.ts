@@ -29,16 +29,16 @@ export function valueIn({ spec, deployment, here, order }: RunNames, name: strin
   const store = stores.find(({ service }) => service.name === owner);
   if (store !== undefined) return store.value(part);
   if (part === 'url' && site.ports.has(owner)) return urlOf(site, owner);
-  const [instance] = spec.isSystem ? deployment.replicasOf(owner) : [];
+  const [instance] = deployment.replicasOf(owner);
   if (instance !== undefined) return valueOfService(instance, part, deployment);
-  if (name === 'schedule' && spec.version > 1) return order;
-  if (name.startsWith('env.') && spec.version > 1) return variableOf(spec, name.slice('env.'.length));
+  if (name === 'schedule') return order;
+  if (name.startsWith('env.')) return variableOf(spec, name.slice('env.'.length));
   return new Map<string, unknown>(Object.entries({ order, dir, here, port: front.host.port })).get(name);
 }
 
-function valueOfService({ service, dir }: Instance, part: string, { site }: Deployment): unknown {
+function valueOfService({ service, dir, host: own }: Instance, part: string, { site }: Deployment): unknown {
   if (part === 'dir') return dir;
-  if (service.kind !== 'server' || service.run === undefined) return undefined;
+  if (service.kind !== 'server' || service.run === undefined) return part === 'port' ? own.port : undefined;
   const { host, port } = site.topology.entranceOf(service.name);
   return new Map<string, unknown>(Object.entries({ url: `http://${host}:${port}`, host, port })).get(part);
 }

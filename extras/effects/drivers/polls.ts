@@ -1,13 +1,10 @@
 /**
  * Finds what the program sends by itself, whatever the client does. How often such a call comes depends on the speed of the
  * machine. So no schedule could name one of them, and they get no faults. There are two kinds:
- * - A *poll* is a call or a transaction that comes more than once while no request is open. A statement that changes rows may be
- *   work for an order, so it is a poll, such as a heartbeat, only if it comes more often than there are orders.
- * - The worker's *routine* is all that it sends after its start, before any job exists. In a system every service has one: what it
- *   reads once it is up, and what it keeps writing. That is known before the first request, so a poll must there come very often.
+ * - A service's *routine* is what it reads once it is up, and what it keeps writing, before the first request.
+ * - A *poll* is any other call or transaction that comes while no request is open, and far more often than there are orders.
  *
  * Every transaction ends with the same COMMIT, so it is known by a *fingerprint*, which is a digest of its statements.
- * A poll whose statement another process sends as work has a fingerprint too: its sender and its place.
  */
 
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
@@ -36,9 +33,6 @@ class Repeats {
 }
 
 interface Conditions {
-  /** This is the run without faults. */
-  readonly isFaultless: boolean;
-  readonly isSystem: boolean;
   /** On the program's clock, in ms. */
   now(): number;
   /** By how much the harness has moved that clock. Undefined in real time. */
@@ -51,23 +45,17 @@ interface Conditions {
   orderCount(): number;
 }
 
-/** A job may send a statement a few times too. A poller has more rounds than this in one horizon. */
-const POLLS_OF_SENDER = 5;
 const ROUNDS_OF_SAGA = 6;
 
 export class Polls {
-  /** The worker is running, and no job can have been queued yet. */
+  /** The services are running, and no job can have been queued yet. */
   isLearningRoutine = false;
   private readonly routine: Set<string>;
   private readonly calls = new Repeats();
   /** Only the calls that have come soon after some news. Their timer is so fast that it may also fire during a request. */
   private readonly quickCalls = new Repeats();
-  /** The places of the statements that have changed rows. */
-  private readonly changing = new Set<string>();
   private readonly transactions = new Repeats();
   private readonly responses: IdleResponses;
-  /** By place and sender, how often the statement has come while no request was open. */
-  private readonly senders = new Map<string, Map<string, number>>();
   /** When each write first came while the routine was learnt, and how much later it must come again to be a part of that. */
   private readonly firstIdleWrites = new Map<string, number>();
   private leastSpanMs = 0;
@@ -88,10 +76,10 @@ export class Polls {
   }
 
   /** Whether the idle program polls by the call at this place, such as `sql(select …)`. */
-  readonly isPolled = (place: string): boolean => this.quickCalls.isRepeated(place, this.roundsOfWork(place));
+  readonly isPolled = (place: string): boolean => this.quickCalls.isRepeated(place, this.roundsOfWork);
 
   /** Whether it has repeated that call, if only on a slow timer. */
-  readonly isRepeated = (place: string): boolean => this.calls.isRepeated(place, this.roundsOfWork(place));
+  readonly isRepeated = (place: string): boolean => this.calls.isRepeated(place, this.roundsOfWork);
 
   /** Whether a recorded call is a polling statement, or a part of the worker's routine. */
   readonly isPoll = ({ isStatement, isRoutine, place = '' }: CallEvent): boolean =>
@@ -99,28 +87,11 @@ export class Polls {
 
   /** The fingerprints of all polls that are known by now, for later runs. */
   get pollingTransactions(): readonly string[] {
-    const repeated = this.transactions.repeated(this.leastRoundsOfWork);
-    return [...new Set([...this.knownTransactions, ...repeated, ...this.responses.usual, ...this.pollsBesideWork])];
+    const repeated = this.transactions.repeated(ROUNDS_OF_SAGA);
+    return [...new Set([...this.knownTransactions, ...repeated, ...this.responses.usual])];
   }
 
-  private get pollsBesideWork(): readonly string[] {
-    return [...this.senders].flatMap(([place, counts]) => {
-      const pollers = [...counts].filter(([, count]) => count >= POLLS_OF_SENDER);
-      return pollers.length < counts.size ? pollers.map(([sender]) => `${sender} ${place}`) : [];
-    });
-  }
-
-  /** Counts a statement, and says whether an earlier run has found that its sender polls by it. `senderOf` is slow. */
-  isPollOfSender(place: string, senderOf: () => string | undefined): boolean {
-    const maySenderMatter = this.conditions.isFaultless || this.knownTransactions.some((each) => each.endsWith(place));
-    const sender = maySenderMatter ? senderOf() : undefined;
-    if (sender === undefined) return false;
-    const counts = this.senders.get(place) ?? new Map<string, number>();
-    this.senders.set(place, counts.set(sender, (counts.get(sender) ?? 0) + Number(this.conditions.isIdle())));
-    return this.isKnownPoll(`${sender} ${place}`);
-  }
-
-  /** What the worker sends during this wait is its routine: how it starts, polls and shows that it is alive. */
+  /** What a service sends during this wait is its routine: how it starts, polls and shows that it is alive. */
   async learningRoutine(lengthMs: number, wait: () => Promise<unknown>): Promise<void> {
     this.leastSpanMs = lengthMs / 4;
     this.isLearningRoutine = true;
@@ -165,16 +136,9 @@ export class Polls {
 
   /** Told of each call that an idle program might repeat. */
   noticeCall(place: string): void {
-    const isLearning = this.isLearningRoutine && !this.conditions.isSystem;
-    if (!this.conditions.isIdle() && !isLearning) return;
-    if (this.conditions.isSystem && !this.hasClockMovedFor(place)) return;
+    if (!this.conditions.isIdle() || !this.hasClockMovedFor(place)) return;
     this.calls.count(place);
     if (!this.conditions.isLate() || this.quickCalls.has(place)) this.quickCalls.count(place);
-  }
-
-  /** Told of each statement that has changed rows. */
-  noticeChange(place: string): void {
-    this.changing.add(place);
   }
 
   /** Told of each commit, with the fingerprint of its transaction. */
@@ -199,15 +163,8 @@ export class Polls {
     return now === undefined || now !== before;
   }
 
-  /** How often the call may come without being a poll. */
-  private roundsOfWork(place: string): number {
-    const isForEachOrder = this.conditions.isSystem || this.changing.has(place);
-    const orderCount = isForEachOrder ? Math.max(1, this.conditions.orderCount()) : 1;
-    return this.leastRoundsOfWork * orderCount;
-  }
-
-  /** A saga sends the same statement at each of its steps, as that for its outbox. */
-  private get leastRoundsOfWork(): number {
-    return this.conditions.isSystem ? ROUNDS_OF_SAGA : 1;
+  /** How often a call may come without being a poll. A saga sends the same statement at each of its steps, as that for its outbox. */
+  private get roundsOfWork(): number {
+    return ROUNDS_OF_SAGA * Math.max(1, this.conditions.orderCount());
   }
 }

@@ -50,11 +50,9 @@ import { Tracer } from './tracer.ts';
 import { Halted, Watchdog } from './watchdog.ts';
 import { WorkerRaces } from './worker-races.ts';
 
-function unknownHostText(name: string, caller: string, { isSystem, services, ownServices, installed }: Spec): string {
+function unknownHostText(name: string, caller: string, { services, ownServices, installed }: Spec): string {
   const hosts = services.flatMap(({ host }) => host ?? []);
   const tried = `${caller} tried to reach ${name}`;
-  if (!isSystem)
-    return `${tried}, which the file does not name${nearestOf(name, hosts)}: add a service with this "host". A second service of your own needs version 3: see docs/extras/effects/services.md`;
   const names = [...ownServices, ...installed].map((each) => each.name);
   if (services.some((mock) => mock.name === name)) return `${tried}, which is a mock: give it "host": "${name}"`;
   if (names.includes(name))
@@ -121,9 +119,8 @@ export class RunContext {
   readonly values: Values = (name) => valueIn(this, name);
   /** Takes the names, ports and folders that are new in every run out of a text. */
   readonly scrubbed = (text: string): string => scrubbedIn(this, text);
-  /** Only in a system do the names of fault points have the names of kept values. */
-  readonly withNames = (text: string): string =>
-    this.scrubbed(this.spec.isSystem ? withKeptNames(text, this.keptBySteps) : text);
+  /** For the name of a fault point, it also replaces each kept value by its name. */
+  readonly withNames = (text: string): string => this.scrubbed(withKeptNames(text, this.keptBySteps));
   /** What the program's clock shows, in ms since 1970. */
   readonly now = (): number => wallTime() + this.deployment.offset;
 
@@ -154,8 +151,6 @@ export class RunContext {
     const pace = followers === undefined ? realPace(() => deployment.isComputing, this.pause) : virtualPace(followers);
     this.scheduler = new Scheduler(this, pace);
     this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routine, {
-      isFaultless: this.isFaultless,
-      isSystem: spec.isSystem,
       now: this.now,
       offset: () => (this.scheduler.isVirtual ? deployment.offset : undefined),
       isIdle: () => this.phase === 'background' && !this.faults.isQuerying,
@@ -201,16 +196,16 @@ export class RunContext {
     this.driver = driver;
     try {
       const isNew = deployment.instances.every(({ program }) => program === undefined);
-      if (spec.isSystem) deployment.openEdges(this);
+      deployment.openEdges(this);
       for (const store of deployment.stores) await this.until(store.open(this));
-      if (!spec.isSystem) await this.supervisor.startCallees();
+      await this.supervisor.startSandboxes();
       if (spec.setup !== undefined && isNew) {
         await this.helper('setup', spec.setup);
         await refuseDaemonOfSetup(deployment.dir);
       }
       deployment.machine?.settle();
       offerSyncs(this);
-      if (spec.isSystem) await this.supervisor.openSystem();
+      await this.supervisor.openSystem();
       return await driver.run();
     } catch (error) {
       if (error instanceof CouldNotRun) this.refuse(error);
@@ -300,7 +295,7 @@ export class RunContext {
 
   /** Called when a job may be waiting: after a response, and at a fault. */
   private watchFolder(): void {
-    if (this.spec.isSystem && this.schedule.length > 0 && this.isTrying) this.folder.begin();
+    if (this.schedule.length > 0 && this.isTrying) this.folder.begin();
   }
 
   /** From now on, what the program sends to the ports of the site belongs to this run. */

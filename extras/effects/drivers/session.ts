@@ -30,7 +30,6 @@ import { isRefusedLater, retryDelaysOf } from '../file/queries.ts';
 import { hasStoredError, isInternal } from '../history/calls.ts';
 import { hasFaultAtWorker } from '../history/jobs.ts';
 import { hasWorkAfterFault } from '../history/news.ts';
-import { unseen } from '../history/unseen.ts';
 import type { Instance } from '../sandbox/instance.ts';
 import { BackgroundWork } from './background-work.ts';
 import { type Client, type ClientOf, httpClient, type Message, pathOf, type Sending } from './client.ts';
@@ -168,12 +167,9 @@ export class Session {
     context.endOvertaking();
   }
 
-  /** Whether these events of an order have work that its next request could come before. An older file only says so. */
+  /** Whether these events of an order have work that its next request could come before. */
   mayBeOvertaken({ effect }: ClientOrder, events: readonly Event[]): boolean {
-    const { context } = this;
-    const isPossible = isAskedFor('rival', context.spec, effect) && hasWorkAfterFault(events);
-    if (isPossible && !context.spec.isSystem) context.unseen.push(unseen('early-sequel'));
-    return isPossible && context.spec.isSystem;
+    return isAskedFor('rival', this.context.spec, effect) && hasWorkAfterFault(events);
   }
 
   /** Waits until the worker has done what the responses so far have promised. It returns at once if the file has no worker. */
@@ -183,7 +179,7 @@ export class Session {
 
   private async letWebhooksOvertakeRetry(): Promise<void> {
     const { context, deliveries } = this;
-    if (!context.spec.isSystem || !deliveries.hasDue || !context.takes('webhooks before the retry')) return;
+    if (!deliveries.hasDue || !context.takes('webhooks before the retry')) return;
     await deliveries.flush();
     /** A handler may acknowledge first, and do its work afterwards. */
     await settle(context);
@@ -264,7 +260,7 @@ export class Session {
    */
   private repeatsAccepted(order: ClientOrder): boolean {
     const { context } = this;
-    if (!context.spec.isSystem || this.hasMetOtherRequest(order)) return true;
+    if (this.hasMetOtherRequest(order)) return true;
     return (
       allowed(['repeat'], context.spec, order.effect).length > 0 && context.takes('a repeat of the accepted request')
     );
@@ -297,12 +293,12 @@ export class Session {
     variation?: Variation,
   ): CallEvent {
     const route = routeText({ ...message.route, path: pathOf(message) });
-    const namesOrder = this.context.spec.isSystem && route.includes(order.name);
+    const namesOrder = route.includes(order.name);
     return {
       ...BLANK_CALL,
       from: CLIENT,
       to: PROGRAM,
-      ...(this.context.spec.isSystem && { receiver: receiver.name }),
+      receiver: receiver.name,
       label: isCreating(verb) && !namesOrder ? `${route} for ${order.name}` : route,
       effect: order.effect.name,
       verb,

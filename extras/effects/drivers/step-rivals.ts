@@ -98,4 +98,4 @@ export class StepRivals {
 }
 
 const delaysFor = ({ session: { context }, order }: Step): readonly 'time-passes'[] =>
-  context.spec.isSystem ? (context.time?.faults(order.effect) ?? []) : [];
+  context.time?.faults(order.effect) ?? [];

@@ -1,6 +1,6 @@
 /**
- * Starts, kills and restarts the instances during one run. A worker is started again as soon as it has ended, and so is every server of
- * a system. Any other server is started again when the client needs it, and a script by its driver. The supervisor also runs the
+ * Starts, kills and restarts the instances during one run. A worker or a server is started again as soon as it has ended, and a
+ * script by its driver. The supervisor also runs the
  * *helpers*: the commands of the file that are not under test, such as `setup`, `recover` or a `list`.
  */
 
@@ -21,7 +21,7 @@ import { settle } from './short-waits.ts';
 interface LaunchOptions extends Pick<Handlers, 'linger'> {
   /** It is not on the program's machine, so no power cut hits it. */
   readonly isObserver?: boolean;
-  /** In a system, it runs on the host of this instance. */
+  /** It runs on the host of this instance. */
   readonly instance?: Instance | undefined;
 }
 
@@ -47,7 +47,7 @@ export class Supervisor {
   private readonly startWaiters: (() => void)[] = [];
   /** The start of the front that the client has greeted last. */
   private greeted: Program | undefined;
-  /** Resolves when the latest start of the front responds, and the workers are running. */
+  /** Resolves when the latest start of the front responds. */
   private ready: Promise<void> | undefined;
 
   constructor(run: RunParts) {
@@ -56,7 +56,7 @@ export class Supervisor {
 
   /** Starts the instance, or starts it again. `linger` is awaited if it exits and leaves child processes running. */
   start(instance: Instance, values = this.run.values, linger?: Handlers['linger']): Program {
-    const { deployment, log, provider, spec } = this.run;
+    const { deployment, log, provider } = this.run;
     const { run: command = '', env, kind, hasFaults } = instance.service;
     if (instance.program !== undefined && !this.isOpeningSystem) {
       this.restarts++;
@@ -66,9 +66,10 @@ export class Supervisor {
     }
     const program = this.launch(command, env, values, { linger, instance, isObserver: !hasFaults });
     instance.program = program;
-    if (!hasFaults && !spec.isSystem) deployment.bystanders.push(program);
-    else if (kind !== 'script') deployment.lasting.set(program, spec.isSystem ? instance.name : `the ${kind}`);
-    if (instance.isWorker || (spec.isSystem && kind === 'server')) this.restartAtItsEnd(instance, program);
+    if (kind !== 'script') {
+      deployment.lasting.set(program, instance.title);
+      this.restartAtItsEnd(instance, program);
+    }
     for (const waiter of this.startWaiters.splice(0)) waiter();
     return program;
   }
@@ -157,16 +158,19 @@ export class Supervisor {
     return replica;
   }
 
-  /** Starts the servers of an older file that the front calls. They stand in for providers, so the mocks pass those calls on to them. */
-  async startCallees(): Promise<void> {
+  /** Starts the `sandbox` of each provider that has one. Its mock passes the calls on to that server. */
+  async startSandboxes(): Promise<void> {
     const { deployment, spec, scheduler, until, values } = this.run;
-    for (const instance of deployment.instances.filter(({ service }) => !service.hasFaults)) {
-      const { network, port } = instance.host;
-      const program = this.start(instance, (placeholder) => (placeholder === 'port' ? port : values(placeholder)));
-      const isListening = async () => (await instance.connect())?.destroy() !== undefined;
+    for (const { name, sandbox } of spec.services) {
+      if (sandbox === undefined) continue;
+      const { network, port } = deployment.site.topology.hostOf(name);
+      const withPort: Values = (placeholder) => (placeholder === 'port' ? port : values(placeholder));
+      const program = this.launch(sandbox, {}, withPort, { isObserver: true });
+      deployment.bystanders.push(program);
+      const isListening = async () => (await network.connect(port).catch(() => undefined))?.destroy() !== undefined;
       if (!(await until(program.process.ready(isListening, spec.limits.runMs))))
-        throw new CouldNotRun('adapter', `the service ${instance.name} did not listen on {port}: ${program.said}`);
-      deployment.upstreams.set(instance.name, () => scheduler.holding(() => network.connect(port)));
+        throw new CouldNotRun('adapter', `the service ${name} did not listen on {port}: ${program.said}`);
+      deployment.upstreams.set(name, () => scheduler.holding(() => network.connect(port)));
     }
   }
 
@@ -201,20 +205,19 @@ export class Supervisor {
     await deployment.keep();
   }
 
-  /** Resolves when the front and the workers are up. Several requests may call this at once, and only the first starts them. */
+  /** Resolves when all services are up. */
   async ensureRunning(): Promise<void> {
-    const { time, deployment, watchdog, spec, until } = this.run;
-    const hasServer = (spec.server?.run ?? spec.server?.url) !== undefined;
+    const { deployment, spec, scheduler, time, until } = this.run;
     await time?.downtime;
-    if (spec.isSystem) return this.awaitSystem();
+    const started = deployment.instances.filter(({ service, program }) => service.kind !== 'script' && program);
+    await Promise.all(started.map((instance) => this.awaitUp(instance)));
+    /** An HTTP server that the harness has started is known to be ready by now. */
+    const needsGreeting = spec.kind === 'mcp' || spec.server?.url !== undefined;
     const { program } = deployment.front;
-    /** A process that was killed or has exited must be gone entirely before the next one starts. */
-    const isEnding = program?.isKilled === true || program?.process.exit?.code != null;
-    if (isEnding) await program.exited;
-    watchdog.throwIfHalted();
-    /** Another caller may have restarted it during the wait above. */
-    const isStillDown = deployment.front.program === program && program?.exit !== undefined;
-    if (this.ready === undefined || isStillDown) this.ready = hasServer ? until(this.openFront()) : this.startWorkers();
+    if (needsGreeting && (this.ready === undefined || this.greeted !== program)) {
+      this.greeted = program;
+      this.ready = until(scheduler.holding(this.greet));
+    }
     await this.ready;
   }
 
@@ -226,20 +229,6 @@ export class Supervisor {
       await settle(this.run);
       await this.ensureRunning();
     }
-  }
-
-  private async awaitSystem(): Promise<void> {
-    const { deployment, spec, scheduler, until } = this.run;
-    const started = deployment.instances.filter(({ service, program }) => service.kind !== 'script' && program);
-    await Promise.all(started.map((instance) => this.awaitUp(instance)));
-    /** An HTTP server that the harness has started is known to be ready by now. */
-    const needsGreeting = spec.kind === 'mcp' || spec.server?.url !== undefined;
-    const { program } = deployment.front;
-    if (needsGreeting && (this.ready === undefined || this.greeted !== program)) {
-      this.greeted = program;
-      this.ready = until(scheduler.holding(this.greet));
-    }
-    await this.ready;
   }
 
   /** Resolves when the instance is running, and takes requests if it has a port. One that never does ends the run. */
@@ -273,36 +262,6 @@ export class Supervisor {
     const { scheduler, polls, watchdog } = this.run;
     await polls.learningRoutine(mostMs, () => scheduler.advance({ mostMs, grain: 'coarse', shown: 'before news' }));
     watchdog.throwIfHalted();
-  }
-
-  /** The server of an earlier run may be reused. Workers may need the tables that it makes when it starts, so they come second. */
-  private async openFront(): Promise<void> {
-    const { deployment, scheduler, watchdog, log } = this.run;
-    const { program, service } = deployment.front;
-    if (program?.exit !== undefined && !program.isKilled) log.noteCrash(`${program.exit.text}: ${program.said}`);
-    watchdog.watch('the start of the server');
-    const isDown = program === undefined || program.exit !== undefined;
-    if (service.run !== undefined && isDown) this.start(deployment.front);
-    deployment.isStarting = true;
-    await scheduler.holding(this.greet);
-    await this.startWorkers();
-    deployment.isStarting = false;
-    await deployment.keep();
-  }
-
-  /**
-   * Starts those that no earlier run has left. No job exists yet, so what they send at first is their routine. Under the clock they
-   * are left alone for a whole horizon, so that their slow timers are known too.
-   */
-  private async startWorkers(): Promise<void> {
-    const { spec, deployment, scheduler, watchdog } = this.run;
-    for (const worker of deployment.workers)
-      if (worker.program !== undefined) this.restartAtItsEnd(worker, worker.program);
-    const missing = deployment.workers.filter(({ program, isSpare }) => program === undefined && !isSpare);
-    if (missing.length === 0) return;
-    for (const worker of missing) this.start(worker);
-    watchdog.watch('the start of the worker', false, 2);
-    await this.learnRoutine(scheduler.isVirtual ? nearHorizonOf(spec) : spec.limits.settleMs);
   }
 
   private restartAtItsEnd(instance: Instance, program: Program): void {

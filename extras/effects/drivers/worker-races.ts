@@ -10,11 +10,11 @@
  */
 
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
-import { allowed, formOf, hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
+import { allowed, hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, CLIENT, callsIn } from '../../../conformance/harness/events/events.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import { hasReplicas } from '../file/queries.ts';
-import { firstJobCallIn, isJobCall } from '../history/jobs.ts';
+import { firstJobCallIn } from '../history/jobs.ts';
 import { withCompanion } from '../history/points.ts';
 import type { Arrival } from '../messages/message.ts';
 import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
@@ -33,10 +33,6 @@ const ANOTHER_CONSUMER = 'another consumer';
 const ANOTHER_REPLICA = 'another replica';
 
 export class WorkerRaces {
-  /** Two consumers were at work on jobs at the same time. */
-  hasSeenTwoConsumers = false;
-  /** A race has ended before the second instance had sent a statement. */
-  hasMissedSecondWorker = false;
   /** A job was held for a request or a script that did not end without it. */
   hasHeldJobInVain = false;
   /** Set by a driver without concurrent requests of its own, while the client's last request may be sent again. */
@@ -122,13 +118,10 @@ export class WorkerRaces {
   }
 
   /**
-   * The run without faults has shown that the script or the request waits for its job, so a hold only costs time. With a store it is
-   * still needed outside a system, since the job's statements could take the numbers of the script's.
+   * The run without faults has shown that the script or the request waits for its job, so a hold only costs time.
    */
   private get isHoldingPointless(): boolean {
-    const { spec, deployment, root } = this.context;
-    const needsNoOrder = spec.isSystem || (formOf(spec) === 'script' && deployment.stores.length === 0);
-    return needsNoOrder && root?.waitsForJob === true;
+    return this.context.root?.waitsForJob === true;
   }
 
   /**
@@ -146,7 +139,7 @@ export class WorkerRaces {
     if (this.mayHaveQueuedJob(arrival) && offer(THE_WORKER, rival)) return this.letWorkerOvertake(arrival);
     if (this.mayMeetReplica(arrival)) return offer(ANOTHER_REPLICA, rival) && this.raceWithReplica(arrival);
     /** Without a timer of its own, a second consumer gets a job only from a second request. */
-    const mayTakeSameJob = !spec.isSystem || this.context.polls.hasRoutine(arrival.caller.service.name);
+    const mayTakeSameJob = this.context.polls.hasRoutine(arrival.caller.service.name);
     if (!arrival.caller.isWorker || !mayTakeSameJob) return undefined;
     /**
      * A delay lets the job's lease expire. For the consumers of one instance, `time-passes` at the call does that already, so
@@ -164,14 +157,14 @@ export class WorkerRaces {
     if (!isWrite || !hasWorker(this.context.spec)) return false;
     const isPublication = ({ from, sort, isRoutine }: CallEvent) =>
       from === caller.name && sort === 'publish' && !isRoutine;
-    const hasPublished = this.context.spec.isSystem && callsIn(this.context.events).some(isPublication);
+    const hasPublished = callsIn(this.context.events).some(isPublication);
     return hasPublished || (!caller.isWorker && this.openRequests.size > 0);
   }
 
   /** The call may come from a timer, and another replica has the same one. */
   private mayMeetReplica({ caller: { service, hasOpenCall }, isDelivery }: Arrival): boolean {
-    const { spec, polls } = this.context;
-    return spec.isSystem && service.replicas > 1 && !hasOpenCall && !isDelivery && polls.hasRoutine(service.name);
+    const { polls } = this.context;
+    return service.replicas > 1 && !hasOpenCall && !isDelivery && polls.hasRoutine(service.name);
   }
 
   /** Holds the call until another replica has sent the poll by which the caller has found its work, and has done its own. */
@@ -192,22 +185,7 @@ export class WorkerRaces {
 
   /** While a call of a job is held, every other consumer works on what the queue gives it. */
   letOtherConsumersGoOn(): Promise<void> {
-    const { events } = this.context;
-    return this.racing(async () => {
-      const firstEvent = events.length;
-      this.startSpares();
-      await this.letWorkerGoOn();
-      this.hasMissedSecondWorker ||= this.isSpareStarting;
-      /**
-       * A heartbeat is no second consumer. So only a call to a provider counts, or the statement with which the run's first job
-       * began.
-       */
-      const firstLabelOfJob = firstJobCallIn(events)?.label;
-      const isOfOtherJob = (call: CallEvent) =>
-        isJobCall(call) && (!call.isStatement || call.label === firstLabelOfJob);
-      const hasBegunOtherJob = firstJobCallIn(events, firstEvent) !== undefined;
-      this.hasSeenTwoConsumers ||= hasBegunOtherJob && callsIn(events.slice(firstEvent)).some(isOfOtherJob);
-    });
+    return this.racing(() => this.letWorkerGoOn());
   }
 
   /** Marks the work as the run's race, during which `awaitResponses` holds no job. Such calls may be nested. */
@@ -217,23 +195,6 @@ export class WorkerRaces {
     await work().finally(() => {
       this.state = outer === 'in race' ? outer : 'after race';
     });
-  }
-
-  private startSpares(): void {
-    const { deployment, log, supervisor } = this.context;
-    for (const spare of deployment.workers.filter(({ isSpare, program }) => isSpare && program === undefined)) {
-      log.noteAbout(spare, 'is started');
-      supervisor.start(spare);
-    }
-  }
-
-  /** A second replica has sent nothing yet, although the first one has shown that a worker does so without a job. */
-  private get isSpareStarting(): boolean {
-    const { deployment, events } = this.context;
-    const started = deployment.workers.filter(({ isSpare, program }) => isSpare && program !== undefined);
-    return (
-      deployment.routine.size > 0 && started.some(({ name }) => !callsIn(events).some(({ from }) => from === name))
-    );
   }
 
   private letWorkerOvertake({ label }: Arrival): Promise<void> {
@@ -249,7 +210,6 @@ export class WorkerRaces {
     const { log, time } = this.context;
     return this.racing(async () => {
       if (isAfterDelay) {
-        this.startSpares();
         await time?.hold(label, isGone);
       } else log.noteInjection('rival', `it lets other consumers go on while it holds ${label}`);
       await this.letOtherConsumersGoOn();
@@ -273,11 +233,9 @@ export class WorkerRaces {
   private async letWorkerGoOn(requestMs = 0): Promise<void> {
     const { scheduler, events, root, spec } = this.context;
     const { pickupMs = 0, workMs = 0 } = root?.jobTimes ?? {};
-    const { settleMs, repairMs, runMs } = spec.limits;
+    const { settleMs, runMs } = spec.limits;
     const firstEvent = events.length;
     const hasBegunJob = () => firstJobCallIn(events, firstEvent) !== undefined;
-    /** An instance that sleeps at its start looks idle, but cannot take part in a race yet. */
-    if (this.isSpareStarting) await scheduler.hold({ mostMs: repairMs, isOver: () => !this.isSpareStarting });
     await scheduler.hold({ mostMs: requestMs + pickupMs, isOver: hasBegunJob });
     await scheduler.hold({ calmMs: settleMs, mostMs: runMs });
     if (hasBegunJob() && workMs > settleMs) await scheduler.hold({ mostMs: workMs });

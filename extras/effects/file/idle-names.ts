@@ -29,23 +29,23 @@ export function reportIdleNames(spec: Spec, lookups: Lookups): void {
     'dir',
     'here',
     'port',
-    ...(spec.version > 1 ? ['schedule', ...variables.map((name) => `env.${name}`)] : []),
+    'schedule',
+    ...variables.map((name) => `env.${name}`),
     ...spec.installed.flatMap((each) => placeholdersOf(each.name, isDatabase(each) ? DATABASE_PARTS : ADDRESS_PARTS)),
-    ...(spec.isSystem ? spec.ownServices : []).flatMap(({ name, kind }) =>
-      placeholdersOf(name, kind === 'server' ? [...ADDRESS_PARTS, 'dir'] : ['dir']),
+    ...spec.ownServices.flatMap(({ name, kind }) =>
+      placeholdersOf(name, kind === 'server' ? [...ADDRESS_PARTS, 'dir'] : ['dir', 'port']),
     ),
     ...spec.services.map(({ name }) => `${name}.url`),
   ];
   const check = (path: Path, template: unknown, known = usual) => checkPlaceholders(lookups, path, template, known);
-  for (const member of ['run', 'client', 'worker', 'setup', 'recover', 'cwd'] as const)
+  for (const member of ['client', 'setup', 'recover', 'cwd'] as const)
     check([member], memberAt(spec.written, [member]));
   check(['env'], spec.env);
-  if (spec.isSystem)
-    for (const { name, run, env, cwd } of spec.ownServices) check(['services', name], { run, env, cwd });
-  else for (const member of ['run', 'env'] as const) check([spec.kind, member], spec.server?.[member]);
+  for (const { name, run, env, cwd } of spec.ownServices)
+    for (const [field, value] of Object.entries({ run, env, cwd })) check(['services', name, field], value);
   for (const { place, setup } of spec.installed) check([...place, 'setup'], setup);
   const inFlows = [...usual, 'key', 'order.uuid', ...keptNamesOf(spec)];
-  check([spec.kind, 'headers'], spec.server?.headers, inFlows);
+  check(['services', spec.ownServices[0].name, 'headers'], spec.server?.headers, inFlows);
   for (const { place = [], routes } of flowPartsOf(spec))
     for (const { call, run, sql, body, form, headers, with: input, where, count, done } of routes)
       checkPlaceholders(

@@ -10,8 +10,8 @@ export const isQuotedCode = (sign: string | number): boolean => typeof sign === 
 export const hasRedis = ({ installed }: Spec): boolean => installed.some(({ kind }) => kind === 'redis');
 
 /** A saga may accept a request that it must refuse, and compensate later. Its `pending` response then promises that nothing will stay. */
-export const isRefusedLater = ({ name }: Effect, { isSystem, actions }: Spec): boolean =>
-  isSystem && actions.some((action) => action.name === name && action.atMost === 0);
+export const isRefusedLater = ({ name }: Effect, { actions }: Spec): boolean =>
+  actions.some((action) => action.name === name && action.atMost === 0);
 
 export const hasReplicas = ({ ownServices }: Spec): boolean => ownServices.some(({ replicas }) => replicas > 1);
 

@@ -3,9 +3,9 @@ import { actionsBefore } from '../../../conformance/harness/effects-file/flows.t
 import { msOf } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Action, Spec } from '../../../conformance/harness/effects-file/spec.ts';
 
-/** The effects that this action makes, after an earlier action has held them. Only version 3 takes a hold for a promise. */
+/** The effects that this action makes, after an earlier action has held them. */
 export function effectsCommittedBy(action: Action, spec: Spec): readonly string[] {
-  if (!spec.isSystem || action.atMost === 0) return [];
+  if (action.atMost === 0) return [];
   const earlier = actionsBefore(action, spec);
   const isOnlyHeld = (effect: string): boolean => {
     const states = earlier.flatMap(({ claims }) => claims.get(effect) ?? []);

@@ -10,11 +10,10 @@ import { hasFoundNothing, hasWritten, quotedWithStates, shareTable } from './sta
 import { sentAt, timeOf } from './time.ts';
 
 /** Its work passes from one instance to another. A trace then has a lane for each instance, and not for each request. */
-export const hasSeveralServices = ({ isSystem, ownServices, installed }: Spec): boolean =>
-  isSystem &&
-  (installed.some(isBroker) ||
-    ownServices.filter(({ kind }) => kind !== 'worker').length > 1 ||
-    ownServices[0].replicas > 1);
+export const hasSeveralServices = ({ ownServices, installed }: Spec): boolean =>
+  installed.some(isBroker) ||
+  ownServices.filter(({ kind }) => kind !== 'worker').length > 1 ||
+  ownServices[0].replicas > 1;
 
 export function lanesByInstance(events: readonly Event[]): ReadonlyMap<CallEvent, Lane> {
   const byName = new Map<string, Lane>();

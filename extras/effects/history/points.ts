@@ -18,7 +18,7 @@ export interface FaultPoint {
 const SCOPE = /^([^/ (]*)\//;
 /** A companion follows the last bracket of a statement, whose text may have an "and" of its own. */
 const COMPANION = / and ([^()]*)$/;
-/** In a system, a place begins with its edge: `orders>wallet POST /debit`. */
+/** A place may begin with its edge: `orders>wallet POST /debit`. */
 const EDGE = /^([\w-]+)>([\w-]+) /;
 const STATEMENT = /^(?:[\w-]+>[\w-]+ )?(sql|redis)\((.*)\)$/s;
 /** On an edge, a command of Redis stands bare. It is in capitals like a method of HTTP, which a path follows. */
@@ -27,6 +27,8 @@ const EXCHANGE = /^(?:[\w-]+>[\w-]+ )?port\((\d+), (?:(order|shared|push|sequel)
 
 /** The id without its number, which is the same for all tries of one call: `charge.do#2` becomes `charge.do`. */
 export const callOfPoint = (id: string): string => id.replace(/#\d+$/, '');
+
+export const numberOfPoint = (id: string): number => Number(id.slice(callOfPoint(id).length + 1));
 
 /** Takes an id, with or without its number. */
 export function parsePoint(id: string): FaultPoint {
@@ -47,7 +49,7 @@ export const placeOfStatement = (protocol: 'sql' | 'redis', label: string): stri
 
 export const onEdge = (from: string, to: string, place: string): string => `${from}>${to} ${place}`;
 
-/** The two services between which a place lies, as `orders>wallet`. Undefined outside a system, and at a provider. */
+/** The two services between which a place lies, as `orders>wallet`. Undefined at a provider, and at the client. */
 export const edgeAt = (place: string): string | undefined => EDGE.exec(place)?.[0].trimEnd();
 
 /** Undefined if the place is no statement. */

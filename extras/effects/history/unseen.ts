@@ -3,6 +3,7 @@
  * stands for a fact. A code keeps its meaning once it is released. A report has the lines in the order of this file.
  */
 import * as z from 'zod';
+import { OF_STORED_RUNS } from './unseen-migration.ts';
 
 /** What a search has met in this program or its file, and has not tested. */
 const MET = {
@@ -12,8 +13,6 @@ const MET = {
   power: '{text}',
   'short-horizon':
     'what the program does later than {length} after a fault: it began a loop of short sleeps, of which the clock followed only a part',
-  'inner-port':
-    'faults at calls between the processes of the program: one listens on {port}, which the file does not name. Version 3 of the file describes each as a service',
   'unnamed-port': 'faults at calls to {service} on {port}, which the file does not name',
   'unknown-protocol':
     "faults at most messages to {service}, which are not HTTP/1: only those with the order's id, or else the first few, get them",
@@ -28,7 +27,7 @@ const MET = {
   socket: 'faults at the socket {path} ("allow"): only ports get them',
   'counted-by-responses':
     'a second {effect} under the same id: only the responses of {service} were counted. Add a book of that name, which reads its records',
-  'never-killed': 'a restart of {service}: only in version 3 of the file does a kill hit a service with "run"',
+  'never-killed': 'a restart of {service}: no kill hits a "sandbox". To test a server of your own, give it "run"',
   'sqlite-unwatched': 'races and kills at the transactions of SQLite, since {why}',
   'sqlite-lock-kept':
     'races and kills at the later transactions of SQLite in {database}: the program never gave up its write lock, as under locking_mode=exclusive',
@@ -43,15 +42,11 @@ const MET = {
     'a race inside "{statement}", which may check and act in one, as a trigger does: MySQL cannot be held before it commits that',
   timers: 'timeouts, leases and keys that run out during a request or a job: that needs "clock" in the file',
   'no-wait': 'timeouts and timers while a call or a delivery is slow: in real time, none is held for long',
-  'early-sequel':
-    "an order's next action before the background work that follows a fault: only version 3 of the file tries that",
   'cancel-as-rival':
     'single faults in {cancel}: it was refused in a run of its own, so it was sent only while {action} ran. If it should work later too, check its "after"',
   'late-work':
     'what the program does after a pause of more than limits.settleMs, or of limits.repairMs after a fault in the background',
   'no-job': 'faults at the worker: within the horizon, the harness saw only polls of it, or nothing',
-  'one-consumer':
-    'a race between two consumers, which was not tried: the worker took one job at a time. If several instances may run, write "workers": 2',
   'unknown-callers': 'races with the worker: only Linux tells which calls are its own',
   uncontained: 'what else the program reached: it was not contained',
   guessed: 'whether the lines of the file under "guessed" are true',
@@ -68,8 +63,6 @@ const MET = {
     "at port {port}, where no message had the order's id: faults at what the server sends unasked, or after the first {most} messages",
   'only-written-requests':
     'the branches of the program that need another request or an optional field: only the requests of the file were sent',
-  'older-version':
-    'a refused commit, a vanished job, a slow message, and a webhook before a retry: version {version} of the file lacks these checks. To upgrade, see "Effects files of versions 1 and 2" in CHANGELOG.md',
 } as const;
 
 /** The limits of the method, which hold for every program of its kind. */
@@ -105,7 +98,7 @@ const GENERAL = {
   other: '{text}',
 } as const;
 
-const TEXTS = { ...MET, ...GENERAL };
+const TEXTS = { ...MET, ...OF_STORED_RUNS, ...GENERAL };
 export type UnseenCode = keyof typeof TEXTS;
 const CODES = Object.keys(TEXTS) as UnseenCode[];
 

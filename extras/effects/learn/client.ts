@@ -1,15 +1,15 @@
 /** A file whose `client` is a script or a test: watches it once, and writes its requests as steps and actions. */
 
-import { readSpec } from '../../../conformance/harness/effects-file/reader/read.ts';
-import type { EffectsFile } from '../../../conformance/harness/effects-file/schema.ts';
+import { readSpec, withProblemsInSource } from '../../../conformance/harness/effects-file/reader/read.ts';
 import { routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type EffectsFile, isOwn } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { type Parsed, parsed, pointerOf, refused } from '../../../model/input.ts';
 import { type Claims, claimsBy, claimsByWords } from './flow.ts';
 import { type Place, played } from './learner.ts';
 import { membersOf, type Runner, rehearsed, type Sketch, watched } from './sketch.ts';
 
 const REMEDY =
-  'Name a fixed header under "headers" of "serve", and a signature under its "sign". Or write "given" and "actions" in place of "client": finality learn --serve drafts them.';
+  'Name a fixed header under "headers" of the server, and a signature under its "sign". Or write "given" and "actions" in place of "client": finality learn --serve drafts them.';
 
 /** A refund that gives nothing back is a failure, and must not pass as an action that claims nothing. */
 function claimsOf({ flow, changes }: Sketch, { effects, books }: Spec): Claims {
@@ -32,16 +32,19 @@ function claimsOf({ flow, changes }: Sketch, { effects, books }: Spec): Claims {
 /** The secrets that the client has sent are under `env` of the result. */
 export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed<Spec>> {
   const { written } = spec;
-  if (written.version === 3 || written.client === undefined) return parsed(spec);
+  if (written.client === undefined) return parsed(spec);
   const { client, actions: added = {}, ...file } = written;
+  const [{ name: front }] = spec.ownServices;
+  const writtenFront = file.services[front] ?? {};
+  const serve = isOwn(writtenFront) ? writtenFront : {};
   const run: Runner = (members, open) =>
     played(place, { ...file, ...members, env: { ...members.env, ...file.env } }, { open });
   const recording = await watched(run, client);
   if (!recording.ok) return recording;
-  const sketch = await rehearsed(run, recording.value, written);
+  const sketch = await rehearsed(run, recording.value, { serve, actions: added });
   const { templates, flow, doubts } = sketch;
   if (doubts.length > 0) return refused('/client', withoutValues(doubts.join('; '), templates.secrets), REMEDY);
-  const members = membersOf(sketch, claimsOf(sketch, spec), file);
+  const { serve: server, ...members } = membersOf(sketch, claimsOf(sketch, spec), { ...file, serve });
   /** Tests that run side by side send their requests in any order, and all shards must have the same plan. */
   const names = Object.keys(members.actions).sort();
   const [unknown] = Object.keys(added).filter((name) => !names.includes(name));
@@ -55,13 +58,14 @@ export async function withClientPlayed(spec: Spec, place: Place): Promise<Parsed
   const derived: EffectsFile = {
     ...members,
     ...file,
-    serve: members.serve,
+    services: { ...file.services, [front]: server },
     actions,
     env: { ...templates.secrets, ...file.env },
   };
-  const read = readSpec(JSON.parse(JSON.stringify(derived)), spec.lineOf);
+  const { source, lineOf } = spec;
+  const read = withProblemsInSource(source, readSpec(JSON.parse(JSON.stringify(derived)), lineOf));
   const notes = [...new Set([...templates.notes, ...flow.notes])];
-  return read.ok ? parsed({ ...read.value, client, clientNotes: notes }) : read;
+  return read.ok ? parsed({ ...read.value, source, client, clientNotes: notes }) : read;
 }
 
 /** A server's error may quote what it was sent. */

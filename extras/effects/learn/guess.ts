@@ -1,12 +1,7 @@
 /** Guesses the effects of a program from its requests, by the words and ids in their routes. */
 
 import { PAYMENT_PRESETS } from '../../../conformance/harness/effects-file/provider-schema.ts';
-import type {
-  EffectsFile,
-  PresetName,
-  WrittenEffect,
-  WrittenService,
-} from '../../../conformance/harness/effects-file/schema.ts';
+import type { PresetName, WrittenEffect, WrittenService } from '../../../conformance/harness/effects-file/schema.ts';
 import { routeFrom, routeText, TOOL, type Verb } from '../../../conformance/harness/effects-file/spec.ts';
 import { toolRequest } from '../../../conformance/harness/mocks/mcp.ts';
 import { PRESETS, presetAt } from '../../../conformance/harness/mocks/presets/index.ts';
@@ -27,7 +22,11 @@ export interface Seen {
   readonly order: string;
 }
 
-export type Guessed = { [Member in 'services' | 'effects' | 'guessed']: NonNullable<EffectsFile[Member]> };
+export interface Guessed {
+  services: Record<string, WrittenService>;
+  effects: Record<string, WrittenEffect>;
+  guessed: string[];
+}
 
 /** A segment with a digit is taken for an id, unless it is a version. */
 function templateOf({ method, path }: Request, order: string): string {

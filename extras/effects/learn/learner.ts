@@ -2,7 +2,9 @@
 
 import { specOf } from '../../../conformance/harness/effects-file/reader/defaults.ts';
 import { readSpec } from '../../../conformance/harness/effects-file/reader/read.ts';
-import type { EffectsFile, WrittenService } from '../../../conformance/harness/effects-file/schema.ts';
+import { RESERVED } from '../../../conformance/harness/effects-file/reader/system-checks.ts';
+import type { WrittenService } from '../../../conformance/harness/effects-file/schema.ts';
+import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { shellWord } from '../../../conformance/io/launch/shell.ts';
 import { EffectsPlayer, type PlayerOptions } from '../search/player.ts';
@@ -24,6 +26,9 @@ export interface Playing extends Pick<PlayerOptions, 'open' | 'watcher'> {
   readonly schedule?: FaultSchedule;
   readonly root?: Run | undefined;
 }
+
+/** The names of the user's own service in a draft. */
+export const [SCRIPT, SERVER] = ['script', 'server'] as const;
 
 const MAX_RUNS = 60;
 const HOST = /^[a-z][a-z\d.-]*$/;
@@ -107,7 +112,12 @@ export class Learner {
   }
 
   private addService(wanted: string, known: string, service: WrittenService): void {
-    const name = freeName(/^[a-z]/.test(wanted) ? wanted : 'service', Object.keys(this.services));
+    const name = freeName(/^[a-z]/.test(wanted) ? wanted : 'service', [
+      ...RESERVED,
+      SCRIPT,
+      SERVER,
+      ...Object.keys(this.services),
+    ]);
     const { upstreams } = this.options;
     this.services[name] = Object.hasOwn(upstreams, known) ? { ...service, upstream: upstreams[known] ?? '' } : service;
   }

@@ -1,17 +1,25 @@
 /** Drafts the file of a program that calls services and exits. */
 
-import { type EffectsFile, FORMAT } from '../../../conformance/harness/effects-file/schema.ts';
+import { FORMAT } from '../../../conformance/harness/effects-file/schema.ts';
+import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { Run } from '../search/run.ts';
 import { withClock } from './clock.ts';
-import { commandOf, Learner, type LearnOptions, problemsIn, settingsOf } from './learner.ts';
+import { commandOf, Learner, type LearnOptions, problemsIn, SCRIPT, settingsOf } from './learner.ts';
 
 export async function learnScript(options: LearnOptions): Promise<Parsed<EffectsFile>> {
   const learner = new Learner(options, false);
   const draft = (): EffectsFile => {
-    const { guessed, ...providers } = learner.providers;
-    const program = { run: commandOf(options), ...settingsOf(options), outcome: { done: [0], failed: [1] } };
-    return { format: FORMAT, version: 1, guessed, ...program, ...providers };
+    const { guessed, services, effects } = learner.providers;
+    return {
+      format: FORMAT,
+      version: 3,
+      guessed,
+      services: { [SCRIPT]: { run: commandOf(options) }, ...services },
+      ...settingsOf(options),
+      outcome: { done: [0], failed: [1] },
+      effects,
+    };
   };
   const { root, notes } = await learner.declined(draft);
   const again = await learner.settled(draft);

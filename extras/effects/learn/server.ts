@@ -1,7 +1,8 @@
 /** Drafts the file of a server, from a recording or from a client that is watched. */
 
 import { PAYMENT_PRESETS } from '../../../conformance/harness/effects-file/provider-schema.ts';
-import { type EffectsFile, FORMAT } from '../../../conformance/harness/effects-file/schema.ts';
+import { FORMAT } from '../../../conformance/harness/effects-file/schema.ts';
+import type { EffectsFile, WrittenOwnService } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { bookOf } from './books.ts';
 import { withoutValues } from './client.ts';
@@ -10,13 +11,13 @@ import type { Recording } from './exchange.ts';
 import { claimsBy, claimsByWords } from './flow.ts';
 import type { Guessed } from './guess.ts';
 import { foldersOf, probe, usualHooks, withWebhook } from './hooks.ts';
-import { commandOf, Learner, type LearnOptions, played, problemsIn, settingsOf } from './learner.ts';
+import { commandOf, Learner, type LearnOptions, played, problemsIn, SERVER, settingsOf } from './learner.ts';
 import { membersOf, type Runner, rehearsed, type Sketch, sketchOf, tried, watched } from './sketch.ts';
 import { MAILS } from './words.ts';
 
 export interface ServerOptions extends LearnOptions {
   /** Without it nothing is run. */
-  readonly serve: EffectsFile['serve'];
+  readonly serve: WrittenOwnService | undefined;
   /** Without it, `command` is the client. */
   readonly recording: Recording | undefined;
   /** The path at which the server takes webhooks. Without it, the usual ones are tried. */
@@ -29,7 +30,7 @@ const NO_BOOKS = {
   run: 'echo "write here how to count this effect: see docs/extras/effects/applications.md" >&2; exit 1',
 };
 
-function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: EffectsFile['serve']): EffectsFile {
+function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: WrittenOwnService): EffectsFile {
   const { templates, flow, changes, samples, signs } = sketch;
   const isProvided = [...changes.values()].flat().length > 0;
   const claims = isProvided ? claimsBy(flow, changes) : claimsByWords(flow, Object.keys(effects)[0]);
@@ -60,7 +61,7 @@ function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: 
   );
   return {
     format: FORMAT,
-    version: 2,
+    version: 3,
     guessed: [
       ...guessed,
       ...(isProvided ? [] : [`by the words in their routes, ${said.join(', ')}`]),
@@ -86,8 +87,7 @@ function fileOf(sketch: Sketch, { services, effects, guessed }: Guessed, serve: 
       ...flow.notes,
       ...sketch.doubts,
     ],
-    serve: server,
-    ...(Object.keys(services).length > 0 && { services }),
+    services: { [SERVER]: server, ...services },
     effects: Object.fromEntries(
       Object.entries(effects).map(([name, effect]) => [
         name,
@@ -106,11 +106,12 @@ export async function learnServer(options: ServerOptions): Promise<Parsed<Effect
   const providers = () => withWebhook(learner.providers, hook, options);
   const withSettings = (members: Partial<EffectsFile>): EffectsFile => {
     const secrets = Object.entries(members.env ?? {}).filter(([name]) => !passEnv.includes(name));
+    const found = providers();
     return {
       format: FORMAT,
-      version: 2,
-      serve,
-      ...providers(),
+      version: 3,
+      ...found,
+      services: { [SERVER]: serve, ...found.services },
       ...settingsOf(options),
       ...members,
       env: { ...Object.fromEntries(secrets), ...env },

@@ -1,6 +1,6 @@
 /** From a recording to the requests of a file, and the proof that the harness can send them in the client's place. */
 import { isDeepStrictEqual } from 'node:util';
-import type { EffectsFile } from '../../../conformance/harness/effects-file/schema.ts';
+import type { EffectsFile } from '../../../conformance/harness/effects-file/system-schema.ts';
 import { isObject, leavesOf, placeholdersIn } from '../../../conformance/io/values.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { Run } from '../search/run.ts';
@@ -99,11 +99,11 @@ export async function rehearsed(run: Runner, recording: Recording, file: Given):
   return sketches.reduce((best, each) => (each.changes.size > best.changes.size ? each : best));
 }
 
-/** The members of the file. A header that all actions have moves to `serve`, where books and invariants get it too. */
+/** The members of the file. A header that all actions have moves to the server, `serve`, where books and invariants get it too. */
 export function membersOf(
   { templates: { key, keyForm }, flow }: Sketch,
   claims: Claims,
-  file: Pick<EffectsFile, 'serve' | 'books'>,
+  file: Pick<Given, 'serve'> & Pick<EffectsFile, 'books'>,
 ) {
   const [first, ...others] = flow.actions.map(({ template }) => template.written.headers ?? {});
   const common = Object.entries(first ?? {}).filter(

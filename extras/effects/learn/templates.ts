@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { WrittenAction } from '../../../conformance/harness/effects-file/flow-schema.ts';
-import type { EffectsFile } from '../../../conformance/harness/effects-file/schema.ts';
+import type { EffectsFile, WrittenOwnService } from '../../../conformance/harness/effects-file/system-schema.ts';
 import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
 import { isObject, jsonIn, pointedAt } from '../../../conformance/io/values.ts';
 import type { Answer } from '../drivers/client.ts';
@@ -57,7 +57,7 @@ function decoded(text: string): string {
 }
 
 /** What the file says already. */
-export type Given = Pick<EffectsFile, 'serve' | 'actions'>;
+export type Given = Pick<EffectsFile, 'actions'> & { readonly serve?: WrittenOwnService };
 
 export function templatesOf(recording: Recording, own: OwnNames, file: Given): Templates {
   /** A transfer names two accounts, which must then stay two. */
@@ -92,7 +92,7 @@ class Generalizer {
   private readonly credentialIndex: Substrings;
   private readonly order: string | undefined;
   private readonly ownNames: OwnNames;
-  private readonly server: NonNullable<EffectsFile['serve']>;
+  private readonly server: WrittenOwnService;
   private readonly named: readonly string[];
   private hasWritten = false;
   /** Of the request that is being turned. */

@@ -69,9 +69,9 @@ export class FaultPath {
   /** The event of a message that is being sent now. */
   eventOf({ caller, callee, label }: Pick<Message, 'caller' | 'callee' | 'label'>): CallEvent {
     const { name: from, incarnation } = caller;
-    const { spec, phase, faults } = this.run;
-    /** In a system, any service may do the work that follows a response. */
-    const isOfWorker = caller.isWorker || (spec.isSystem && phase === 'background' && !faults.isQuerying);
+    const { phase, faults } = this.run;
+    /** Any service may do the work that follows a response. */
+    const isOfWorker = caller.isWorker || (phase === 'background' && !faults.isQuerying);
     return {
       ...BLANK_CALL,
       from,

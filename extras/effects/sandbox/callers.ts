@@ -33,16 +33,9 @@ function ownerOf(pids: readonly number[], { remotePort, localPort }: Socket): nu
 export const hasConnection = (pids: readonly number[], socket: Socket): boolean => ownerOf(pids, socket) !== undefined;
 
 /** A digest of its command, without the paths and numbers that are new in each run or each fork. */
-function nameOfProcess(pid: number): string {
+function _nameOfProcess(pid: number): string {
   const command = procFile(`${pid}/cmdline`).replace(/\/(finality|site|run)-\w+|order-\w+|\d+/g, '');
   return createHash('sha256').update(command).digest('hex').slice(0, 8);
-}
-
-/** Names the process that has the connection. Undefined if none has, or if all run the same command. */
-export function senderAmong(pids: readonly number[], socket: Socket): string | undefined {
-  if (new Set(pids.map(nameOfProcess)).size < 2) return undefined;
-  const sender = ownerOf(pids, socket);
-  return sender === undefined ? undefined : nameOfProcess(sender);
 }
 
 /** Whether a connection to this port waits to be accepted, or has bytes that nobody has read. `pid` is any process in its network. */

@@ -1,31 +1,28 @@
 /** An *instance* is one replica of one of the user's services. It keeps its name, its host and its folder when it is started again. */
 import type { Socket } from 'node:net';
 import type { OwnService } from '../../../conformance/harness/effects-file/spec.ts';
+import { PROGRAM } from '../../../conformance/harness/events/events.ts';
 import type { Program } from './program.ts';
 import type { Host } from './topology.ts';
 
 interface Placement {
   readonly name: string;
-  readonly title: string;
   readonly host: Host;
   readonly dir: string;
-  readonly isSpare?: boolean;
 }
 
 export class Instance {
   readonly service: OwnService;
   readonly name: string;
-  /** How a sentence names it: "the worker", "wallet-2". */
+  /** How a sentence names it: "the program", "wallet-2". */
   readonly title: string;
   readonly host: Host;
   /** Its `{dir}`. */
   readonly dir: string;
   readonly isWorker: boolean;
-  /** It is started only for a race with the first replica. */
-  readonly isSpare: boolean;
   /** Its latest start. */
   program: Program | undefined;
-  /** In a system, its latest start that was seen to take requests. */
+  /** Its latest start that was seen to take requests. */
   readyProgram: Program | undefined;
   /** The actions and scheduled jobs that run as commands. They call in its name, and are killed with it. */
   readonly commands: Program[] = [];
@@ -36,14 +33,13 @@ export class Instance {
   /** The connections of the harness to its port. Each carries one call. */
   private readonly connections = new Set<Socket>();
 
-  constructor(service: OwnService, { name, title, host, dir, isSpare = false }: Placement) {
+  constructor(service: OwnService, { name, host, dir }: Placement) {
     this.service = service;
     this.name = name;
-    this.title = title;
+    this.title = name === PROGRAM ? `the ${name}` : name;
     this.host = host;
     this.dir = dir;
     this.isWorker = service.kind === 'worker';
-    this.isSpare = isSpare;
   }
 
   get isRunning(): boolean {

@@ -1,9 +1,9 @@
 /**
- * Where the instances of one site run, and where they reach each other. The harness stands before every store and broker, and in a
- * system before every service with a port. The address at which it does so is that service's *entrance*.
+ * Where the instances of one site run, and where they reach each other. The harness stands before every store and broker, and
+ * before every service with a port. The address at which it does so is that service's *entrance*.
  *
- * The instances of a system have hosts of their own (`hosts.ts`). Those of older files share one, and so do those of a system on a
- * machine that cannot make hosts. They must then find each other by placeholders.
+ * The instances have hosts of their own (`hosts.ts`). They share one if the file says `oneHost`, or if the
+ * machine cannot make hosts. They must then find each other by placeholders.
  */
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { instanceNamesOf, type OwnService, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
@@ -36,8 +36,8 @@ const portOf = (server: Server): number => (server.address() as AddressInfo).por
 /** A service that has an entrance. It has a `port` if the others may have that in their code. */
 type Callee = Pick<OwnService, 'name' | 'aliases' | 'port' | 'ports'>;
 
-function calleesOf({ ownServices, installed, isSystem }: Spec): readonly Callee[] {
-  const servers = isSystem ? ownServices.filter(({ kind, run }) => kind === 'server' && run !== undefined) : [];
+function calleesOf({ ownServices, installed }: Spec): readonly Callee[] {
+  const servers = ownServices.filter(({ kind, run }) => kind === 'server' && run !== undefined);
   return [
     ...servers,
     ...installed.map(({ name, aliases = [], kind, port = USUAL_PORTS[kind] }) => ({ name, aliases, port })),
@@ -97,15 +97,17 @@ export class Topology {
   /** `containment` is undefined if the program is not contained. */
   async open(containment: Omit<HostsSetting, 'tenants' | 'callees'> | undefined): Promise<void> {
     const { spec } = this;
-    if (spec.isSystem) {
+    if (spec.oneHost !== true) {
       const whyShared = await this.openOwnHosts(containment);
       const need = whyShared === undefined ? undefined : needForOwnHosts(spec);
       if (need !== undefined)
         throw new CouldNotRun('adapter', `the services must share one host, since ${whyShared}. But ${need}`);
     }
-    await (this.hasOwnHosts ? this.openEntrancesByName() : this.openSharedHost());
+    await (this.hasOwnHosts ? this.openEntrancesByName() : this.openEntrancesByPort());
+    await this.handOutPorts();
   }
 
+  /** A sandbox has the name of its provider. */
   hostOf(instance: string): Host {
     const host = this.hosts.get(instance);
     if (host === undefined) throw new RangeError(`${instance} has no host`);
@@ -199,18 +201,26 @@ export class Topology {
     }
   }
 
-  /** The free ports are all held at once, so that no two instances get the same one. */
-  private async openSharedHost(): Promise<void> {
+  private async openEntrancesByPort(): Promise<void> {
+    for (const { name } of calleesOf(this.spec))
+      this.entrances.set(name, { host: '127.0.0.1', port: await this.listen(this.hub, 0, this.acceptorFor(name)) });
+  }
+
+  /** Gives a port to each instance and sandbox that runs in the hub. The free ports are all held at once, so that no two get the same one. */
+  private async handOutPorts(): Promise<void> {
     const { hub, spec } = this;
-    for (const { name } of calleesOf(spec))
-      this.entrances.set(name, { host: '127.0.0.1', port: await this.listen(hub, 0, this.acceptorFor(name)) });
     const probes: Server[] = [];
-    for (const service of spec.ownServices)
-      for (const instance of spec.isSystem ? instanceNamesOf(service) : [service.name]) {
-        const probe = await hub.listen(0);
-        probes.push(probe);
-        this.hosts.set(instance, { network: hub, port: service.port ?? portOf(probe) });
+    const newHost = async (fixedPort?: number): Promise<Host> => {
+      const probe = await hub.listen(0);
+      probes.push(probe);
+      return { network: hub, port: fixedPort ?? portOf(probe) };
+    };
+    for (const service of this.hasOwnHosts ? [] : spec.ownServices)
+      for (const instance of instanceNamesOf(service)) {
+        const [first] = spec.oneHost === true && service.kind === 'worker' ? this.hosts.values() : [];
+        this.hosts.set(instance, first ?? (await newHost(service.port)));
       }
+    for (const { name, sandbox } of spec.services) if (sandbox !== undefined) this.hosts.set(name, await newHost());
     await Promise.all(probes.map((probe) => new Promise((resolve) => probe.close(resolve))));
   }
 
@@ -232,7 +242,7 @@ export class Topology {
 
 /** What in the file works only if each instance has a host; undefined if nothing does. Calls to a fixed port would not pass the harness. */
 export function needForOwnHosts(spec: Spec): string | undefined {
-  if (!spec.isSystem) return undefined;
+  if (spec.oneHost === true) return undefined;
   const [front, ...others] = spec.ownServices;
   const withFixedPort = [...(others.length > 0 || front.replicas > 1 ? [front] : []), ...others].find(
     ({ port }) => port !== undefined,

@@ -7,7 +7,7 @@ import { msOf } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { databasesOf } from '../../../conformance/harness/effects-file/spec.ts';
 import { boundLimits, type Effort } from '../../../properties/results/effort.ts';
-import { hasRedis, hasReplicas } from '../file/queries.ts';
+import { hasRedis } from '../file/queries.ts';
 
 export const effortOf = (spec: Spec): Effort => ({
   ...boundsOf(spec),
@@ -38,12 +38,15 @@ function switchedOn(spec: Spec): string[] {
     ...(databasesOf(spec).length > 0 ? ['faults at statements'] : []),
     ...(hasRedis(spec) ? ['faults at commands to Redis'] : []),
     ...(server?.fresh === true ? ['a new process for each schedule'] : []),
-    ...(hasReplicas(spec) && !spec.isSystem ? ['a second worker'] : []),
-    ...(spec.isSystem ? partsOfSystem(spec) : []),
+    ...(hasSecondWorker(spec) ? ['a second worker'] : []),
+    ...partsOfSystem(spec),
     ...books.map(({ name }) => `the books of ${name}`),
     ...always.map(({ name }) => `the invariant ${name}`),
   ];
 }
+
+const hasSecondWorker = ({ ownServices }: Spec): boolean =>
+  ownServices.some(({ kind, replicas }) => kind === 'worker' && replicas > 1);
 
 const partsOfSystem = ({ ownServices, installed }: Spec): readonly string[] => [
   ...ownServices.flatMap(({ name, hasFaults }) => (hasFaults ? `faults of the service ${name}` : [])),

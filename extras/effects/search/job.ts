@@ -78,8 +78,6 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
 
 export class Job implements Activity {
   step = 'beginning a run';
-  /** In its last run the action has succeeded, and the process was not restarted. */
-  hasSucceeded = false;
   /** The power cuts of its last run. */
   cuts: readonly Cut[] = [];
   /** A run that passes has no trace, but the order after it may yet fail. */
@@ -158,7 +156,6 @@ export class Job implements Activity {
       const hasVerdict = context.watchdog.problem === undefined;
       const hasPreparedTransaction = hasVerdict && (await deployment.hasPrepared());
       const history = context.history(recording, hasPreparedTransaction);
-      this.hasSucceeded = recording.isDone === true && context.supervisor.restarts === 0;
       keepsDeployment = isKeeping && (part.isControl === true || (!context.signal.aborted && hasVerdict));
       this.traceOfLastRun = () => traceOfPass(context, history);
       if (part.isControl === true) this.lastError = lastErrorIn(context);
@@ -188,14 +185,14 @@ export class Job implements Activity {
 const FIRST_EPHEMERAL_PORT = 32_768;
 
 /** What goes to such a port does not pass the harness. */
-function innerPortsOf({ spec, deployment }: RunContext): readonly Unseen[] {
+function innerPortsOf({ deployment }: RunContext): readonly Unseen[] {
   const tested = deployment.instances.filter(({ service }) => service.hasFaults);
   return tested.flatMap(({ service, pids, host }) =>
     listeningPortsOf(pids)
       .filter((port) => port !== host.port && !service.ports?.includes(port))
       .map((number) => {
         const port = number < FIRST_EPHEMERAL_PORT ? `port ${number}` : 'a further port';
-        return spec.isSystem ? unseen('unnamed-port', { service: service.name, port }) : unseen('inner-port', { port });
+        return unseen('unnamed-port', { service: service.name, port });
       }),
   );
 }

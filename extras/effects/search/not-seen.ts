@@ -30,10 +30,7 @@ function stillHolds({ code, facts }: Unseen, nodes: readonly Node<Run>[]): boole
     case 'port-by-size':
       return code === codeForPort(Number(facts.port), nodes);
     case 'only-written-requests':
-    case 'older-version':
       return nodes.every(({ run }) => run.broken.length === 0);
-    case 'one-consumer':
-      return !nodes.some(({ run }) => run.hasTwoConsumers);
     case 'no-job':
       return !nodes.some(({ run }) => run.hasPointInJob);
     case 'between-writes':

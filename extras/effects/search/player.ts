@@ -100,7 +100,7 @@ export class EffectsPlayer {
     this.options = options;
     this.installed = new InstalledServers(spec, this.folder);
     this.knownWhyRealTime = options.whyRealTime ?? whyClockCannotWork(spec);
-    this.reuse = mayReuse && isReused(spec) ? new Reuse(spec) : undefined;
+    this.reuse = mayReuse && isReused(spec) ? new Reuse() : undefined;
     this.sqlite = options.watchesSqlite === true ? new SqliteSupport() : undefined;
     /** This cleans up if the harness exits before `close` is called. */
     realProcess.once('exit', this.removeAll);

@@ -15,7 +15,7 @@ export function whyClockCannotWork({ installed, server, services, allow = [] }: 
   const nats = installed.find(({ kind }) => kind === 'nats');
   const whyDeaf = nats && whyNatsIsDeaf();
   if (whyDeaf) return `${nats.name} does not follow the clock: ${whyDeaf}. The nats-server of Debian would`;
-  const external = services.find(({ upstream, run }) => upstream !== undefined && run === undefined);
+  const external = services.find(({ upstream, sandbox }) => upstream !== undefined && sandbox === undefined);
   const outsider =
     (installed.find((each) => each.server)?.server && OWN_DATABASE) ??
     (server?.url && 'a server that is running already') ??

@@ -6,7 +6,8 @@
 
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { callOfPoint } from '../history/points.ts';
+import { callOfPoint, numberOfPoint } from '../history/points.ts';
+import { migratedSchedule } from './failure-migration.ts';
 import type { SavedFailure } from './plan.ts';
 import type { EffectsPlayer } from './player.ts';
 import { hasPassed, type Run } from './run.ts';
@@ -16,10 +17,8 @@ type Play = EffectsPlayer['play'];
 /** The combinations of numbers grow fast with the faults of a schedule, so only so many of the nearest are tried. */
 const MAX_RENUMBERINGS = 100;
 
-const numberOf = (id: string): number => Number(id.slice(callOfPoint(id).length + 1));
-
 const distance = (one: FaultSchedule, other: FaultSchedule): number =>
-  one.reduce((sum, { at }, index) => sum + Math.abs(numberOf(at) - numberOf(other[index]?.at ?? at)), 0);
+  one.reduce((sum, { at }, index) => sum + Math.abs(numberOfPoint(at) - numberOfPoint(other[index]?.at ?? at)), 0);
 
 /** The schedules that have one fault at another point of its place. The first fault may cut a run short, so it is also moved within the root. */
 function neighboursOf(schedule: FaultSchedule, run: Run, root: Run): readonly FaultSchedule[] {
@@ -74,9 +73,11 @@ async function playRenumbered(
 /** Like `play`, and tries other numbers for the schedules of these saved failures. */
 export const withRenumbering =
   (failures: readonly SavedFailure[], play: Play): Play =>
-  (schedule, root, ...rest) => {
+  async (schedule, root, ...rest) => {
     const saved = failures.filter(({ steps }) => scheduleText(steps) === scheduleText(schedule));
     const breaks = saved.flatMap((each) => each.breaks);
-    if (breaks.length === 0 || root === undefined) return play(schedule, root, ...rest);
-    return playRenumbered(schedule, breaks, root, (each) => play(each, root, ...rest));
+    if (saved.length === 0 || root === undefined) return play(schedule, root, ...rest);
+    const replay = (each: FaultSchedule) => play(each, root, ...rest);
+    const current = await migratedSchedule(schedule, root, replay);
+    return breaks.length === 0 ? replay(current) : playRenumbered(current, breaks, root, replay);
   };

@@ -4,7 +4,7 @@
  * after a fault, that is the schedule's failure.
  */
 
-import { type Action, databasesOf, isBroker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Action, isBroker, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { CLIENT } from '../../../conformance/harness/events/events.ts';
 import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { placeholdersIn } from '../../../conformance/io/values.ts';
@@ -22,10 +22,10 @@ const INITIAL_CREDIT = 4;
 
 /** Whether the file allows one process to serve many schedules. */
 export function isReused(spec: Spec): boolean {
-  const { version, kind, server, isSystem, ownServices, env, cwd, setup, given, actions, always } = spec;
-  const startsReusableServer = version > 1 && kind === 'serve' && server?.run !== undefined && server.fresh !== true;
-  const startsCalleesForEachRun = !isSystem && ownServices.some(({ hasFaults }) => !hasFaults);
-  if (!startsReusableServer || startsCalleesForEachRun) return false;
+  const { kind, server, services, ownServices, env, cwd, setup, given, actions, always } = spec;
+  const startsReusableServer = kind === 'serve' && server?.run !== undefined && server.fresh !== true;
+  const startsSandboxForEachRun = services.some(({ sandbox }) => sandbox !== undefined);
+  if (!startsReusableServer || startsSandboxForEachRun) return false;
 
   const placeholdersOf = (fields: unknown) => placeholdersIn(JSON.stringify(fields));
   const isStartedForOneSchedule = placeholdersOf([ownServices, env, cwd, setup]).some(
@@ -42,8 +42,7 @@ export function isReused(spec: Spec): boolean {
   return !isStartedForOneSchedule && (!dependsOnSharedState || isStateNewForEachSchedule);
 }
 
-const hasRestoredState = (spec: Spec): boolean =>
-  spec.isSystem ? spec.installed.some((each) => !isBroker(each)) : databasesOf(spec).length > 0;
+const hasRestoredState = (spec: Spec): boolean => spec.installed.some((each) => !isBroker(each));
 
 const timesCalled = ({ points }: Run, call: string): number => points.filter((each) => each.call === call).length;
 
@@ -98,16 +97,11 @@ function withFailedControl(run: Run, trace: readonly Row[], control: Run, lastEr
 }
 
 export class Reuse {
-  private readonly spec: Spec;
   /** The latest control of each action that has passed in a process which had served before. */
   private readonly controls = new Map<Action | undefined, Run>();
   /** The jobs whose process has been seen to work since its last schedule. */
   private readonly workingJobs = new Set<Job>();
   private credit = INITIAL_CREDIT;
-
-  constructor(spec: Spec) {
-    this.spec = spec;
-  }
 
   async play(job: Job, part: Part, root: Run, needsNewStart: boolean): Promise<Run | undefined> {
     const { schedule, action } = part;
@@ -120,7 +114,7 @@ export class Reuse {
       if (!job.isServing) await job.playFresh(control);
       const laterOrder = await this.playControl(job, control, warnings);
       if (!hasPassed(laterOrder)) this.credit--;
-      if (this.spec.isSystem) warnings.push(...warningsOfLaterOrder(laterOrder));
+      warnings.push(...warningsOfLaterOrder(laterOrder));
     } else if (mayReuse && !this.workingJobs.has(job)) await this.playControl(job, control, warnings);
 
     const isWorking = this.workingJobs.delete(job);
@@ -145,7 +139,7 @@ export class Reuse {
 
   private async playFresh(job: Job, part: Part, control: Part, warnings: Remark[]): Promise<Run | undefined> {
     const run = await job.playFresh(part);
-    const canServeAgain = this.controls.has(part.action) && (this.credit > 0 || this.spec.isSystem);
+    const canServeAgain = this.controls.has(part.action);
     return run !== undefined && canServeAgain ? this.withNextOrder(run, job, part, control, warnings) : run;
   }
 
@@ -153,7 +147,7 @@ export class Reuse {
   private async withNextOrder(run: Run, job: Job, part: Part, control: Part, warnings: Remark[]): Promise<Run> {
     const { traceOfLastRun } = job;
     const isConfirming = part.grain === 'exact' && hasPassed(run);
-    if (!isConfirming && this.hasShownItWorks(run, job, part.action)) this.workingJobs.add(job);
+    if (!isConfirming && this.hasShownItWorks(run, part.action)) this.workingJobs.add(job);
     if (this.workingJobs.has(job) || !hasPassed(run)) return run;
     /** The harness itself may break a program by restoring its stores. */
     if (isConfirming && hasPassed(await job.playAgain({ ...control, grain: 'exact' }, { restores: false }))) return run;
@@ -163,8 +157,8 @@ export class Reuse {
     if (!staysDown) return run;
     const failed = withFailedControl(run, traceOfLastRun(), next, job.lastError);
     await job.clear();
-    /** Files of versions 1 and 2 make no such claim. And in real time, a circuit breaker may stay open for longer than the horizon. */
-    if (this.spec.isSystem && run.time !== undefined) return failed;
+    /** In real time, a circuit breaker may stay open for longer than the horizon. */
+    if (run.time !== undefined) return failed;
     const remarks = failed.harms.map(({ rule, harm, cause }) =>
       run.time === undefined
         ? remark('real-time', `${harm}: ${cause}`)
@@ -177,8 +171,7 @@ export class Reuse {
    * Such a run needs no control after it. If a program's state is in a database, the success of its action shows enough. In a system
    * every edge of the control must have been used, and one that a fault has cut must have been used again.
    */
-  private hasShownItWorks({ points, struck }: Run, job: Job, action: Action | undefined): boolean {
-    if (!this.spec.isSystem) return hasRestoredState(this.spec) && job.hasSucceeded;
+  private hasShownItWorks({ points, struck }: Run, action: Action | undefined): boolean {
     const edgeOf = ({ id }: Point) => edgeAt(parsePoint(id).place);
     const edges = points.map(edgeOf);
     const onlyHolds = (index: number) => parsePoint(points[index]?.id ?? '').companion !== undefined;

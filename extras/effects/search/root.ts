@@ -73,7 +73,7 @@ async function withCancelAsRival(
   options: RootOptions,
 ): Promise<Run | undefined> {
   const cancel = testedActionsOf(spec, failed.gaps).find(({ name }) => name === failed.firstRefused);
-  if (!spec.isSystem || !doesNotWork(failed) || cancel === undefined) return undefined;
+  if (!doesNotWork(failed) || cancel === undefined) return undefined;
   const gaps: Gaps = { ...failed.gaps, [cancel.name]: 'running' };
   for (const action of spec.actions.filter((each) => undoesAction(cancel, each))) {
     const trial = await play({ schedule: [], root: undefined, action, beside: cancel.name, gaps });

@@ -106,8 +106,6 @@ export const runSchema = playedSchema.extend({
   workerStatements: z.array(z.string()).optional(),
   /** A call that the worker has made for a job was a fault point. */
   hasPointInJob: z.boolean().optional(),
-  /** Two consumers were at work on jobs at the same time. */
-  hasTwoConsumers: z.boolean().optional(),
   /** A fault has left a request without a clear response, and time can pass before another try. */
   mayAskLater: z.boolean().optional(),
   /** The variants in which the run would have taken another course. */

@@ -18,7 +18,7 @@ import { caseId, RULE, RULES } from '../check/rules/index.ts';
 import { jobsOf } from '../clock/jobs.ts';
 import { MEETINGS } from '../drivers/concurrent-requests.ts';
 import { MAX_EXCHANGES } from '../drivers/port-messages.ts';
-import { faultedPortsOf, hasRedis, hasReplicas } from '../file/queries.ts';
+import { faultedPortsOf, hasRedis } from '../file/queries.ts';
 import { inOrderOfReport, type Unseen, unseen, unseenText } from '../history/unseen.ts';
 import { CAN_TELL_CALLERS } from '../sandbox/callers.ts';
 import { effortOf } from './effort.ts';
@@ -34,7 +34,7 @@ export function scopeOf(
   const effort = effortOf(spec);
   const lines = unseenOf(spec, isContained, cutsPower);
   return {
-    subject: spec.isSystem && spec.ownServices.length > 1 ? 'system' : PROGRAM_KINDS[spec.kind].title,
+    subject: spec.ownServices.length > 1 ? 'system' : PROGRAM_KINDS[spec.kind].title,
     cases: [...new Set(cases)],
     ...(!hasCheck(spec) && { lacksCheck: true }),
     canPrepare: canPrepare(spec),
@@ -62,23 +62,22 @@ function unseenOf(spec: Spec, isContained: boolean, cutsPower: boolean): readonl
   const crashes = hasStatements ? '' : 'crashes between two calls, ';
   const lines = [
     ...limitsOfPorts(spec, isContained),
-    ...(spec.isSystem ? limitsOfSystem(spec) : limitsOfStartedServices(spec)),
+    ...limitsOfSystem(spec),
+    ...limitsOfSandboxes(spec),
     ...excludedFaultsOf(spec, cutsPower),
     ...limitsOfClock(spec),
     unseen('uncounted-writes', { more: cutsPower ? '' : `, ${crashes}and fsync without --power-loss` }),
     unseen('counted-sleeps'),
     unseen('late-work'),
     unseen('strict-profile'),
+    unseen('fixed-orders'),
   ];
   const addIf = (applies: boolean, ...line: Parameters<typeof unseen>) => {
     if (applies) lines.push(unseen(...line));
   };
   addIf(hasWorker(spec), CAN_TELL_CALLERS ? 'no-job' : 'unknown-callers');
-  addIf(hasWorker(spec) && !hasReplicas(spec) && !spec.isSystem && CAN_TELL_CALLERS, 'one-consumer');
   addIf(spec.ownServices.some(({ kind }) => kind === 'worker') && hasRedis(spec), 'blocking-pop');
   addIf(formOf(spec) !== 'script', 'only-written-requests');
-  addIf(!spec.isSystem, 'older-version', { version: spec.version });
-  addIf(spec.isSystem, 'fixed-orders');
   addIf(!isContained, 'uncontained');
   addIf((spec.guessed ?? []).length > 0, 'guessed');
   addIf(spec.client !== undefined, 'client', { requests: requestsOfClient(spec) });
@@ -127,9 +126,9 @@ function limitsOfSystem(spec: Spec): readonly Unseen[] {
 }
 
 /** The harness takes a known id for a request that was deduplicated. Only a book shows whether the user's own service has done that. */
-function limitsOfStartedServices({ ownServices, effects, books }: Spec): readonly Unseen[] {
-  return ownServices
-    .filter(({ hasFaults }) => !hasFaults)
+function limitsOfSandboxes({ services, effects, books }: Spec): readonly Unseen[] {
+  return services
+    .filter(({ sandbox }) => sandbox !== undefined)
     .flatMap(({ name: service }) => {
       const unbooked = effects.filter(({ at, name }) => at === service && !books.some((book) => book.name === name));
       return [
@@ -184,6 +183,6 @@ function betweenWrites(spec: Spec, isContained: boolean, cutsPower: boolean): Un
   return {
     what,
     faults,
-    places: `providers${spec.isSystem ? ', other services' : ''}${hasRedis(spec) ? ' and Redis' : ''}${ports}`,
+    places: `providers${spec.ownServices.length > 1 ? ', other services' : ''}${hasRedis(spec) ? ' and Redis' : ''}${ports}`,
   };
 }

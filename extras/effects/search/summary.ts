@@ -6,7 +6,6 @@
 
 import { createHash } from 'node:crypto';
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
-import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, changesIn } from '../../../conformance/harness/events/events.ts';
 import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { excerpt } from '../../../model/excerpt.ts';
@@ -23,10 +22,9 @@ import type { RunContext } from '../drivers/run-context.ts';
 import { isLastingWrite, lastingWriteOf, nameOfWrite } from '../history/edges.ts';
 import { type History, hasSucceeded, inOrderOfBeginning } from '../history/history.ts';
 import { jobTimesIn } from '../history/job-times.ts';
-import { deliveriesIn } from '../history/jobs.ts';
 import { BACKGROUND, kindOfCall, lanesOf } from '../history/lanes.ts';
 import { edgeAt, exchangeAt, parsePoint, statementAt } from '../history/points.ts';
-import { endOfTransaction, hasChangedRows, hasWritten, quotedWithStates } from '../history/statements.ts';
+import { endOfTransaction, hasChangedRows, hasWritten } from '../history/statements.ts';
 import { isClockStep } from '../history/time.ts';
 import { inOrderOfReport, type Unseen, unseen } from '../history/unseen.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
@@ -37,9 +35,6 @@ import type { Run } from './run.ts';
 
 /** Removes from a text the secrets, and the ids and paths that are new in every run. */
 type Scrub = (text: string) => string;
-
-const SILENT_SECOND_WORKER =
-  'the second worker sent no statement within limits.repairMs of its start, so the race between two consumers may not have taken place';
 
 const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
 
@@ -79,7 +74,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
   const unknownTimerReads = [...context.provider.unknownReads].flatMap(([read, isOfTimer]) => (isOfTimer ? read : []));
 
   return {
-    points: pointsOf(context, recording),
+    points: pointsOf(context),
     struck: context.faults.injector.injectedAt,
     ending: recording.ending,
     history: digestOfTries(history, recording.ending),
@@ -116,8 +111,8 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     ...(recording.earlySequels && { earlySequels: [...recording.earlySequels] }),
     ...(context.isGapTooLong && { isGapTooLong: true }),
     horizonMs: scheduler.isVirtual ? horizonOf(spec) : spec.limits.repairMs,
-    ...((hasWorker(spec) || spec.isSystem) && workerFactsOf(context, history)),
-    ...(spec.isSystem && { workerStatements: pointsOfTimers(context, history) }),
+    ...workerFactsOf(context, history),
+    workerStatements: pointsOfTimers(context, history),
     ...(context.path.outlasted.size > 0 && { hasOutlastedOutage: true }),
     ...(scheduler.isVirtual && { time: { jumpMs: time?.jumpMs, turnMs: time?.turnMs } }),
   };
@@ -154,30 +149,19 @@ function requestsOf({
   };
 }
 
-/** The fault points of the run. One has no faults if its call is a poll, or if the driver has `spared` it as the program's upkeep. */
-function pointsOf(context: RunContext, { spared = [] }: Recording): Run['points'] {
+/** The fault points of the run. One has no faults if its call is a poll. */
+function pointsOf(context: RunContext): Run['points'] {
   const { points } = context.faults.injector;
-  const needed = context.spec.isSystem ? withoutNeedlessFaults(points, context) : points;
+  const needed = withoutNeedlessFaults(points, context);
   return needed.map((point) => {
-    const isSpared = spared.includes(point.id) || isAtPoll(point, context) || isNeedlessSize(point, points);
+    const isSpared = isAtPoll(point, context) || isNeedlessSize(point, points);
     return { ...point, faults: isSpared ? [] : [...point.faults] };
   });
 }
 
-function isAtPoll({ id, call }: Point, { faults, polls, events, spec }: RunContext): boolean {
-  const { place } = parsePoint(id);
-  /** The routine of a system is no point at all. Of any other loop, the first round keeps its faults. */
-  if (spec.isSystem) return id !== `${call}#1` && polls.isRepeated(place);
-  const isStatementOfWorker = faults.ofWorker.has(id) && statementAt(place) !== undefined;
-  if (isStatementOfWorker ? polls.isRoutine(place) : polls.isPolled(place)) return true;
-  /** Any other call that the worker or a slow timer repeats may be a loop inside a job, and its first round keeps its faults. */
-  const alike = isStatementOfWorker ? faults.ofWorker : faults.late;
-  const firstRound = faults.injector.points.find((each) => each.call === call && alike.has(each.id));
-  if (!alike.has(id) || firstRound?.id === id) return false;
-  const isIdleWrite = ({ exposure, changes, isReplay }: CallEvent) =>
-    exposure?.point === id && isReplay && changes.length === 0;
-  return polls.isRepeated(place) || callsIn(events).some(isIdleWrite);
-}
+/** The routine of a system is no point at all. Of any other loop, the first round keeps its faults. */
+const isAtPoll = ({ id, call }: Point, { polls }: RunContext): boolean =>
+  id !== `${call}#1` && polls.isRepeated(parsePoint(id).place);
 
 /**
  * The points of a system at which a slow timer has read, or has ended a transaction that changed nothing. A worker's timer may also
@@ -222,8 +206,6 @@ function workerFactsOf(context: RunContext, history: History): Partial<Run> {
   return {
     waitsForJob: races.hasHeldJobInVain,
     hasPointInJob: faults.injector.points.some((point) => pointsInJobs.has(point.id) && !isAtPoll(point, context)),
-    hasTwoConsumers: races.hasSeenTwoConsumers,
-    workerStatements: workerPointsWithoutEffect(context, history),
     ...(isFaultless && {
       jobTimes: jobTimesIn(events, spec, polls.isPoll),
       invariantsAwaitingPoll: [...context.invariantsAwaitingPoll],
@@ -235,7 +217,6 @@ function workerFactsOf(context: RunContext, history: History): Partial<Run> {
 function idleCallsOf(context: RunContext): string[] {
   const { spec, faults, events, polls } = context;
   const pollsOfServer = faults.injector.points
-    .filter(({ id }) => !faults.ofWorker.has(id) || spec.isSystem)
     .map(({ id }) => parsePoint(id).place)
     .filter((place) => polls.isPolled(place) && exchangeAt(place) === undefined)
     .map((place) => statementAt(place)?.label ?? place);
@@ -243,8 +224,8 @@ function idleCallsOf(context: RunContext): string[] {
    * Of the worker's routine, only the statements that take a job or make an effect are named. Whether the others come depends on the
    * speed of the machine, and would make the report differ from run to run.
    */
-  const takes = spec.isSystem ? callsIn(events).filter(hasChangedRows) : deliveriesIn(events).map(({ taken }) => taken);
-  const takingJobs = takes.flatMap((take) => (take?.isRoutine ? take.label : []));
+  const takes = callsIn(events).filter(hasChangedRows);
+  const takingJobs = takes.flatMap((take) => (take.isRoutine ? take.label : []));
   const writers = countedEffectsOf(spec).flatMap((effect) => writersOf(effect, events, polls.isPoll));
   const makingEffects = writers.flatMap(({ isRoutine, label }) => (isRoutine ? label : []));
   return [...new Set([...pollsOfServer, ...takingJobs, ...makingEffects])];
@@ -259,14 +240,6 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
     ...provider.pages.warnings,
     ...ofChecker,
     ...(recording.warnings ?? []),
-    ...(hasSparedWrites(context, recording)
-      ? [
-          remark(
-            'faults-left-out',
-            'writes after the last answer got no faults: they get them only beside a worker or a change at a provider',
-          ),
-        ]
-      : []),
     ...[...provider.lapsed].map((effect) =>
       remark('hold-expired', `a hold of ${effect} ended only because it expired at its provider`, {
         subject: effect,
@@ -287,20 +260,7 @@ function warningsOf(context: RunContext, recording: Recording, ofChecker: readon
         { subject: name, rules: ['EFFECT-INVARIANT'] },
       ),
     ),
-    ...(context.races.hasMissedSecondWorker ? [remark('request-not-sent', SILENT_SECOND_WORKER)] : []),
   ];
-}
-
-/** Whether the run without faults has taken a write for upkeep, so that it gets no faults. */
-function hasSparedWrites({ isFaultless, faults, polls }: RunContext, { spared = [] }: Recording): boolean {
-  if (!isFaultless) return false;
-  const sparedPoints = faults.injector.points.filter(({ id }) => spared.includes(id));
-  return sparedPoints.some((point) => {
-    const { place } = parsePoint(point.id);
-    /** Unless `--all` is given, only a statement that makes a write durable has this fault. */
-    const isWrite = statementAt(place) !== undefined && point.faults.includes('reply-lost');
-    return isWrite && !polls.isRepeated(place);
-  });
 }
 
 /** The digest is equal for two runs with the same tries and effects, whatever their faults. Only one of them gets a second fault. */
@@ -354,7 +314,7 @@ function stderrOf(
   { spec, target, watchdog, deployment }: RunContext,
   violations: readonly Violation[],
 ): string | undefined {
-  const failing = spec.isSystem ? deployment.instances.find(({ program }) => program?.error) : undefined;
+  const failing = deployment.instances.find(({ program }) => program?.error);
   if (failing !== undefined) return `${failing.program?.error} (${failing.name})`;
   if (spec.server === undefined || target === undefined) return undefined;
   const isUnexplained = watchdog.limit !== undefined || violations.some(({ rule }) => rule === 'EFFECT-WORKS');
@@ -363,14 +323,13 @@ function stderrOf(
 
 /** What the run has changed, so that a failing schedule can be compared with the nearest one that passes. */
 function writesOf(
-  { action, polls, spec }: RunContext,
+  { action, polls }: RunContext,
   { events }: History,
   scrubbed: Scrub,
 ): Pick<Run, 'deeds' | 'polled' | 'lastingWrites'> {
-  const writes = callsIn(events).filter((call) => (spec.isSystem ? isLastingWrite : hasWritten)(call, events));
+  const writes = callsIn(events).filter((call) => isLastingWrite(call, events));
   const isRepeated = (call: CallEvent) => polls.isPoll(call) || polls.isRepeated(call.place ?? '');
-  const wrote = (call: CallEvent) =>
-    scrubbed(spec.isSystem ? `${nameOfWrite(call)} took effect` : `${quotedWithStates(call)} wrote`);
+  const wrote = (call: CallEvent) => scrubbed(`${nameOfWrite(call)} took effect`);
   const changes = [
     ...events.flatMap(changesIn).map(changeText),
     ...writes.filter((call) => !isRepeated(call)).map(wrote),
@@ -380,7 +339,7 @@ function writesOf(
   return {
     deeds: { [name]: changes },
     polled: [...new Set(writes.filter(isRepeated).map(wrote))],
-    ...(spec.isSystem && { lastingWrites: { [name]: lasting } }),
+    lastingWrites: { [name]: lasting },
   };
 }
 

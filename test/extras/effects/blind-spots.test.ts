@@ -1,25 +1,25 @@
 /** What a file is told that it cannot see. */
 import { expect, it } from 'vitest';
 import { Lookups } from '../../../conformance/harness/effects-file/lookups.ts';
-import { specOf } from '../../../conformance/harness/effects-file/reader/defaults.ts';
+import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { reportBlindSpots } from '../../../extras/effects/check/blind-spots.ts';
 import { changesOf } from '../../../reports/policy/test-changes.ts';
 import { formOfFile } from '../../../runs/fingerprints/test-form.ts';
-import type { EffectsFile } from '../../../runs/roles.ts';
+import { specOfOlder } from './older-files.ts';
 
 const pay = { call: 'POST /pay' };
 const database = { kind: 'postgres' } as const;
 const withJob = (claim: object) => ({ actions: { pay, job: { run: 'job', ...claim } } });
 
-it.each<[Partial<EffectsFile>, string[]]>([
-  [{ database }, ['/database']],
+it.each<[Partial<OlderFile>, string[]]>([
+  [{ database }, ['/services/database']],
   [{ database, books: { pay: 'GET /pay' } }, []],
   [{ database, always: { stock: { sql: 'select 0' } } }, []],
   [withJob({}), ['/actions/job/makes']],
   [withJob({ leaves: 'pay' }), []],
   [withJob({ undoes: 'pay' }), []],
 ])('%j is blind at %j', (members, places) => {
-  const spec = specOf({
+  const spec = specOfOlder({
     format: 'composite-finality/effects',
     version: 2,
     effects: { pay: { at: 'bank' } },

@@ -57,14 +57,14 @@ it('an answer says as data whether the command has failed or found nothing', () 
   expect(kinds).toEqual(['ok', 'ok', 'nothing', 'nothing', 'nothing', 'value', 'error', 'other']);
 });
 
-it('an answer shows no value', () => {
+it('an answer shows no value but a small number', () => {
   const lines = ['+OK', '_', '$-1', ':1', ':4242', '+secret', '$6', '-WRONGTYPE secret'];
   expect(lines.map((line) => answerOf(line).text)).toEqual([
     'OK',
     'nil',
     'nil',
     '1',
-    'a value',
+    '4242',
     'a value',
     'a value',
     'error WRONGTYPE',

@@ -2,9 +2,9 @@
 import { chmodSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import type { EffectsOptions } from '../../../runs/extras/effects.ts';
-import type { EffectsFile } from '../../../runs/roles.ts';
 import { Postgres, serverFolder } from '../../runs/extras/campaigns/postgres.ts';
 import { sizeOf } from '../../search.ts';
 import { EXAMPLES, installExamples } from './examples.ts';
@@ -16,7 +16,7 @@ beforeAll(installExamples);
 function example(
   name: string,
   env: Record<string, string>,
-  changes: Partial<EffectsFile> = {},
+  changes: Partial<OlderFile> = {},
   options?: EffectsOptions,
 ) {
   const file = fileOf(name, EXAMPLES);
@@ -116,7 +116,7 @@ describe('on PostgreSQL', () => {
     name: string,
     database: string,
     env: Record<string, string>,
-    faults: Partial<EffectsFile>,
+    faults: Partial<OlderFile>,
   ) => {
     const DATABASE_URL = (await postgres.create(database)).replace('@/', '@localhost/');
     return example(name, { DATABASE_URL, ...env }, { allow: [join(postgres.folder, '.s.PGSQL.5432')], ...faults });

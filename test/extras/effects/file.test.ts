@@ -53,7 +53,7 @@ it.each([
   ['"outcome"', '"env": { "A": "\\u0000" }, "outcome"', 'line 3: This text has a NUL', 'Remove it'],
   ['"outcome"', '"allow": ["5432"], "outcome"', 'line 3: This is no path of a socket', 'without quotes'],
   ['"SEATS_URL"', '"SEATS_URL", "has": ["key-busy"]', 'line 6: "key-busy" would never be tried.', '"key"'],
-  ['"SEATS_URL"', '"SEATS_URL", "webhook": { "to": "POST /" }', 'line 6: Only a program under "serve"', 'Remove it'],
+  ['"SEATS_URL"', '"SEATS_URL", "webhook": { "to": "POST /" }', 'line 6: Only an HTTP server', 'Remove it'],
   ['"SEATS_URL"', '"SEATS_URL", "host": "localhost"', 'line 6: Only a name can be led', '"port": 3000'],
   [
     '"at": "seats"',

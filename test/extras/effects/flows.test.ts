@@ -30,11 +30,10 @@ it.each(['applications', 'services'])('the files of the guide %s are valid, and 
 });
 
 it.each([
-  ['version: 2', 'version: 1', /Version 1 has no "given"/],
   ['env: DATABASE_URL, ', '', /Nothing leads the program to this database/],
   ['\ndatabase:', '\n# database:', /"sql" needs a "database"/],
   ['"env:TEST_SERVER"', 'postgres://me:secret@db', /Put the URL into a variable/],
-  ['version: 2', 'version: 4', /line 3.*1, 2, 3/],
+  ['version: 2', 'version: 4', /line 3.*Expected 3/],
   ['after: pay', 'after: pai', /The file has no "pai". The nearest known name is "pay"/],
   ['after: pay', 'after: refund', /comes after itself/],
   ['undoes: charge', 'undoes: charges', /no "charges"/],

@@ -3,7 +3,7 @@
  * needed. `.ci/full` tries each kind of change on a program that it once misjudged, and on a sample of the others. `.ci/search` tries all.
  */
 import { describe, expect, test } from 'vitest';
-import type { EffectsFile } from '../../../runs/roles.ts';
+import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { sampleOf, searchRows } from '../../search.ts';
 import {
   gatewayAsActions,
@@ -19,7 +19,7 @@ const { tested } = tester();
 
 interface Program {
   readonly name: string;
-  readonly file: EffectsFile;
+  readonly file: OlderFile;
   /** The faults that show its mistake, or would show one. */
   readonly only: string;
 }
@@ -33,7 +33,7 @@ const mutants = (name: string, faultsByMutant: Readonly<Record<string, string>>,
 
 const styles = (
   name: string,
-  fileFor: (style: string) => EffectsFile,
+  fileFor: (style: string) => OlderFile,
   faultsByStyle: Readonly<Record<string, string>>,
 ): Program[] =>
   Object.entries(faultsByStyle).map(([style, only]) => ({ name: `${name} ${style}`, file: fileFor(style), only }));
@@ -94,7 +94,7 @@ interface Outcome {
 const outcomes = new Map<string, Promise<Outcome>>();
 
 /** An unchanged program is searched only once. */
-function outcomeOf(file: EffectsFile, only: string): Promise<Outcome> {
+function outcomeOf(file: OlderFile, only: string): Promise<Outcome> {
   const key = JSON.stringify([file, only]);
   const outcome =
     outcomes.get(key) ??
@@ -108,14 +108,14 @@ const sampled = (programs: readonly Program[], ...names: readonly string[]): rea
   ...new Set([...programs.filter(({ name }) => names.includes(name)), ...sampleOf(programs, programs.length)]),
 ];
 
-async function expectSameVerdict({ file, only }: Program, changed: EffectsFile): Promise<void> {
+async function expectSameVerdict({ file, only }: Program, changed: OlderFile): Promise<void> {
   const before = await outcomeOf(file, only);
   expect([0, 1]).toContain(before.exitCode);
   expect(await outcomeOf(changed, only)).toEqual(before);
 }
 
 /** No finding is lost, and a right program stays right. */
-async function expectNothingLost({ file, only }: Program, changed: EffectsFile): Promise<void> {
+async function expectNothingLost({ file, only }: Program, changed: OlderFile): Promise<void> {
   const [before, after] = [await outcomeOf(file, only), await outcomeOf(changed, only)];
   expect([0, 1]).toContain(before.exitCode);
   expect(after).toEqual({ exitCode: before.exitCode, failed: expect.arrayContaining([...before.failed]) });
@@ -157,7 +157,7 @@ describe('a true statement in the file loses no finding', () => {
 });
 
 describe('a slow start changes nothing', () => {
-  const slowed = (file: EffectsFile): EffectsFile =>
+  const slowed = (file: OlderFile): OlderFile =>
     file.serve === undefined
       ? { ...file, run: `sleep 0.3; ${file.run}` }
       : { ...file, serve: { ...file.serve, run: `sleep 0.3; ${file.serve.run}` } };
@@ -168,7 +168,7 @@ describe('a slow start changes nothing', () => {
 });
 
 describe('a slow command for a book changes nothing', () => {
-  const withBookAfter = (seconds: number, file: EffectsFile): EffectsFile => {
+  const withBookAfter = (seconds: number, file: OlderFile): OlderFile => {
     const run = `sleep ${seconds}; curl -sf http://127.0.0.1:{port}/holds/{order}`;
     return { ...file, books: { seat: { run, state: '/state', held: ['held'], stands: ['sold'] } } };
   };

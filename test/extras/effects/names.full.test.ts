@@ -1,16 +1,16 @@
 /** A name of an effects file is played or reported, and a slip in one never turns a red run green. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { readSpec } from '../../../conformance/harness/effects-file/reader/read.ts';
-import type { EffectsFile } from '../../../runs/roles.ts';
 import { seedOr, sizeOf } from '../../search.ts';
 import { parcels } from './small-programs.ts';
 import { CHARGE, failedIn, fileOf, flat, only, reasonIn, script, tester } from './tested.ts';
 
 const { tested } = tester();
 
-const SHOP: EffectsFile = { ...fileOf('shop'), limits: { settleMs: 50 }, ...only('refused') };
-const renamed = (file: EffectsFile, name: string, slip: string): EffectsFile =>
+const SHOP: OlderFile = { ...fileOf('shop'), limits: { settleMs: 50 }, ...only('refused') };
+const renamed = (file: OlderFile, name: string, slip: string): OlderFile =>
   JSON.parse(JSON.stringify(file).replace(name, slip));
 const charge = (more: object) => ({ effects: { charge: { at: 'bank', same: 'order', do: 'POST /charges', ...more } } });
 
@@ -21,7 +21,7 @@ const BY_TEXT = script('', { run: `${CHARGE} >/dev/null && echo SETTLED`, outcom
 const MAIL = { at: 'bank', do: 'POST /mails', optional: true };
 
 describe('a name that could change the verdict is no pass', () => {
-  it.each<readonly [string, EffectsFile, RegExp]>([
+  it.each<readonly [string, OlderFile, RegExp]>([
     [
       '"same" of a batch',
       renamed(BATCH, '"same":"order"', '"same":"order_id"'),
@@ -64,7 +64,7 @@ describe('a name that could change the verdict is no pass', () => {
 });
 
 describe('any other gets a warning', () => {
-  it.each<readonly [string, EffectsFile, string]>([
+  it.each<readonly [string, OlderFile, string]>([
     ['braces of another language', script("echo | awk '{print}'"), '{print} is no placeholder'],
     ['"same" of a single order', script('', charge({ same: 'cart' })), 'no request for charge had "cart"'],
     ['exit codes in quotes', script('', { run: `${CHARGE} >/dev/null`, outcome: { done: ['0'] } }), '"0" is in quotes'],
@@ -114,7 +114,7 @@ describe('a server that makes an effect twice without a fault', () => {
 });
 
 describe('a slip in any one word of a red file does not make it green', () => {
-  const RED: Readonly<Record<string, EffectsFile>> = {
+  const RED: Readonly<Record<string, OlderFile>> = {
     'a program': script('', {
       run: `${CHARGE} >/dev/null && echo SETTLED || echo DECLINED`,
       outcome: { done: ['SETTLED'], failed: ['DECLINED'], ended: [0] },

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { PRESETS } from '../../../conformance/harness/mocks/presets/index.ts';
 import { type FaultName, QUIRKS } from '../../../conformance/harness/search/faults.ts';
-import type { EffectsFile } from '../../../runs/roles.ts';
 import { sizeOf } from '../../search.ts';
 import { failedIn, fileOf, flat, HEAD, only, PROGRAMS, reasonIn, script, tester } from './tested.ts';
 
@@ -61,7 +61,7 @@ describe('a till on the Stripe preset', () => {
 
 describe('a script that repeats its charge under one key', () => {
   const bank = { env: 'BANK_URL', key: 'header:Idempotency-Key' };
-  const withBank = (more: object, changes: Partial<EffectsFile> = {}) =>
+  const withBank = (more: object, changes: Partial<OlderFile> = {}) =>
     script('', { services: { bank: { ...bank, ...more } }, ...changes });
 
   it('only gets a warning if a stored error keeps the outcome from it', async () => {

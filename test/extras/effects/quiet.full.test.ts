@@ -1,15 +1,15 @@
 /** A run ends when the program is quiet, and nothing that it has broken is shown as passed. */
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
-import type { EffectsFile } from '../../../runs/roles.ts';
 import { CHARGE, failedIn, fileOf, flat, only, reasonIn, script, tester } from './tested.ts';
 
 const { tested, written, folder } = tester();
 
 const SHOP = fileOf('shop');
-const shop = (MUTANT: string, faults: readonly FaultName[], changes: Partial<EffectsFile> = {}) =>
+const shop = (MUTANT: string, faults: readonly FaultName[], changes: Partial<OlderFile> = {}) =>
   tested({ ...SHOP, env: { MUTANT }, limits: { settleMs: 50 }, ...only(...faults), ...changes });
 
 const verdictsIn = ({ cases }: ConformanceResult) =>

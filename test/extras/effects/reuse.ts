@@ -1,9 +1,9 @@
 /** A file is searched twice: with a process for each schedule, and with one that serves many. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import type { FaultName } from '../../../conformance/harness/search/faults.ts';
 import type { EffectsOptions } from '../../../runs/extras/effects.ts';
-import type { EffectsFile } from '../../../runs/roles.ts';
 import { HEAD, only, PROGRAMS, type Tester } from './tested.ts';
 
 export const kiosk = (STYLE: string, ...faults: FaultName[]) => ({
@@ -20,7 +20,7 @@ export const kiosk = (STYLE: string, ...faults: FaultName[]) => ({
 });
 
 export async function bothWays({ tested, folder }: Tester, file: object, options: EffectsOptions = { jobs: 1 }) {
-  const { serve, env } = file as EffectsFile;
+  const { serve, env } = file as OlderFile;
   const searched = async (fresh: boolean) => {
     const STARTS = join(folder, 'starts');
     writeFileSync(STARTS, '');

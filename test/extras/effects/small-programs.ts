@@ -1,5 +1,5 @@
 /** Effects files for the programs of `programs/` that several tests use. */
-import type { EffectsFile } from '../../../runs/roles.ts';
+import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { fileOf, HEAD, PROGRAMS } from './tested.ts';
 
 const served = (program: string, STYLE: string) =>
@@ -15,7 +15,7 @@ const BANK = { bank: { env: 'BANK_URL', key: 'header:Idempotency-Key' } };
 const CHARGE = { at: 'bank', prepare: 'POST /holds', commit: 'POST /holds/:id/capture', abort: 'POST /holds/:id/void' };
 const AUTHORIZE = { call: 'POST /payments', body: { order: '{order}' } };
 
-export const gatewayAsResource = (style: string): EffectsFile => ({
+export const gatewayAsResource = (style: string): OlderFile => ({
   ...served('gateway.mjs', style),
   services: BANK,
   limits: { settleMs: 50 },
@@ -25,7 +25,7 @@ export const gatewayAsResource = (style: string): EffectsFile => ({
   },
 });
 
-export const gatewayAsActions = (style: string): EffectsFile => ({
+export const gatewayAsActions = (style: string): OlderFile => ({
   ...gatewayAsResource(style),
   effects: { charge: style === 'refunds' ? { ...CHARGE, undo: 'POST /holds/:id/refund' } : CHARGE },
   actions: {
@@ -35,7 +35,7 @@ export const gatewayAsActions = (style: string): EffectsFile => ({
   },
 });
 
-export const parcels = (style: string, effect: object = {}): EffectsFile => ({
+export const parcels = (style: string, effect: object = {}): OlderFile => ({
   ...served('parcels.mjs', style),
   services: { post: { env: 'POST_URL', key: 'header:Idempotency-Key' } },
   limits: { settleMs: 50 },
@@ -43,7 +43,7 @@ export const parcels = (style: string, effect: object = {}): EffectsFile => ({
   actions: { ship: { call: 'POST /ship/{order}' } },
 });
 
-export const slowLogin = (style: string): EffectsFile => ({
+export const slowLogin = (style: string): OlderFile => ({
   ...served('slow-login.mjs', style),
   services: { bank: { env: 'BANK_URL' } },
   limits: { settleMs: 50, rivalMs: 200, runMs: 8_000 },
@@ -51,7 +51,7 @@ export const slowLogin = (style: string): EffectsFile => ({
   actions: { pay: { call: 'POST /{order}', makes: 'charge' } },
 });
 
-export const seatWithInvariant = (style: string): EffectsFile => ({
+export const seatWithInvariant = (style: string): OlderFile => ({
   ...served('seat.mjs', style),
   limits: { settleMs: 50 },
   effects: {},
@@ -59,7 +59,7 @@ export const seatWithInvariant = (style: string): EffectsFile => ({
   always: { 'one-holder': { call: 'GET /surplus' } },
 });
 
-export const seatWithBook = (style: string): EffectsFile => ({
+export const seatWithBook = (style: string): OlderFile => ({
   ...served('seat.mjs', style),
   limits: { settleMs: 50 },
   effects: {},
@@ -67,13 +67,13 @@ export const seatWithBook = (style: string): EffectsFile => ({
   books: { seat: { call: 'GET /holds/{order}', state: '/state', held: ['held'], stands: ['sold'] } },
 });
 
-export function wallet(STYLE: string, kind: 'postgres' | 'mysql' = 'postgres'): EffectsFile {
+export function wallet(STYLE: string, kind: 'postgres' | 'mysql' = 'postgres'): OlderFile {
   const file = fileOf('wallet');
   return { ...file, env: { STYLE }, database: { ...file.database, kind }, limits: { settleMs: 300, rivalMs: 20_000 } };
 }
 
 /** The server starts once the poller has its connection, so the poller is at work throughout. */
-export const withPoller = (file: EffectsFile, how: 'in-transaction' | 'autocommit'): EffectsFile => ({
+export const withPoller = (file: OlderFile, how: 'in-transaction' | 'autocommit'): OlderFile => ({
   ...file,
   serve: { ...file.serve, run: `node ${PROGRAMS}/poller.mjs ${how} | { read polling; ${file.serve?.run}; }` },
 });

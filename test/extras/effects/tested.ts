@@ -4,10 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll } from 'vitest';
+import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { FAULT_NAMES, type FaultName } from '../../../conformance/harness/search/faults.ts';
 import type { ConformanceResult } from '../../../properties/results/result.ts';
 import { type EffectsOptions, type EffectsTested, testEffects } from '../../../runs/extras/effects.ts';
-import { EFFECTS, type EffectsFile } from '../../../runs/roles.ts';
+import { EFFECTS } from '../../../runs/roles.ts';
 
 export const PROGRAMS = fileURLToPath(new URL('programs', import.meta.url));
 
@@ -16,13 +17,13 @@ export const CAN_CONTAIN = EFFECTS.whyNotContained() === null;
 
 export const HEAD = { format: 'composite-finality/effects', version: 1 } as const;
 
-export const fileOf = (name: string, folder = PROGRAMS): EffectsFile => ({
+export const fileOf = (name: string, folder = PROGRAMS): OlderFile => ({
   ...JSON.parse(readFileSync(join(folder, `${name}.effects.json`), 'utf8')),
   cwd: folder,
 });
 
 /** The `without` that leaves only these faults. */
-export const only = (...faults: readonly FaultName[]): Pick<EffectsFile, 'without'> => ({
+export const only = (...faults: readonly FaultName[]): Pick<OlderFile, 'without'> => ({
   without: FAULT_NAMES.filter((name) => !faults.includes(name)),
 });
 
@@ -65,7 +66,7 @@ export const reasonIn = ({ cases }: ConformanceResult, id: string): string | und
 export const CHARGE = 'curl -sf -H "Idempotency-Key: k" -d order={order} $BANK_URL/charges';
 
 /** A shell script that does `before`, and then charges once. */
-export const script = (before: string, changes: Partial<EffectsFile> = {}): EffectsFile => ({
+export const script = (before: string, changes: Partial<OlderFile> = {}): OlderFile => ({
   ...HEAD,
   run: `${before}\n${CHARGE} || exit 75`,
   services: { bank: { env: 'BANK_URL', host: 'bank.test', key: 'header:Idempotency-Key' } },

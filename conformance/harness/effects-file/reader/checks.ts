@@ -2,7 +2,6 @@
 import { nearestName } from '../../../../model/nearest-name.ts';
 import { pointedAt } from '../../../io/values.ts';
 import type { Problem } from '../problem.ts';
-import { SUBJECT_KINDS, type SubjectKind } from '../schema.ts';
 import {
   type Effect,
   flowPartsOf,
@@ -24,7 +23,7 @@ import { checkProvider } from './provider-checks.ts';
 import { checkSystem } from './system-checks.ts';
 
 export function checkSpec(spec: Spec, problem: Problem, isOfHooks: boolean): void {
-  if (spec.written.version === 3) checkSystem(spec, spec.written, problem, isOfHooks);
+  checkSystem(spec, spec.written, problem, isOfHooks);
   problem(
     spec.ledger !== undefined && !isOfHooks,
     ['ledger'],
@@ -38,7 +37,12 @@ export function checkSpec(spec: Spec, problem: Problem, isOfHooks: boolean): voi
       'Only the service that hooks call has "kills".',
       'Remove it: this service is killed without that field.',
     );
-  checkOneProgram(spec, problem);
+  problem(
+    lacksProgram(spec),
+    [],
+    'The file names no program.',
+    'Give one service "run", and the "port" at which it takes the requests.',
+  );
   checkSomethingIsTested(spec, problem, isOfHooks);
   checkClock(spec, problem);
   checkFieldsOfProgram(spec, problem, isOfHooks);
@@ -64,46 +68,18 @@ function oneOf(all: readonly { readonly name: string }[], written: string): stri
 export const nearestNameHint = (written: string, known: readonly string[]): string =>
   known.length < 2 ? '' : `The nearest known name is "${nearestName(written, known)}". `;
 
-/** Returns the kinds of program that the file names. Versions 1 and 2 have a field for each kind. Version 3 has that of its first service. */
-function programKindsIn({ written, ownServices, server, kind }: Spec): readonly SubjectKind[] {
-  if (written.version !== 3) return SUBJECT_KINDS.filter((each) => written[each] !== undefined);
-  const hasProgram = (ownServices[0].run ?? server?.url) !== undefined;
-  return hasProgram ? [kind] : [];
-}
+const hasProgram = ({ ownServices, server }: Spec): boolean => (ownServices[0].run ?? server?.url) !== undefined;
 
-const lacksProgram = (spec: Spec): boolean => programKindsIn(spec).length === 0 && !hasOnlyCommands(spec);
-
-function checkOneProgram(spec: Spec, problem: Problem): void {
-  const known = SUBJECT_KINDS.map((kind) => `"${kind}" (${PROGRAM_KINDS[kind].description})`);
-  const remedy = spec.isSystem
-    ? 'Give one service "run", and the "port" at which it takes the requests.'
-    : `Keep one of ${known.slice(0, -1).join(', ')} and ${known.at(-1)}.`;
-  problem(lacksProgram(spec), [], 'The file names no program.', remedy);
-  const [, secondKind] = programKindsIn(spec);
-  problem(secondKind !== undefined, [secondKind ?? ''], 'The file names two programs.', remedy);
-}
+const lacksProgram = (spec: Spec): boolean => !hasProgram(spec) && !hasOnlyCommands(spec);
 
 function checkSomethingIsTested(spec: Spec, problem: Problem, isOfHooks: boolean): void {
-  // In version 3 an action is enough. With nothing to check, it is run once, to show which service calls which.
-  const lacksAction = spec.isSystem && !isOfHooks && !hasCheck(spec) && spec.actions.length === 0;
+  // An action is enough. With nothing to check, it is run once, to show which service calls which.
+  const lacksAction = !isOfHooks && !hasCheck(spec) && spec.actions.length === 0 && spec.client === undefined;
   const example = 'Add the request that begins a transaction, as in: actions: { buy: { call: "POST /orders" } }';
   problem(lacksAction, ['actions'], 'The file has no action.', example);
-  const lacksEffect = !spec.isSystem && !hasCheck(spec);
-  problem(
-    lacksEffect,
-    ['effects'],
-    'There is no effect to count.',
-    'Name one; see docs/extras/effects/applications.md.',
-  );
 }
 
 function checkClock(spec: Spec, problem: Problem): void {
-  problem(
-    spec.clock !== undefined && spec.version === 1,
-    ['clock'],
-    'Version 1 has no "clock".',
-    'Write "version": 2.',
-  );
   const isDelayIdle = spec.clock === undefined && spec.limits.holdMs !== undefined;
   problem(isDelayIdle, ['limits', 'holdMs'], 'No time passes.', 'Add "clock", or remove it.');
 }
@@ -111,15 +87,13 @@ function checkClock(spec: Spec, problem: Problem): void {
 /** Reports the fields that would do nothing for this kind of program, and runs the checks of that kind. */
 function checkFieldsOfProgram(spec: Spec, problem: Problem, isOfHooks: boolean): void {
   if (lacksProgram(spec)) return;
-  const [writtenKind] = programKindsIn(spec);
   const { idle: ignoredFields, check, description } = PROGRAM_KINDS[spec.kind];
-  const program = spec.isSystem ? description : `"${writtenKind ?? 'actions'}"`;
   for (const [field, remedy] of Object.entries(ignoredFields)) {
     const isUsedByActions = field === 'allOrNone' && spec.actions.length > 0;
     const isIgnored = spec[field as keyof Spec] !== undefined && !isUsedByActions;
-    problem(isIgnored, [field], `"${field}" would do nothing beside ${program}.`, remedy);
+    problem(isIgnored, [field], `"${field}" would do nothing beside ${description}.`, remedy);
   }
-  if (writtenKind !== undefined) check(spec, problem, isOfHooks);
+  if (hasProgram(spec)) check(spec, problem, isOfHooks);
 }
 
 /** If every action and query is a command or SQL, and no webhook must be delivered, the file needs no server. */
@@ -140,22 +114,16 @@ function checkPayloads(spec: Spec, problem: Problem): void {
 function checkService(service: Service, spec: Spec, problem: Problem): void {
   const { name, env, host, port, command, upstream } = service;
   const at = ['services', name];
-  const isMentioned = JSON.stringify([
-    spec.server,
-    // Before version 3, a service without faults is a provider's sandbox. Its command does not configure the program.
-    spec.ownServices.filter(({ hasFaults }) => hasFaults || spec.isSystem),
-    spec.setup,
-    spec.env,
-    spec.actions,
-  ]).includes(`{${name}.url}`);
+  const isMentioned = JSON.stringify([spec.server, spec.ownServices, spec.setup, spec.env, spec.actions]).includes(
+    `{${name}.url}`,
+  );
   // Of two services that clash, only the one whose name sorts last reports it.
   const earlierServices = spec.services.filter((other) => other.name < name);
-  const ifOwn = spec.isSystem ? ' If it is your own service, add "run".' : '';
   problem(
     env === undefined && host === undefined && command === undefined && port === undefined && !isMentioned,
     at,
     'Nothing leads the program to this service.',
-    `Add "env" (a variable for its base URL) or "host", or write {${name}.url} in the command.${ifOwn}`,
+    `Add "env" (a variable for its base URL) or "host", or write {${name}.url} in the command. If it is your own service, add "run".`,
   );
   problem(
     host !== undefined && earlierServices.some((other) => other.host === host),
@@ -177,11 +145,16 @@ function checkService(service: Service, spec: Spec, problem: Problem): void {
     'Give each port one use.',
   );
   problem(upstream !== undefined && !URL.canParse(upstream), [...at, 'upstream'], 'This is no URL.', 'Correct it.');
-  const { run, expires } = service;
-  // The defaults give a service with `run` an upstream, so only the written file shows whether it has both.
+  const { sandbox, expires } = service;
+  // The defaults give a service with `sandbox` an upstream, so only the written file shows whether it has both.
   const named = pointedAt(spec.written, `/services/${name}/upstream`);
-  problem(run !== undefined && named !== undefined, at, 'It has "run" and "upstream".', 'Keep one of them.');
-  problem(run?.includes('{port}') === false, [...at, 'run'], 'Nothing says where it listens.', 'Write {port} in it.');
+  problem(sandbox !== undefined && named !== undefined, at, 'It has a command and an "upstream".', 'Keep one of them.');
+  problem(
+    sandbox?.includes('{port}') === false,
+    [...at, 'sandbox'],
+    'Nothing says where it listens.',
+    'Write {port} in it.',
+  );
   problem(expires !== undefined && spec.clock === undefined, [...at, 'expires'], 'No time passes.', 'Add "clock".');
   checkProvider(service, spec, problem);
 }

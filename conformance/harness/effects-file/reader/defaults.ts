@@ -2,7 +2,7 @@
 
 import { PRESETS, presetAt } from '../../mocks/presets/index.ts';
 import { MINUTE } from '../lengths.ts';
-import type { EffectsFile, PresetName, WrittenEffect } from '../schema.ts';
+import type { PresetName, WrittenEffect } from '../schema.ts';
 import {
   type CoreFile,
   type Effect,
@@ -16,8 +16,9 @@ import {
   type Spec,
   TOOL,
   VERBS,
+  WEBHOOK_PATH,
 } from '../spec.ts';
-import type { SystemFile } from '../system-schema.ts';
+import type { EffectsFile } from '../system-schema.ts';
 import { flowsOf } from './flow-defaults.ts';
 import { translated } from './services.ts';
 
@@ -30,14 +31,12 @@ const presetImpliedBy = (routes: readonly Route[]): PresetName | undefined =>
     .map(presetAt)
     .find((name) => name !== undefined);
 
-const WEBHOOK_PATH = /^[^:]*(webhook|\bhooks?\b|\bipn\b|callback)[^:]*$/i;
-
 /**
  * Returns the routes that the file writes for an effect. If both the commit and the abort of the program's own effect go to a webhook,
  * they are by default *events*: their response only acknowledges them. That needs a `list`, which tells what became of them.
  */
-function routesIn(written: WrittenEffect, version: CoreFile['version']): readonly Route[] {
-  const isWebhookPath = (path: string) => WEBHOOK_PATH.test(path) || (version > 1 && EVENTS_PATH.test(path));
+function routesIn(written: WrittenEffect): readonly Route[] {
+  const isWebhookPath = (path: string) => WEBHOOK_PATH.test(path) || EVENTS_PATH.test(path);
   const routes = VERBS.flatMap((verb) => (written[verb] === undefined ? [] : [routeFrom(verb, written[verb])]));
   const atWebhooks = routes.filter(({ verb, path }) => (verb === 'commit' || verb === 'abort') && isWebhookPath(path));
   const areEvents = written.at === undefined && written.list !== undefined && atWebhooks.length === 2;
@@ -48,8 +47,8 @@ function routesIn(written: WrittenEffect, version: CoreFile['version']): readonl
 const shapeOf = (route: string): string => route.replace(/\?.*/, '').replace(/:\w+|\{\w+\}/g, ':');
 
 /** The shapes of the routes that the file itself gives to a service. */
-function shapesWrittenAt({ effects, services = {}, version }: CoreFile, service: string): readonly string[] {
-  const ofEffects = Object.values(effects).flatMap((each) => (each.at === service ? routesIn(each, version) : []));
+function shapesWrittenAt({ effects, services = {} }: CoreFile, service: string): readonly string[] {
+  const ofEffects = Object.values(effects).flatMap((each) => (each.at === service ? routesIn(each) : []));
   const { routes, replies } = services[service] ?? {};
   return [...ofEffects.map(routeText), ...Object.keys({ ...routes, ...replies })].map(shapeOf);
 }
@@ -59,7 +58,7 @@ function shapesWrittenAt({ effects, services = {}, version }: CoreFile, service:
  * of Stripe's payments, and a file that writes one of those routes itself keeps the preset's values for the fields that it leaves out.
  */
 function effectFrom(name: string, written: WrittenEffect, file: CoreFile): Effect {
-  const writtenRoutes = routesIn(written, file.version);
+  const writtenRoutes = routesIn(written);
   const { at } = written;
   const preset = at === undefined ? undefined : (file.services?.[at]?.preset ?? presetImpliedBy(writtenRoutes));
   const paths = creatingPathsOf(writtenRoutes);
@@ -68,7 +67,7 @@ function effectFrom(name: string, written: WrittenEffect, file: CoreFile): Effec
 
   // If the file counts refunds as an effect of their own, the refund route is no undo of the payment.
   const otherEffects = Object.values(file.effects).filter((each) => each !== written && each.at === at);
-  const pathsOfOthers = creatingPathsOf(otherEffects.flatMap((each) => routesIn(each, file.version)));
+  const pathsOfOthers = creatingPathsOf(otherEffects.flatMap((each) => routesIn(each)));
   const mainRoutes = kind.routes.filter(({ verb, path }) => verb !== 'undo' || !pathsOfOthers.includes(path));
   // An optional route is left out if the file gives a route of that shape any meaning at this provider.
   const writtenShapes = shapesWrittenAt(file, at ?? '');
@@ -85,14 +84,14 @@ function effectFrom(name: string, written: WrittenEffect, file: CoreFile): Effec
   return { ...kind.defaults, ...written, name, routes };
 }
 
-/** The sandbox that a service's `run` starts has no address yet. This one only marks it as an upstream: the harness connects to it directly. */
-const UPSTREAM_OF_RUN = 'http://localhost';
+/** The server that `sandbox` starts has no address yet. This one only marks it as an upstream: the harness connects to it directly. */
+const UPSTREAM_OF_SANDBOX = 'http://localhost';
 
 /** Six minutes outlast a timeout of five. No right design may assume that a call is faster than that. */
 const DEFAULT_TIME = { clock: '2d', holdMs: 6 * MINUTE } as const;
 
 /** Later spreads override earlier ones: first come the defaults, then what the file writes, then the completed lists. */
-export function specOf(asWritten: EffectsFile | SystemFile, { isOfHooks = false } = {}): Spec {
+export function specOf(asWritten: EffectsFile, { isOfHooks = false } = {}): Spec {
   const { core: file, ...parts } = translated(asWritten);
   const effects = Object.entries(file.effects).map(([name, written]) => effectFrom(name, written, file));
   const services = Object.entries(file.services ?? {}).map(([name, written]): Service => {
@@ -102,7 +101,7 @@ export function specOf(asWritten: EffectsFile | SystemFile, { isOfHooks = false 
     return {
       ...(preset === undefined ? {} : { preset, key: PRESETS[preset].key }),
       mcp: routes.some(({ method }) => method === TOOL),
-      ...(written.run === undefined ? {} : { upstream: UPSTREAM_OF_RUN }),
+      ...(written.sandbox === undefined ? {} : { upstream: UPSTREAM_OF_SANDBOX }),
       ...written,
       ...(written.host === undefined ? {} : { host: written.host.toLowerCase() }),
       name,
@@ -111,7 +110,7 @@ export function specOf(asWritten: EffectsFile | SystemFile, { isOfHooks = false 
   });
   const urls = parts.installed.flatMap(({ name, env }) => (env === undefined ? [] : [[env, `{${name}.url}`]]));
   /** The suite for hooks has a clock of its own. */
-  const hasDefaultTime = !isOfHooks && file.version === 3 && file.clock === undefined;
+  const hasDefaultTime = !isOfHooks && file.clock === undefined;
   return {
     ...file,
     ...(hasDefaultTime && { clock: DEFAULT_TIME.clock }),
@@ -122,7 +121,7 @@ export function specOf(asWritten: EffectsFile | SystemFile, { isOfHooks = false 
       typeof each === 'object' && each.faults === false ? each.port : [],
     ),
     written: asWritten,
-    isSystem: file.version === 3,
+    source: { file: asWritten, origins: {} },
     ...parts,
     services,
     effects,

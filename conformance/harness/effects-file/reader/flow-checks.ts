@@ -8,7 +8,6 @@ import {
   databasesOf,
   type Effect,
   flowPartsOf,
-  hasWorker,
   keptNamesOf,
   type Route,
   type Spec,
@@ -16,8 +15,6 @@ import {
 } from '../spec.ts';
 
 export function checkFlows(spec: Spec, problem: Problem, isOfHooks: boolean): void {
-  const lacksWorker = 'workers' in spec.written && !hasWorker(spec);
-  problem(lacksWorker, ['workers'], 'The file has no "worker".', 'Add its command, or remove "workers".');
   if (spec.client !== undefined) {
     checkClient(spec, problem);
     return;
@@ -33,7 +30,6 @@ function checkSectionsAreUsed(spec: Spec, problem: Problem, isOfHooks: boolean):
   const { actions } = spec;
   for (const section of ['given', 'actions', 'books', 'always'] as const) {
     const isThere = spec[section].length > 0;
-    problem(isThere && spec.version === 1, [section], `Version 1 has no "${section}".`, 'Write "version": 2.');
     const isUsed = actions.length > 0 || (section === 'always' && (isOfHooks || spec.server !== undefined));
     problem(isThere && !isUsed, [section], `"${section}" needs "actions".`, 'See docs/extras/effects/applications.md.');
   }
@@ -51,7 +47,6 @@ function checkInvariantsWithoutActions(spec: Spec, problem: Problem): void {
 
 function checkFileWithActions(spec: Spec, problem: Problem): void {
   const { actions, effects, books } = spec;
-  problem(spec.server === undefined, ['actions'], 'Only a server has actions.', 'Write "serve" or "mcp".');
   for (const { name, at } of effects)
     problem(
       at === undefined,
@@ -143,7 +138,7 @@ function checkAction(action: Action, spec: Spec, problem: Problem): void {
 }
 
 /** Reports a name that is written, and is not among the known ones. */
-function checkName(
+export function checkName(
   problem: Problem,
   written: string | undefined,
   known: readonly { readonly name: string }[],
@@ -155,38 +150,19 @@ function checkName(
 }
 
 function checkStores(spec: Spec, problem: Problem): void {
-  const { server, version } = spec;
   const lacksDatabase = databasesOf(spec).length === 0;
-  const addDatabase = spec.isSystem ? 'Add a service with "kind": "postgres" or "mysql".' : 'Add one.';
+  const addDatabase = 'Add a service with "kind": "postgres" or "mysql".';
   for (const { name, place = ['effects', name], routes } of [...spec.effects, ...flowPartsOf(spec)])
     problem(lacksDatabase && routes.some(({ sql }) => sql), place, '"sql" needs a "database".', addDatabase);
-  // In version 3 the program can also reach a store by its name, so these rules are only for older files.
-  for (const { name: store } of spec.isSystem ? [] : spec.installed) {
-    problem(version === 1, [store], `Version 1 has no "${store}".`, 'Write "version": 2.');
-    problem(server?.url !== undefined, [store], `A server that is running already has its ${store}.`, 'Give "run".');
-    problem(
-      spec.services.some(({ name }) => name === store),
-      ['services', store],
-      'This name is taken.',
-      'Rename it.',
-    );
-    problem(
-      !JSON.stringify([spec.server, spec.ownServices, spec.env, spec.actions]).includes(`{${store}.`),
-      [store],
-      `Nothing leads the program to this ${store}.`,
-      `Add "env" (a variable for its URL), or write {${store}.port} in a variable.`,
-    );
-  }
 }
 
 /** `client` is a script of the user. The harness watches that script, and writes its requests into the file, which is then read again. */
 function checkClient(spec: Spec, problem: Problem): void {
-  problem(spec.version === 1, ['client'], 'Version 1 has no "client".', 'Write "version": 2.');
   problem(
     spec.kind !== 'serve' || spec.server?.run === undefined,
     ['client'],
     'A client needs a server that the harness starts.',
-    'Write "serve" with "run".',
+    'Give the server "run" and "port".',
   );
   problem(
     spec.given.length > 0,

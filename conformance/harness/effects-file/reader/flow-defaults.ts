@@ -17,8 +17,8 @@ function claimsOf(name: string, action: WrittenAction, { effects, books, actions
 
 export function flowsOf(file: CoreFile): Pick<Spec, 'given' | 'actions' | 'books' | 'always'> {
   const { given = [], actions = {}, books = {}, always = {}, effects, services = {} } = file;
-  // A step's `at` names a provider, and is then kept on the step. In version 3 it may name a service of the user, and is then kept on the route.
-  const isAtProvider = (at: string | undefined) => file.version < 3 || Object.hasOwn(services, at ?? '');
+  // A step's `at` names a provider, and is then kept on the step. It may also name a service of the user, and is then kept on the route.
+  const isAtProvider = (at: string | undefined) => Object.hasOwn(services, at ?? '');
   return {
     given: given.map(({ at, once, before, ...step }, index) => ({
       name: `step-${index + 1}`,

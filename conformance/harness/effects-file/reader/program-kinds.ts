@@ -1,7 +1,6 @@
 /** The kinds of programs that a file can name, and what each demands of the file beyond its schema. */
 import type { Problem } from '../problem.ts';
-import type { SubjectKind } from '../schema.ts';
-import type { Spec } from '../spec.ts';
+import type { Spec, SubjectKind } from '../spec.ts';
 import { checkSigning } from './provider-checks.ts';
 
 interface ProgramKind {
@@ -38,16 +37,7 @@ const SERVICE: ProgramKind = {
   title: 'service',
   description: 'a service',
   idle,
-  check(spec, problem, isOfHooks) {
-    const { run, port } = spec.server ?? {};
-    checkServer(spec, problem, isOfHooks);
-    problem(
-      run !== undefined && port === undefined && !run.includes('{port}'),
-      [spec.kind],
-      'Nothing says where the service listens.',
-      'Add "port": "env:PORT", or a number, or write {port} in the command.',
-    );
-  },
+  check: checkServer,
 };
 
 const MCP_SERVER: ProgramKind = {
@@ -57,7 +47,6 @@ const MCP_SERVER: ProgramKind = {
   check: checkServer,
 };
 
-/** By the field of the file that names the program. */
 export const PROGRAM_KINDS: Readonly<Record<SubjectKind, ProgramKind>> = {
   run: SCRIPT,
   serve: SERVICE,
@@ -68,7 +57,7 @@ function checkServer(spec: Spec, problem: Problem, isOfHooks: boolean): void {
   const { kind, server: { run, url } = {} } = spec;
   const hasActions = isOfHooks || spec.actions.length > 0 || spec.client !== undefined;
   problem(spec.keyForm !== undefined && spec.key === undefined, ['keyForm'], 'No key is sent.', 'Add "key".');
-  const here = spec.isSystem ? ['services', spec.ownServices[0].name] : [kind];
+  const here = ['services', spec.ownServices[0].name];
   checkSigning(spec.server?.sign ?? {}, [...here, 'sign'], problem);
   problem(
     kind === 'mcp' && spec.server?.sign !== undefined,

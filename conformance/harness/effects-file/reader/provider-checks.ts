@@ -48,7 +48,7 @@ function checkWebhook(service: Service, spec: Spec, problem: Problem): void {
   const { name, webhook, upstream, preset } = service;
   if (webhook === undefined) return;
   const here = ['services', name, 'webhook'];
-  problem(spec.kind !== 'serve', here, 'Only a program under "serve" can take webhooks.', 'Remove it.');
+  problem(spec.kind !== 'serve', here, 'Only an HTTP server can take webhooks.', 'Remove it.');
   problem(upstream !== undefined, here, 'Only the mock sends webhooks.', 'Remove it, or "upstream".');
   problem(
     preset !== undefined && webhook.body !== undefined,

@@ -1,5 +1,5 @@
 /**
- * Sorts the services of a file, whatever its version, into the three groups that a `Spec` has. In version 3:
+ * Sorts the services of a file into the three groups that a `Spec` has:
  *
  *     shop:   { run: node shop.js, port: env:PORT }    has `run` or `url`: the user's *own* service
  *     db:     { kind: postgres }                       has `kind`: an *installed* store or broker, which the harness starts
@@ -11,13 +11,12 @@
  */
 
 import { PROGRAM } from '../../events/events.ts';
-import { type EffectsFile, SUBJECT_KINDS } from '../schema.ts';
-import { type CoreFile, hasPort, type InstalledService, type OwnService, type Spec } from '../spec.ts';
+import { type CoreFile, hasPort, type OwnService, type Spec } from '../spec.ts';
 import {
+  type EffectsFile,
   isInstalled,
   isOwn,
   looksOwn,
-  type SystemFile,
   type WrittenMock,
   type WrittenOwnService,
 } from '../system-schema.ts';
@@ -35,48 +34,9 @@ const environmentOf = ({ port, env = {} }: WrittenOwnService): OwnService['env']
 
 const fixedPortOf = ({ port }: WrittenOwnService): number | undefined => (typeof port === 'number' ? port : undefined);
 
-export const translated = (file: EffectsFile | SystemFile): Translation =>
-  file.version === 3 ? translatedSystem(file) : translatedProgram(file);
-
-/** Versions 1 and 2 describe one program, which may have a worker, a database and Redis. */
-function translatedProgram(file: EffectsFile): Translation {
-  const kind = SUBJECT_KINDS.find((each) => file[each] !== undefined) ?? (file.actions ? 'serve' : 'run');
-  // `run` is a script's command, and `serve` and `mcp` describe a server. A file whose actions are all commands gets an empty server.
-  const commandOrServer = file[kind] ?? (file.actions && {});
-  const server = typeof commandOrServer === 'object' ? commandOrServer : undefined;
-  const first: OwnService = {
-    ...OWN_DEFAULTS,
-    name: PROGRAM,
-    kind: server ? 'server' : 'script',
-    run: server?.run ?? file.run,
-    env: environmentOf(server ?? {}),
-    port: fixedPortOf(server ?? {}),
-  };
-  const others: OwnService[] = [
-    {
-      ...OWN_DEFAULTS,
-      name: 'worker',
-      kind: 'worker',
-      run: file.worker,
-      env: server?.env ?? {},
-      replicas: file.workers ?? 1,
-    },
-    // A provider with `run` is a sandbox. The harness starts it like an own service, but injects no faults into it.
-    ...Object.entries(file.services ?? {}).map(([name, { run }]) => ({ ...OWN_DEFAULTS, name, run, hasFaults: false })),
-  ];
-  const { database, redis } = file;
-  /** The setup of the database may need Redis, so that comes first. */
-  const installed: InstalledService[] = [
-    ...(redis === undefined ? [] : [{ ...redis, kind: 'redis', name: 'redis', place: ['redis'] } as const]),
-    ...(database === undefined ? [] : [{ ...database, name: 'database', place: ['database'] }]),
-  ];
-  const ownServices: Spec['ownServices'] = [first, ...others.filter(({ run }) => run !== undefined)];
-  return { core: file, ownServices, installed, kind, server, run: file.run };
-}
-
 const takesRequests = (written: WrittenOwnService): boolean => hasPort(written) || written.mcp === true;
 
-function translatedSystem(file: SystemFile): Translation {
+export function translated(file: EffectsFile): Translation {
   const entries = Object.entries(file.services);
   const own = entries.flatMap(([name, each]) => (isMeantAsOwn(each) ? [{ name, ...each }] : []));
   const mocks = entries.filter((entry): entry is [string, WrittenMock] => isMock(entry[1]));

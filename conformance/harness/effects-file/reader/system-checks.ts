@@ -1,4 +1,4 @@
-/** What the services of a file of version 3 must have in common with each other, and with its requests. */
+/** What the services of a file must have in common with each other, and with its requests. */
 import { nearestName } from '../../../../model/nearest-name.ts';
 import { CLIENT, CLOCK } from '../../events/events.ts';
 import type { Problem } from '../problem.ts';
@@ -13,12 +13,12 @@ import {
   type Route,
   type Spec,
 } from '../spec.ts';
-import { isOwn, type SystemFile, type WrittenOwnService } from '../system-schema.ts';
+import { type EffectsFile, isOwn, type WrittenOwnService } from '../system-schema.ts';
 
 /** Traces, placeholders and the hosts have these names already. */
 export const RESERVED = [CLIENT, CLOCK, 'env', 'localhost'];
 
-export function checkSystem(spec: Spec, file: SystemFile, problem: Problem, isOfHooks: boolean): void {
+export function checkSystem(spec: Spec, file: EffectsFile, problem: Problem, isOfHooks: boolean): void {
   const names = Object.keys(file.services);
   const ofReplicas = spec.ownServices.flatMap((each) => instanceNamesOf(each).filter((name) => name !== each.name));
   for (const [index, name] of names.entries()) {
@@ -48,6 +48,7 @@ export function checkSystem(spec: Spec, file: SystemFile, problem: Problem, isOf
   for (const { name } of spec.ownServices.filter((each) => names.includes(each.name)))
     checkOwnService(name, file.services[name] ?? {}, spec, problem, isOfHooks);
   for (const service of spec.installed) checkInstalled(service, problem);
+  if (spec.oneHost === true) checkOneHost(spec, problem);
   for (const part of [...spec.effects, ...flowPartsOf(spec)])
     for (const route of part.routes) checkAddressee(route, part, spec, problem);
   for (const { name, webhook } of spec.services) {
@@ -72,8 +73,10 @@ function checkOwnService(name: string, service: object, spec: Spec, problem: Pro
   const { kind } = spec.ownServices.find((each) => each.name === name) ?? {};
   const isFront = name === spec.ownServices[0].name;
   problem(url !== undefined && run !== undefined, here, 'It has "run" and "url".', 'Keep one of them.');
+  /** On one host, a worker can find a server that is running already. */
+  const linked = spec.ownServices.filter((each) => each.kind !== 'worker' || spec.oneHost !== true);
   problem(
-    url !== undefined && spec.ownServices.length + spec.installed.length + spec.services.length > 1,
+    url !== undefined && linked.length + spec.installed.length + spec.services.length > 1,
     [...here, 'url'],
     'A service that is running already cannot be led to the harness.',
     'Give "run" in place of "url", or let it be the only service.',
@@ -91,6 +94,25 @@ function checkOwnService(name: string, service: object, spec: Spec, problem: Pro
   const isStartedByClient = (kind === 'script' && !isOfHooks) || written.mcp === true || url !== undefined;
   problem(replicas > 1 && isStartedByClient, [...here, 'replicas'], 'This service runs only once.', 'Remove it.');
   problem(faults === false && kind === 'script', [...here, 'faults'], 'A script is what is tested.', 'Remove it.');
+}
+
+/** On one host, no name leads to a service, and a fixed port can have only one owner. */
+function checkOneHost(spec: Spec, problem: Problem): void {
+  const servers = spec.ownServices.filter(({ kind }) => kind === 'server');
+  for (const { name, port, ports, aliases, replicas } of spec.ownServices) {
+    const isPortShared = port !== undefined && (replicas > 1 || servers.length > 1);
+    const remedy = `Write "port": "env:PORT" alone, and lead the others there by {${name}.url}. Or remove "oneHost".`;
+    const needsHost = isPortShared || (ports ?? aliases) !== undefined;
+    problem(needsHost, ['services', name], 'Its ports or aliases need a host of its own.', remedy);
+  }
+  const settings = JSON.stringify([spec.ownServices, spec.server, spec.env, spec.actions]);
+  for (const { name, place } of spec.installed)
+    problem(
+      !settings.includes(`{${name}.`),
+      place,
+      `Nothing leads the program to this ${name}.`,
+      `Add "env" (a variable for its URL), or write {${name}.port} in a variable.`,
+    );
 }
 
 function checkInstalled(service: InstalledService, problem: Problem): void {

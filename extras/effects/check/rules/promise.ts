@@ -48,7 +48,7 @@ export const PROMISE: Rule = {
   check({ spec, history }) {
     /** A refusal without any fault is EFFECT-WORKS. A client that is merely late has waited for no stated time. */
     const isClientLate = history.hasClockJumped && !history.events.some(isDelay);
-    if (!spec.isSystem || history.isFaultless || isClientLate) return [];
+    if (history.isFaultless || isClientLate) return [];
     return history.orders
       .flatMap((order) => reservationsOf(order, spec, history))
       .flatMap((reservation) => violationOf(reservation, spec, history) ?? []);
@@ -56,7 +56,7 @@ export const PROMISE: Rule = {
 };
 
 function promisedEffectsOf(spec: Spec): readonly string[] {
-  if (!spec.isSystem || formOf(spec) === 'script') return [];
+  if (formOf(spec) === 'script') return [];
   if (formOf(spec) === 'actions') return [...new Set(spec.actions.flatMap((each) => effectsCommittedBy(each, spec)))];
   return namesOf(spec.effects.filter((effect) => effect.at === undefined && routeOf(effect, 'commit') !== undefined));
 }

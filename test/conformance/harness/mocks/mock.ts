@@ -1,26 +1,26 @@
 /** One service of an effects file, asked in this process. */
 
-import { specOf } from '../../../../conformance/harness/effects-file/reader/defaults.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { Backend } from '../../../../conformance/harness/mocks/backend.ts';
 import { Ledger } from '../../../../conformance/harness/mocks/ledger.ts';
 import { sameOf } from '../../../../conformance/harness/mocks/matching.ts';
 import type { MockFault } from '../../../../conformance/harness/mocks/mock.ts';
 import { callOf, httpReply, httpRequest } from '../../../../conformance/harness/mocks/request.ts';
 import { asText, jsonIn } from '../../../../conformance/io/values.ts';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import { specOfOlder } from '../../../extras/effects/older-files.ts';
 
 /** The status, the new states, and the JSON of the answer or else its type and text. */
 type Told = readonly [status: number, moved: string, body: unknown];
 
 /** `decidesAtOnce`: what an answer leaves open is decided before the next request. */
 export function mock(
-  effect: Omit<EffectsFile['effects'][string], 'at'>,
+  effect: Omit<OlderFile['effects'][string], 'at'>,
   service: object = { key: 'header:Idempotency-Key' },
   tell?: Ledger['emit'],
   decidesAtOnce = false,
 ) {
   const file = { services: { it: service }, effects: { pay: { ...effect, at: 'it' } } };
-  const [spec] = specOf({ format: 'composite-finality/effects', version: 1, ...file }).services;
+  const [spec] = specOfOlder({ format: 'composite-finality/effects', version: 1, ...file }).services;
   if (spec === undefined) throw new Error('no service');
   const ledger = new Ledger('n', (call) => sameOf(call) ?? asText(call.fields.buyer), tell);
   const backend = new Backend(spec, ledger, new AbortController().signal);

@@ -5,9 +5,7 @@ import { ignoredFields, OBEYED_FIELDS } from '../../../../conformance/hooks/file
 import { HOOKS_FILE, SIDECAR_FILE } from '../../../../conformance/hooks/file/file.ts';
 import { withField } from '../../../../conformance/io/values.ts';
 
-const schemaOf = (name: string) =>
-  JSON.parse(readFileSync(new URL(`../../../../docs/${name}.schema.json`, import.meta.url), 'utf8'));
-const [V2, V3] = [schemaOf('effects'), schemaOf('effects-3')];
+const V3 = JSON.parse(readFileSync(new URL('../../../../docs/effects.schema.json', import.meta.url), 'utf8'));
 const [OWN, INSTALLED, MOCK] = V3.properties.services.additionalProperties.anyOf;
 const EFFECT = V3.properties.effects.additionalProperties;
 const objectOf = (route: { anyOf: object[] }) => route.anyOf.find((each) => 'properties' in each);
@@ -28,8 +26,6 @@ const OF_V3 = { format, version: 3, services: { hooks, db, cache, bank: { env: '
 /** Each object of the schemas, with a file that has one. Routes have a binding here, which obeys `key` and `headers`. */
 const PARTS: readonly [place: string, file: object, schema: unknown, obeyed: readonly string[]][] = [
   ['', OF_V3, V3, [...OBEYED_FIELDS.file, 'key']],
-  ['', OF_V2, V2, [...OBEYED_FIELDS.file, 'key']],
-  ['/serve', OF_V2, V2.properties.serve, [...OBEYED_FIELDS.program, 'headers']],
   ['/services/hooks', OF_V3, OWN, [...OBEYED_FIELDS.program, 'headers']],
   ['/services/db', OF_V3, INSTALLED, OBEYED_FIELDS.database],
   ['/services/cache', OF_V3, INSTALLED, OBEYED_FIELDS.redis],
@@ -51,6 +47,15 @@ describe.each(PARTS)('each field at "%s" (%#)', (place, given, schema, obeyed) =
       expect(ignoredFields({ ...file, spec: { ...file.spec, written } })).toEqual([pointer]);
     }
   });
+});
+
+test('an ignored field of an older file is named as that file has it', () => {
+  const file = HOOKS_FILE.read({
+    ...OF_V2,
+    serve: { ...hooks, ready: 'GET /' },
+    redis: { env: 'CACHE', ignore: ['x'] },
+  });
+  expect(ignoredFields(Object(file).value)).toEqual(['/serve/ready', '/redis/ignore']);
 });
 
 test('each field that is listed as obeyed exists', () => {

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DAY, lengthText, msOf } from '../../../../conformance/harness/effects-file/lengths.ts';
 import { keyLifetimeAt } from '../../../../conformance/harness/effects-file/lifetimes.ts';
-import { specOf } from '../../../../conformance/harness/effects-file/reader/defaults.ts';
 import { readSpec } from '../../../../conformance/harness/effects-file/reader/read.ts';
 import type { FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
 import { JUMPS } from '../../../../extras/effects/clock/jump-lengths.ts';
@@ -12,6 +11,7 @@ import type { Run } from '../../../../extras/effects/search/run.ts';
 import { scopeOf } from '../../../../extras/effects/search/scope.ts';
 import { formOfFile } from '../../../../runs/fingerprints/test-form.ts';
 import { seedOr } from '../../../search.ts';
+import { specOfOlder } from '../older-files.ts';
 import { only, script } from '../tested.ts';
 import { EXPIRY_SHOP } from './files.ts';
 
@@ -22,8 +22,6 @@ describe('a file with a clock', () => {
     [{ clock: '2 days' }, '/clock', 'no length of time'],
     [{ clock: '0s' }, '/clock', 'no length of time'],
     [{ clock: '401d' }, '/clock', 'more than 400 days'],
-    [{ version: 1 }, '/clock', 'Version 1'],
-    [{ clock: undefined, limits: { holdMs: 5_000 } }, '/limits/holdMs', 'No time passes'],
     [{ services: { bank: { env: 'URL', run: 'bank' } } }, '/services/bank/run', 'where it listens'],
   ])('is refused with %j', (changes, pointer, reason) => {
     expect(readSpec({ ...FILE, ...changes })).toMatchObject({
@@ -32,9 +30,9 @@ describe('a file with a clock', () => {
   });
 
   it('names the limits of its time ', () => {
-    const shown = (changes: object) => scopeOf(specOf({ ...EXPIRY_SHOP, ...changes }), true).limitations.join();
+    const shown = (changes: object) => scopeOf(specOfOlder({ ...EXPIRY_SHOP, ...changes }), true).limitations.join();
     expect(shown(only('time-passes', 'rival'))).toMatch(
-      /also needs followed, together,the branches of the program.*,a refused commit.*CHANGELOG.md,timers of more than/,
+      /also needs followed, together,the branches of the program.*,timers of more than/,
     );
     expect(shown({ without: [] })).toMatch(/timers of more than.*a client's repeat after/);
   });
@@ -44,7 +42,7 @@ describe('a file with a clock', () => {
     ['/v2/payments/captures/:id/refund', {}, '45d'],
     ['/v2/payments/captures/:id/refund', { key: '1h' }, '1h'],
   ])('lets PayPal keep a key of %s, with %j, for %s', (path, expires, length) => {
-    const { services } = specOf({
+    const { services } = specOfOlder({
       ...FILE,
       services: { bank: { env: 'URL', preset: 'paypal', expires } },
       effects: { pay: { at: 'bank' } },
@@ -53,7 +51,7 @@ describe('a file with a clock', () => {
   });
 
   it('gives the gate its lengths as lower bounds, in whatever unit', () => {
-    const { atLeast, atMost } = effortOf(specOf({ ...FILE, clock: '48h', limits: { holdMs: 5_000 } }));
+    const { atLeast, atMost } = effortOf(specOfOlder({ ...FILE, clock: '48h', limits: { holdMs: 5_000 } }));
     expect(atLeast).toMatchObject({ 'clock in seconds': 172_800, 'limits.holdMs': 5_000 });
     expect(Object.keys(atMost ?? {}).join()).not.toMatch(/clock|hold/);
     expect(formOfFile('effects', { ...FILE, clock: '3d' })).toEqual(formOfFile('effects', FILE));

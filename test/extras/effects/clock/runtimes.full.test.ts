@@ -2,19 +2,19 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { specOf } from '../../../../conformance/harness/effects-file/reader/defaults.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { pooled } from '../../../../conformance/harness/search/pooled.ts';
 import { EffectsPlayer } from '../../../../extras/effects/search/player.ts';
-import type { EffectsFile } from '../../../../runs/roles.ts';
 import { installIn } from '../../../installed.ts';
 import { sizeOf } from '../../../search.ts';
+import { specOfOlder } from '../older-files.ts';
 import { CAN_CONTAIN, failedIn, flat, only, tester } from '../tested.ts';
 import { BASE, EXPIRY, EXPIRY_SHOP, twin } from './files.ts';
 
 const { tested, folder } = tester();
 const REPLAYS = sizeOf({ sample: 1, whole: 20 });
 const served = (run: string) => ({ cwd: BASE.cwd, serve: { run, port: 'env:PORT' } });
-const RUNTIMES: Readonly<Record<string, Partial<EffectsFile>>> = {
+const RUNTIMES: Readonly<Record<string, Partial<OlderFile>>> = {
   setTimeout: {},
   asyncio: served('python3 shop.py'),
   'pg-boss': { env: { TIMER: 'pg-boss' }, database: { kind: 'postgres', env: 'DATABASE_URL' } },
@@ -42,7 +42,7 @@ describe.each(Object.entries(RUNTIMES))('an expiry on %s', (_, changes) => {
     const steps = schedules[0]?.schedule.steps ?? [];
     expect(steps).toMatchObject([{ fault: 'time-passes', ms: 16 * 60_000 }]);
     expect(flat(text)).toContain('16 minutes pass');
-    const player = new EffectsPlayer({ spec: specOf(wrong), here: folder, isContained: CAN_CONTAIN });
+    const player = new EffectsPlayer({ spec: specOfOlder(wrong), here: folder, isContained: CAN_CONTAIN });
     const root = await player.play([], undefined);
     const runs = await pooled(Array(REPLAYS).fill(steps), 4, (each) => player.play(each, root)).finally(() =>
       player.close(),

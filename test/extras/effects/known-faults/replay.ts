@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { type FaultSchedule, scheduleText } from '../../../../conformance/harness/search/faults.ts';
+import { currentIdOf } from '../../../../extras/effects/search/failure-migration.ts';
 import { prunedSingles } from '../../../../extras/effects/search/pruning.ts';
 import { type Run, runSchema } from '../../../../extras/effects/search/run.ts';
 import { childrenOf } from '../../../../extras/effects/search/tree/tree.ts';
@@ -40,8 +41,8 @@ export async function replayedAsPlanned(
     .mockImplementation((plan, options) => search(plan, { ...options, journal: journalIn(runs) }));
   const tested = await replay().finally(() => spy.mockRestore());
   const root = runs.get(keyOfFirstRun([])) ?? expect.fail(`there was no run without faults\n${tested.text}`);
-  for (const steps of schedules.filter(({ length }) => length > 0))
-    expect(planFrom(root), tested.text).toContain(scheduleText(steps.slice(0, 1)));
+  for (const first of schedules.flatMap((steps) => steps.slice(0, 1)))
+    expect(planFrom(root), tested.text).toContain(scheduleText([{ ...first, at: currentIdOf(first.at, root) }]));
   return tested;
 }
 

@@ -1,7 +1,7 @@
 /** A script or a test as the client of a server, and `finality learn` with a server that runs. */
 import { cpSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { folder } from '../../../bin/folder.ts';
 import { CAN_CONTAIN, failedIn, flat, HEAD, only, PROGRAMS, tester } from '../tested.ts';
 
@@ -15,7 +15,7 @@ const SCRIPT = 'node market-client.mjs';
 const TEST = 'node --test market-checks.mjs';
 const login = { email: '{order}@example.test', password: 'secret' };
 
-const market = (MUTANT: string, members: Partial<EffectsFile>): EffectsFile => ({
+const market = (MUTANT: string, members: Partial<OlderFile>): OlderFile => ({
   ...HEAD,
   version: 2,
   cwd: PROGRAMS,
@@ -29,7 +29,7 @@ const market = (MUTANT: string, members: Partial<EffectsFile>): EffectsFile => (
 
 const headers = { authorization: 'Bearer {token}' };
 const books = { charge: { call: 'GET /carts/{cart}', headers, state: '/state', stands: ['paid'] } };
-const WRITTEN: Partial<EffectsFile> = {
+const WRITTEN: Partial<OlderFile> = {
   given: [
     { call: 'POST /register', body: login },
     { call: 'POST /login', body: login, keep: { token: '/token' } },
@@ -100,7 +100,7 @@ describe('a client', () => {
   });
 
   const curl = (rest: string) => `curl -sf -d '{"email":"{order}"}' ${rest} $BASE_URL/register`;
-  it.each<[string, Partial<EffectsFile>, RegExp]>([
+  it.each<[string, Partial<OlderFile>, RegExp]>([
     ['signs its requests', { client: curl('-H "X-Signature: abc"') }, /POST \/register.*looks like a signature/],
     [
       'signs under another name',

@@ -68,7 +68,7 @@ describe('a HAR file', () => {
   it('gives steps, actions, kept values, the key and the books', async () => {
     const draft = await learnt(browsing(SECRETS));
     expect(draft).toMatchObject({
-      serve: { headers: { 'x-api-key': '{env.CLIENT_API_KEY}' } },
+      services: { server: { headers: { 'x-api-key': '{env.CLIENT_API_KEY}' } } },
       key: 'header:idempotency-key',
       given: [
         { call: 'GET /', keep: { csrf: 'text:input name="_csrf" value="*"' } },
@@ -188,7 +188,7 @@ const OPENAPI = {
 describe('an OpenAPI document', () => {
   it('gives an order for each operation that moves money', async () => {
     expect(await learnt(OPENAPI)).toMatchObject({
-      serve: { headers: { authorization: 'Bearer {env.CLIENT_AUTHORIZATION}' } },
+      services: { server: { headers: { authorization: 'Bearer {env.CLIENT_AUTHORIZATION}' } } },
       keyForm: 'uuid',
       given: [{ call: 'POST /v1/carts', body: { sku: 'A1' }, keep: { cart: '/cartId' } }],
       actions: { pay: { call: 'POST /v1/carts/{cart}/pay', makes: 'pay' }, refund: { after: 'pay', undoes: 'pay' } },

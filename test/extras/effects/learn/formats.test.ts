@@ -82,8 +82,8 @@ it('takes the authorization of a card for no login, and refunds no more than was
     '/payments/{id}/refunds': amount(9_000),
     '/auth': taking({ properties: { card_number: {} } }),
   };
-  const { given, serve, actions } = await api(paths, secured({ type: 'http', scheme: 'bearer' }));
-  expect([given, serve?.headers, actions?.refunds?.body]).toEqual([
+  const { given, services, actions } = await api(paths, secured({ type: 'http', scheme: 'bearer' }));
+  expect([given, Object(services.server).headers, actions?.refunds?.body]).toEqual([
     undefined,
     { authorization: 'Bearer {env.CLIENT_AUTHORIZATION}' },
     { amount: 500 },

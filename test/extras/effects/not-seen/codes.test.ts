@@ -1,8 +1,8 @@
 /** The plans of earlier releases have their limits only as texts. */
 import { expect, test } from 'vitest';
-import { specOf } from '../../../../conformance/harness/effects-file/reader/defaults.ts';
 import { unseenOfText, unseenText } from '../../../../extras/effects/history/unseen.ts';
 import { scopeOf } from '../../../../extras/effects/search/scope.ts';
+import { specOfOlder } from '../older-files.ts';
 import { script } from '../tested.ts';
 
 test('each text of a plan gives its code and its facts back', () => {
@@ -12,7 +12,7 @@ test('each text of a plan gives its code and its facts back', () => {
     allow: [5672, { port: 9000, faults: false }, '/run/a.sock'],
     redis: { env: 'URL' },
   });
-  const plan = scopeOf(specOf(file), true);
+  const plan = scopeOf(specOfOlder(file), true);
   expect(plan.limitations.map(unseenOfText)).toEqual(plan.unseen);
 });
 

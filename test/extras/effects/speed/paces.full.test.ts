@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { seedOr, sizeOf } from '../../../search.ts';
 import { failedIn, tester } from '../tested.ts';
 import { lastSeat, server, worker } from './paced.ts';
@@ -15,7 +15,7 @@ const twoWorkers = (style: string, pace: number) => worker(style, pace, { worker
 
 type Program = readonly [
   style: string,
-  fileFor: (style: string, pace: number) => EffectsFile,
+  fileFor: (style: string, pace: number) => OlderFile,
   only: string,
   ...failed: string[],
 ];

@@ -1,12 +1,12 @@
 /** Files for `programs/seats.py`. Each leaves only the faults that need the transactions of SQLite as points. */
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { HEAD, only, PROGRAMS } from '../tested.ts';
 
 type Style = 'racy' | 'locked' | 'marks' | 'atomic' | 'late';
 
 export const JOURNALS = ['delete', 'wal'] as const;
 
-export function seats(STYLE: Style, JOURNAL: string, env: Readonly<Record<string, string>> = {}): EffectsFile {
+export function seats(STYLE: Style, JOURNAL: string, env: Readonly<Record<string, string>> = {}): OlderFile {
   const hasOneSeat = STYLE === 'racy' || STYLE === 'locked';
   return {
     ...HEAD,

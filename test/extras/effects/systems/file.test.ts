@@ -27,19 +27,6 @@ test('a service is sorted by its fields, and requests go to the first one with a
   expect([formOf(spec), hasWorker(spec)]).toEqual(['actions', true]);
 });
 
-test('the stores of version 2 become installed services', () => {
-  const { installed, isSystem } = specOf({
-    ...HEAD,
-    version: 2,
-    run: 'job',
-    database: { kind: 'mysql', env: 'DB' },
-    redis: { env: 'REDIS' },
-    effects: { row: { list: { sql: 'select 1' } } },
-  });
-  expect(isSystem).toBe(false);
-  expect(installed.map(({ name, kind }) => `${name} ${kind}`)).toEqual(['redis redis', 'database mysql']);
-});
-
 const withTerm = (term: object) => ({ always: { money: { sum: [{ value: '/n', ...term }] } } });
 const TWO_DATABASES = { services: { a: { kind: 'postgres' }, b: { kind: 'mysql' } } };
 
@@ -119,6 +106,6 @@ test.each([undefined, '3'])('a file whose version is %j gets only that problem',
     actions: { buy: { at: 'shop', call: 'POST /' } },
   };
   expect(readSpec(JSON.parse(JSON.stringify(file)))).toMatchObject({
-    problems: [{ reason: expect.stringMatching(/version|1, 2 and 3/) }],
+    problems: [{ reason: expect.stringMatching(/version|Expected 3/) }],
   });
 });

@@ -2,13 +2,13 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { failedIn, tester } from '../tested.ts';
 import { BANK, PROGRAMS, shopOnFiles } from './files.ts';
 
 const { tested, folder } = tester();
 
-async function expectPass(file: EffectsFile, only: string): Promise<void> {
+async function expectPass(file: OlderFile, only: string): Promise<void> {
   const { exitCode, text } = await tested(file, { only, jobs: 2 });
   expect(exitCode, text).toBe(0);
 }

@@ -1,6 +1,6 @@
 /** A queued job of which the file says only that it is done `eventually`. */
 import { expect, test } from 'vitest';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { failedIn, tester } from '../tested.ts';
 import { played } from './played.ts';
 import { ORDER, SHIP, stock } from './stock.ts';
@@ -19,7 +19,7 @@ test("the job's statements get faults", async () => {
 });
 
 test('a pass says so if the worker had no job, and only then', async () => {
-  const notSeenBy = async (file: EffectsFile) => {
+  const notSeenBy = async (file: OlderFile) => {
     const { exitCode, text, result } = await tested(file, { only: 'repeat', depth: 1 });
     expect(exitCode, text).toBe(0);
     return result.unseen;

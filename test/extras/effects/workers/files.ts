@@ -1,7 +1,7 @@
 /** The effects files of these tests. */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { fileAt } from '../clock/files.ts';
 import { exampleInVersion2 } from '../examples.ts';
 
@@ -19,7 +19,7 @@ export const BANK = {
 export const PAY = { call: 'POST /pay/{order}', pending: { status: 202 } } as const;
 
 /** Its queue is a list in Redis. */
-export const shopOnRedis = (STYLE: string, more: Partial<EffectsFile> = {}): EffectsFile => ({
+export const shopOnRedis = (STYLE: string, more: Partial<OlderFile> = {}): OlderFile => ({
   ...BANK,
   env: { STYLE },
   serve: { run: 'node queue.mjs', port: 'env:PORT' },
@@ -31,11 +31,7 @@ export const shopOnRedis = (STYLE: string, more: Partial<EffectsFile> = {}): Eff
 });
 
 /** Its queue is a folder, at which the worker looks every `seconds`. The harness sees nothing of that. */
-export const shopOnFiles = (
-  style: 'right' | 'forgets',
-  seconds: number,
-  more: Partial<EffectsFile> = {},
-): EffectsFile => ({
+export const shopOnFiles = (style: 'right' | 'forgets', seconds: number, more: Partial<OlderFile> = {}): OlderFile => ({
   ...BANK,
   env: { POLL: String(seconds) },
   serve: { run: 'python3 -B file-shop.py', port: 'env:PORT' },
@@ -45,11 +41,7 @@ export const shopOnFiles = (
 });
 
 /** A script queues its job in a table, at which the worker looks every `seconds`. */
-export const scriptOnTable = (
-  style: 'right' | 'lossy',
-  seconds: number,
-  more: Partial<EffectsFile> = {},
-): EffectsFile => ({
+export const scriptOnTable = (style: 'right' | 'lossy', seconds: number, more: Partial<OlderFile> = {}): OlderFile => ({
   ...HEAD,
   env: { POLL: String(seconds), LOSSY: style === 'lossy' ? '1' : '' },
   run: `psql {database.url} -c "insert into jobs values ('{order}') on conflict do nothing"`,
@@ -75,9 +67,9 @@ export const CLOCKS = [
 export const shopOnQueue = (
   queue: string,
   STYLE: 'right' | 'wrong',
-  more: Partial<EffectsFile>,
+  more: Partial<OlderFile>,
   version: 2 | 3 = 2,
-): EffectsFile => ({
+): OlderFile => ({
   ...(version === 2 ? exampleInVersion2(`workers/${queue}`) : fileAt(pathOfQueue(queue))),
   passEnv: [],
   env: { STYLE },

@@ -1,6 +1,6 @@
 /** Ordinary habits of programs with a worker, each under the one schedule at which it matters. The programs are model-written. */
 import { describe, expect, test } from 'vitest';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { flat, tester } from '../tested.ts';
 import { BANK } from './files.ts';
 import { shop } from './habits.ts';
@@ -36,11 +36,11 @@ test('a script that waits for its job, and says done although that was declined,
 
 describe('a job that the file does not describe gets faults', () => {
   const JOB = 'insert into receipts values (?)';
-  const undescribed = (worker: string): EffectsFile => ({
+  const undescribed = (worker: string): OlderFile => ({
     ...shop('pings', 0, { worker, effects: {}, limits: { repairMs: 15_000 } }),
     always: { 'one-receipt': { sql: 'select id from receipts offset 1' } },
   });
-  const pointsOf = async (file: EffectsFile) => (await played(file)).points.map(({ id }) => id).join();
+  const pointsOf = async (file: OlderFile) => (await played(file)).points.map(({ id }) => id).join();
 
   test.each(['pings', 'has-no-queue'])('if its worker %s', async (habit) => {
     expect(await pointsOf(undescribed(`python3 -B late-receipt.py ${habit}`))).toContain(JOB);

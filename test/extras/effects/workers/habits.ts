@@ -1,8 +1,8 @@
 /** A model-written shop whose worker has the habits that are named, and polls every `seconds`. */
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { BANK, PAY } from './files.ts';
 
-export const shop = (HABITS: string, seconds: number, more: Partial<EffectsFile> = {}): EffectsFile => ({
+export const shop = (HABITS: string, seconds: number, more: Partial<OlderFile> = {}): OlderFile => ({
   ...BANK,
   env: { HABITS, POLL: String(seconds) },
   serve: { run: 'python3 -B habits.py', port: 'env:PORT' },

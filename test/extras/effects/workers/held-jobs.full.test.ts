@@ -1,6 +1,6 @@
 /** Whether a job begins just before a call of its request is held, or just after, is chance. It must not change the run. */
 import { describe, expect, test } from 'vitest';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { BANK, PAY } from './files.ts';
 import { played } from './played.ts';
 
@@ -8,7 +8,7 @@ const TABLES =
   'create table orders(id text primary key, state text, done bool); create table notes(id text primary key)';
 const LATE_WRITE = 'pay/sql(update orders set state = ? where id = ?)';
 
-const shop = (env: Record<string, string>): EffectsFile => ({
+const shop = (env: Record<string, string>): OlderFile => ({
   ...BANK,
   clock: '10m',
   env,

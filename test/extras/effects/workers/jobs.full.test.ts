@@ -1,19 +1,19 @@
 /** What queues do to a job, each on a worker with the one mistake that it shows, and a whole search of the right worker. */
 import { describe, expect, test } from 'vitest';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { searchTest, sizeOf } from '../../../search.ts';
 import { failedIn, flat, reasonIn, tester } from '../tested.ts';
 import { PAY, shopOnRedis } from './files.ts';
 
 const { tested } = tester();
 
-async function expectPass(file: EffectsFile, only?: string): Promise<string> {
+async function expectPass(file: OlderFile, only?: string): Promise<string> {
   const { exitCode, text } = await tested(file, only === undefined ? {} : { only });
   expect(exitCode, text).toBe(0);
   return flat(text);
 }
 
-const firstFailure = (file: EffectsFile, only: string) => tested(file, { only, failFast: true });
+const firstFailure = (file: OlderFile, only: string) => tested(file, { only, failFast: true });
 
 test('a worker that reads another queue is told from one that loses its job', async () => {
   const { result, text } = await firstFailure(shopOnRedis('right', { worker: 'sleep infinity' }), 'kill-before');

@@ -1,6 +1,6 @@
 /** Jobs that retry late, each under the one schedule at which that matters. */
 import { describe, expect, test } from 'vitest';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { BANK } from './files.ts';
 import { shop } from './habits.ts';
 import { played } from './played.ts';
@@ -16,7 +16,7 @@ describe('a late retry under a new key is seen', () => {
   test('although the job first repeats a call about another effect', async () => {
     const customer = 'curl -sf -X POST -H "Idempotency-Key: c" $BANK_URL/customers';
     const job = `${customer} && sleep 3 && curl -sf -X POST $BANK_URL/charges && rm $HOME/job`;
-    const file: EffectsFile = {
+    const file: OlderFile = {
       ...BANK,
       run: 'touch $HOME/job',
       worker: `while sleep 0.1; do if [ -e $HOME/job ]; then ${job}; fi; done`,
@@ -56,7 +56,7 @@ test('a job that meets a stored error at its second call for ever does not keep 
   const post = (path: string) => `curl -sf -X POST -H "Idempotency-Key: ${path}" $BANK_URL/${path}`;
   const job = `${post('charges')} && ${post('labels')} && rm $HOME/job`;
   const limits = { calls: 120, repairMs: 1_000 };
-  const file: EffectsFile = {
+  const file: OlderFile = {
     ...BANK,
     run: 'touch $HOME/job',
     worker: `while sleep 0.1; do if [ -e $HOME/job ]; then ${job}; fi; done`,

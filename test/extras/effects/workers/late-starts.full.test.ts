@@ -1,6 +1,6 @@
 /** Workers that start late, each under the one schedule at which that matters. */
 import { describe, expect, test } from 'vitest';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { CLOCKS } from './files.ts';
 import { shop } from './habits.ts';
 import { played } from './played.ts';
@@ -14,7 +14,7 @@ test('a job that the harness holds for a race is not missing, however slowly the
 });
 
 describe('a second worker', () => {
-  const race = (ofSecond: string, more: Partial<EffectsFile> = {}) => {
+  const race = (ofSecond: string, more: Partial<OlderFile> = {}) => {
     const worker = `mkdir $HOME/first || ${ofSecond}; exec python3 -B habits.py work`;
     const file = shop('new-key', 0.1, { worker, workers: 2, ...more });
     return played(file, 'rival', 'pay/charge.do and another consumer#1');

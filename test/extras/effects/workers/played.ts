@@ -1,15 +1,16 @@
 /** Plays one schedule on a program of these tests. */
 import { expect } from 'vitest';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { readSpec } from '../../../../conformance/harness/effects-file/reader/read.ts';
 import type { FaultName, FaultSchedule } from '../../../../conformance/harness/search/faults.ts';
+import { currentIdOf } from '../../../../extras/effects/search/failure-migration.ts';
 import { EffectsPlayer } from '../../../../extras/effects/search/player.ts';
 import type { Run } from '../../../../extras/effects/search/run.ts';
-import type { EffectsFile } from '../../../../runs/roles.ts';
 import { CAN_CONTAIN } from '../tested.ts';
 import { PROGRAMS } from './files.ts';
 
 /** Plays the run without faults, which must pass, and then the fault if there is one. Returns the last of the two runs. */
-export async function played(file: EffectsFile, fault?: FaultName, at = 'pay/charge.do#1'): Promise<Run> {
+export async function played(file: OlderFile, fault?: FaultName, at = 'pay/charge.do#1'): Promise<Run> {
   const read = readSpec(file);
   if (!read.ok) throw new Error(JSON.stringify(read));
   const player = new EffectsPlayer({ spec: read.value, here: PROGRAMS, isContained: CAN_CONTAIN });
@@ -20,7 +21,7 @@ export async function played(file: EffectsFile, fault?: FaultName, at = 'pay/cha
   try {
     const root = await play([]);
     expect(root).toMatchObject({ broken: [], unjudged: null });
-    const run = fault === undefined ? root : await play([{ at, fault }], root);
+    const run = fault === undefined ? root : await play([{ at: currentIdOf(at, root ?? { points: [] }), fault }], root);
     if (run === undefined) throw new Error('the run was ended');
     expect(run.unjudged).toBeNull();
     expect(run.struck).toHaveLength(fault === undefined ? 0 : 1);

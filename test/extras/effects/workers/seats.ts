@@ -1,9 +1,9 @@
 /** A model-written shop whose worker lets the holds of seats expire. */
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { HEAD } from '../tested.ts';
 import { PROGRAMS } from './files.ts';
 
-export const seat = (STYLE: 'right' | 'wrong' | 'twice', more: Partial<EffectsFile>): EffectsFile => ({
+export const seat = (STYLE: 'right' | 'wrong' | 'twice', more: Partial<OlderFile>): OlderFile => ({
   ...HEAD,
   version: 2,
   cwd: PROGRAMS,

@@ -11,11 +11,6 @@ describe('a heartbeat is no job', () => {
     expect(run.broken).toEqual(['SAGA-SUCCESS.charge']);
   });
 
-  test.each(['heartbeat', 'pings'])('so a worker with %s is not taken for two consumers', async (habit) => {
-    const run = await played(shop(habit, 1), 'rival', 'pay/charge.do and another consumer#1');
-    expect(run.hasTwoConsumers).toBe(false);
-  });
-
   test('so a worker that has one may poll more slowly than limits.repairMs', () => played(shop('heartbeat', 14)));
 });
 

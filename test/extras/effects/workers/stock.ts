@@ -1,5 +1,5 @@
 /** A model-written warehouse whose worker picks each order. Its file claims no effect and no book. */
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { HEAD } from '../tested.ts';
 import { PROGRAMS } from './files.ts';
 
@@ -13,7 +13,7 @@ const TABLES = [
 ];
 export const PICKED_ONCE = { sql: 'select id from picks group by id having count(*) > 1' };
 
-export const stock = (STYLE: 'right' | 'wrong', actions: NonNullable<EffectsFile['actions']>): EffectsFile => ({
+export const stock = (STYLE: 'right' | 'wrong', actions: NonNullable<OlderFile['actions']>): OlderFile => ({
   ...HEAD,
   version: 2,
   cwd: PROGRAMS,

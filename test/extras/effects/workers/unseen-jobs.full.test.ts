@@ -1,6 +1,6 @@
 /** A queued job on SQLite, which shows itself only in an invariant. */
 import { describe, expect, test } from 'vitest';
-import type { EffectsFile } from '../../../../runs/roles.ts';
+import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { failedIn, HEAD, tester } from '../tested.ts';
 import { PROGRAMS } from './files.ts';
 import { played } from './played.ts';
@@ -10,7 +10,7 @@ const { tested } = tester();
 
 describe('a job that makes no call that the harness sees', () => {
   const signUp = { call: 'POST /sign-up/{order}' };
-  const onSqlite = (PICKS: string, actions: NonNullable<EffectsFile['actions']>): EffectsFile => ({
+  const onSqlite = (PICKS: string, actions: NonNullable<OlderFile['actions']>): OlderFile => ({
     ...HEAD,
     version: 2,
     cwd: PROGRAMS,
@@ -39,7 +39,7 @@ describe('a job that makes no call that the harness sees', () => {
   });
 
   describe('under a clock', () => {
-    const tidyingAfter = (TIDY: string): EffectsFile => {
+    const tidyingAfter = (TIDY: string): OlderFile => {
       const file = onSqlite('2', { order: ORDER });
       return { ...file, clock: '10m', env: { ...file.env, TIDY } };
     };

@@ -1,0 +1,11 @@
+/** The lines of "Not seen" that only stored runs have, since they concern effects files of versions 1 and 2. */
+export const OF_STORED_RUNS = {
+  'inner-port':
+    'faults at calls between the processes of the program: one listens on {port}, which the file does not name. Version 3 of the file describes each as a service',
+  'early-sequel':
+    "an order's next action before the background work that follows a fault: only version 3 of the file tries that",
+  'one-consumer':
+    'a race between two consumers, which was not tried: the worker took one job at a time. If several instances may run, write "workers": 2',
+  'older-version':
+    'a refused commit, a vanished job, a slow message, and a webhook before a retry: version {version} of the file lacks these checks. To upgrade, see "Effects files of versions 1 and 2" in CHANGELOG.md',
+} as const;

@@ -1,0 +1,41 @@
+/**
+ * The saved failure of an effects file of version 1 or 2 names a statement without its sender and its store: `pay/sql(COMMIT)#2` is the
+ * second COMMIT of any sender. Its current id may be `pay/worker>database sql(COMMIT)#1`. Only a run shows who sends it, so such a schedule
+ * is migrated when it is replayed.
+ */
+import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
+import { callOfPoint, edgeAt, numberOfPoint, parsePoint, placeOfStatement, statementAt } from '../history/points.ts';
+import type { Run } from './run.ts';
+
+/** The id of a point without its number, as an older failure has it. */
+function olderCallOf(id: string): string {
+  const { place } = parsePoint(id);
+  const statement = statementAt(place);
+  if (statement === undefined) return callOfPoint(id);
+  return callOfPoint(id).replace(place, () => placeOfStatement(statement.isSql ? 'sql' : 'redis', statement.label));
+}
+
+function isOlderId(id: string): boolean {
+  const { place } = parsePoint(id);
+  return statementAt(place) !== undefined && edgeAt(place) === undefined;
+}
+
+/** Returns the id of that point of the run. The older number also counted polls, so one that is too high means the last such point. */
+export function currentIdOf(id: string, { points }: Pick<Run, 'points'>): string {
+  const alike = isOlderId(id) ? points.filter((point) => olderCallOf(point.id) === callOfPoint(id)) : [];
+  return (alike[numberOfPoint(id) - 1] ?? alike.at(-1))?.id ?? id;
+}
+
+/** Each fault is looked up in the run that has the faults before it. */
+export async function migratedSchedule(
+  saved: FaultSchedule,
+  root: Run,
+  play: (schedule: FaultSchedule) => Promise<Run | undefined>,
+): Promise<FaultSchedule> {
+  let schedule: FaultSchedule = [];
+  for (const step of saved) {
+    const run = schedule.length > 0 && isOlderId(step.at) ? await play(schedule) : root;
+    schedule = [...schedule, { ...step, at: currentIdOf(step.at, run ?? root) }];
+  }
+  return schedule;
+}
