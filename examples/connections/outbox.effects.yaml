@@ -1,13 +1,15 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [STYLE]
 allow: [5672]
 env: { AMQP_URL: "amqp://127.0.0.1:5672" }
-serve: { run: node outbox.mjs, port: "env:PORT" }
-database:
-  kind: postgres
-  env: DATABASE_URL
-  setup: psql $DATABASE_URL -c "create table outbox (id text primary key, sent boolean default false)"
+oneHost: true
+services:
+  program: { run: node outbox.mjs, port: "env:PORT" }
+  database:
+    kind: postgres
+    env: DATABASE_URL
+    setup: psql $DATABASE_URL -c "create table outbox (id text primary key, sent boolean default false)"
 given:
   - run: node queue.mjs bind {order}
 actions:

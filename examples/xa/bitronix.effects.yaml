@@ -1,15 +1,16 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [STYLE]
-serve: { run: "sh bitronix.sh", port: "env:PORT" }
+services:
+  program: { run: "sh bitronix.sh", port: "env:PORT" }
+  database:
+    kind: mysql
+    setup: mariadb -h{database.host} -P{database.port} -u{database.user} --password={database.password} {database.name} < setup.sql
 env:
   JDBC_URL: "jdbc:mariadb://{database.host}:{database.port}"
   DATABASE: "{database.name}"
   LOGIN: "user={database.user}&password={database.password}"
   JOURNAL_DIR: "{dir}"
-database:
-  kind: mysql
-  setup: mariadb -h{database.host} -P{database.port} -u{database.user} --password={database.password} {database.name} < setup.sql
 actions:
   transfer: { call: "POST /transfers/{order}" }
 books:

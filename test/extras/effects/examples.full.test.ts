@@ -99,7 +99,7 @@ describe.each([
 });
 
 it('the agent reaches its tools over HTTP too', async () => {
-  const services = { tools: { env: 'TOOLS_URL', key: 'argument:key' } };
+  const services = { program: { run: 'node agent.mjs {order}' }, tools: { env: 'TOOLS_URL', key: 'argument:key' } };
   const { exitCode, text } = await example('agent', { KEYED: '1' }, { services, ...only('reply-lost', 'refused') });
   expect(exitCode, text).toBe(0);
 });

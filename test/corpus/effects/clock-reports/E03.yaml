@@ -1,8 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [FIXED]
-database:
-  { kind: postgres, env: DATABASE_URL, setup: "psql $DATABASE_URL -c 'create schema w2' && python3 E03.py init" }
+oneHost: true
+services:
+  database:
+    { kind: postgres, env: DATABASE_URL, setup: "psql $DATABASE_URL -c 'create schema w2' && python3 E03.py init" }
 env: { WORKER1_URL: "{database.url}", WORKER2_URL: "{database.url}?options=-csearch_path%3Dw2" }
 actions:
   write: { run: python3 E03.py write 24, makes: [one, two] }

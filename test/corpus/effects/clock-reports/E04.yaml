@@ -1,8 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 clock: 2d
 passEnv: [FIXED]
-database: { kind: postgres, env: DATABASE_URL, setup: python3 E04.py init }
+oneHost: true
+services:
+  database: { kind: postgres, env: DATABASE_URL, setup: python3 E04.py init }
 actions:
   append: { run: "python3 E04.py append {order}", makes: projected }
   project: { run: python3 E04.py project }

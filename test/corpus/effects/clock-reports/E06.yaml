@@ -1,13 +1,15 @@
 format: composite-finality/effects
-version: 2
+version: 3
 clock: 2d
 passEnv: [FIXED]
-run: python3 E06.py run {order}
-database: { kind: postgres, env: DATABASE_URL, setup: python3 E06.py init }
+oneHost: true
+services:
+  program:
+    run: python3 E06.py run {order}
+  database: { kind: postgres, env: DATABASE_URL, setup: python3 E06.py init }
+  shop: { env: SERVICES_URL }
 outcome: { done: [0], ended: [1] }
 recover: python3 E06.py timeout_check
-services:
-  shop: { env: SERVICES_URL }
 effects:
   inventory:
     {

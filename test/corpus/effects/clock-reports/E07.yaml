@@ -1,10 +1,11 @@
 format: composite-finality/effects
-version: 2
+version: 3
 clock: 2d
 passEnv: [FIXED]
-serve: { run: python3 E07.py server, port: "env:PORT" }
-database: { kind: postgres, env: DATABASE_URL, setup: python3 E07.py init }
+oneHost: true
 services:
+  program: { run: python3 E07.py server, port: "env:PORT" }
+  database: { kind: postgres, env: DATABASE_URL, setup: python3 E07.py init }
   stripe:
     { preset: stripe, env: PAY_URL, webhook: { to: POST /webhook, secret: unused, events: [payment_intent.succeeded] } }
 effects:

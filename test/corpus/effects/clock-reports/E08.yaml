@@ -1,10 +1,11 @@
 format: composite-finality/effects
-version: 2
+version: 3
 clock: 2d
 passEnv: [FIXED]
-serve: { run: python3 E08.py server, port: "env:PORT" }
-database: { kind: postgres, env: DATABASE_URL, setup: python3 E08.py init }
+oneHost: true
 services:
+  program: { run: python3 E08.py server, port: "env:PORT" }
+  database: { kind: postgres, env: DATABASE_URL, setup: python3 E08.py init }
   psp: { env: PAY_URL, expires: { page: 15m }, webhook: { to: POST /webhook, secret: unused, body: { id: "{id}" } } }
 effects:
   payment:

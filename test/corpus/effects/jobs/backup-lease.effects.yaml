@@ -1,12 +1,14 @@
 format: composite-finality/effects
-version: 2
-serve: { run: node backup-lease.mjs web, port: "env:PORT", ready: GET /health }
-worker: node backup-lease.mjs worker
-passEnv: [REPAIRED]
-redis: { env: REDIS_URL }
-clock: 10m
+version: 3
+oneHost: true
 services:
+  program: { run: node backup-lease.mjs web, port: "env:PORT", ready: GET /health }
+  worker:
+    run: node backup-lease.mjs worker
+  redis: { kind: redis, env: REDIS_URL }
   provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
+passEnv: [REPAIRED]
+clock: 10m
 effects:
   export: { at: provider, same: ref, do: POST /exports }
   mail: { at: provider, same: ref, do: POST /emails }

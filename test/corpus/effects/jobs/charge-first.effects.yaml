@@ -1,11 +1,13 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B charge-first.py web, port: "env:PORT", ready: GET /health }
-worker: python3 -B charge-first.py worker
-passEnv: [REPAIRED]
-database: { kind: postgres, env: DATABASE_URL }
+version: 3
+oneHost: true
 services:
+  program: { run: python3 -B charge-first.py web, port: "env:PORT", ready: GET /health }
+  worker:
+    run: python3 -B charge-first.py worker
+  database: { kind: postgres, env: DATABASE_URL }
   provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
+passEnv: [REPAIRED]
 effects:
   stock: { at: provider, same: ref, do: POST /reservations, undo: POST /releases }
   charge: { at: provider, same: ref, do: POST /charges }

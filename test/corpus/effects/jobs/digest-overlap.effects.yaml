@@ -1,12 +1,14 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B digest-overlap.py web, port: "env:PORT", ready: GET /health }
-worker: "python3 -B digest-overlap.py job & python3 -B digest-overlap.py cron"
-passEnv: [REPAIRED]
-database: { kind: postgres, env: DATABASE_URL }
-clock: 2h
+version: 3
+oneHost: true
 services:
+  program: { run: python3 -B digest-overlap.py web, port: "env:PORT", ready: GET /health }
+  worker:
+    run: "python3 -B digest-overlap.py job & python3 -B digest-overlap.py cron"
+  database: { kind: postgres, env: DATABASE_URL }
   provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
+passEnv: [REPAIRED]
+clock: 2h
 effects:
   mail: { at: provider, same: ref, do: POST /emails }
 actions:

@@ -1,12 +1,14 @@
 format: composite-finality/effects
-version: 2
-serve: { run: node housekeeping.mjs web, port: "env:PORT", ready: GET /health, fresh: true }
-worker: node housekeeping.mjs worker
-passEnv: [REPAIRED]
-redis: { env: REDIS_URL }
-clock: 1h
+version: 3
+oneHost: true
 services:
+  program: { run: node housekeeping.mjs web, port: "env:PORT", ready: GET /health, fresh: true }
+  worker:
+    run: node housekeeping.mjs worker
+  redis: { kind: redis, env: REDIS_URL }
   provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
+passEnv: [REPAIRED]
+clock: 1h
 effects:
   mail: { at: provider, same: ref, do: POST /emails }
 actions:

@@ -1,12 +1,14 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B outbox-cron.py web, port: "env:PORT", ready: GET /health }
-worker: python3 -B outbox-cron.py worker
-passEnv: [REPAIRED]
-database: { kind: postgres, env: DATABASE_URL }
-clock: 30m
+version: 3
+oneHost: true
 services:
+  program: { run: python3 -B outbox-cron.py web, port: "env:PORT", ready: GET /health }
+  worker:
+    run: python3 -B outbox-cron.py worker
+  database: { kind: postgres, env: DATABASE_URL }
   provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
+passEnv: [REPAIRED]
+clock: 30m
 effects:
   mail: { at: provider, same: ref, do: POST /emails }
   copy: { at: provider, same: ref, do: POST /copies }

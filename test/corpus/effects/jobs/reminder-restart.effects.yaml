@@ -1,12 +1,14 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B reminder-restart.py web, port: "env:PORT", ready: GET /health }
-worker: python3 -B reminder-restart.py worker
+version: 3
+oneHost: true
+services:
+  program: { run: python3 -B reminder-restart.py web, port: "env:PORT", ready: GET /health }
+  worker:
+    run: python3 -B reminder-restart.py worker
+  provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
 passEnv: [REPAIRED]
 env: { DATABASE_FILE: "{dir}/jobs.db" }
 clock: 10m
-services:
-  provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
 effects:
   mail: { at: provider, same: ref, do: POST /emails }
 actions:

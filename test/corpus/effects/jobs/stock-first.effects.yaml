@@ -1,12 +1,14 @@
 format: composite-finality/effects
-version: 2
-serve: { run: node stock-first.mjs web, port: "env:PORT", ready: GET /health }
-worker: node stock-first.mjs worker
-passEnv: [REPAIRED]
-database: { kind: postgres, env: DATABASE_URL }
-clock: 10m
+version: 3
+oneHost: true
 services:
+  program: { run: node stock-first.mjs web, port: "env:PORT", ready: GET /health }
+  worker:
+    run: node stock-first.mjs worker
+  database: { kind: postgres, env: DATABASE_URL }
   provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
+passEnv: [REPAIRED]
+clock: 10m
 effects:
   stock: { at: provider, same: ref, do: POST /reductions }
   charge: { at: provider, same: ref, do: POST /charges }

@@ -1,11 +1,12 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B upload-runners.py web, port: "env:PORT", ready: GET /health }
+version: 3
+oneHost: true
+services:
+  program: { run: python3 -B upload-runners.py web, port: "env:PORT", ready: GET /health }
+  provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
 passEnv: [REPAIRED]
 env: { DATABASE_FILE: "{dir}/jobs.db" }
 clock: 10m
-services:
-  provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
 effects:
   record: { at: provider, same: ref, do: POST /records }
 actions:

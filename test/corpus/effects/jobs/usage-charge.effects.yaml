@@ -1,11 +1,13 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B usage-charge.py web, port: "env:PORT", ready: GET /health }
-worker: python3 -B usage-charge.py worker
+version: 3
+oneHost: true
+services:
+  program: { run: python3 -B usage-charge.py web, port: "env:PORT", ready: GET /health }
+  worker:
+    run: python3 -B usage-charge.py worker
+  provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
 passEnv: [REPAIRED]
 env: { DATABASE_FILE: "{dir}/jobs.db" }
-services:
-  provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
 effects:
   charge: { at: provider, same: ref, do: POST /charges }
 actions:

@@ -1,7 +1,9 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health }
-database: { kind: postgres, env: DATABASE_URL }
+version: 3
+oneHost: true
+services:
+  program: { run: python3 -B app.py, port: "env:PORT", ready: GET /health }
+  database: { kind: postgres, env: DATABASE_URL }
 actions:
   older: { call: POST /webhook, body: { id: "{order}", seq: 1, verified: false }, leaves: payable }
   newer: { call: POST /webhook, body: { id: "{order}", seq: 2, verified: true }, makes: payable }

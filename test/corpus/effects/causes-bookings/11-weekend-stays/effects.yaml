@@ -1,7 +1,9 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health }
-database: { kind: postgres, env: DATABASE_URL }
+version: 3
+oneHost: true
+services:
+  program: { run: python3 -B app.py, port: "env:PORT", ready: GET /health }
+  database: { kind: postgres, env: DATABASE_URL }
 actions:
   cancel: { call: POST /cancel, body: { id: "{order}" }, undoes: booking, after: book }
   book: { call: POST /book, body: { id: "{order}" }, makes: booking, failed: { status: 409 } }

@@ -1,9 +1,10 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
-key: "header:Idempotency-Key" # without a key, a refusal after a kill may mean "done already"
+version: 3
+oneHost: true
 services:
+  program: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
   api: { env: API_URL, key: "header:Idempotency-Key" }
+key: "header:Idempotency-Key" # without a key, a refusal after a kill may mean "done already"
 effects:
   transfer: { at: api, same: order, do: POST /transfers }
 given:

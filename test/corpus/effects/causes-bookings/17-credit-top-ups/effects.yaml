@@ -1,11 +1,13 @@
 format: composite-finality/effects
-version: 2
-# On PostgreSQL, since no kill can be placed between two statements of SQLite.
-serve:
-  run: python3 -B -c "import app; app.serve(app.SCHEMA, postgres=True)"
-  port: env:PORT
-  ready: GET /health
-database: { kind: postgres, env: DATABASE_URL }
+version: 3
+oneHost: true
+services:
+  # On PostgreSQL, since no kill can be placed between two statements of SQLite.
+  program:
+    run: python3 -B -c "import app; app.serve(app.SCHEMA, postgres=True)"
+    port: env:PORT
+    ready: GET /health
+  database: { kind: postgres, env: DATABASE_URL }
 actions:
   webhook: { call: POST /webhook, body: { id: "{order}", amount: 30 } }
 books:

@@ -1,6 +1,8 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
+version: 3
+oneHost: true
+services:
+  program: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
 actions:
   checkout: { call: POST /checkout, body: { id: "{order}", skus: [cup, pot] }, atMost: 1, failed: { status: 409 } }
 books:

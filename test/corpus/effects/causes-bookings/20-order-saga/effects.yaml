@@ -1,7 +1,8 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
+version: 3
+oneHost: true
 services:
+  program: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
   api: { env: API_URL, key: "header:Idempotency-Key" }
 effects:
   reservation: { at: api, same: order, do: POST /reserve, undo: POST /release, without: [refused] }

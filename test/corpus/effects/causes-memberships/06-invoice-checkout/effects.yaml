@@ -1,8 +1,9 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health }
-database: { kind: postgres, env: DATABASE_URL }
+version: 3
+oneHost: true
 services:
+  program: { run: python3 -B app.py, port: "env:PORT", ready: GET /health }
+  database: { kind: postgres, env: DATABASE_URL }
   api: { env: API_URL, key: "header:Idempotency-Key" }
 effects:
   session: { at: api, same: invoice_id, do: POST /sessions }

@@ -1,7 +1,8 @@
 format: composite-finality/effects
-version: 2
-serve: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
+version: 3
+oneHost: true
 services:
+  program: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }
   api: { env: API_URL, routes: { POST /mail: {} } }
 given:
   - { call: POST /bookings, body: { id: "{order}-ann", email: ann, starts: 10, ends: 12 } }

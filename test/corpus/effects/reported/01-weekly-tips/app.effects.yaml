@@ -1,10 +1,11 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
 env: { DATA_DIR: "{dir}" }
 setup: node app.js migrate
-serve: { run: node app.js, port: "env:PORT", ready: GET /health }
+oneHost: true
 services:
+  program: { run: node app.js, port: "env:PORT", ready: GET /health }
   wallet: { env: WALLET_URL, key: "header:Idempotency-Key" }
 effects:
   payment: { at: wallet, do: POST /payments, same: label, amount: outputs.0.sats }

@@ -1,13 +1,14 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
 # The mock has one fixed answer, so the setup leaves the wallet as after seeing block 1 unconfirmed.
 env: { DATA_DIR: "{dir}", POLL_MS: "200", WALLET_ADDRESSES: "addr1,addr2" }
 setup: >-
   python3 app.py migrate && sqlite3 {dir}/wallet.db "insert into transactions(id, address, amount, height, confirmed)
   values ('t1', 'addr1', 50, 1, 0); update accounts set balance = 50 where address = 'addr1'"
-serve: { run: python3 app.py, port: "env:PORT", ready: GET /health }
+oneHost: true
 services:
+  program: { run: python3 app.py, port: "env:PORT", ready: GET /health }
   node:
     env: NODE_URL
     routes:

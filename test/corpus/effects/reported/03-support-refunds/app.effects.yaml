@@ -1,9 +1,11 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
 env: { DATA_DIR: "{dir}" }
 setup: python3 app.py migrate
-serve: { run: python3 app.py, port: "env:PORT", ready: GET /health }
+oneHost: true
+services:
+  program: { run: python3 app.py, port: "env:PORT", ready: GET /health }
 given:
   # Requests that must be refused. Any answer lets the run go on; the invariants judge.
   - { call: POST /orders, body: { id: "old-{order}", customer: c1, total_cents: 8400, days_since_delivery: 31 } }

@@ -1,9 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-serve: { run: node app.js, port: "env:PORT", ready: GET /health }
-database: { kind: mysql, env: DATABASE_URL, setup: node app.js migrate }
+oneHost: true
 services:
+  program: { run: node app.js, port: "env:PORT", ready: GET /health }
+  database: { kind: mysql, env: DATABASE_URL, setup: node app.js migrate }
   documents: { env: DOCUMENTS_URL, routes: { POST /packing-slips: { text: slip } } }
 actions:
   take: { call: POST /orders, body: { id: "{order}", sku: lamp, quantity: 2 }, makes: taken }

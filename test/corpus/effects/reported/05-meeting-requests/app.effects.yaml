@@ -1,8 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-serve: { run: node app.js, port: "env:PORT", ready: GET /health }
-database: { kind: postgres, env: DATABASE_URL, setup: node app.js migrate }
+oneHost: true
+services:
+  program: { run: node app.js, port: "env:PORT", ready: GET /health }
+  database: { kind: postgres, env: DATABASE_URL, setup: node app.js migrate }
 given:
   # A confirmed neighbour that ends as the wanted time starts.
   - { once: true, call: POST /bookings, body: { id: "n-{schedule}", host: "h-{schedule}", guest: cy, starts_at: "2030-01-07T08:30:00Z", ends_at: "2030-01-07T09:00:00Z" } }

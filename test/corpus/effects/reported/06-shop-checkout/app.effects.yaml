@@ -1,15 +1,16 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
 # The gateway's results are written as actions. The reference "unpaid-..." never gets a success.
 env: { DATA_DIR: "{dir}", WEBHOOK_SECRET: trial-secret }
 setup: python3 app.py migrate
-serve:
-  run: python3 app.py
-  port: "env:PORT"
-  ready: GET /checkout
-  sign: { signature: hmac, header: X-Signature, secret: trial-secret }
+oneHost: true
 services:
+  program:
+    run: python3 app.py
+    port: "env:PORT"
+    ready: GET /checkout
+    sign: { signature: hmac, header: X-Signature, secret: trial-secret }
   gateway: { env: GATEWAY_URL, key: "header:Idempotency-Key" }
 effects:
   # Two sessions for one reference could both be paid.

@@ -1,10 +1,11 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
 env: { STRIPE_SECRET_KEY: sk_test_trial }
-serve: { run: node app.js, port: "env:PORT", ready: GET /health }
-database: { kind: postgres, env: DATABASE_URL, setup: node app.js migrate }
+oneHost: true
 services:
+  program: { run: node app.js, port: "env:PORT", ready: GET /health }
+  database: { kind: postgres, env: DATABASE_URL, setup: node app.js migrate }
   stripe:
     preset: stripe
     env: STRIPE_URL

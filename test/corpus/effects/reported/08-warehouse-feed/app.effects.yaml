@@ -1,16 +1,17 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
 # The mock has one fixed answer, which the worker reads at its start. So the products are made in the setup.
 env: { POLL_MS: "200" }
-serve: { run: node app.js, port: "env:PORT", ready: GET /health, fresh: true }
-database:
-  kind: postgres
-  env: DATABASE_URL
-  setup: >-
-    node app.js migrate && psql "{database.url}" -c "insert into products(sku, opening_stock, stock) values ('p1', 10, 10), ('p2', 2, 2)"
-  ignore: [adjustments]
+oneHost: true
 services:
+  program: { run: node app.js, port: "env:PORT", ready: GET /health, fresh: true }
+  database:
+    kind: postgres
+    env: DATABASE_URL
+    setup: >-
+      node app.js migrate && psql "{database.url}" -c "insert into products(sku, opening_stock, stock) values ('p1', 10, 10), ('p2', 2, 2)"
+    ignore: [adjustments]
   warehouse:
     env: WAREHOUSE_URL
     routes:

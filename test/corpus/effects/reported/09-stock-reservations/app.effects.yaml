@@ -1,9 +1,11 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
 env: { DATA_DIR: "{dir}" }
 setup: python3 app.py migrate
-serve: { run: python3 app.py, port: "env:PORT", ready: GET /health }
+oneHost: true
+services:
+  program: { run: python3 app.py, port: "env:PORT", ready: GET /health }
 answers:
   failed: { status: 409, /error: [not_available, not_reserved] }
 given:

@@ -1,9 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-serve: { run: node app.js, port: "env:PORT", ready: GET /health }
-database: { kind: postgres, env: DATABASE_URL, setup: node app.js migrate }
+oneHost: true
 services:
+  program: { run: node app.js, port: "env:PORT", ready: GET /health }
+  database: { kind: postgres, env: DATABASE_URL, setup: node app.js migrate }
   gateway: { env: GATEWAY_URL }
 effects:
   limit: { at: gateway, do: POST /limits, same: user_id, atLeastOnce: true, without: [refused] }

@@ -1,9 +1,11 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
 env: { DATA_DIR: "{dir}" }
 setup: /usr/bin/python3 app.py migrate
-serve: { run: /usr/bin/python3 app.py, port: "env:PORT", ready: GET /health }
+oneHost: true
+services:
+  program: { run: /usr/bin/python3 app.py, port: "env:PORT", ready: GET /health }
 answers: { failed: { status: [402, 409, 422] } }
 given:
   - { call: "POST /customers/{order}/grants", body: { id: "{order}-g1", amount_cents: 600 } }

@@ -1,15 +1,17 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
 env: { DATA_DIR: "{dir}" }
 setup: /usr/bin/python3 app.py migrate
-serve: { run: /usr/bin/python3 app.py, port: "env:PORT", ready: GET /health }
-# The cron job, sped up so that it meets the requests; and once more before the verdict.
-worker: while true; do /usr/bin/python3 app.py hub-sync; sleep 0.5; done
+oneHost: true
+services:
+  program: { run: /usr/bin/python3 app.py, port: "env:PORT", ready: GET /health }
+  # The cron job, sped up so that it meets the requests; and once more before the verdict.
+  worker:
+    run: while true; do /usr/bin/python3 app.py hub-sync; sleep 0.5; done
+  carrier: { env: CARRIER_URL, key: "header:Idempotency-Key" }
 recover: /usr/bin/python3 app.py hub-sync
 limits: { settleMs: 1500 }
-services:
-  carrier: { env: CARRIER_URL, key: "header:Idempotency-Key" }
 effects:
   waybill: { at: carrier, do: POST /waybills, same: order_id, answer: { number: "{id}" }, without: [refused] }
 given:

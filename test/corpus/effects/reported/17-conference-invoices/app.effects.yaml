@@ -1,14 +1,15 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
 env: { DATA_DIR: "{dir}" }
 setup: /usr/bin/python3 app.py migrate
-serve:
-  run: /usr/bin/python3 app.py
-  port: env:PORT
-  ready: GET /health
-  sign: { signature: hmac, header: X-Signature, secret: "env:WEBHOOK_SECRET" }
+oneHost: true
 services:
+  program:
+    run: /usr/bin/python3 app.py
+    port: env:PORT
+    ready: GET /health
+    sign: { signature: hmac, header: X-Signature, secret: "env:WEBHOOK_SECRET" }
   gateway: { env: GATEWAY_URL, key: "header:Idempotency-Key" }
 effects:
   page: { at: gateway, do: POST /pages, same: reference, amount: amount_cents, answer: { url: "https://gateway.test/{id}" }, without: [refused] }

@@ -1,9 +1,11 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
 env: { DATA_DIR: "{dir}" }
 setup: /usr/bin/python3 app.py migrate
-serve: { run: /usr/bin/python3 app.py, port: "env:PORT", ready: GET /health }
+oneHost: true
+services:
+  program: { run: /usr/bin/python3 app.py, port: "env:PORT", ready: GET /health }
 answers: { failed: { status: 409 } }
 given:
   - { once: true, call: POST /products, body: { id: "p-{schedule}", price_cents: 250 } }

@@ -1,9 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-serve: { run: node app.js, port: "env:PORT", ready: GET /health }
-database: { kind: mysql, env: DATABASE_URL, setup: node app.js migrate }
+oneHost: true
 services:
+  program: { run: node app.js, port: "env:PORT", ready: GET /health }
+  database: { kind: mysql, env: DATABASE_URL, setup: node app.js migrate }
   pay: { env: PAY_URL, key: "header:Idempotency-Key" }
 effects:
   # The mock cannot commit after an abort, but this provider can go from cancelled to paid. So the words are bent:

@@ -1,8 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-serve: { run: node app.js, port: "env:PORT", ready: GET /health }
-database: { kind: postgres, env: DATABASE_URL, setup: node app.js migrate }
+oneHost: true
+services:
+  program: { run: node app.js, port: "env:PORT", ready: GET /health }
+  database: { kind: postgres, env: DATABASE_URL, setup: node app.js migrate }
 answers: { failed: { status: 409 } }
 given:
   - { call: POST /orders, body: { id: "{order}", total_cents: 1000 } }

@@ -1,13 +1,14 @@
 format: composite-finality/effects
-version: 2
+version: 3
 clock: 2d
-serve: { run: python3 app.py, port: "env:PORT" }
+oneHost: true
+services:
+  program: { run: python3 app.py, port: "env:PORT" }
+  redis: { kind: redis, env: REDIS_URL }
+  psp: { env: PROVIDER_URL }
 env: { DATA_DIR: "{dir}" }
 passEnv: [TWIN]
 answers: { failed: { status: 409 } }
-redis: { env: REDIS_URL }
-services:
-  psp: { env: PROVIDER_URL }
 effects:
   transfer: { at: psp, same: order, do: POST /transfers, optional: true }
 actions:

@@ -1,7 +1,9 @@
 format: composite-finality/effects
-version: 2
+version: 3
 clock: 2d
-serve: { run: python3 app.py, port: "env:PORT" }
+oneHost: true
+services:
+  program: { run: python3 app.py, port: "env:PORT" }
 env: { DATA_DIR: "{dir}" }
 passEnv: [TWIN]
 answers: { failed: { status: 409 } }

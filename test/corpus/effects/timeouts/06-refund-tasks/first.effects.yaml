@@ -1,12 +1,13 @@
 format: composite-finality/effects
-version: 2
+version: 3
 clock: 2d
-serve: { run: python3 app.py, port: "env:PORT" }
+oneHost: true
+services:
+  program: { run: python3 app.py, port: "env:PORT" }
+  psp: { env: PROVIDER_URL, key: "header:Idempotency-Key", expires: { key: 24h } }
 env: { DATA_DIR: "{dir}" }
 passEnv: [TWIN]
 answers: { failed: { status: 409 } }
-services:
-  psp: { env: PROVIDER_URL, key: "header:Idempotency-Key", expires: { key: 24h } }
 effects:
   payback: { at: psp, same: order, do: POST /refunds, optional: true }
 actions:

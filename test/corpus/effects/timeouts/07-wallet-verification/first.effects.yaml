@@ -1,12 +1,13 @@
 format: composite-finality/effects
-version: 2
+version: 3
 clock: 2d
-serve: { run: python3 app.py, port: "env:PORT" }
+oneHost: true
+services:
+  program: { run: python3 app.py, port: "env:PORT" }
+  psp: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
 env: { DATA_DIR: "{dir}" }
 passEnv: [TWIN]
 answers: { failed: { status: 409 } }
-services:
-  psp: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
 effects:
   return: { at: psp, same: deposit, do: POST /returns }
 actions:

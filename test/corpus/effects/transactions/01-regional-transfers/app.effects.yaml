@@ -1,12 +1,14 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-serve: { run: node app.mjs, port: "env:PORT", ready: GET /health }
+oneHost: true
+services:
+  program: { run: node app.mjs, port: "env:PORT", ready: GET /health }
+  database:
+    kind: postgres
+    env: EAST_URL
+    setup: psql -q -v ON_ERROR_STOP=1 -f east.sql -c 'create database west' -c '\c west' -f west.sql {database.url}
 env: { WEST_URL: "postgres://{database.user}:{database.password}@{database.host}:{database.port}/west" }
-database:
-  kind: postgres
-  env: EAST_URL
-  setup: psql -q -v ON_ERROR_STOP=1 -f east.sql -c 'create database west' -c '\c west' -f west.sql {database.url}
 actions:
   transfer: { call: POST /transfers, body: { id: "{order}", from: alice, to: bob, amount: 100 }, failed: { status: 409 } }
 books:

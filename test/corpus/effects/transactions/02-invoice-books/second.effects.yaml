@@ -1,12 +1,14 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-serve: { run: /usr/bin/python3 app.py, port: "env:PORT", ready: GET /health }
+oneHost: true
+services:
+  program: { run: /usr/bin/python3 app.py, port: "env:PORT", ready: GET /health }
+  database:
+    kind: postgres
+    env: SALES_URL
+    setup: psql -q -v ON_ERROR_STOP=1 -f sales.sql -c 'create database books' -c '\c books' -f books.sql {database.url}
 env: { BOOKS_URL: "postgres://{database.user}:{database.password}@{database.host}:{database.port}/books" }
-database:
-  kind: postgres
-  env: SALES_URL
-  setup: psql -q -v ON_ERROR_STOP=1 -f sales.sql -c 'create database books' -c '\c books' -f books.sql {database.url}
 actions:
   issue: { call: POST /invoices, body: { id: "{order}", customer: acme, amount: 100 } }
 books:

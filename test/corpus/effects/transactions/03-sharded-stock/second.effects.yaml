@@ -1,12 +1,14 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-serve: { run: node app.mjs, port: "env:PORT", ready: GET /health }
+oneHost: true
+services:
+  program: { run: node app.mjs, port: "env:PORT", ready: GET /health }
+  database:
+    kind: mysql
+    env: NORTH_URL
+    setup: (cat north.sql; echo 'create database south; use south;'; cat south.sql) | mariadb -h{database.host} -P{database.port} -u{database.user} --password={database.password} {database.name}
 env: { SOUTH_URL: "mysql://{database.user}:{database.password}@{database.host}:{database.port}/south" }
-database:
-  kind: mysql
-  env: NORTH_URL
-  setup: (cat north.sql; echo 'create database south; use south;'; cat south.sql) | mariadb -h{database.host} -P{database.port} -u{database.user} --password={database.password} {database.name}
 actions:
   move: { call: POST /moves, body: { id: "{order}", sku: bolt, quantity: 10 }, failed: { status: 409 } }
 books:

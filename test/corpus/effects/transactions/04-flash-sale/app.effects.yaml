@@ -1,10 +1,12 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-# The stock is seeded when the service starts, so each schedule needs a start.
-serve: { run: node stock.mjs, port: "env:PORT", ready: GET /health, fresh: true }
-database: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f stock.sql {database.url}" }
-redis: { env: REDIS_URL }
+oneHost: true
+services:
+  # The stock is seeded when the service starts, so each schedule needs a start.
+  program: { run: node stock.mjs, port: "env:PORT", ready: GET /health, fresh: true }
+  redis: { kind: redis, env: REDIS_URL }
+  database: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f stock.sql {database.url}" }
 effects:
   stock:
     prepare: { call: POST /try, body: { id: "{order}", sku: lamp, quantity: 2 }, failed: { status: 409 } }

@@ -1,11 +1,13 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-serve: { run: node capital.mjs, port: "env:PORT", ready: GET /health }
-database:
-  kind: mysql
-  env: DATABASE_URL
-  setup: mariadb -h{database.host} -P{database.port} -u{database.user} --password={database.password} {database.name} < capital.sql
+oneHost: true
+services:
+  program: { run: node capital.mjs, port: "env:PORT", ready: GET /health }
+  database:
+    kind: mysql
+    env: DATABASE_URL
+    setup: mariadb -h{database.host} -P{database.port} -u{database.user} --password={database.password} {database.name} < capital.sql
 effects:
   payment:
     prepare: { call: POST /try, body: { id: "{order}", customer: alice, price: 100 }, failed: { status: 409 } }

@@ -1,8 +1,10 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-serve: { run: node seats.mjs, port: "env:PORT", ready: GET /health }
-database: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f seats.sql {database.url}" }
+oneHost: true
+services:
+  program: { run: node seats.mjs, port: "env:PORT", ready: GET /health }
+  database: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f seats.sql {database.url}" }
 effects:
   seats:
     prepare: { call: POST /try, body: { id: "{order}", flight: f1, seats: 2 }, failed: { status: 409 } }

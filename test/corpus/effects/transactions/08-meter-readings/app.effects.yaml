@@ -1,13 +1,16 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-# The queue has a fixed name, so each schedule starts with an empty one. Run with --jobs 1.
-serve: { run: node intake.mjs, port: "env:PORT", ready: GET /health, fresh: true }
-worker: PORT=0 node billing.mjs
+oneHost: true
+services:
+  # The queue has a fixed name, so each schedule starts with an empty one. Run with --jobs 1.
+  program: { run: node intake.mjs, port: "env:PORT", ready: GET /health, fresh: true }
+  worker:
+    run: PORT=0 node billing.mjs
+  database: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f schema.sql {database.url}" }
 setup: node ../shared/delete-queue.mjs readings
 allow: [5672]
 env: { AMQP_URL: "amqp://127.0.0.1:5672" }
-database: { kind: postgres, env: DATABASE_URL, setup: "psql -q -v ON_ERROR_STOP=1 -f schema.sql {database.url}" }
 actions:
   first: { call: POST /readings, body: { id: "{order}-1", meter: m1, units: 5 }, makes: first }
   second: { call: POST /readings, body: { id: "{order}-2", meter: m1, units: 7 }, makes: second, after: first }

@@ -1,7 +1,9 @@
 format: composite-finality/effects
-version: 2
+version: 3
 passEnv: [TWIN]
-serve: { run: node app.mjs, port: "env:PORT", ready: GET /health }
+oneHost: true
+services:
+  program: { run: node app.mjs, port: "env:PORT", ready: GET /health }
 setup: node inspect.mjs clear
 allow: [27017]
 env: { MONGO_URL: "mongodb://127.0.0.1:27017/quote-lines?directConnection=true" }

@@ -1,9 +1,9 @@
 format: composite-finality/effects
-version: 2
-serve: { run: node app.js, port: "env:PORT", ready: GET /health }
-passEnv: [TWIN]
-database: { kind: postgres, env: DATABASE_URL, setup: node app.js setup }
+version: 3
+oneHost: true
 services:
+  program: { run: node app.js, port: "env:PORT", ready: GET /health }
+  database: { kind: postgres, env: DATABASE_URL, setup: node app.js setup }
   stripe:
     preset: stripe
     env: STRIPE_URL
@@ -11,6 +11,7 @@ services:
       to: POST /webhook
       secret: "env:STRIPE_WEBHOOK_SECRET"
       events: [payment_intent.succeeded, payment_intent.canceled]
+passEnv: [TWIN]
 effects:
   pay: { at: stripe, customer: true }
 actions:
