@@ -98,9 +98,9 @@ actions: { pay: { call: POST /pay } }
 
 test.each([
   ['hmac }', 'stripe, prefix: x }', '/serve/sign/prefix', 7],
-  ['  env: DB\n', '', '/database', 8],
+  ['  env: DB\n', '', '/database', 9],
   ['bank {port}', 'bank', '/services/bank/run', 14],
-  ['  port: env:PORT\n', '', '/serve', 4],
+  ['  port: env:PORT\n', '', '/serve', 5],
   ['actions:', 'workers: 2\nactions:', '/workers', 15],
 ])('with %j as %j, the problem is at %s in line %i', (right, wrong, pointer, line) => {
   expect(readText(TEXT).ok).toBe(true);
