@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { excerpt } from '../../model/excerpt.ts';
 import { attempt } from './launch/tree.ts';
 
@@ -12,6 +12,9 @@ export interface CBuild {
   fileName(digest: string): string;
   /** The folder of its sources. */
   readonly folder: string;
+  /** Further folders, whose headers the sources include. */
+  readonly includes?: readonly string[];
+  /** The compiler runs in `folder`. */
   readonly flags: readonly string[];
   /** Whether the build at this path works with the C library of this machine. A build that does not is neither kept nor reused. */
   fits?(path: string): boolean;
@@ -29,18 +32,21 @@ function cLibrary(): Buffer | undefined {
   return path === undefined ? undefined : attempt(() => readFileSync(path));
 }
 
-function pathInCache({ fileName, flags }: CBuild, sources: readonly string[]): string {
-  const system = [process.arch, attempt(() => readFileSync('/etc/os-release')), cLibrary()];
+function pathInCache({ fileName, flags, fits }: CBuild, sources: readonly string[]): string {
+  const system = [process.arch, attempt(() => readFileSync('/etc/os-release')), fits && cLibrary()];
   const hash = createHash('sha256');
   for (const part of [...system, ...flags, ...sources.map((each) => readFileSync(each))]) hash.update(part ?? '');
   const cache = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
   return join(cache, 'composite-finality', fileName(hash.digest('hex').slice(0, 16)));
 }
 
+const filesIn = (folder: string, pattern: RegExp): readonly string[] =>
+  readdirSync(folder).flatMap((name) => (pattern.test(name) ? [join(folder, name)] : []));
+
 /** Puts the build at `path`. Returns why that cannot be done, if so. */
 export function provideBuild(build: CBuild, path: string): BuildProblem | undefined {
-  const { folder, flags, fits = () => true } = build;
-  const sources = readdirSync(folder).flatMap((name) => (/\.[ch]$/.test(name) ? [join(folder, name)] : []));
+  const { folder, includes = [], flags, fits = () => true } = build;
+  const sources = [...filesIn(folder, /\.(c|h|lds)$/), ...includes.flatMap((each) => filesIn(each, /\.h$/))];
   const cached = pathInCache(build, sources);
   /** A crash of the machine can leave the file empty. */
   const isCopied = attempt(() => {
@@ -50,7 +56,8 @@ export function provideBuild(build: CBuild, path: string): BuildProblem | undefi
   });
   if (isCopied && fits(path)) return undefined;
   const units = sources.filter((each) => each.endsWith('.c'));
-  const { status, stderr, error } = spawnSync('cc', ['-o', path, ...units, ...flags], { encoding: 'utf8' });
+  const words = ['-o', resolve(path), ...includes.map((each) => `-I${each}`), ...units, ...flags];
+  const { status, stderr, error } = spawnSync('cc', words, { cwd: folder, encoding: 'utf8' });
   if (error !== undefined) return { kind: 'no compiler' };
   if (status !== 0) return { kind: 'does not compile', error: excerpt(/error.*/.exec(stderr)?.[0] ?? stderr) };
   if (!fits(path)) return { kind: 'does not fit' };

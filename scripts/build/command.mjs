@@ -60,6 +60,7 @@ export async function buildCommand(folder, more = {}) {
   ];
   const results = await Promise.all(bundles.map((options) => build({ ...options, ...more })));
   cpSync('conformance/harness/clock/library', join(outdir, 'clock'), { recursive: true });
+  cpSync('conformance/harness/clock/launcher', join(outdir, 'launcher'), { recursive: true });
   cpSync('conformance/io/power/supervisor', join(outdir, 'supervisor'), { recursive: true });
   chmodSync(join(outdir, 'finality.js'), 0o755);
   return results;

@@ -1,9 +1,21 @@
-/** The library that gives a process the clock: compiled at its first use, and checked against the C library before each use. */
+/** The library and the launcher, which give a process the clock. They are compiled at their first use, and kept in the user's cache. */
 import { spawnSync } from 'node:child_process';
+import { chmodSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { provideBuild } from '../../io/c-build.ts';
 import { builtFile, IS_SOURCE, packaged } from '../../io/package-files.ts';
+import { UNLAUNCHED_NAMES } from './executables.ts';
 
-const FLAGS = ['-O2', '-shared', '-fPIC', '-Wl,-Bsymbolic', '-pthread', '-ldl', '-lrt'];
+const COMMON_FLAGS = ['-O2', `-DUNLAUNCHED_NAMES="/${UNLAUNCHED_NAMES.join('/')}/"`];
+const FLAGS = [...COMMON_FLAGS, '-shared', '-fPIC', '-Wl,-Bsymbolic', '-pthread', '-ldl', '-lrt'];
+const VDSO_FLAGS = [
+  ...['-O2', '-s', '-shared', '-fPIC', '-nostdlib', '-fno-stack-protector', '-fno-asynchronous-unwind-tables'],
+  '-Wl,-T,vdso.lds,--hash-style=both,--build-id=none,-soname=linux-vdso.so.1',
+];
+
+const librarySources = (): string => (IS_SOURCE ? packaged('conformance/harness/clock/library') : builtFile('clock'));
+const launcherSources = (): string =>
+  IS_SOURCE ? packaged('conformance/harness/clock/launcher') : builtFile('launcher');
 
 /** Runs `check_conditions` of `library/locks.c`. */
 function fits(path: string): boolean {
@@ -14,7 +26,7 @@ function fits(path: string): boolean {
 /** Puts it at `path`. Returns why that cannot be done, if so. */
 export function provideLibrary(path: string): string | undefined {
   if (process.platform !== 'linux') return 'the clock needs Linux';
-  const folder = IS_SOURCE ? packaged('conformance/harness/clock/library') : builtFile('clock');
+  const folder = librarySources();
   const problem = provideBuild({ fileName: (digest) => `clock-${digest}.so`, folder, flags: FLAGS, fits }, path);
   switch (problem?.kind) {
     case undefined:
@@ -26,4 +38,26 @@ export function provideLibrary(path: string): string | undefined {
     case 'does not fit':
       return 'the clock cannot read the condition variables of this C library: check that cc uses the headers of the installed glibc';
   }
+}
+
+/** Puts the launcher and its vDSO at these paths. Returns why that cannot be done, if so. The library then finds no launcher. */
+export function provideLauncher(path: string, vdsoPath: string): string | undefined {
+  if (process.arch !== 'x64')
+    return `the launcher for such a program needs x86-64, and this machine is ${process.arch}`;
+  const [folder, vdso, library] = [launcherSources(), join(launcherSources(), 'vdso'), librarySources()];
+  const problem =
+    provideBuild(
+      { fileName: (digest) => `vdso-${digest}.so`, folder: vdso, includes: [library], flags: VDSO_FLAGS },
+      vdsoPath,
+    ) ??
+    provideBuild(
+      { fileName: (digest) => `launcher-${digest}`, folder, includes: [library, vdso], flags: COMMON_FLAGS },
+      path,
+    );
+  if (problem === undefined) {
+    for (const each of [path, vdsoPath]) chmodSync(each, 0o755);
+    return undefined;
+  }
+  rmSync(path, { force: true });
+  return `the launcher for such a program could not be compiled: ${'error' in problem ? problem.error : 'cc was not found'}`;
 }

@@ -1,14 +1,25 @@
 /** Which programs take their time from the kernel, and not from the C library. Their ELF headers tell. */
 import { closeSync, openSync, readSync } from 'node:fs';
+import { basename } from 'node:path';
 import { attempt } from '../../io/launch/tree.ts';
 
 const PT_INTERP = 3;
 const HEAD_BYTES = 4_096;
 
-/** What only loads a program: esbuild for tsx, ldconfig for Python's ctypes, and the harness's own script for a service's tools. */
-export const isLoader = (path: string): boolean => /\/(esbuild|ldconfig(\.real)?|site-\w+\/tools-[\w-]+)$/.test(path);
+/** What only loads a program: esbuild for tsx, and ldconfig for Python's ctypes. */
+const LOADERS = ['esbuild', 'ldconfig', 'ldconfig.real'];
+/** These are written in Go, but moving their clock would not move that of the program which they have started. */
+const CONTAINER_CLIENTS = ['docker', 'docker-compose', 'podman', 'nerdctl', 'kubectl'];
+/** The launcher leaves these programs alone. snap needs privileges, which a traced program cannot gain. */
+export const UNLAUNCHED_NAMES: readonly string[] = [...LOADERS, ...CONTAINER_CLIENTS, 'snap'];
 
-/** Undefined if nothing in the file keeps it from following the clock. */
+/** The harness's own script for a service's tools is a loader too. */
+export const isLoader = (path: string): boolean =>
+  LOADERS.includes(basename(path)) || /\/site-\w+\/tools-[\w-]+$/.test(path);
+
+export const isContainerClient = (path: string): boolean => CONTAINER_CLIENTS.includes(basename(path));
+
+/** Undefined if nothing in the file keeps the library from reaching it. */
 export function whyDeaf(path: string, { isInterpreter = false, allowsGo = false } = {}): string | undefined {
   const file = attempt(() => openSync(path, 'r'));
   if (file === undefined) return undefined;

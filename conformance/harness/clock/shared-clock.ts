@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { chmodSync, closeSync, fstatSync, ftruncateSync, mkdtempSync, openSync, readSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { provideLibrary } from './compiled.ts';
+import { provideLauncher, provideLibrary } from './compiled.ts';
 import { Waker } from './waker.ts';
 
 /** The offsets of the fields of `struct shared`, in words of eight bytes. `TURN` says which of the two `OFFSETS` is in use. */
@@ -14,7 +14,7 @@ const MAX_THREADS = 2 ** 22;
 const WORDS = DEADLINES + MAX_THREADS;
 
 /** The flags in the lowest bits of a deadline. */
-const [WAKES_ITSELF, KEEPS_TIMERS] = [1, 2];
+const [WAKES_ITSELF, KEEPS_TIMERS, IS_LAUNCHED] = [1, 2, 4];
 
 /** A timed wait of one thread. */
 export interface Sleep {
@@ -24,6 +24,8 @@ export interface Sleep {
   readonly wakesItself: boolean;
   /** The thread looks after the kernel's timers, and must hear of every jump. */
   readonly keepsTimers: boolean;
+  /** The launcher that traces the thread ends this wait. */
+  readonly isLaunched: boolean;
 }
 
 const nanoseconds = (ms: number): bigint => BigInt(ms) * 1_000_000n;
@@ -35,6 +37,10 @@ export class SharedClock {
   readonly environment: { readonly LD_PRELOAD: string; readonly FINALITY_CLOCK: string };
   /** Why no process can have it on this machine. */
   readonly whyNot: string | undefined;
+  /** The path of the launcher, where the library looks for it. */
+  readonly launcher: string;
+  /** Why there is no launcher at that path. */
+  readonly whyNoLauncher: string | undefined;
   readonly waker: Waker;
   /** Rises with every `advance` and every `reset`. */
   changes = 0;
@@ -58,8 +64,10 @@ export class SharedClock {
     ftruncateSync(this.file, 8 * WORDS);
     chmodSync(folder, 0o711);
     for (const path of [this.path, `${this.path}.starts`]) chmodSync(path, 0o666);
-    this.waker = new Waker(this.environment.LD_PRELOAD);
+    this.waker = new Waker(this.environment.LD_PRELOAD, (tid) => this.sleepOf(tid));
     this.whyNot = provideLibrary(this.environment.LD_PRELOAD) ?? this.whyNotLoaded();
+    this.launcher = join(folder, 'clock-launcher');
+    this.whyNoLauncher = this.whyNot ?? provideLauncher(this.launcher, `${this.path}.vdso`);
   }
 
   /** On the monotonic clock of its processes, in ms. */
@@ -70,7 +78,7 @@ export class SharedClock {
   advance(ms: number): void {
     if (this.isClosed) return;
     this.offset += Math.ceil(ms);
-    /** `library/files.c` reads the count into 16 bits, so it stops at `MAX_JUMPS - 1`. Each further jump overwrites the latest row. */
+    /** `library/file-times.h` reads the count into 16 bits, so it stops at `MAX_JUMPS - 1`. Each further jump overwrites the latest row. */
     this.jumps = Math.min(this.jumps + 1, MAX_JUMPS - 1);
     this.write(JUMPS + 2 * (this.jumps - 1), this.stampOfFiles(), nanoseconds(this.offset));
     this.publish();
@@ -89,10 +97,11 @@ export class SharedClock {
     readSync(this.file, this.buffer, 0, 8, 8 * (DEADLINES + thread));
     const [deadline, flags] = [Number(this.buffer.readBigInt64LE()) / 1e6, this.buffer.readUInt8()];
     if (deadline === 0) return undefined;
-    return { deadline, wakesItself: (flags & WAKES_ITSELF) !== 0, keepsTimers: (flags & KEEPS_TIMERS) !== 0 };
+    const has = (flag: number): boolean => (flags & flag) !== 0;
+    return { deadline, wakesItself: has(WAKES_ITSELF), keepsTimers: has(KEEPS_TIMERS), isLaunched: has(IS_LAUNCHED) };
   }
 
-  /** The lines that `library/starts.c` has written since the last call. */
+  /** The lines that `library/starts.c` and `launcher/reports.c` have written since the last call. */
   newStarts(): readonly string[] {
     if (this.isClosed) return [];
     for (let size = 1; size > 0; this.unread += this.buffer.toString('utf8', 0, size))

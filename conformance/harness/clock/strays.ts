@@ -1,11 +1,15 @@
 /** Finds a process that does not follow the clock: by its program, by its environment, or by a wait that the library does not see. */
 import { existsSync, readlinkSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { attempt, procFile } from '../../io/launch/tree.ts';
-import { isLoader, whyDeaf } from './executables.ts';
+import { isContainerClient, isLoader, whyDeaf } from './executables.ts';
 import type { SharedClock } from './shared-clock.ts';
-import type { Thread } from './threads.ts';
+import { type Thread, tracerOf } from './threads.ts';
 import { timedCallOf } from './unseen-waits.ts';
+
+const WITHOUT_VARIABLES = 'it was started without LD_PRELOAD or FINALITY_CLOCK';
+const NOT_LAUNCHED =
+  'the launcher could not start it: that needs a 64-bit program without setuid, which a process on the clock starts by execve, execvp or posix_spawn';
 
 const programOf = (pid: number): string | undefined => attempt(() => readlinkSync(`/proc/${pid}/exe`));
 
@@ -17,6 +21,8 @@ export class Strays {
   first: string | undefined;
   private readonly clock: SharedClock;
   private readonly examinedPrograms = new Set<string>();
+  /** The tools of Go that the launcher has met. They keep the real time. */
+  private readonly goTools = new Set<string>();
   /** The directions of sockets that have a timeout, such as `read socket:[8812]`. */
   private readonly socketTimeouts = new Set<string>();
 
@@ -25,24 +31,28 @@ export class Strays {
   }
 
   /**
-   * Reads what the library has reported since the last call, and returns the processes that have started. A report is a line with
-   * tabs between its fields, in one of three forms:
+   * Reads what the library and the launcher have reported since the last call, and returns the processes that have started. A report
+   * is a line with tabs between its fields, in one of these forms:
    *
-   *   4711                                       this process has loaded the library, or was forked
+   *   4711                                       this process has got the clock, or was forked
    *   4711     1  /work  /bin:/usr/bin  python3  it is about to start python3, in this folder and with this PATH;
    *                                              1 says that the new environment keeps the clock
    *   timeout  read socket:[8812]  1             reads of this socket have a timeout now (1), or have none (0)
+   *   loader   /usr/bin/go                       this program is a tool of Go
+   *   stray    /work/pay  it uses an alarm, …    the launcher cannot move the clock of this program, for this reason
    */
   readReports(): readonly number[] {
     return this.clock.newStarts().flatMap((line) => {
-      const [pidOrTimeout = '', ...fields] = line.split('\t');
-      if (pidOrTimeout === 'timeout') {
-        this.noteSocketTimeout(fields);
-        return [];
+      const [pidOrKind = '', ...fields] = line.split('\t');
+      const [program = '', why = ''] = fields;
+      if (pidOrKind === 'timeout') this.noteSocketTimeout(fields);
+      else if (pidOrKind === 'loader') this.goTools.add(program);
+      else if (pidOrKind === 'stray') this.found(program, why);
+      else {
+        this.examineStart(fields);
+        if (!this.mayBelongToOthers(Number(pidOrKind))) return Number(pidOrKind);
       }
-      this.examineStart(fields);
-      const pid = Number(pidOrTimeout);
-      return this.mayBelongToOthers(pid) ? [] : pid;
+      return [];
     });
   }
 
@@ -80,7 +90,10 @@ export class Strays {
     const { pid, usage } = main;
     const [maps, program] = [procFile(`${pid}/maps`), programOf(pid)];
     if (program === undefined || maps === '' || main.state !== 'S' || usage !== main.usage) return false;
-    this.examineProgram(program, this.hasClockIn(maps));
+    /** The launcher reports each program that its descendants start. */
+    const tracer = tracerOf(pid);
+    const isBelowLauncher = tracer !== undefined && this.isLauncher(programOf(tracer));
+    if (!isBelowLauncher) this.examineProgram(program, this.hasClockIn(maps));
     return true;
   }
 
@@ -88,20 +101,38 @@ export class Strays {
   examineWait(thread: Thread): void {
     const { usage } = thread;
     const [call, program] = [timedCallOf(thread, this.socketTimeouts), programOf(thread.pid)];
-    const isStillThere = usage === thread.usage && this.clock.sleepOf(thread.tid) === undefined;
-    if (call === undefined || program === undefined || isLoader(program) || !isStillThere) return;
+    if (call === undefined || program === undefined || this.isExcused(program)) return;
+    const isStillThere = thread.state === 'S' && this.clock.sleepOf(thread.tid) === undefined && usage === thread.usage;
+    if (!isStillThere) return;
     this.found(
       program,
       `it waits with a timeout in the system call ${call}, past the functions that the clock replaces`,
     );
   }
 
-  /** A loader is excused: it only helps to load the program, and does none of the work whose timing is tested. */
+  /** The path of the clock's folder may lead through symbolic links, so only the last two names are compared. */
+  private isLauncher(path: string | undefined): boolean {
+    const { launcher } = this.clock;
+    return path?.endsWith(`/${basename(dirname(launcher))}/${basename(launcher)}`) === true;
+  }
+
+  /** Such a program only helps to load the one that is tested, and does none of the work whose timing matters. */
+  private isExcused(path: string): boolean {
+    return isLoader(path) || this.goTools.has(path) || this.isLauncher(path);
+  }
+
+  /** Takes a program that the launcher does not serve. */
   private examineProgram(path: string, hasClock: boolean): void {
-    if (isLoader(path) || (hasClock && this.examinedPrograms.has(path))) return;
+    if (this.isExcused(path) || (hasClock && this.examinedPrograms.has(path))) return;
     this.examinedPrograms.add(path);
-    const why = whyDeaf(path) ?? (hasClock ? undefined : 'it was started without LD_PRELOAD or FINALITY_CLOCK');
+    const why = this.whyOutOfReach(path) ?? (hasClock ? undefined : WITHOUT_VARIABLES);
     if (why !== undefined) this.found(path, why);
+  }
+
+  private whyOutOfReach(path: string): string | undefined {
+    if (isContainerClient(path)) return 'what it runs in a container keeps the real time';
+    const why = whyDeaf(path);
+    return why && `${why}, and ${this.clock.whyNoLauncher ?? NOT_LAUNCHED}`;
   }
 
   private found(program: string, why: string): void {

@@ -13,6 +13,16 @@ const stateIn = (stat: string): string => (stat === '' ? 'Z' : stat.charAt(stat.
 /** It runs, waits for a processor, or waits for a disk. */
 export const isAwake = (state: string): boolean => state === 'R' || state === 'D';
 
+/** Undefined if the thread is not traced. */
+export const tracerOf = (tid: number): number | undefined =>
+  Number(/^TracerPid:\s*(\d+)/m.exec(procFile(`${tid}/status`))?.[1]) || undefined;
+
+/** A tracer must run for the processes that it traces to stop, or to go on. */
+export function withoutTracers(pids: readonly number[]): readonly number[] {
+  const tracers = new Set(pids.map(tracerOf));
+  return pids.filter((pid) => !tracers.has(pid));
+}
+
 export const isComputing = (pid: number): boolean =>
   threadIdsOf(pid).some((tid) => isAwake(stateIn(procFile(`${pid}/task/${tid}/stat`))));
 
@@ -28,9 +38,17 @@ export class Thread {
     this.tid = tid;
   }
 
-  /** The letter that `ps` shows: S for asleep, T for stopped, Z also for one that is gone. */
+  /**
+   * The letter that `ps` shows: S for asleep, T for stopped, Z also for one that is gone. A thread that waits for its tracer, which `ps`
+   * shows as t, counts as running while the tracer works. If the tracer sleeps, it has left the thread stopped.
+   */
   get state(): string {
-    return stateIn(this.read('stat'));
+    const state = stateIn(this.read('stat'));
+    if (state !== 't') return state;
+    const { usage } = this;
+    const isTracerAwake = isAwake(stateIn(procFile(`${tracerOf(this.tid)}/stat`)));
+    const hasStayedStopped = stateIn(this.read('stat')) === 't' && usage === this.usage;
+    return !isTracerAwake && hasStayedStopped ? 'T' : 'R';
   }
 
   /** A text that changes whenever the thread has run. Some kernels have no `schedstat`. */

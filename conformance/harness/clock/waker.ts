@@ -1,36 +1,50 @@
 /** The harness's side of `library/waker.c`: tells sleeping threads that the clock has jumped. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
+import { tracerOf } from './threads.ts';
 
 export interface ThreadId {
   readonly pid: number;
   readonly tid: number;
 }
 
+type SleepOf = (tid: number) => { readonly isLaunched: boolean } | undefined;
+
 export class Waker {
   private readonly library: string;
+  private readonly sleepOf: SleepOf;
   private child: ChildProcess | undefined;
   /** One for each request that has no answer yet, in their order. */
   private readonly waiting: (() => void)[] = [];
 
-  constructor(library: string) {
+  constructor(library: string, sleepOf: SleepOf) {
     this.library = library;
+    this.sleepOf = sleepOf;
   }
 
   /** Resolves when the signals have been sent. */
   wake(threads: readonly ThreadId[]): Promise<void> {
     this.child ??= this.start();
     const { stdin, stdout } = this.child;
-    /** The pair 0, 0 ends a request. The process answers each request with one byte. */
-    const pairs = Int32Array.from([...threads.flatMap(({ pid, tid }) => [pid, tid]), 0, 0]);
+    /** Three zeros end a request. The process answers each request with one byte. */
+    const numbers = Int32Array.from([...threads.flatMap((thread) => this.addressOf(thread)), 0, 0, 0]);
     (stdout as Socket).ref();
-    stdin?.write(new Uint8Array(pairs.buffer));
+    stdin?.write(new Uint8Array(numbers.buffer));
     return new Promise((resolve) => this.waiting.push(resolve));
   }
 
   /** The process ends when its input does. */
   close(): void {
     this.child?.stdin?.end();
+  }
+
+  /** A `struct request`. There is none for a thread that has left its wait, since a launched program must never get the signal. */
+  private addressOf({ pid, tid }: ThreadId): readonly number[] {
+    const sleep = this.sleepOf(tid);
+    if (sleep === undefined) return [];
+    if (!sleep.isLaunched) return [pid, tid, 0];
+    const launcher = tracerOf(tid);
+    return launcher === undefined ? [] : [pid, tid, launcher];
   }
 
   /** The shell never runs: with FINALITY_WAKER set, a constructor of the library takes over the process. */

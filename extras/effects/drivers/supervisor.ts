@@ -4,6 +4,7 @@
  * *helpers*: the commands of the file that are not under test, such as `setup`, `recover` or a `list`.
  */
 
+import { withoutTracers } from '../../../conformance/harness/clock/threads.ts';
 import { nearHorizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { MINUTE, SECOND } from '../../../conformance/harness/effects-file/lengths.ts';
 import { hasPort } from '../../../conformance/harness/effects-file/spec.ts';
@@ -129,7 +130,7 @@ export class Supervisor {
 
   /** Stops every process of these instances, as a busy machine may. Returns a function that lets them go on. */
   pause(instances: readonly Instance[]): () => void {
-    const pids = instances.flatMap((instance) => instance.pids);
+    const pids = withoutTracers(instances.flatMap((instance) => instance.pids));
     for (const pid of pids) signal(pid, 'SIGSTOP');
     return () => {
       for (const pid of pids) signal(pid, 'SIGCONT');

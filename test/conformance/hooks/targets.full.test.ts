@@ -41,8 +41,7 @@ test.each(['python', ...SHARING])('the starter in %s is green by the commands th
   expect(run('doctor', target)).toMatchObject({ code: 0 });
   const isWhole = IS_SEARCH || !SHARING.includes(language);
   const share = isWhole ? [] : ['--case', ...shareOf(SHARING.indexOf(language), SHARING.length)];
-  const accepted = language === 'go' ? ['--accept-warnings', 'clock-not-moved:hooks'] : [];
-  expect(run('test', 'sink', target, ...share, ...accepted)).toMatchObject({
+  expect(run('test', 'sink', target, ...share)).toMatchObject({
     code: 0,
     text: expect.stringContaining(isWhole ? 'held: 31 passed, 10 skipped (41)' : 'held: '),
   });

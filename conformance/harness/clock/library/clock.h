@@ -50,13 +50,15 @@
 
 typedef struct timespec spec;
 
-/* The two lowest bits of a published deadline. */
+/* The three lowest bits of a published deadline. */
 enum {
   /* The program uses WAKE_SIGNAL itself, so the thread looks at the clock every few milliseconds. */
   WAKES_ITSELF = 1,
   /* The thread looks after the kernel's timers, and must hear of every jump. */
   KEEPS_TIMERS = 2,
-  DEADLINE_FLAGS = 3
+  /* The launcher has published the deadline, so the launcher must hear of a jump, and not the thread. */
+  IS_LAUNCHED = 4,
+  DEADLINE_FLAGS = 7
 };
 
 struct shared {
@@ -68,6 +70,7 @@ struct shared {
   int64_t deadlines[1 << 22];
 };
 
+static inline int64_t offset_in(volatile struct shared *s) { return s->offsets[__atomic_load_n(&s->turn, __ATOMIC_ACQUIRE) & 1]; }
 static inline int64_t ns(const spec *t) { return t->tv_sec >= NEVER / SECOND ? NEVER : t->tv_sec * SECOND + t->tv_nsec; }
 static inline spec as_spec(int64_t n) { return (spec){n / SECOND, n % SECOND}; }
 static inline spec from_timeval(struct timeval t) { return (spec){t.tv_sec + t.tv_usec / 1000000, t.tv_usec % 1000000 * 1000}; }
@@ -85,8 +88,6 @@ int64_t machine_now(clockid_t c);
 int64_t now(clockid_t c);
 /* Writes the deadline of the calling thread into the shared file. */
 void publish(int64_t deadline);
-/* Turns the times of a file, which the kernel has stamped with the machine's time, into times on the clock. */
-void shift_statx(struct statx *s);
 /* Appends a line to $FINALITY_CLOCK.starts. */
 void report(const char *line);
 /* A system call, past this library's own `syscall`. */

@@ -1,31 +1,5 @@
-/* When a file was written. The kernel stamps files with the machine's time, so a lock file would be old as soon as it is made. */
-#include "clock.h"
-
-/* What the clock showed when the machine showed this time. */
-static spec on_clock(spec t) {
-  uint16_t count = shared ? shared->jump_count : 0;
-  if (!count || ns(&t) < shared->jumps[0].at) return t;
-  while (count > 1 && shared->jumps[count - 1].at > ns(&t)) count--;
-  return as_spec(ns(&t) + shared->jumps[count - 1].offset);
-}
-
-/* A time after the last change was set by a program, which has read it from this clock. */
-static void shift(spec *written, spec *changed) {
-  if (ns(written) <= ns(changed)) *written = on_clock(*written);
-  *changed = on_clock(*changed);
-}
-
-void shift_statx(struct statx *s) {
-  struct statx_timestamp *all[] = {&s->stx_mtime, &s->stx_ctime, &s->stx_btime};
-  spec times[3];
-  for (int i = 0; i < 3; i++) times[i] = (spec){all[i]->tv_sec, all[i]->tv_nsec};
-  shift(&times[0], &times[1]);
-  times[2] = on_clock(times[2]);
-  for (int i = 0; i < 3; i++) {
-    all[i]->tv_sec = times[i].tv_sec;
-    all[i]->tv_nsec = times[i].tv_nsec;
-  }
-}
+/* The functions that read the times of a file. */
+#include "file-times.h"
 
 /* This is the library's own `syscall` (locks.c), which shifts the times. */
 int statx(int folder, const char *path, int flags, unsigned mask, struct statx *s) {

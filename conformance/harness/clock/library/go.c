@@ -1,5 +1,6 @@
 /* Go reads the time past the C library, from the small library that the kernel maps into each process (the vDSO). With $FINALITY_GO, it
- * is shown one that has this clock. Its waits stay unseen, so only a server that the harness wakes after each jump can use this. */
+ * is shown one that has this clock. Its waits stay unseen, so only a server that the harness wakes after each jump can use this.
+ * The harness does so where the launcher cannot run. */
 #include "clock.h"
 #include <elf.h>
 #include <stddef.h>

@@ -2,6 +2,7 @@
  *
  * Each function here replaces the one of the C library. `REAL` declares that one as `real`. Without a timeout (`limit`) the call is
  * passed on. Otherwise `SLEEP_THROUGH` repeats it with the thread's variable `timeout`, and declares its last value as `result`. */
+#include "file-times.h"
 #include "wait.h"
 #include <linux/futex.h>
 #include <mqueue.h>

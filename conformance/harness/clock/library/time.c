@@ -1,5 +1,6 @@
 /* What time it is. */
-#include "clock.h"
+#include "programs.h"
+#include <sys/auxv.h>
 #include <sys/mman.h>
 #include <sys/sysinfo.h>
 #include <sys/timeb.h>
@@ -25,8 +26,14 @@ long kernel(long number, long a, long b, long c, long d, long e, long f) {
 #endif
 }
 
+/* The launcher needs the machine's time. And in a program that it has given the clock, this library would add the offset once more. */
+static int is_left_to_launcher(void) {
+  const char *vdso = (const char *)getauxval(AT_SYSINFO_EHDR);
+  return !strcmp(program_invocation_short_name, LAUNCHER_NAME) || (vdso && vdso[EI_PAD] == LAUNCHED_MARK);
+}
+
 __attribute__((constructor(101))) static void attach(void) {
-  const char *path = getenv("FINALITY_CLOCK");
+  const char *path = is_left_to_launcher() ? 0 : getenv("FINALITY_CLOCK");
   int file = path ? open(path, O_RDWR | O_CLOEXEC) : -1;
   fast_clock = dlsym(RTLD_NEXT, "clock_gettime");
   if (file < 0) return;
@@ -42,7 +49,7 @@ static int read_clock(clockid_t c, spec *t) {
   return fast_clock ? fast_clock(c, t) : kernel(SYS_clock_gettime, c, (long)t, 0, 0, 0, 0);
 }
 
-int64_t offset(void) { return shared ? shared->offsets[__atomic_load_n(&shared->turn, __ATOMIC_ACQUIRE) & 1] : 0; }
+int64_t offset(void) { return shared ? offset_in(shared) : 0; }
 
 int64_t machine_now(clockid_t c) {
   spec t = {0};

@@ -1,14 +1,16 @@
 /* Node cannot send a signal to one thread, so the harness has a process do it. That is any program which is started with this
- * library and with $FINALITY_WAKER. It reads pairs of a process and a thread, and answers a pair of zeros with one byte. */
+ * library and with $FINALITY_WAKER. It reads requests, and answers one of zeros with one byte. */
 #include "clock.h"
 
-struct request { int32_t process, thread; };
+/* `launcher` is 0 unless a launcher ends the waits of that thread. */
+struct request { int32_t process, thread, launcher; };
 
 __attribute__((constructor(101))) static void serve_as_waker(void) {
   if (!getenv("FINALITY_WAKER")) return;
   struct request request;
   while (kernel(SYS_read, STDIN_FILENO, (long)&request, sizeof request, 0, 0, 0) == sizeof request) {
-    if (request.process) kernel(SYS_tgkill, request.process, request.thread, WAKE_SIGNAL, 0, 0, 0);
+    if (request.launcher) sigqueue(request.launcher, WAKE_SIGNAL, (union sigval){.sival_int = request.thread});
+    else if (request.process) kernel(SYS_tgkill, request.process, request.thread, WAKE_SIGNAL, 0, 0, 0);
     else kernel(SYS_write, STDOUT_FILENO, (long)".", 1, 0, 0, 0);
   }
   _exit(0);

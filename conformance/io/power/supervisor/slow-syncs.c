@@ -24,7 +24,8 @@ static bool is_runnable(DIR *threads, const char *thread) {
   /* The state follows the thread's name, which is in parentheses. */
   const char *end_of_name = read(status, text, sizeof text - 1) > 0 ? strrchr(text, ')') : NULL;
   close(status);
-  return end_of_name && strncmp(end_of_name, ") R", 3) == 0;
+  /* A thread in the state t has stopped for the clock's launcher, and goes on in a moment. */
+  return end_of_name && (strncmp(end_of_name, ") R", 3) == 0 || strncmp(end_of_name, ") t", 3) == 0);
 }
 
 static bool has_busy_sibling(const Call *call) {

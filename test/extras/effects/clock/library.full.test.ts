@@ -199,16 +199,9 @@ it('lets a key of Redis expire', async () => {
   expect(shell('redis-cli -s redis.sock exists lock')).toBe('0');
 });
 
-it.each([
-  ['etcd --version', 'etcd does not follow the clock: it is written in Go'],
-  [
-    `echo 'int main() {}' | cc -static -xc -o alone - && env ./alone`,
-    'alone does not follow the clock: it is linked statically',
-  ],
-  ['env -i date', 'date does not follow the clock: it was started without LD_PRELOAD or FINALITY_CLOCK'],
-])('knows afterwards that %s has ignored the clock', (command, why) => {
-  shell(command);
-  expect(followers.whyNot).toBe(why);
+it('knows afterwards that a short program with a cleared environment has ignored the clock', () => {
+  shell('env -i date');
+  expect(followers.whyNot).toBe('date does not follow the clock: it was started without LD_PRELOAD or FINALITY_CLOCK');
 });
 
 it('replaces no wait and no reading of the time that its header does not name', () => {

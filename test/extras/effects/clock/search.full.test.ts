@@ -88,7 +88,7 @@ describe('a job that waits for an age', () => {
 
 describe('where the clock cannot be had', () => {
   it.each([
-    ['a program in Go', script('etcd --version'), 'etcd does not follow the clock'],
+    ['a program with a cleared environment', script('env -i date'), 'date does not follow the clock'],
     ['a server outside', script('', { allow: ['/no/such/socket'] }), '("allow") does not follow the clock'],
   ])('%s gets the other faults, and no pass', async (_, file, why) => {
     const { exitCode, text, result } = await tested({

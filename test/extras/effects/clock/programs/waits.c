@@ -28,6 +28,13 @@ ssize_t __recv_chk(int, void *, size_t, size_t, int);
 static void *wait_for_ever(void *unused) { for (;;) pause(); }
 static void ignore(int signal) {}
 
+static int silent_socket(void) {
+  int pair[2];
+  socketpair(AF_UNIX, SOCK_STREAM, 0, pair);
+  setsockopt(pair[0], SOL_SOCKET, SO_RCVTIMEO, &(struct timeval){900}, sizeof(struct timeval));
+  return pair[0];
+}
+
 static int queue_times_out(struct timespec *limit) {
   char bytes[8192];
   mqd_t queue = mq_open("/finality-waits", O_CREAT | O_RDWR, 0600, 0);
@@ -69,14 +76,12 @@ int main(int count, char **words) {
   sigset_t alarms;
   timer_t timer;
   char bytes[8];
-  int pair[2], word = 0, file = timerfd_create(CLOCK_MONOTONIC, 0);
+  int word = 0, file = timerfd_create(CLOCK_MONOTONIC, 0);
   clock_gettime(CLOCK_REALTIME, &wall), wall.tv_sec += 900;
   clock_gettime(CLOCK_MONOTONIC, &steady), steady.tv_sec += 900;
   pthread_mutex_lock(&mutex);
   sem_init(&semaphore, 0, 0);
   sigemptyset(&alarms), sigaddset(&alarms, SIGALRM), sigprocmask(SIG_BLOCK, &alarms, 0);
-  socketpair(AF_UNIX, SOCK_STREAM, 0, pair), setsockopt(pair[0], SOL_SOCKET, SO_RCVTIMEO, &coarse, sizeof coarse);
-  timer_create(CLOCK_REALTIME, 0, &timer);
   WAY(sleep, !sleep(900));
   WAY(usleep, !usleep(900000000));
   WAY(clock_nanosleep, !clock_nanosleep(CLOCK_REALTIME, TIMER_ABSTIME, &wall, 0));
@@ -93,11 +98,11 @@ int main(int count, char **words) {
   WAY(timerfd, timerfd_settime(file, TFD_TIMER_ABSTIME, &(struct itimerspec){{0}, steady}, 0), read(file, bytes, 8) == 8);
   WAY(setitimer, setitimer(ITIMER_REAL, &(struct itimerval){{0}, coarse}, 0), !sigwait(&alarms, &word));
   WAY(alarm, alarm(900), !sigwait(&alarms, &word));
-  WAY(timer_settime, timer_settime(timer, 0, &(struct itimerspec){{0}, length}, 0), !sigwait(&alarms, &word));
-  WAY(recv, recv(pair[0], bytes, 1, 0) < 0 && errno == EAGAIN);
-  WAY(recv_chk, __recv_chk(pair[0], bytes, 1, 8, 0) < 0 && errno == EAGAIN);
-  WAY(read_chk, __read_chk(pair[0], bytes, 1, 8) < 0 && errno == EAGAIN);
-  WAY(readv, readv(pair[0], &(struct iovec){bytes, 1}, 1) < 0 && errno == EAGAIN);
+  WAY(timer_settime, timer_create(CLOCK_REALTIME, 0, &timer), timer_settime(timer, 0, &(struct itimerspec){{0}, length}, 0), !sigwait(&alarms, &word));
+  WAY(recv, recv(silent_socket(), bytes, 1, 0) < 0 && errno == EAGAIN);
+  WAY(recv_chk, __recv_chk(silent_socket(), bytes, 1, 8, 0) < 0 && errno == EAGAIN);
+  WAY(read_chk, __read_chk(silent_socket(), bytes, 1, 8) < 0 && errno == EAGAIN);
+  WAY(readv, readv(silent_socket(), &(struct iovec){bytes, 1}, 1) < 0 && errno == EAGAIN);
   WAY(thrd_sleep, !thrd_sleep(&length, 0));
   WAY(cnd_timedwait, cnd_timedwait((cnd_t *)&condition, (mtx_t *)&mutex, &wall) == thrd_timedout);
   WAY(mtx_timedlock, mtx_timedlock((mtx_t *)&mutex, &wall) == thrd_timedout);
@@ -110,7 +115,7 @@ int main(int count, char **words) {
   WAY(processor_timer, sleeps_beside_processor_timer());
   WAY(own_wake_signal, signal(SIGRTMAX - 5, ignore), !sleep(900));
   /* These wait past the functions that the clock replaces. */
-  if (!strcmp(words[1], "fgets")) fgets(bytes, 8, fdopen(pair[0], "r"));
+  if (!strcmp(words[1], "fgets")) fgets(bytes, 8, fdopen(silent_socket(), "r"));
   if (!strcmp(words[1], "raw")) syscall(SYS_ppoll, 0, 0, &length, 0, 0);
   return 2;
 }
