@@ -39,7 +39,7 @@ export const LIMITS = {
   traceLineBytes: 1024 * 1024,
   /** A block of 5,000 runs takes 60 kB; a schedule of a sink under test seldom more. */
   recordLineBytes: 16 * 1024 * 1024,
-  /** A record that is not as it was written is read as a whole. */
+  /** A record that is packed, or comes through a pipe, is read as a whole. */
   savedRecordBytes: 256 * 1024 * 1024,
   /** How many times its own size a gzip stream may unpack to, once that is more than `documentBytes`. */
   gzipRatio: 500,
@@ -60,6 +60,13 @@ export const LIMITS = {
 export function pointerOf(path: readonly PropertyKey[]): string {
   return path.map((part) => `/${String(part).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 }
+
+/** The segments of a pointer. */
+export const pathOf = (pointer: string): readonly string[] =>
+  pointer
+    .split('/')
+    .slice(1)
+    .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'));
 
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

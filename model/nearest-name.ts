@@ -1,25 +1,11 @@
 /** The known name that an unknown one was probably meant to be. */
+import damerauLevenshtein from 'talisman/metrics/damerau-levenshtein.js';
+
+/** Longer texts are no names, and would take quadratic time. */
+const compared = (name: string): string => name.toLowerCase().slice(0, 128);
 
 /** The number of letters that must be added, removed, replaced or swapped with their neighbour. Case does not count. */
-function distance(one: string, other: string): number {
-  const [a, b] = [one.toLowerCase().slice(0, 128), other.toLowerCase().slice(0, 128)];
-  let twoAbove: readonly number[] = [];
-  let above: readonly number[] = Array.from({ length: b.length + 1 }, (_, column) => column);
-  for (let i = 1; i <= a.length; i++) {
-    const row = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const isSwapped = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1];
-      row[j] = Math.min(
-        (above[j] as number) + 1,
-        (row[j - 1] as number) + 1,
-        (above[j - 1] as number) + Number(a[i - 1] !== b[j - 1]),
-        isSwapped ? (twoAbove[j - 2] as number) + 1 : Number.POSITIVE_INFINITY,
-      );
-    }
-    [twoAbove, above] = [above, row];
-  }
-  return above[b.length] as number;
-}
+const distance = (one: string, other: string): number => damerauLevenshtein(compared(one), compared(other));
 
 /** The first of the names with the smallest share of differing letters; undefined only if none is known. */
 export function nearestName(name: string, known: Iterable<string>): string | undefined {

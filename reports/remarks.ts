@@ -35,7 +35,6 @@ function storedRemarksOf(report: Report): readonly Remark[] {
       return remarksOfTest(report.result);
     case 'verification':
     case 'proof':
-      return report.result.remarks ?? unnamed(report.result.warnings ?? []);
     case 'comparison':
     case 'campaign':
       return report.result.remarks ?? [];
@@ -44,18 +43,12 @@ function storedRemarksOf(report: Report): readonly Remark[] {
   }
 }
 
-/** A result of an earlier release has only the texts of its warnings. */
-const unnamed = (texts: readonly string[]): readonly Remark[] => texts.map((text) => remark('unnamed', text));
-
 function remarksOfTest(result: ConformanceResult): readonly Remark[] {
-  return [
-    ...result.cases.flatMap((each) => remarksOfCase(each, result)),
-    ...(result.remarks ?? unnamed(result.oddities)),
-  ];
+  return [...result.cases.flatMap((each) => remarksOfCase(each, result)), ...(result.remarks ?? [])];
 }
 
 function remarksOfCase(each: CaseResult, result: ConformanceResult): readonly Remark[] {
-  const { id, warning, failed, remarks = unnamed(warning === undefined ? [] : [warning]) } = each;
+  const { id, failed, remarks = [] } = each;
   const own = remarks.map((one) => ({ ...one, text: `${one.text} (${id})` }));
   if (countsAt(each, result)) return own;
   const uncounted = failed.map(({ clause, saw }) => {

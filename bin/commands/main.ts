@@ -80,8 +80,7 @@ async function main(options: MainOptions): Promise<number> {
   const { document: strict, act } = strictExample();
   const plan: CompositePlan = { act, scenarios: MAIN_SCENARIOS, seed };
 
-  /** Earlier releases have no minimum in their plans, and their runs can be resumed. */
-  const recordedPlan = { ...plan, runs, ...(minimum !== MAIN_MINIMUM && { minimum }) };
+  const recordedPlan = { ...plan, runs, minimum };
   const run = new OpenRun(headerOf('main', [named(STRICT_EXAMPLE)], recordedPlan), options);
   const { fastCheck, searched, hunted, proofs, defect, interrupted } = await withRunner(
     workers,

@@ -5,7 +5,7 @@ import { badInput, InputError } from '../../runs/input-error.ts';
 import { systemFrom } from '../../runs/inputs/recorded-system.ts';
 import { runCampaign } from '../../runs/library/simulate.ts';
 import type { WorkerOptions } from '../../runs/library/work.ts';
-import { checkRelease, migratedCampaign, readPlanOf } from '../../runs/store/earlier-parts.ts';
+import { checkRelease, migratedCampaign, readPlanOf } from '../../runs/store/migrations/campaign-shards.ts';
 import { OpenRun, type RunPlace } from '../../runs/store/open-run.ts';
 import { blockKey, readBlock } from '../../sims/run/campaign/block-journal.ts';
 import { blocksOf } from '../../sims/run/campaign/parts.ts';

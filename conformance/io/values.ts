@@ -1,4 +1,5 @@
 /** Placeholders such as `{order}` in the strings of an effects file, and fields of JSON values. */
+import { pathOf } from '../../model/input.ts';
 import { jsonIn as parsedJson } from '../../model/lenient.ts';
 import { Digits, hasLongInteger, jsonText, parseExactly } from './exact-json.ts';
 
@@ -34,14 +35,7 @@ export const memberAt = (value: unknown, path: readonly string[]): unknown =>
 export const fieldOf = (value: unknown, dotted: string): unknown => memberAt(value, dotted.split('.'));
 
 /** `/data/0/id`. */
-export const pointedAt = (value: unknown, pointer: string): unknown =>
-  memberAt(
-    value,
-    pointer
-      .split('/')
-      .slice(1)
-      .map((name) => name.replaceAll('~1', '/').replaceAll('~0', '~')),
-  );
+export const pointedAt = (value: unknown, pointer: string): unknown => memberAt(value, pathOf(pointer));
 
 /** A copy with one more field. */
 export function withField(value: unknown, [name, ...rest]: readonly string[], field: unknown): unknown {

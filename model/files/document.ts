@@ -2,8 +2,9 @@
  * Reads a file that holds one document, however it was saved: JSON with or without comments, or YAML; UTF-8 or UTF-16; plain or
  * gzip. Every form gives the same value, and so the same digests and signatures.
  */
+import { findNodeAtLocation, parseTree } from 'jsonc-parser';
 import type * as z from 'zod';
-import { type InputProblem, LIMITS, type Parsed, parsed, refused } from '../input.ts';
+import { type InputProblem, LIMITS, type Parsed, parsed, pathOf, refused } from '../input.ts';
 import { isJsonObject, type JsonObject, type JsonValue } from '../json/canonical-json.ts';
 import { problemsOf } from '../json/schema-problems.ts';
 import { parseJson, strictText } from '../json/strict-json.ts';
@@ -22,7 +23,7 @@ export interface DocumentKind<T> extends Expected, YamlOptions {
   readonly read: (value: JsonValue, lineOf?: LineOf) => Parsed<T>;
   /** LIMITS.documentBytes by default. */
   readonly maxBytes?: number;
-  /** Problems in JSON name their line too, as those in YAML always do. In a file that is too large for YAML they do not. */
+  /** Problems in JSON name their line too, as those in YAML always do. */
   readonly namesLines?: boolean;
 }
 
@@ -87,15 +88,18 @@ function fromJson<T>(bytes: Uint8Array, maxBytes: number, { read, namesLines }: 
   return withLines(read(value, lazily), lazily);
 }
 
-/** Without its comments JSON is YAML. */
 function linesOfJson(bytes: Uint8Array): LineOf {
-  if (bytes.length > LIMITS.yamlBytes) return () => undefined;
-  const blanked = (part: string) => (part.startsWith('"') ? part : part.replace(/[^\n]/g, ' '));
-  // The pattern matches strings, which stay, and comments and tabs, which become spaces so that no line moves.
-  const yaml = parseYaml(
-    new TextDecoder().decode(bytes).replace(/"(?:\\.|[^"\\])*"|\/\/.*|\/\*[\s\S]*?\*\/|\t/g, blanked),
-  );
-  return (pointer) => (yaml.ok ? lineIn(yaml.value.lines, pointer) : undefined);
+  const text = new TextDecoder().decode(bytes);
+  const root = parseTree(text, [], { allowTrailingComma: true });
+  return (pointer) => {
+    let node = root;
+    for (const name of pathOf(pointer)) {
+      const member = node && findNodeAtLocation(node, [node.type === 'array' ? Number(name) : name]);
+      if (member === undefined) break;
+      node = member;
+    }
+    return text.slice(0, node?.offset ?? 0).split('\n').length;
+  };
 }
 
 function fromYaml<T>(bytes: Uint8Array, { read, name, namesLines, isForeign = false }: DocumentKind<T>): Parsed<T> {
@@ -108,22 +112,15 @@ function fromYaml<T>(bytes: Uint8Array, { read, name, namesLines, isForeign = fa
   const text = strictText(bytes);
   const yaml = text.ok ? parseYaml(text.value.replace(/\r(?!\n)/g, '\n'), { isForeign }) : text;
   if (!yaml.ok) return yaml;
-  const { value, lines } = yaml.value;
+  const { value, lineOf } = yaml.value;
   if (!isJsonObject(value))
     return refused(
       '',
       `The text is neither a JSON object nor a YAML mapping: this is no ${name}.`,
       'docs/reference/formats.md lists the formats.',
     );
-  const lineOf: LineOf = (pointer) => lineIn(lines, pointer);
   const inner = withoutSchemaMember(value);
   return withLines(namesLines === true ? read(inner, lineOf) : read(inner), lineOf);
-}
-
-function lineIn(lines: ReadonlyMap<string, number>, pointer: string): number {
-  let known = pointer;
-  while (known.includes('/') && !lines.has(known)) known = known.slice(0, known.lastIndexOf('/'));
-  return lines.get(known) ?? 1;
 }
 
 function withLines<T>(document: Parsed<T>, lineOf: LineOf): Parsed<T> {

@@ -1,4 +1,5 @@
 /** Times in files are milliseconds since 1970, or on a simulated clock. This reads the other ways of writing them. */
+import { fromString as instantOf } from 'temporal-polyfill/fns/Instant';
 import { type InputProblem, type Parsed, parsed, refused } from '../input.ts';
 import { isJsonObject, type JsonObject, type JsonValue } from '../json/canonical-json.ts';
 
@@ -25,30 +26,26 @@ export function dateInMs(time: number): number {
   return unit === undefined ? time : IN_MS[unit](time);
 }
 
-const ISO =
-  /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?)? ?(Z|UTC|([+-])(\d\d)(?::?(\d\d))?)?$/i;
+const BEGINS_WITH_DAY = /^\d{4}-\d\d-\d\d/;
+const WITHOUT_ZONE = /^\d{4}-\d\d-\d\d(?:[T ][\d:.,]+)?$/i;
+/** Databases and loggers write a space before the zone, and `UTC` for `Z`. */
+const SPACE_BEFORE_ZONE = / (?=Z$|[+-])/i;
 const EXAMPLE = '"2026-12-21T03:00:00Z"';
 
 /** An ISO 8601 time with its zone, in ms. A time without a zone is ambiguous. */
 function isoTime(text: string, pointer: string): Parsed<number> {
-  const shown = JSON.stringify(text.slice(0, 60));
-  const match = ISO.exec(text);
-  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] =
-    match?.slice(1, 7).map((part) => Number(part ?? 0)) ?? [];
-  const local = Date.UTC(year, month - 1, day, hour, minute, second);
-  const isDay = month >= 1 && month <= 12 && day >= 1 && Date.UTC(year, month - 1, day) < Date.UTC(year, month, 1);
-  // The second 60 is a leap second.
-  if (match === null || year < 1970 || !isDay || hour > 23 || minute > 59 || second > 60)
-    return refused(pointer, `${shown} is not a time.`, `Write milliseconds since 1970 as a number, or ${EXAMPLE}.`);
-  const [fraction = '', zone, sign, hours = '0', minutes = '0'] = match.slice(7);
-  if (zone === undefined)
+  try {
+    return parsed(instantOf(text.replace(/UTC$/i, 'Z').replace(SPACE_BEFORE_ZONE, '')).epochMilliseconds);
+  } catch {
+    const shown = JSON.stringify(text.slice(0, 60));
+    if (!WITHOUT_ZONE.test(text))
+      return refused(pointer, `${shown} is not a time.`, `Write milliseconds since 1970 as a number, or ${EXAMPLE}.`);
     return refused(
       pointer,
       `The time ${shown} has no time zone, so it is ambiguous.`,
       `Add Z or an offset, as in ${EXAMPLE}, or write milliseconds since 1970.`,
     );
-  const offset = (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
-  return parsed(local - offset + Number(fraction.padEnd(3, '0').slice(0, 3)));
+  }
 }
 
 /** A document with the ISO times at these paths in ms. In a path, `*` stands for each item of an array. */
@@ -86,7 +83,7 @@ export class LineClock {
       if (given === undefined || this.isInMs(given)) continue;
       const time = this.timeOf(given, name);
       /** Only `at` is needed on every line; the schema of the line decides about the others. */
-      if (!time.ok && (name === 'at' || ISO.test(String(given)))) return time;
+      if (!time.ok && (name === 'at' || BEGINS_WITH_DAY.test(String(given)))) return time;
       if (time.ok && time.value !== given) converted = { ...converted, [name]: time.value };
     }
     return parsed(converted);

@@ -1,14 +1,14 @@
-/** Reads YAML 1.2 as the JSON value that it stands for, under the rules of the JSON scanner and with the line of each value. */
+/** Reads YAML 1.2 as the JSON value that it stands for, under the rules of strict JSON and with the line of each value. */
 import { createRequire } from 'node:module';
 import type * as Yaml from 'yaml';
-import { LIMITS, type Parsed, parsed, pointerOf, refused } from '../input.ts';
-import { type JsonObject, type JsonValue, unicodeProblem } from '../json/canonical-json.ts';
-import { JsonRefusal, NAMES_OF_THE_LANGUAGE } from '../json/json-scanner.ts';
+import { LIMITS, type Parsed, parsed, pathOf, refused } from '../input.ts';
+import { type JsonValue, unicodeProblem } from '../json/canonical-json.ts';
+import { JsonRefusal, NAMES_OF_THE_LANGUAGE } from '../json/json-text.ts';
 
 export interface YamlDocument {
   readonly value: JsonValue;
-  /** The line of each value, by its JSON pointer. */
-  readonly lines: ReadonlyMap<string, number>;
+  /** The line of a value, by its JSON pointer. A value that is missing has the line of the one that should contain it. */
+  readonly lineOf: (pointer: string) => number;
 }
 
 export interface YamlOptions {
@@ -16,140 +16,112 @@ export interface YamlOptions {
   readonly isForeign?: boolean;
 }
 
+/** `checkNodes` finds duplicate keys; the library would need quadratic time for that. */
+const OPTIONS = {
+  schema: 'core',
+  merge: true,
+  stringKeys: true,
+  uniqueKeys: false,
+  intAsBigInt: true,
+  prettyErrors: false,
+} as const;
+
+/** Loaded on demand, because most commands never see YAML. */
+const library = (): typeof Yaml => createRequire(import.meta.url)('yaml');
+
 export function parseYaml(text: string, { isForeign = false }: YamlOptions = {}): Parsed<YamlDocument> {
-  /** Loaded here, because most commands never see YAML. */
-  const yaml: typeof Yaml = createRequire(import.meta.url)('yaml');
+  const yaml = library();
   const lineCounter = new yaml.LineCounter();
-  /** The converter finds duplicate keys; the library would need quadratic time for that. */
-  const options = { lineCounter, uniqueKeys: false, intAsBigInt: true, prettyErrors: false, schema: 'core' };
+  const lineAt = (node: Yaml.Node | null): number => lineCounter.linePos(node?.range?.[0] ?? 0).line;
   try {
-    const { contents, errors, warnings } = yaml.parseDocument(text, options);
-    const [error] = [...errors, ...warnings.filter(({ code }) => !isForeign || code !== 'TAG_RESOLVE_FAILED')];
+    const document = yaml.parseDocument(text, { ...OPTIONS, lineCounter });
+    const warnings = document.warnings.filter(({ code }) => !isForeign || code !== 'TAG_RESOLVE_FAILED');
+    const [error] = [...document.errors, ...warnings];
     if (error !== undefined) {
-      if (error.code === 'RESOURCE_EXHAUSTION') throw new RangeError(error.message);
+      if (error.code === 'RESOURCE_EXHAUSTION') return TOO_DEEP;
       const { line, col } = lineCounter.linePos(error.pos[0]);
       const what = error.code === 'MULTIPLE_DOCS' ? 'a second document begins' : error.message.slice(0, 200);
       return refused('', `line ${line}, column ${col}: ${what}.`, 'Correct the YAML at this place.');
     }
-    if (isForeign)
-      yaml.visit(contents, {
-        Scalar(_, node) {
-          if (typeof node.value === 'bigint' && !Number.isSafeInteger(Number(node.value)))
-            node.value = String(node.value);
-        },
-      });
-    const converter = new Converter(yaml, lineCounter);
-    return parsed({ value: converter.value(contents, []), lines: converter.lines });
+    checkNodes(document, isForeign, lineAt);
+    const value = writtenOut(document.toJS({ maxAliasCount: -1 }));
+    return parsed({ value, lineOf: (pointer) => lineAt(nodeAt(document, pointer)) });
   } catch (error) {
     if (error instanceof JsonRefusal) return { ok: false, problems: [error.problem] };
-    if (!(error instanceof RangeError)) throw error;
-    return refused('', `The YAML is nested deeper than ${LIMITS.nesting} levels.`, 'Flatten the document.');
+    if (error instanceof RangeError) return TOO_DEEP;
+    return refused('', `${(error as Error).message}.`, 'Correct the anchors, the aliases and the merges of the YAML.');
   }
 }
 
-type Path = readonly (string | number)[];
+const TOO_DEEP: Parsed<never> = refused(
+  '',
+  `The YAML is nested deeper than ${LIMITS.nesting} levels.`,
+  'Flatten the document; an alias may not contain itself.',
+);
 
-class Converter {
-  readonly lines = new Map<string, number>();
-  private readonly yaml: typeof Yaml;
-  private readonly counter: Yaml.LineCounter;
-  private readonly anchors = new Map<string, Yaml.Node>();
-  /** What each alias meant where it stands, since an anchor may be defined again. */
-  private readonly targets = new Map<Yaml.Alias, Yaml.Node>();
-  private readonly seen = new Set<Yaml.Node>();
-  /** These count the values and characters produced so far, since aliases can blow a small file up to a huge value. */
-  private values = 0;
-  private characters = 0;
-  private depth = 0;
-
-  constructor(yaml: typeof Yaml, counter: Yaml.LineCounter) {
-    this.yaml = yaml;
-    this.counter = counter;
-  }
-
-  value(node: unknown, path: Path): JsonValue {
-    if (!this.yaml.isNode(node)) return null;
-    this.values += 1;
-    if (this.values > LIMITS.yamlValues || this.characters > LIMITS.documentBytes)
-      this.refuse(
-        node,
-        [],
-        `with its aliases written out, the document has more than ${LIMITS.yamlValues} values or ${LIMITS.documentBytes} characters`,
-        'Use fewer aliases.',
-      );
-    if (this.depth > LIMITS.nesting)
-      this.refuse(
-        node,
-        path,
-        `nested deeper than ${LIMITS.nesting} levels`,
-        'Flatten the document; an alias may not contain itself.',
-      );
-    if (!this.seen.has(node)) {
-      this.seen.add(node);
-      this.lines.set(pointerOf(path), this.lineOf(node));
-      if (node.anchor !== undefined) this.anchors.set(node.anchor, node);
-    }
-    this.depth += 1;
-    const value = this.converted(node, path);
-    this.depth -= 1;
-    return value;
-  }
-
-  private converted(node: Yaml.Node, path: Path): JsonValue {
-    if (this.yaml.isSeq(node)) return node.items.map((item, index) => this.value(item, [...path, index]));
-    if (this.yaml.isMap(node)) return this.object(node, path);
-    if (this.yaml.isScalar(node)) return this.scalar(node, path);
-    const target = this.targets.get(node) ?? this.anchors.get(node.source);
-    if (target === undefined)
-      this.refuse(node, path, `no anchor &${node.source} stands before its alias`, 'Define it first.');
-    this.targets.set(node, target);
-    return this.value(target, path);
-  }
-
-  private object(node: Yaml.YAMLMap, path: Path): JsonObject {
-    const members: Record<string, JsonValue> = {};
-    let merged: JsonObject = {};
-    for (const { key, value } of node.items) {
-      if (!this.yaml.isScalar(key)) this.refuse(node, path, 'a key is not a text', 'Write a name before the colon.');
-      const name = key.source ?? String(key.value);
-      const at = [...path, name];
-      // An unquoted `<<` is the merge key of YAML, which copies the fields of other mappings into this one.
-      if (name === '<<' && key.type === 'PLAIN') {
-        for (const source of [this.value(value, at)].flat()) {
-          if (typeof source !== 'object' || source === null || Array.isArray(source))
-            this.refuse(key, path, 'only mappings can be merged', 'Write an alias of a mapping after "<<".');
-          merged = { ...(source as JsonObject), ...merged };
-        }
-        continue;
+/** Refuses what JSON cannot hold, and turns each integer into a number. */
+function checkNodes(document: Yaml.Document, isForeign: boolean, lineAt: (node: Yaml.Node) => number): void {
+  const yaml = library();
+  const refuse = (node: Yaml.Node, reason: string, remedy: string): never => {
+    throw new JsonRefusal({ pointer: '', reason: `line ${lineAt(node)}: ${reason}.`, remedy });
+  };
+  yaml.visit(document, {
+    Map(_, { items }) {
+      const names = new Set<unknown>();
+      for (const key of items.map((item) => item.key).filter((each) => yaml.isScalar(each))) {
+        const name = String(key.value);
+        if (NAMES_OF_THE_LANGUAGE.includes(name)) refuse(key, 'this key is not allowed', 'Rename it.');
+        if (names.has(name)) refuse(key, 'this key stands twice in one mapping', 'Remove one of the two.');
+        // The merge key may stand several times.
+        if (name !== '<<') names.add(name);
       }
-      // Those names are keys such as `__proto__`, which have a meaning for JavaScript objects.
-      if (NAMES_OF_THE_LANGUAGE.includes(name) || unicodeProblem(name) !== undefined)
-        this.refuse(key, at, 'this key is not allowed', 'Rename it.');
-      if (Object.hasOwn(members, name))
-        this.refuse(key, at, 'this key stands twice in one mapping', 'Remove one of the two.');
-      this.characters += name.length;
-      members[name] = this.value(value, at);
+    },
+    Scalar(_, node) {
+      if (typeof node.value === 'bigint' && isForeign && !Number.isSafeInteger(Number(node.value)))
+        node.value = String(node.value);
+      if (!isExactInJson(node.value))
+        refuse(node, 'JSON cannot hold this value exactly', 'Write it as a text, in quotes.');
+      if (typeof node.value === 'bigint') node.value = Number(node.value);
+    },
+  });
+}
+
+function isExactInJson(value: unknown): boolean {
+  if (typeof value === 'bigint') return Number.isFinite(Number(value)) && BigInt(Number(value)) === value;
+  if (typeof value === 'string') return unicodeProblem(value) === undefined;
+  return value === null || typeof value === 'boolean' || Number.isFinite(value);
+}
+
+/**
+ * The library gives all aliases of an anchor the same object. So a small file can stand for a huge value, or for one
+ * that contains itself. This copies the value within the limits.
+ */
+function writtenOut(shared: unknown): JsonValue {
+  let values = 0;
+  let characters = 0;
+  const copy = (value: unknown, depth: number): JsonValue => {
+    values += 1;
+    if (typeof value === 'string') characters += value.length;
+    if (values > LIMITS.yamlValues || characters > LIMITS.documentBytes) {
+      const reason = `With its aliases written out, the document has more than ${LIMITS.yamlValues} values or ${LIMITS.documentBytes} characters.`;
+      throw new JsonRefusal({ pointer: '', reason, remedy: 'Use fewer aliases.' });
     }
-    return { ...merged, ...members };
-  }
+    if (depth > LIMITS.nesting) throw new RangeError('The value is nested too deeply.');
+    if (Array.isArray(value)) return value.map((item) => copy(item, depth + 1));
+    if (typeof value !== 'object' || value === null) return value as JsonValue;
+    return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, copy(member, depth + 1)]));
+  };
+  return copy(shared, 0);
+}
 
-  private scalar(node: Yaml.Scalar, path: Path): JsonValue {
-    const { value } = node;
-    if (value === null || typeof value === 'boolean' || (typeof value === 'number' && Number.isFinite(value)))
-      return value;
-    if (typeof value === 'bigint' && Number.isFinite(Number(value)) && BigInt(Number(value)) === value)
-      return Number(value);
-    if (typeof value !== 'string' || unicodeProblem(value) !== undefined)
-      this.refuse(node, path, 'JSON cannot hold this value exactly', 'Write it as a text, in quotes.');
-    this.characters += value.length;
-    return value;
+/** The node at a pointer, or the innermost one on the way there. */
+function nodeAt({ contents }: Yaml.Document, pointer: string): Yaml.Node | null {
+  const yaml = library();
+  let node = contents;
+  for (const name of pathOf(pointer)) {
+    const member: unknown = yaml.isCollection(node) ? node.get(name, true) : undefined;
+    if (!yaml.isNode(member)) break;
+    node = member;
   }
-
-  private lineOf(node: Yaml.Node): number {
-    return this.counter.linePos(node.range?.[0] ?? 0).line;
-  }
-
-  private refuse(node: Yaml.Node, path: Path, reason: string, remedy: string): never {
-    throw new JsonRefusal({ pointer: pointerOf(path), reason: `line ${this.lineOf(node)}: ${reason}.`, remedy });
-  }
+  return node;
 }

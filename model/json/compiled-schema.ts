@@ -4,12 +4,21 @@ import * as z from 'zod';
 /** Compiling takes as long as some hundred validations. */
 const USES_BEFORE_COMPILING = 100;
 
-/** Whether the schema accepts a value. The test is compiled once it has been used often. */
-export function validatorOf(schema: z.ZodType): (value: unknown) => boolean {
-  let current = schema;
-  let uses = 0;
-  return (value) => {
-    if (++uses === USES_BEFORE_COMPILING) current = z.compile(schema);
-    return z.validate(current, value);
-  };
+const usage = new WeakMap<z.ZodType, { uses: number; fastest: z.ZodType }>();
+
+/** Counts one use of the schema, and returns the form of it that is fastest by now. */
+export function compiledWhenOftenUsed<T>(schema: z.ZodType<T>): z.ZodType<T> {
+  let used = usage.get(schema);
+  if (used === undefined) {
+    used = { uses: 0, fastest: schema };
+    usage.set(schema, used);
+  }
+  if (++used.uses === USES_BEFORE_COMPILING) used.fastest = z.compile(schema);
+  return used.fastest as z.ZodType<T>;
 }
+
+/** Whether the schema accepts a value. */
+export const validatorOf =
+  (schema: z.ZodType) =>
+  (value: unknown): boolean =>
+    z.validate(compiledWhenOftenUsed(schema), value);

@@ -1,16 +1,16 @@
 /**
- * Reads JSON with `JSON.parse`, which is several times faster than `json-scanner.ts`, if it can be shown afterwards that
- * the scanner would have read the same. In every other case the scanner decides, and says what is wrong.
+ * Reads JSON with `JSON.parse`, which is several times faster than `json-text.ts`, if it can be shown afterwards that
+ * that reader would have read the same. In every other case that reader decides, and says what is wrong.
  */
 import { LIMITS } from '../input.ts';
 import { type JsonObject, type JsonValue, unicodeProblem } from './canonical-json.ts';
-import { type JsonRules, NAMES_OF_THE_LANGUAGE } from './json-scanner.ts';
+import { type JsonRules, NAMES_OF_THE_LANGUAGE } from './json-text.ts';
 
 /** `JSON.parse` has no limit of nesting, so it gets no text whose depth could exhaust the memory. */
 const MAX_LENGTH = 1 << 16;
 const [SPACE, QUOTE] = [0x20, 0x22];
 
-/** Undefined if the text needs the scanner. */
+/** Undefined if the text needs `readJsonText`. */
 export function nativeJson(text: string, { nesting = LIMITS.nesting }: JsonRules): JsonValue | undefined {
   if (text.length > MAX_LENGTH || text.includes('\\u') || unicodeProblem(text) !== undefined) return undefined;
   let value: JsonValue;
@@ -33,7 +33,7 @@ function maxMembersIn(text: string): number {
   return count;
 }
 
-/** The members at all levels. NaN if the value is too deep, or has a name or a number that the scanner may refuse. */
+/** The members at all levels. NaN if the value is too deep, or has a name or a number that `readJsonText` may refuse. */
 function membersOf(value: JsonValue | undefined, levels: number): number {
   if (typeof value === 'number') return Math.abs(value) <= Number.MAX_SAFE_INTEGER ? 0 : Number.NaN;
   if (typeof value !== 'object' || value === null) return 0;

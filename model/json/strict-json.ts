@@ -5,7 +5,7 @@
 
 import { LIMITS, type Parsed, parsed, refused } from '../input.ts';
 import type { JsonValue } from './canonical-json.ts';
-import { JsonRefusal, type JsonRules, JsonScanner } from './json-scanner.ts';
+import { type JsonRules, readJsonText } from './json-text.ts';
 import { nativeJson } from './native-json.ts';
 
 export interface JsonLimits extends JsonRules {
@@ -27,15 +27,12 @@ export function parseJson(bytes: Uint8Array, limits: JsonLimits = {}): Parsed<Js
     return refused('', 'The text starts with a byte order mark.', 'Save it as UTF-8 without a byte order mark.');
   }
   const text = strictText(bytes);
-  if (!text.ok) return text;
-  const native = nativeJson(text.value, limits);
-  if (native !== undefined) return parsed(native);
-  try {
-    return parsed(new JsonScanner(text.value, limits).document());
-  } catch (refusal) {
-    if (refusal instanceof JsonRefusal) return { ok: false, problems: [refusal.problem] };
-    throw refusal;
-  }
+  return text.ok ? parseJsonText(text.value, limits) : text;
+}
+
+export function parseJsonText(text: string, rules: JsonRules): Parsed<JsonValue> {
+  const native = nativeJson(text, rules);
+  return native === undefined ? readJsonText(text, rules) : parsed(native);
 }
 
 /** ignoreBOM keeps a byte order mark as a character, so that the reader can refuse it. */

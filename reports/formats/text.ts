@@ -3,7 +3,8 @@
 import { grouped } from '../characters.ts';
 import { comparisonReport } from '../comparison-report.ts';
 import { type Paint, PLAIN } from '../paint.ts';
-import { isWarningFact, remarksOfRun } from '../run/about.ts';
+import { remarksOfRun } from '../run/about.ts';
+import { isWarningFact } from '../run/migrations/unnamed-warnings.ts';
 import type { RunEnvelope, RunRecord } from '../run/record.ts';
 import { shortRunCaveat } from '../run/short-run.ts';
 import { conclusionLines, type Fact, framed } from '../text/conclusion.ts';

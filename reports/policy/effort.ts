@@ -10,10 +10,10 @@
 import { combinedEffort, type Effort, SCENARIO_LIMITS } from '../../properties/results/effort.ts';
 import { LEDGER, LEDGER_WITHOUT_FREE } from '../../properties/results/ledger-effort.ts';
 import { isAcceptedBy } from '../../properties/results/remarks/index.ts';
-import { ITS_SCRIPT } from '../../properties/results/test-form.ts';
 import { misspeltName } from '../../properties/results/unknown-name.ts';
 import type { RunRecord } from '../run/index.ts';
 import { SHARE_PLAYED } from './member-efforts.ts';
+import { scriptsLeftOpen } from './migration.ts';
 import { type Members, PLAN_MEMBERS } from './plan-members.ts';
 
 /** Each member of the run's plan may add to the effort, as the table `PLAN_MEMBERS` says. */
@@ -151,17 +151,4 @@ function groupOfAmount(name: string): string {
   if (name.startsWith(SHARE_PLAYED)) return 'the share of planned schedules played';
   if (name.startsWith('faults.')) return 'the faults left out';
   return name.startsWith('limits.') || SCENARIO_LIMITS.includes(name) ? 'the limits' : name;
-}
-
-/**
- * The normal form of a test has a digest of each script that belongs to the test, under a path such as
- * `ledger.balance.run's script`. A policy of an earlier release may lack that digest.
- */
-function scriptsLeftOpen(asked: Effort, done: Effort): readonly string[] {
-  const scriptsOf = ({ tests = [] }: Effort): readonly string[] =>
-    tests.flatMap(Object.keys).filter((path) => path.endsWith(ITS_SCRIPT));
-  const pinned = scriptsOf(asked);
-  return scriptsOf(done)
-    .filter((script) => !pinned.includes(script))
-    .map((script) => `edits of ${script}`);
 }

@@ -1,11 +1,15 @@
-/** Brings an entry of a stored policy into today's form, before its schema reads the entry. */
+/** What the policies of earlier releases have that today's lack, and the reverse. */
 import * as z from 'zod';
+import { type Effort, SEEDED_RUNS } from '../../properties/results/effort.ts';
+import { IN_DEPTH, ITS_SCRIPT, OR_ITS_SOURCE } from '../../properties/results/test-form.ts';
+import type { PolicyEntry } from './policy.ts';
 
 const storedEntrySchema = z.looseObject({
   effort: z.looseObject({ with: z.array(z.unknown()).optional() }).optional(),
 });
 
 /**
+ * Brings an entry into today's form, before its schema reads the entry.
  * Up to 0.11.0 a warning passed, unless the entry had a limit `maxWarnings` or demanded `--fail-on-warnings`. The gate
  * demands more than either of every run, so both are dropped.
  */
@@ -16,4 +20,35 @@ export function migratedEntry(stored: unknown): unknown {
   if (entry.effort?.with === undefined) return entry;
   const features = entry.effort.with.filter((feature) => feature !== '--fail-on-warnings');
   return { ...entry, effort: { ...entry.effort, with: features } };
+}
+
+const SUITES_BEFORE_0_5 = /^0(\.[0-4](\.|$)|$)/;
+
+/**
+ * Until release 0.4.0, a proved property and a rule of `test effects` counted as passed even if their situation never
+ * arose, so a policy of that time lists them. Such a policy asks for no seeded runs beside a proof, or for a suite of
+ * `test effects` that is older than 0.5.
+ */
+export function acceptsVacuousChecks({ kind, effort, facts, atLeast }: PolicyEntry): boolean {
+  if (kind === 'proof') return effort?.atLeast?.[SEEDED_RUNS] === undefined;
+  return facts.role === 'effects' && SUITES_BEFORE_0_5.test(String(atLeast.suite));
+}
+
+/**
+ * The paths of a test's normal form that a policy may lack: one of 0.4.0 has no digest of a condition's dependencies,
+ * and one of 0.8.0 has none of a ledger's script. The command that runs the script has its own path.
+ */
+export const LATER_DIGESTS: RegExp = new RegExp(`(${IN_DEPTH}|${OR_ITS_SOURCE})(\\.|$)|${ITS_SCRIPT}$`);
+
+/**
+ * The normal form of a test has a digest of each script that belongs to the test, under a path such as
+ * `ledger.balance.run's script`. A policy of an earlier release may lack that digest.
+ */
+export function scriptsLeftOpen(asked: Effort, done: Effort): readonly string[] {
+  const scriptsOf = ({ tests = [] }: Effort): readonly string[] =>
+    tests.flatMap(Object.keys).filter((path) => path.endsWith(ITS_SCRIPT));
+  const pinned = scriptsOf(asked);
+  return scriptsOf(done)
+    .filter((script) => !pinned.includes(script))
+    .map((script) => `edits of ${script}`);
 }

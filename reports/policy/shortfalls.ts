@@ -1,6 +1,5 @@
 /** Whether one run is as large as its entry of the policy requires. */
 
-import { SEEDED_RUNS } from '../../properties/results/effort.ts';
 import { misspeltName, nearestText } from '../../properties/results/unknown-name.ts';
 import { counted } from '../characters.ts';
 import { isAsked } from '../check.ts';
@@ -8,6 +7,7 @@ import { RANDOM_FACT } from '../run/about.ts';
 import type { NamedRecord, RunRecord } from '../run/index.ts';
 import { effortOf, weaknesses } from './effort.ts';
 import { isShard, isViolated } from './gate.ts';
+import { acceptsVacuousChecks } from './migration.ts';
 import { boundText, isLess, type PolicyEntry } from './policy.ts';
 import type { Reason } from './reason.ts';
 import { objectionsToTest } from './test-changes.ts';
@@ -71,14 +71,4 @@ function droppedChecks(entry: PolicyEntry, { checks }: RunRecord): readonly stri
     return meant === undefined ? name : `${name} (the nearest known name is "${meant}")`;
   });
   return [`${counted(dropped.length, 'check')} no longer required: ${names.join(', ')}`];
-}
-
-/**
- * Until release 0.4.0, a proved property and a rule of `test effects` counted as passed even if their situation never
- * arose, so a policy of that time lists them. Such a policy asks for no seeded runs beside a proof, or for a suite of
- * `test effects` that is older than 0.5.
- */
-function acceptsVacuousChecks({ kind, effort, facts, atLeast }: PolicyEntry): boolean {
-  if (kind === 'proof') return effort?.atLeast?.[SEEDED_RUNS] === undefined;
-  return facts.role === 'effects' && atLeast.suite !== undefined && isLess(atLeast.suite, '0.5');
 }

@@ -8,7 +8,8 @@
  * told from a laxer one, so both are doubtful. So is a higher number of parties, because a majority that is wrong for
  * two may be right for three.
  */
-import { IN_DEPTH, ITS_SCRIPT, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
+import { IN_DEPTH, OR_ITS_SOURCE, pathsLike, type TestForm } from '../../properties/results/test-form.ts';
+import { LATER_DIGESTS } from './migration.ts';
 
 /** The value at a path is undefined if the test lacks the path. */
 type Value = TestForm[string] | undefined;
@@ -40,10 +41,7 @@ const HARMLESS_EDITS: readonly (readonly [paths: RegExp, isHarmless: Edit])[] = 
   [pathsLike('failOnWarnings', 'acceptWarnings'), () => true],
   /** `within` is a condition that keeps states out of the search. */
   [pathsLike(`within${DIGEST_OF_DEPENDENCIES}?`), isRemoved],
-  /** A policy of 0.4.0 lacks the digest of a condition's dependencies. */
-  [new RegExp(`${DIGEST_OF_DEPENDENCIES}(\\.|$)`), isAdded],
-  /** A policy of 0.8.0 lacks the digest of a ledger's script. The command that runs the script has its own path. */
-  [new RegExp(`${ITS_SCRIPT}$`), isAdded],
+  [LATER_DIGESTS, isAdded],
 ];
 
 /**

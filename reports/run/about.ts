@@ -1,10 +1,11 @@
 /** The facts of a run, taken from its result. A reader needs them to understand the checks. */
 
-import { type Remark, remark } from '../../properties/results/remarks/index.ts';
+import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
 import { proofCaveat } from '../proof-checks.ts';
 import type { Report } from '../report.ts';
 import { comparisonFacts } from './comparison-facts.ts';
+import { warningsWithoutIds } from './migrations/unnamed-warnings.ts';
 import type { Named, RunRecord } from './record.ts';
 import { SHORT_RUN_FACT } from './short-run.ts';
 
@@ -35,18 +36,7 @@ function partyFacts({ party }: ConformanceResult): readonly Named[] {
   ];
 }
 
-/** These facts have no id, and some of them are only notes. */
-export const isWarningFact = ({ name }: Named): boolean => /^warning \d+$/.test(name);
-
 export const remarksOfRun = (run: RunRecord): readonly Remark[] => run.end?.remarks ?? warningsWithoutIds(run);
-
-/** An earlier release has stored a warning as a fact, as the evidence of a case that holds, or as both. */
-function warningsWithoutIds({ about, checks }: RunRecord): readonly Remark[] {
-  const ofFacts = about.filter(isWarningFact).map(({ value }) => String(value));
-  const heldCases = checks.filter(({ suite, verdict }) => suite === 'cases' && verdict === 'held');
-  const ofCases = heldCases.flatMap(({ shows }) => shows.flatMap(({ seen }) => seen));
-  return [...new Set([...ofFacts, ...ofCases])].map((text) => remark('unnamed', text));
-}
 
 export function aboutOf(report: Report): readonly Named[] {
   switch (report.kind) {

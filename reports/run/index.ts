@@ -5,10 +5,11 @@
 
 export { CHANGES, type Difference, difference } from './difference.ts';
 export { envelopeJson, readEnvelope } from './envelope.ts';
+export { KINDS } from './header-schema.ts';
 export { type Build, isOfSameCode, isSameJob, type Job, jobOfParts, jobText } from './identity.ts';
 export { headerLine, INTERRUPTED_LINE, planKeyOf, runLines, unitLine } from './lines.ts';
 export { joined, type NamedRecord } from './parts.ts';
-export { KINDS, type ReadRun, RunReader } from './reader.ts';
+export { RECORD_JSON, type ReadRun, RunReader } from './reader.ts';
 export {
   type AskedFile,
   checksOfRun,

@@ -10,7 +10,7 @@ import { inOrder } from '../in-order.ts';
 import { EVENTS_FORMAT, EVENTS_VERSION, type Named, type RunHeader, type RunRecord, type RunUnit } from './record.ts';
 import { Chain, Seal } from './seal.ts';
 
-/** Without its line break. The run of an earlier release, as a merge of its shards gives it, keeps version 4. */
+/** Without its line break. */
 export function headerLine({
   kind,
   release,
@@ -25,13 +25,11 @@ export function headerLine({
   plan,
   test,
   shard,
-  migratedFrom,
 }: RunHeader): string {
   const asked = files.map(({ path, digest }) => ({ path, digest }));
   const part = shard === null ? null : { index: shard.index, of: shard.of };
   const of = job === null ? null : { pipeline: job.pipeline, name: job.name };
   const question = { kind, release, job: of, folder, artifact, files: asked, build, plan, test, shard: part };
-  if (migratedFrom !== undefined) return JSON.stringify({ format: EVENTS_FORMAT, version: 4, ...question });
   return JSON.stringify({ format: EVENTS_FORMAT, version: EVENTS_VERSION, ...question, program, code, isGated });
 }
 

@@ -3,6 +3,7 @@
 import type { InputProblem } from '../../model/input.ts';
 import { isOfSameCode } from './identity.ts';
 import { planKeyOf, runLines } from './lines.ts';
+import { releaseOf } from './migrations/versions.ts';
 import type { RunHeader, RunRecord, RunUnit } from './record.ts';
 
 export interface NamedRecord {
@@ -59,10 +60,6 @@ export function joined(parts: readonly NamedRecord[]): Joined {
   }
   return { ok: true, header: whole, units: parts.flatMap(({ record }) => record.units) };
 }
-
-/** Two builds call themselves 0.1.0; the version of their records tells them apart. */
-const releaseOf = ({ release, migratedFrom }: RunHeader): string =>
-  migratedFrom !== 3 ? release : `${release} (events version ${migratedFrom})`;
 
 const isSamePart = (a: RunRecord, b: RunRecord): boolean => a.header.shard?.index === b.header.shard?.index;
 

@@ -9,8 +9,6 @@ import type { RunHeader, RunRecord } from './record.ts';
 
 export function recordOf(header: RunHeader, report: Report, exitCode: number): RunRecord {
   const checks = checksOf(report);
-  /** A merge of an earlier release's shards keeps the format of that release. */
-  const remarks = header.migratedFrom === undefined ? remarksOf(report) : [];
-  const end = { conclusion: conclusionOf(checks), exitCode, ...remarksField(remarks) };
+  const end = { conclusion: conclusionOf(checks), exitCode, ...remarksField(remarksOf(report)) };
   return { header, units: [], about: aboutOf(report), checks, end };
 }

@@ -9,8 +9,7 @@ import type { Check } from '../check.ts';
 import type { Conclusion } from '../checks.ts';
 import type { Report } from '../report.ts';
 import type { Build, Code, Job } from './identity.ts';
-import { withErrorMarked } from './unmarked-errors.ts';
-import { withMarks } from './unmarked-timelines.ts';
+import { migratedCheck } from './migrations/checks.ts';
 
 export const EVENTS_FORMAT = 'composite-finality/events';
 export const EVENTS_VERSION = 5;
@@ -64,13 +63,13 @@ export interface RunHeader {
   readonly plan: unknown;
   /**
    * The file that describes the test, flattened to one value for each path, so that the CI gate can notice an edit.
-   * This is absent if no file describes the test, and in the records of earlier releases.
+   * This is absent if no file describes the test.
    */
   readonly test?: TestForm | undefined;
   /** Null if the run is not a shard. */
   readonly shard: Shard | null;
-  /** The version of the file that the record was read from, if that is not the current one. It is never written. */
-  readonly migratedFrom?: 3 | 4;
+  /** Only `migrations/` sets and reads this field. It is never written. */
+  readonly migratedFrom?: 3;
 }
 
 /** A finished unit of work, with a key that identifies it, so that a resumed run can skip it. */
@@ -83,7 +82,7 @@ export interface RunEnd {
   /** `part`: a shard, which has no conclusion without the others. */
   readonly conclusion: Conclusion | 'part';
   readonly exitCode: number;
-  /** The warnings, the gaps and the notes of the run. Absent if it has none, and before release 0.11.0. */
+  /** The warnings, the gaps and the notes of the run. Absent if it has none. */
   readonly remarks?: readonly Remark[] | undefined;
 }
 
@@ -124,12 +123,9 @@ export function subjectOf({ header, about }: RunRecord): string {
   return [header.kind, header.folder, named].filter(Boolean).join(' ');
 }
 
-/** Early releases said in words alone what is now a field. This restores those fields in a check of such a release. */
-const upgraded = (check: Check, release: string): Check => withErrorMarked(withMarks(check, release), release);
-
 /** The checks of a run. A shard, and a run that never ended, get one more check, so that neither can seem to pass. */
 export function checksOfRun({ header, checks: stored, end }: RunRecord): readonly Check[] {
-  const checks = stored.map((check) => upgraded(check, header.release));
+  const checks = stored.map((check) => migratedCheck(check, header.release));
   if (end !== null && end.conclusion !== 'part') return checks;
   const why =
     end === null ? 'the run has no end: it was killed, or is still going on' : 'one shard: merge it with the others';

@@ -37,20 +37,6 @@ export function campaignText(result: CampaignResult, paint: Paint, isVerbose = f
 const countOfCutRuns = ({ witnesses }: CampaignResult): number =>
   witnesses.find(({ id }) => id === CUT_BY_WITHIN)?.count ?? 0;
 
-/** Only a result of an earlier release has no remark on these. The witness `cut-by-within: PROPERTY` counts the runs that end in one. */
-function violationsBeyondBound({ witnesses, remarks }: CampaignResult): readonly Fact[] {
-  if (remarks !== undefined) return [];
-  return witnesses
-    .filter(({ id, count }) => id.startsWith(`${CUT_BY_WITHIN}: `) && count > 0)
-    .map(
-      ({ about, count }): Fact => [
-        'Warning',
-        `in ${counted(count, 'run')}, ${about}: finality verify shows the shortest`,
-        'always',
-      ],
-    );
-}
-
 export function campaignLines(result: CampaignResult, paint: Paint): readonly string[] {
   const { properties, witnesses, faults = [], minimum } = result;
   return [
@@ -73,14 +59,11 @@ export function campaignFacts(result: CampaignResult): readonly Fact[] {
     ...(corpus.length === 0 ? [] : [['Corpus', corpusText] as const]),
     ['Scenarios', scenarios.join(', ')],
     ...unclaimedFacts(result.properties),
-    ...violationsBeyondBound(result),
   ];
 }
 
 /** The violation of a property that is not required is no failure, but the user must still see it. */
-export function unclaimedFacts(
-  properties: readonly Pick<PropertyResult, 'property' | 'required' | 'verdict'>[],
-): Fact[] {
+export function unclaimedFacts(properties: readonly Pick<PropertyResult, 'property' | 'required' | 'verdict'>[]): Fact[] {
   const ids = properties.flatMap((each) => (each.verdict === 'violated' && !each.required ? each.property : []));
   return ids.length === 0 ? [] : [['Warning', `violated, but not required here: ${[...new Set(ids)].join(', ')}`]];
 }

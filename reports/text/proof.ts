@@ -12,15 +12,11 @@ import { indented, wrapped } from './layout.ts';
 const LONG_NAMES: Readonly<Record<string, string>> = { T1: 'T1 (Theorem 1)', T2: 'T2 (Theorem 2, closure)' };
 
 export function proofText(result: ProofResult, paint: Paint, isVerbose = false): string {
-  const { draft, subject, assumptions, properties, seededRuns = 0, unreached = [] } = result;
+  const { draft, subject, assumptions, properties, seededRuns = 0 } = result;
   const facts: readonly Fact[] = [
     ['Subject', `the draft ${draft}, for ${subject}`],
     ...result.settings.map(faultsFact),
     ['Cross-check', seededRuns === 0 ? 'none' : `${counted(seededRuns, 'seeded run')} under the same faults`],
-    // Only a result of an earlier release has no remark on these changes.
-    ...(unreached.length === 0 || result.remarks !== undefined
-      ? []
-      : [['Never reached', `these changes of the draft: ${unreached.join(', ')}`] as const]),
     ...assumptions.map((text): Fact => ['Assumed', text]),
     ...result.invariant.map(invariantFact),
     ...listOf('Proved', 'proved', result),

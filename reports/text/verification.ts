@@ -10,7 +10,7 @@ import type { Paint } from '../paint.ts';
 import { exploredWhy } from '../reasons.ts';
 import { remarksOf, rulesInDoubt } from '../remarks.ts';
 import { type Cell, table } from '../table.ts';
-import { unclaimedFacts, verdictCell } from './campaign.ts';
+import { verdictCell } from './campaign.ts';
 import { type Fact, framed } from './conclusion.ts';
 import { excusedLines } from './excused.ts';
 import { indented } from './layout.ts';
@@ -60,8 +60,6 @@ function factsOf(result: VerificationResult): readonly Fact[] {
       `${grouped(states)}, ${grouped(edges)} edges, ${grouped(changingEdges)} of them change something; ${size}`,
     ],
     ['Bounds', bounds.map(({ name, value }) => `${name} ${value}`).join(', ')],
-    // A result of an earlier release has no remark on these.
-    ...(result.remarks === undefined ? unclaimedFacts(result.properties) : []),
     ...proofFacts(result),
     ...changeFacts(result),
     ['Closure', result.closure ?? 'not judged'],

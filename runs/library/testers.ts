@@ -7,7 +7,7 @@ import { planSchemaOf } from '../../conformance/harness/runner/plan.ts';
 import { EFFECTS_TESTER, PARTY_TESTER } from '../extras/testers.ts';
 import { badInput } from '../input-error.ts';
 import { DEFAULT_ROLE, ROLES } from '../roles.ts';
-import { roleOfParts } from '../store/earlier-cases.ts';
+import { roleOfParts } from '../store/migrations/suite-shards.ts';
 import { testRole } from './conformance.ts';
 import type { RoleName } from './target.ts';
 import { ONLY_FOR_EFFECTS, ONLY_FOR_PARTIES, type Tester } from './tester.ts';

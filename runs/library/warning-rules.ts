@@ -5,10 +5,10 @@ import {
   isIdOfWarning,
   nameInId,
   REMARKS,
-  RETIRED_IDS,
   type WarningRules,
   warningRulesSchema,
 } from '../../properties/results/remarks/index.ts';
+import { RETIRED_IDS } from '../../properties/results/remarks/migration.ts';
 import type { RunHeader } from '../../reports/index.ts';
 import { usageError } from '../input-error.ts';
 

@@ -38,7 +38,7 @@ import { Gating, KEEPS_ITS_VERDICT, type Ruling, type WrittenRun } from './gatin
 import { isGated } from './job.ts';
 import { fileCompleteRecord, removeInterruptedShortRuns, removeNeverBegun, removeRefused } from './other-records.ts';
 import { RecordFile } from './record-file.ts';
-import { prepareResume } from './resume.ts';
+import { type KilledRun, prepareResume } from './resume.ts';
 import { envelopePath } from './run-folders.ts';
 import { handOverPlaceholder, setRuling } from './started-command.ts';
 
@@ -81,18 +81,22 @@ export class OpenRun implements Journal {
     this.file = new RecordFile(events);
     const killed = resume ? prepareResume(this.header, events) : undefined;
     this.units = new Map((killed?.units ?? mergedUnits ?? []).map(({ key, value }) => [key, value]));
-    this.chain = new Chain(killed?.lastDigest ?? headerLine(this.header));
+    this.chain = new Chain(headerLine(killed?.header ?? this.header));
     /** A device or pipe cannot be rewritten, so it gets only the complete record, at the end. */
     const appendsLines = events === undefined ? store : !isDeviceOrPipe(events);
-    if (appendsLines) this.openFile(killed?.path);
+    if (appendsLines) this.openFile(killed);
   }
 
-  private openFile(killedPath: string | undefined): void {
+  private openFile(killed: KilledRun | undefined): void {
     const { file } = this;
     const chosenPath = file.isChosen ? file.path : undefined;
     try {
-      if (killedPath === undefined) file.begin(this.header);
-      else file.resume(killedPath);
+      if (killed === undefined) file.begin(this.header);
+      else
+        file.resume(killed.path, [
+          headerLine(killed.header),
+          ...killed.units.map((unit) => unitLine(unit, this.chain)),
+        ]);
     } catch (error) {
       const reason = `cannot write ${chosenPath ?? 'below .finality'}: ${systemReason(error)}`;
       /** The user needs a file that they have chosen, and should not learn of its absence after hours. */

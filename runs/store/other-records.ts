@@ -21,7 +21,7 @@ import { readBytes } from '../files.ts';
 import { neverBegan } from '../fingerprints/absent-program.ts';
 import { notice } from '../notices.ts';
 import { nameOf, newRecord } from './new-record.ts';
-import { readExact, readRun } from './run-file.ts';
+import { readRun } from './run-file.ts';
 import { EVENTS, remove, runName, runsKept } from './run-folders.ts';
 
 /**
@@ -107,5 +107,5 @@ function wasInterrupted(path: string): boolean {
   const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
   if (!bytes.ok || !Buffer.from(bytes.value).includes(INTERRUPTED_LINE)) return false;
   const reader = new RunReader();
-  return readExact(path, reader).ok && reader.isInterrupted;
+  return readRun(path, reader).ok && reader.isInterrupted;
 }

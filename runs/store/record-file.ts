@@ -2,16 +2,14 @@
  * The file of one record while its run writes it. `begin` or `resume` opens it, `append` adds lines until `close`, and
  * `replace` puts the complete record in its place. A failed write is reported once, and does not stop the run.
  */
-import { closeSync, ftruncateSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { headerLine, type RunHeader } from '../../reports/index.ts';
-import { beginFile, makeFolder, readBytes, systemReason, writeWhole } from '../files.ts';
+import { beginFile, makeFolder, systemReason, writeWhole } from '../files.ts';
 import { notice } from '../notices.ts';
 import { nameOf, newRecord } from './new-record.ts';
 import { keepDisplaced } from './other-records.ts';
 import { RUNS } from './run-folders.ts';
-
-const LINE_FEED = 0x0a;
 
 export class RecordFile {
   /** Empty as long as the record has no file. */
@@ -46,14 +44,11 @@ export class RecordFile {
     }
   }
 
-  /** Opens the record of a killed run, or throws. Half a line at its end is cut off, since it would spoil the next line. */
-  resume(path: string): void {
+  /** Writes the record of a killed run anew, since half a line at its end would spoil the next line. Throws if that fails. */
+  resume(path: string, lines: readonly string[]): void {
     this.path = path;
-    const bytes = readBytes(path, Number.MAX_SAFE_INTEGER);
-    const endOfLastLine = bytes.ok ? bytes.value.lastIndexOf(LINE_FEED) + 1 : 0;
-    this.descriptor = openSync(path, 'r+');
-    ftruncateSync(this.descriptor, endOfLastLine);
-    closeSync(this.descriptor);
+    const written = writeWhole(path, lines.map((line) => `${line}\n`).join(''));
+    if (!written.ok) throw new Error(written.problems[0]?.reason);
     this.descriptor = openSync(path, 'a');
   }
 

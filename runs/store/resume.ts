@@ -1,24 +1,16 @@
 /** `--resume`: finds the record of the killed run, and decides whether its finished units can be used. */
 import { existsSync } from 'node:fs';
-import {
-  isOfSameCode,
-  isSameJob,
-  jobText,
-  planKeyOf,
-  type RunHeader,
-  RunReader,
-  type RunUnit,
-} from '../../reports/index.ts';
+import { isOfSameCode, isSameJob, jobText, planKeyOf, type RunHeader, type RunUnit } from '../../reports/index.ts';
 import { InputError, usageError } from '../input-error.ts';
 import { notice } from '../notices.ts';
 import { recordsOfSamePlan } from './other-records.ts';
-import { readExact, readRun } from './run-file.ts';
+import { readRun } from './run-file.ts';
 import { remove, runName } from './run-folders.ts';
 
 export interface KilledRun {
   readonly path: string;
+  readonly header: RunHeader;
   readonly units: readonly RunUnit[];
-  readonly lastDigest: string;
 }
 
 /** Returns the killed run to go on with. It returns undefined if that run has finished nothing, or, with a notice of why, cannot be resumed. */
@@ -28,8 +20,7 @@ export function prepareResume(header: RunHeader, events: string | undefined): Ki
     notice(`--resume: there is no run of this command that was killed, so it begins anew`);
     return undefined;
   }
-  const reader = new RunReader();
-  const read = readExact(path, reader);
+  const read = readRun(path);
   if (!read.ok) throw new InputError(path, read.problems);
   const { header: earlier, units, end } = read.value;
   /** Releases differ in what they judge, so one run never has the work of two. `keepDisplaced` keeps the record. */
@@ -58,7 +49,7 @@ export function prepareResume(header: RunHeader, events: string | undefined): Ki
     return undefined;
   }
   notice(`goes on with ${runName(path)}: ${units.length} pieces of work are done`);
-  if (units.length > 0) return { path, units, lastDigest: reader.lastDigest };
+  if (units.length > 0) return { path, header: earlier, units };
   /** The killed run had finished nothing. Its record is removed, since the new run takes its place. */
   if (events === undefined) remove(path);
   return undefined;

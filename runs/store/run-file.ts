@@ -1,20 +1,23 @@
 /**
- * Finds and reads the records of runs. `reports/run` defines their format.
- *
- * A record is normally *exact*: it has the bytes that its run wrote, one JSON value on each line. It may also be
- * *reformatted*, for example by `jq`, by an editor that changes the encoding, or by gzip. The digests in its lines
- * still prove its content.
+ * Finds and reads the records of runs. `reports/run` defines their format. A record may have been saved anew, for
+ * example by `jq`, by an editor that changes the encoding, or by gzip. The digests in its lines still prove its content.
  */
 
-import { closeSync, existsSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { utf8Of } from '../../model/files/encoding.ts';
-import { JsonLines } from '../../model/files/json-lines.ts';
-import { LineSplitter } from '../../model/files/line-splitter.ts';
-import { type InputProblem, LIMITS, type Parsed, refused } from '../../model/input.ts';
+import { isGzip, utf8Of } from '../../model/files/encoding.ts';
+import { type JsonLine, JsonLines } from '../../model/files/json-lines.ts';
+import { type InputProblem, LIMITS, type Parsed, parsed, refused } from '../../model/input.ts';
 import { parseJson } from '../../model/json/strict-json.ts';
-import { type ReadRun, type RunEnvelope, RunReader, readEnvelope, type TimedRun } from '../../reports/index.ts';
-import { readBytes, STDIN, systemReason } from '../files.ts';
+import {
+  RECORD_JSON,
+  type ReadRun,
+  type RunEnvelope,
+  RunReader,
+  readEnvelope,
+  type TimedRun,
+} from '../../reports/index.ts';
+import { chunksOf, readBytes, STDIN, systemReason } from '../files.ts';
 import { isFolder } from '../fingerprints/target-files.ts';
 import { InputError } from '../input-error.ts';
 import { EVENTS, envelopePath, RUNS, runsKept } from './run-folders.ts';
@@ -65,78 +68,43 @@ function runPath(name: string): Parsed<string> {
   return { ok: true, value: !existsSync(name) && existsSync(kept) ? kept : name };
 }
 
-/** Reads a record in either form. The exact reading is tried first, since it streams and so takes records of any size. */
-export function readRun(path: string): ReadRun {
-  const isStream = path === STDIN || (existsSync(path) && !statSync(path).isFile());
-  if (isStream) return readReformatted(path);
-  const exact = readExact(path, new RunReader());
-  if (isComplete(exact)) return exact;
-  const reformatted = readReformatted(path);
-  /** The record only seems unfinished if a tool has dropped its last line break. */
-  if (exact.ok) return isComplete(reformatted) ? reformatted : exact;
-  if (reformatted.ok) return reformatted;
-  /** Both have failed. The problem of the exact reading says more, unless that has not got past the first line. */
-  const failedAt = exact.problems[0]?.pointer ?? '';
-  return failedAt === '' || failedAt === 'line 1' ? reformatted : exact;
+/** Afterwards, `reader` knows whether the run was interrupted. */
+export function readRun(path: string, reader: RunReader = new RunReader()): ReadRun {
+  const lines = new JsonLines(LIMITS.recordLineBytes, RECORD_JSON);
+  const read = readLines(path, lines, reader);
+  /** If the file is of another known format, such as a trace, the problem says so. */
+  const other = read.ok ? undefined : lines.otherFormat({ name: 'record of a run', kind: /^events$/ });
+  return other === undefined ? read : { ok: false, problems: [other] };
 }
 
-const isComplete = (read: ReadRun): boolean => read.ok && read.value.end !== null;
+function readLines(path: string, lines: JsonLines, reader: RunReader): ReadRun {
+  const damaged = ({ line, problem }: JsonLine & { ok: false }): ReadRun =>
+    refused(`line ${line}`, problem.reason, 'give the events file of a run, as it was written');
+  try {
+    const chunks = unpackedChunksOf(path);
+    if (!chunks.ok) return chunks;
+    for (const chunk of chunks.value)
+      for (const each of lines.write(chunk)) {
+        if (!each.ok) return damaged(each);
+        if (!reader.take(each.value)) return reader.end();
+      }
+  } catch (error) {
+    return refused('', systemReason(error), 'check the path and its permissions');
+  }
+  const [last] = lines.end();
+  /** A last line without its line break was being written when the process died. The record ends before that line. */
+  const isDamaged = last?.ok === false && last.damage !== 'truncated' && last.text.endsWith('\n');
+  return isDamaged ? damaged(last) : reader.end();
+}
 
-/** A plan contains documents, which may be nested as deep as the limit themselves. */
-const RECORD_NESTING = 2 * LIMITS.nesting;
-
-/**
- * Parses each value, and gives it to the reader in the form in which the run wrote it, so that the digests can be
- * checked.
- */
-function readReformatted(path: string): ReadRun {
+/** A plain file is read piece by piece, so it may have any size. */
+function unpackedChunksOf(path: string): Parsed<Iterable<Uint8Array>> {
+  const isFile = path !== STDIN && existsSync(path) && statSync(path).isFile();
+  const [head] = isFile ? chunksOf(path) : [];
+  if (head !== undefined && !isGzip(head)) return parsed(chunksOf(path));
   const file = readBytes(path, LIMITS.savedRecordBytes);
   const bytes = file.ok ? utf8Of(file.value, LIMITS.savedRecordBytes) : file;
-  if (!bytes.ok) return bytes;
-  const lines = new JsonLines(LIMITS.recordLineBytes, { nesting: RECORD_NESTING, characters: 'any' });
-  const reader = new RunReader();
-  /** If the file is of another known format, such as a trace, the problem says so. */
-  const orOtherFormat = (read: ReadRun): ReadRun => {
-    const other = read.ok ? undefined : lines.otherFormat({ name: 'record of a run', kind: /^events$/ });
-    return other === undefined ? read : { ok: false, problems: [other] };
-  };
-  for (const part of [lines.write(bytes.value), lines.end()])
-    for (const each of part) {
-      /** A truncated last value is tolerated: the record ends before it. */
-      if (!each.ok && each.damage !== 'truncated')
-        return orOtherFormat(
-          refused(`line ${each.line}`, each.problem.reason, 'give the events file of a run, as it was written'),
-        );
-      if (!each.ok || !reader.read(JSON.stringify(each.value))) return orOtherFormat(reader.end());
-    }
-  return reader.end();
-}
-
-/**
- * Reads a record as its run wrote it. What follows the last line break was being written when the process died, and is
- * ignored. Afterwards, `reader` knows the last digest, and whether the run was interrupted.
- */
-export function readExact(path: string, reader: RunReader): ReadRun {
-  let descriptor: number | undefined;
-  try {
-    descriptor = openSync(path, 'r');
-    const splitter = new LineSplitter(LIMITS.recordLineBytes);
-    const chunk = new Uint8Array(256 * 1024);
-    const text = new TextDecoder('utf-8', { fatal: true });
-    for (let count = readSync(descriptor, chunk); count > 0; count = readSync(descriptor, chunk)) {
-      for (const split of splitter.feed(chunk.subarray(0, count))) {
-        if (split.kind === 'too long')
-          return refused('', `a line is longer than ${LIMITS.recordLineBytes} bytes`, 'give the events file of a run');
-        if (!reader.read(text.decode(split.bytes))) return reader.end();
-      }
-    }
-    return reader.end();
-  } catch (error) {
-    if (error instanceof TypeError) return refused('', 'this is not UTF-8', 'give the events file of a run');
-    return refused('', systemReason(error), 'check the path and its permissions');
-  } finally {
-    if (descriptor !== undefined) closeSync(descriptor);
-  }
+  return bytes.ok ? parsed([bytes.value]) : bytes;
 }
 
 /** The envelope beside a record, or null. One that cannot be read is as good as none, since no verdict is in it. */

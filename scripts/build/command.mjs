@@ -36,6 +36,8 @@ const BUILT_IN_EXAMPLES = {
 /** Those of `conformance/io/libraries/bundled.ts`. */
 const LIBRARIES = {
   entryPoints: {
+    '@peculiar/x509': '@peculiar/x509',
+    'reflect-metadata': 'reflect-metadata',
     'fast-xml-parser': 'fast-xml-parser',
     'get-tsconfig': 'get-tsconfig',
     'graphile-worker': 'graphile-worker',

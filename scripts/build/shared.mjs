@@ -23,6 +23,8 @@ export const bundling = (...bundled) => ({
   external: Object.keys({ ...dependencies, ...peerDependencies }).filter(
     (name) => !ALWAYS_BUNDLED.includes(name) && !bundled.includes(name),
   ),
+  /** The main file of jsonc-parser loads its parts in a way that no bundler can follow. */
+  alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
   logLevel: 'warning',
 });
 

@@ -24,6 +24,7 @@ await build({
   stdin: { contents: tests.map((path) => `import './${path}';`).join('\n'), resolveDir: '.' },
   outfile,
   bundle: true,
+  alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
   format: 'esm',
   platform: 'node',
   plugins: [plugin],

@@ -24,7 +24,6 @@ export const totalsSchema = z.strictObject({
   syncedOutside: paths,
   /** New names that were taken to be durable without a sync of their folder. */
   impliedNames: paths,
-  /** Absent in the journal of an earlier release. */
   keptBootId: z.boolean().default(false),
   /** Why power cuts could not be made, or could not be trusted. */
   whyNot: z.string().nullable(),

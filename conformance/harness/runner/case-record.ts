@@ -6,7 +6,8 @@
 import * as z from 'zod';
 import { PROPERTY_IDS } from '../../../properties/property.ts';
 import { reasonsSchema } from '../../../properties/results/reasons/index.ts';
-import { remarkSchema, storedRemarkSchema } from '../../../properties/results/remarks/index.ts';
+import { remarkSchema } from '../../../properties/results/remarks/index.ts';
+import { storedRemarkSchema, withWarningAsRemark } from '../../../properties/results/remarks/migration.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { timelineSchema } from '../../../properties/results/timeline.ts';
 import { type CheckVerdict, FAULTS } from '../../../properties/results/verdict.ts';
@@ -38,7 +39,6 @@ const resultSchema: z.ZodType<CaseResult> = z.strictObject({
     .array(z.strictObject({ text, from: text, to: text.nullable(), isWrong: z.literal(true).optional() }))
     .max(100_000),
   hint: text,
-  /** Records of earlier releases do not have the following fields. */
   reasons: reasonsSchema,
   warning: text.optional(),
   remarks: z.array(remarkSchema).max(MAX_ITEMS).optional(),
@@ -100,7 +100,7 @@ export function readCaseRecord(role: Role, id: string, value: unknown): Recorded
     remarks: notes.oddities,
     learnt: learnt.data,
   };
-  return { result, facts };
+  return { result: withWarningAsRemark(result), facts };
 }
 
 /** Returns the version that the target has reported in a record, or undefined if the target never started. */

@@ -3,7 +3,7 @@ import type { ConformanceResult } from '../../../properties/results/result.ts';
 import type { Journal } from '../../../sims/run/campaign/journal.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { skippedCaseResult } from './case-result.ts';
-import { mergeLegacySearch } from './legacy-shards.ts';
+import { mergeLegacySearch } from './migrations/search-shards.ts';
 import { searchIn, type TestPlan } from './plan.ts';
 import { type Missing, mergeSearch, type SearchResult } from './search-record.ts';
 import { candidatesOf } from './selection.ts';

@@ -6,7 +6,8 @@
 import * as z from 'zod';
 import { caseResultSchema } from '../../../properties/results/conformance-result.ts';
 import type { Plain } from '../../../properties/results/plain.ts';
-import { type Remark, remark, storedRemarkSchema } from '../../../properties/results/remarks/index.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
+import { storedRemarkSchema } from '../../../properties/results/remarks/migration.ts';
 import type { FoundScheduleResult, RandomResult } from '../../../properties/results/result.ts';
 import { checkVerdictSchema } from '../../../properties/results/verdict.ts';
 

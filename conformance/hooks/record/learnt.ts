@@ -7,6 +7,7 @@
  */
 import * as z from 'zod';
 import { RECORDS, type Records } from './history.ts';
+import { migratedLearnt } from './migration.ts';
 
 export interface Learnt {
   /** What shows the holds and effects of each key. It is null until the hooks have started once. */
@@ -72,10 +73,9 @@ export interface Learnt {
 
 const lines = z.array(z.string()).readonly().default([]);
 
-/** Stored results of earlier releases have `sight` in the place of `records`. */
-export const learntSchema: z.ZodType<Learnt> = z
-  .strictObject({
-    sight: z.enum(RECORDS).nullish(),
+export const learntSchema: z.ZodType<Learnt> = z.preprocess(
+  migratedLearnt,
+  z.strictObject({
     records: z.enum(RECORDS).nullable().default(null),
     canReserve: z.boolean().default(false),
     canReverse: z.boolean().default(false),
@@ -108,5 +108,5 @@ export const learntSchema: z.ZodType<Learnt> = z
     ofFile: lines,
     unmovedClocks: lines,
     unseen: lines,
-  })
-  .transform(({ sight, records, ...learnt }) => ({ ...learnt, records: records ?? sight ?? null }));
+  }),
+);

@@ -4,10 +4,12 @@ import { createRequire } from 'node:module';
 import { builtFile } from '../package-files.ts';
 
 interface Bundled {
+  '@peculiar/x509': typeof import('@peculiar/x509');
   'fast-xml-parser': typeof import('fast-xml-parser');
   'get-tsconfig': typeof import('get-tsconfig');
   'graphile-worker': typeof import('graphile-worker');
   'openapi-sampler': typeof import('openapi-sampler');
+  'reflect-metadata': unknown;
 }
 
 /** The sources, and the programs that they bundle for themselves, use the development dependency. */

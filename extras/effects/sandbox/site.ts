@@ -85,7 +85,7 @@ export class Site {
     this.isContained = isContained;
     const hosts = services.flatMap(({ host }) => host ?? []);
     if (hosts.length > 0) {
-      const { authority, trustStore, key, cert } = certificatesFor(hosts);
+      const { authority, trustStore, key, cert } = await certificatesFor(hosts);
       writeFileSync(join(this.folder, 'ca.pem'), authority);
       writeFileSync(join(this.folder, 'ca.jks'), trustStore);
       this.context = createSecureContext({ key, cert });

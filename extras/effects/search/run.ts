@@ -10,7 +10,7 @@
 import * as z from 'zod';
 import { lookedUpSchema } from '../../../conformance/harness/effects-file/lookups.ts';
 import { totalsSchema } from '../../../conformance/harness/power/coverage.ts';
-import { storedRemarkSchema } from '../../../properties/results/remarks/index.ts';
+import { storedRemarkSchema } from '../../../properties/results/remarks/migration.ts';
 import { FAULTS } from '../../../properties/results/verdict.ts';
 import { rowSchema } from '../advice/rows.ts';
 import { caseId, RULES } from '../check/rules/index.ts';

@@ -8,7 +8,7 @@
 /** Every code has the fact `hook`, the name of the function to repair. */
 const FACTS = ['hook'] as const;
 
-/** Further facts, by which a report chooses its advice. Records of earlier releases have none of them. */
+/** Further facts, by which a report chooses its advice. A record may have none of them. */
 export type Circumstances = {
   /** What came before the violation. An interruption is named only if the same calls have gone well without it. */
   readonly after:

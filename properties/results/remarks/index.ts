@@ -13,9 +13,6 @@ export const REMARKS = {
   unnamed: warning('A release before 0.11.0 has stored this warning, and gave it no id.'),
 } as const;
 
-/** No run raises these ids, but a stored file may accept them. */
-export const RETIRED_IDS: readonly string[] = ['newer-contract'];
-
 export type RemarkName = keyof typeof REMARKS;
 
 const text = z.string().max(65_536);
@@ -45,12 +42,6 @@ export const remark = (name: RemarkName, text: string, { subject, rules }: Remar
   text,
   ...(rules !== undefined && { rules }),
 });
-
-/** A remark in the journal of a shard or of a killed run. Earlier releases have stored only its text. */
-export const storedRemarkSchema: z.ZodType<Remark> = z.union([
-  remarkSchema,
-  text.transform((stored) => remark('unnamed', stored)),
-]);
 
 export const textsOf = (remarks: readonly Remark[]): readonly string[] => remarks.map((each) => each.text);
 

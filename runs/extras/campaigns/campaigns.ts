@@ -19,7 +19,7 @@ import type { SentDraft, System } from '../../../sims/system.ts';
 import { EXIT } from '../../exit-code.ts';
 import { systemFrom } from '../../inputs/recorded-system.ts';
 import { systemNamed, systemOf } from '../../kinds/engines.ts';
-import { canAddUp, readPlanOf } from '../../store/earlier-parts.ts';
+import { canAddUp, readPlanOf } from '../../store/migrations/campaign-shards.ts';
 import { VERSION } from '../../version.ts';
 import { type Database, DatabaseProblem, rowsOf } from './database.ts';
 import { QUEUE } from './tables.ts';

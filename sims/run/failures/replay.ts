@@ -12,6 +12,7 @@ import type { System } from '../../system.ts';
 import { cutAt, type Run, type Violation } from '../run.ts';
 import { failureTimeline } from '../timeline/failure-timeline.ts';
 import { type Failure, type RecordedStep, recordedSteps } from './failure.ts';
+import { comparedLinesOf } from './migration.ts';
 import { propertyOf, violationInWords } from './summary.ts';
 
 export type Replayed =
@@ -67,10 +68,6 @@ function firstDifference(recorded: readonly RecordedStep[], replayed: readonly R
   }
   return undefined;
 }
-
-/** The files of releases before 0.10.0 lack the observations of the messages that a draft adds, so those are not compared. */
-const comparedLinesOf = ({ showed }: RecordedStep): readonly string[] =>
-  showed.filter((line) => !/"type":"message\.(sent|received)"/.test(line));
 
 /** The simulator makes the observations of these types. All other observations are reactions of a party. */
 const TYPES_OF_SIMULATOR: readonly string[] = [

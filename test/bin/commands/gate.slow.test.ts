@@ -44,6 +44,7 @@ beforeAll(() => {
     absWorkingDir: process.cwd(),
     stdin: { contents, resolveDir: BUILTIN },
     bundle: true,
+    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     format: 'esm',
     platform: 'node',
     outfile,

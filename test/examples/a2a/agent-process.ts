@@ -32,6 +32,7 @@ export function bundle(entry: string, name: string): string {
     outfile,
     external,
     bundle: true,
+    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     format: 'esm',
     platform: 'node',
     target: 'node20',

@@ -46,7 +46,7 @@ it('a client that trusts only its own certificates is told so', async () => {
 });
 
 it("a Python client with a CA bundle of its own reaches the mock, and keeps the user's sitecustomize", async () => {
-  const bundle = written(certificatesFor(['other.test']).authority, 'bundle.pem');
+  const bundle = written((await certificatesFor(['other.test'])).authority, 'bundle.pem');
   const PYTHONPATH = dirname(written('import os\nos.ORDER_FIELD = "order"', 'sitecustomize.py'));
   const code = [
     'import os, ssl, urllib.request',

@@ -1,6 +1,6 @@
 import { fc, test } from '@fast-check/vitest';
 import { expect } from 'vitest';
-import { JsonScanner } from '../../../model/json/json-scanner.ts';
+import { readJsonText } from '../../../model/json/json-text.ts';
 import { nativeJson } from '../../../model/json/native-json.ts';
 
 const RULES = { nesting: 3 };
@@ -28,12 +28,12 @@ const { text } = fc.letrec<{ text: string }>((tie) => ({
   ),
 }));
 
-test.prop([text], { numRuns: 1_000 })('what is read natively, the scanner accepts and reads alike', (json) => {
+test.prop([text], { numRuns: 1_000 })('what is read natively, the strict reader accepts and reads alike', (json) => {
   const value = nativeJson(json, RULES);
-  if (value !== undefined) expect(new JsonScanner(json, RULES).document()).toEqual(value);
+  if (value !== undefined) expect(readJsonText(json, RULES)).toEqual({ ok: true, value });
 });
 
-test('usual lines need no scanner', () => {
+test('usual lines are read natively', () => {
   const line = '{"at": "2026-12-21T03:00:00Z", "steps": [{"step": "pay"}], "note": "say \\"größer\\""}';
   expect(nativeJson(line, RULES)).toEqual(JSON.parse(line));
 });

@@ -35,6 +35,8 @@ function bundled(source: string, name: string): string {
     platform: 'node',
     target: 'node20',
     /** CommonJS, whose calls of `require` do not work in this format. */
+    /** The main file of jsonc-parser loads its parts in a way that no bundler can follow. */
+    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     external: ['express', 'libsql', 'node-sqlite3-wasm', 'pg'],
   });
   mkdirSync(outdir, { recursive: true });

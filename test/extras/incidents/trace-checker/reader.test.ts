@@ -108,7 +108,7 @@ describe('a line', () => {
     ['a wrong value', crash(0, { role: 'king' }), 'line 2/role', /./],
     ['text', 'crashed', 'line 2', /./],
     ['a number', '7', 'line 2', /no object/],
-    ['text after an object', `${JSON.stringify(crash(0))} x`, 'line 2', /"x" stands/],
+    ['text after an object', `${JSON.stringify(crash(0))} x`, 'line 2', /"x" is not JSON/],
     ['NaN', '{"seq":NaN}', 'line 2/seq', /./],
     ['a number beyond all bounds', '{"seq":1e999}', 'line 2/seq', /double/],
     ['__proto__', '{"__proto__":{"type":"posted"}}', 'line 2/__proto__', /not allowed/],
@@ -123,7 +123,7 @@ describe('a line', () => {
   });
 
   test('that is no JSON is refused with the column', () => {
-    expect(problemIn(fileOf(HEADER, '{"seq": crash}')).reason).toMatch(/^column 9: "c" stands/);
+    expect(problemIn(fileOf(HEADER, '{"seq": crash}')).reason).toMatch(/^column 9: "crash" is not JSON/);
   });
 
   test('of an unknown type is answered with the types that there are', () => {

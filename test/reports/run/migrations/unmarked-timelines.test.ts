@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { checksOfRun, RunReader } from '../../../reports/run/index.ts';
-import { withMarks } from '../../../reports/run/unmarked-timelines.ts';
+import { checksOfRun, RunReader } from '../../../../reports/run/index.ts';
+import { withMarks } from '../../../../reports/run/migrations/unmarked-timelines.ts';
 
 function checksOf(record: string) {
   const reader = new RunReader();
-  const text = readFileSync(new URL(`../../released/${record}.events.ndjson`, import.meta.url), 'utf8');
+  const text = readFileSync(new URL(`../../../released/${record}.events.ndjson`, import.meta.url), 'utf8');
   for (const line of text.trimEnd().split('\n')) reader.read(line);
   const read = reader.end();
   return read.ok ? checksOfRun(read.value) : expect.unreachable(record);

@@ -1,8 +1,8 @@
 /** A check that could not run counts as an error by its field, and by its words only in the record of an old release. */
 import { expect, test } from 'vitest';
-import type { Check } from '../../../reports/check.ts';
-import { outcomeOf } from '../../../reports/explanation/index.ts';
-import { withErrorMarked } from '../../../reports/run/unmarked-errors.ts';
+import type { Check } from '../../../../reports/check.ts';
+import { outcomeOf } from '../../../../reports/explanation/index.ts';
+import { withErrorMarked } from '../../../../reports/run/migrations/unmarked-errors.ts';
 
 const open = (why: string): Check => ({
   suite: 'cases',

@@ -3,7 +3,7 @@
  * models, so each new field gets the only value that version 3 could mean. `reader.ts` verifies the digests of a record
  * on the lines as they were written, before this migration.
  */
-import type { RunHeader, RunUnit } from './record.ts';
+import type { RunHeader, RunUnit } from '../record.ts';
 
 export type Header3 = Pick<RunHeader, 'kind' | 'release' | 'artifact' | 'files' | 'plan' | 'shard'>;
 

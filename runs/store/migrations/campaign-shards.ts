@@ -8,25 +8,25 @@
  * 3"). If a release counted `T1 I1` and today's order is `T1 NoSplit I1`, its list `[2, 5]` becomes `[2, 0, 5]`. The three lists count
  * the runs that have violated a property, that have put it to the test (`exercised`), and that could not judge it (`unjudged`).
  *
- * `earlier-cases.ts` does the same job for the shards of a test suite.
+ * `suite-shards.ts` does the same job for the shards of a test suite.
  */
-import { isObject } from '../../conformance/io/values.ts';
-import type { Parsed } from '../../model/input.ts';
-import type { Property } from '../../properties/property.ts';
-import type { RunHeader, RunUnit } from '../../reports/index.ts';
-import { isLess } from '../../reports/policy/policy.ts';
-import { blockKey, blockValue, readBlock } from '../../sims/run/campaign/block-journal.ts';
-import type { FailingRun } from '../../sims/run/campaign/block-result.ts';
-import { scenarioOf } from '../../sims/run/campaign/campaign.ts';
-import { blocksOf } from '../../sims/run/campaign/parts.ts';
-import { draftDigestOf, type ReadPlan } from '../../sims/run/campaign/stored-plan.ts';
-import { runWithChoices } from '../../sims/run/run.ts';
-import type { SystemKind } from '../../sims/run/systems/kind.ts';
-import type { System } from '../../sims/system.ts';
-import { badInput } from '../input-error.ts';
-import { readAnyPlan } from '../kinds/engines.ts';
-import { notice } from '../notices.ts';
-import { VERSION } from '../version.ts';
+import { isObject } from '../../../conformance/io/values.ts';
+import type { Parsed } from '../../../model/input.ts';
+import type { Property } from '../../../properties/property.ts';
+import type { RunHeader, RunUnit } from '../../../reports/index.ts';
+import { isLess } from '../../../reports/policy/policy.ts';
+import { blockKey, blockValue, readBlock } from '../../../sims/run/campaign/block-journal.ts';
+import type { FailingRun } from '../../../sims/run/campaign/block-result.ts';
+import { scenarioOf } from '../../../sims/run/campaign/campaign.ts';
+import { blocksOf } from '../../../sims/run/campaign/parts.ts';
+import { draftDigestOf, type ReadPlan } from '../../../sims/run/campaign/stored-plan.ts';
+import { runWithChoices } from '../../../sims/run/run.ts';
+import type { SystemKind } from '../../../sims/run/systems/kind.ts';
+import type { System } from '../../../sims/system.ts';
+import { badInput } from '../../input-error.ts';
+import { readAnyPlan } from '../../kinds/engines.ts';
+import { notice } from '../../notices.ts';
+import { VERSION } from '../../version.ts';
 
 /** For each kind of simulated system, the ids of its properties in the order in which the blocks of a release count them. */
 type Counted = Readonly<Partial<Record<SystemKind['name'], string>>>;

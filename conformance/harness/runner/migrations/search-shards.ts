@@ -3,15 +3,15 @@
  * schedule was a plain list of steps.
  */
 import * as z from 'zod';
-import type { FoundScheduleResult } from '../../../properties/results/result.ts';
-import { faultSchema } from '../../../properties/results/verdict.ts';
-import type { Journal } from '../../../sims/run/campaign/journal.ts';
-import { statementOf } from '../contract/rules.ts';
-import type { Role } from '../role.ts';
-import type { Version1 } from '../search/generator.ts';
-import { scheduleId } from '../search/saved.ts';
-import type { Blocker } from '../search/tally.ts';
-import type { Missing, SearchPlan, SearchResult } from './search-record.ts';
+import type { FoundScheduleResult } from '../../../../properties/results/result.ts';
+import { faultSchema } from '../../../../properties/results/verdict.ts';
+import type { Journal } from '../../../../sims/run/campaign/journal.ts';
+import { statementOf } from '../../contract/rules.ts';
+import type { Role } from '../../role.ts';
+import type { Version1 } from '../../search/generator.ts';
+import { scheduleId } from '../../search/saved.ts';
+import type { Blocker } from '../../search/tally.ts';
+import type { Missing, SearchPlan, SearchResult } from '../search-record.ts';
 
 const RUNS_PER_CHUNK = 50;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { systemNamed } from '../../../runs/kinds/engines.ts';
-import { countedBy } from '../../../runs/store/earlier-parts.ts';
-import { VERSION } from '../../../runs/version.ts';
+import { systemNamed } from '../../../../runs/kinds/engines.ts';
+import { countedBy } from '../../../../runs/store/migrations/campaign-shards.ts';
+import { VERSION } from '../../../../runs/version.ts';
 
 test.each(['0.1.0', '0.2.0', '0.3.0', '0.3.1', '0.4.0', VERSION])('the counters of release %s are known', (release) => {
   expect(countedBy(release)?.composite).toMatch(/^T1 NoSplit /);

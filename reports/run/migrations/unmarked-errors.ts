@@ -1,5 +1,5 @@
 /** Up to release 0.6, only the words of a check said that it could not run. This reads the field `errorOf` from them. */
-import type { Check } from '../check.ts';
+import type { Check } from '../../check.ts';
 
 const UNMARKED = /^0\.[1-6]\./;
 /** The words of those releases. They are fixed. */

@@ -1,8 +1,8 @@
 /** Lets today's release merge the shards of a test suite (a *role*) that an earlier release has run. */
-import type { Role } from '../../conformance/harness/role.ts';
-import { caseKey } from '../../conformance/harness/runner/case-record.ts';
-import type { RunRecord } from '../../reports/index.ts';
-import { VERSION } from '../version.ts';
+import type { Role } from '../../../conformance/harness/role.ts';
+import { caseKey } from '../../../conformance/harness/runner/case-record.ts';
+import type { RunRecord } from '../../../reports/index.ts';
+import { VERSION } from '../../version.ts';
 
 /**
  * Narrows a role's test suite to the cases that the shards of an earlier release have run, so that newer cases do not

@@ -1,6 +1,6 @@
 /** Records of 0.1.0 and 0.2.0 say only in words which events are replies, calls to a provider and answers of the log. */
-import type { TimelineEvent } from '../../properties/results/timeline.ts';
-import type { Check } from '../check.ts';
+import type { TimelineEvent } from '../../../properties/results/timeline.ts';
+import type { Check } from '../../check.ts';
 
 const UNMARKED = /^0\.[12]\./;
 

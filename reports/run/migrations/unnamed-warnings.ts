@@ -1,0 +1,14 @@
+/** Before release 0.11.0, a record had no remarks, and its warnings had no ids. */
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
+import type { Named, RunRecord } from '../record.ts';
+
+/** These facts have no id, and some of them are only notes. */
+export const isWarningFact = ({ name }: Named): boolean => /^warning \d+$/.test(name);
+
+/** An earlier release has stored a warning as a fact, as the evidence of a case that holds, or as both. */
+export function warningsWithoutIds({ about, checks }: RunRecord): readonly Remark[] {
+  const ofFacts = about.filter(isWarningFact).map(({ value }) => String(value));
+  const heldCases = checks.filter(({ suite, verdict }) => suite === 'cases' && verdict === 'held');
+  const ofCases = heldCases.flatMap(({ shows }) => shows.flatMap(({ seen }) => seen));
+  return [...new Set([...ofFacts, ...ofCases])].map((text) => remark('unnamed', text));
+}

@@ -1,0 +1,5 @@
+/** Lets a replay be compared with a failure file of an earlier release. */
+
+/** The files of releases before 0.10.0 lack the observations of the messages that a draft adds, so those are not compared. */
+export const comparedLinesOf = ({ showed }: { readonly showed: readonly string[] }): readonly string[] =>
+  showed.filter((line) => !/"type":"message\.(sent|received)"/.test(line));
