@@ -1,22 +1,19 @@
 // Builds `dist/`, or the folder that is named, from scratch. scripts/README.md says what is in it.
-// `--command`: build only the command, the checker and the built-in sink, which takes a second, for tests that start them.
+// `--command`: leave out the declarations and CommonJS, and add the built-in sink. That takes a second, for tests that start them.
 import { rmSync } from 'node:fs';
 import { buildChecker } from './build/checker.mjs';
-import { buildCommand, buildSinkForTests } from './build/command.mjs';
+import { buildPrograms, buildSinkForTests } from './build/programs.mjs';
 import { writeDeclarations } from './build/declarations.mjs';
-import { buildLibrary } from './build/library.mjs';
+import { buildBundle, writeCommonJs } from './build/bundle.mjs';
 import { writeNotices } from './build/notices.mjs';
 
 const [folder = 'dist', ...asked] = process.argv.slice(2);
 
 rmSync(folder, { recursive: true, force: true });
 await buildChecker(folder);
-if (asked.includes('--command')) await Promise.all([buildCommand(folder), buildSinkForTests(folder)]);
+if (asked.includes('--command')) await Promise.all([buildBundle(folder), buildPrograms(folder), buildSinkForTests(folder)]);
 else {
-  const [ofCommand, ofLibrary] = await Promise.all([
-    buildCommand(folder, { metafile: true }),
-    buildLibrary(folder),
-    writeDeclarations(folder),
-  ]);
-  writeNotices(folder, [...ofCommand, ofLibrary]);
+  const [bundle, programs] = await Promise.all([buildBundle(folder), buildPrograms(folder), writeDeclarations(folder)]);
+  await writeCommonJs(folder, bundle);
+  writeNotices(folder, [bundle, ...programs]);
 }

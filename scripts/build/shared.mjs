@@ -13,8 +13,12 @@ export const COMMONJS = 'cjs';
 /** They are installed for our declarations and examples. zod loads faster from a bundle, and Jest cannot load canonicalize. */
 const ALWAYS_BUNDLED = ['canonicalize', 'zod'];
 
+/** Names are kept and lines are short, so that stack traces are readable. */
+export const COMPACT = { minifySyntax: true, minifyWhitespace: true, lineLimit: 200 };
+
 /** Options of esbuild that bundle all development dependencies, and of the others only these. */
 export const bundling = (...bundled) => ({
+  ...COMPACT,
   bundle: true,
   splitting: true,
   format: 'esm',

@@ -41,7 +41,7 @@ beforeAll(() => {
   writeFileSync(join(project, 'package.json'), '{}');
   execFileSync('npm', ['install', '--no-audit', '--no-fund', `xstate@${dependencies.xstate}`], { cwd: project });
   cpSync(join(root, 'package.json'), join(project, 'package.json'));
-  const build = "import('./scripts/build/library.mjs').then(({ buildLibrary }) => buildLibrary(process.argv[1]))";
+  const build = "import('./scripts/build/bundle.mjs').then(({ buildBundle }) => buildBundle(process.argv[1]))";
   execFileSync(process.execPath, ['-e', build, join(project, 'dist')], { cwd: root });
   symlinkSync(join(root, 'examples'), join(project, 'examples'));
   for (const name of Object.keys(dependencies).filter((each) => each !== 'xstate')) {

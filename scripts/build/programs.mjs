@@ -1,23 +1,10 @@
-// `bin/` of a build: the command, and all that it and the library start as threads and processes or read as files.
-import { chmodSync, cpSync, readFileSync } from 'node:fs';
+// The rest of `bin/`: the small programs that the command or the library starts, and the files that they read.
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { bundling } from './shared.mjs';
 
-/** Names are kept, so that stack traces are readable. */
-const OPTIONS = {
-  ...bundling('fast-check', 'xstate'),
-  minifySyntax: true,
-  minifyWhitespace: true,
-  entryNames: '[name]',
-};
-
-const COMMAND = [
-  'bin/finality.ts',
-  'runs/inputs/drafts/reading.ts',
-  'runs/workers/worker.ts',
-  'extras/production/conformance/log/stores/sqlite-process.ts',
-];
+const OPTIONS = { ...bundling('xstate'), entryNames: '[name]' };
 
 /** It starts after every kill of a module, so it shares no chunk with the command. */
 const MODULE_HOST = ['conformance/harness/process/modules/module-host.ts'];
@@ -51,20 +38,19 @@ const LIBRARIES = {
   external: [...OPTIONS.external, 'typescript'],
 };
 
-/** Returns the results of esbuild, which is given the options `more` too. */
-export async function buildCommand(folder, more = {}) {
+/** Returns the results of esbuild. */
+export async function buildPrograms(folder) {
   const outdir = join(folder, 'bin');
   const page = JSON.parse(readFileSync('reports/html/browser/bundle.json', 'utf8'));
   const bundles = [
-    ...[COMMAND, MODULE_HOST, BUILT_IN_EXAMPLES].map((entryPoints) => ({ ...OPTIONS, entryPoints, outdir })),
+    ...[MODULE_HOST, BUILT_IN_EXAMPLES].map((entryPoints) => ({ ...OPTIONS, entryPoints, outdir })),
     { ...OPTIONS, ...LIBRARIES, outdir: join(outdir, 'libraries') },
     { ...page, outdir: join(outdir, 'page') },
   ];
-  const results = await Promise.all(bundles.map((options) => build({ ...options, ...more })));
+  const results = await Promise.all(bundles.map((options) => build({ ...options, metafile: true })));
   cpSync('conformance/harness/clock/library', join(outdir, 'clock'), { recursive: true });
   cpSync('conformance/harness/clock/launcher', join(outdir, 'launcher'), { recursive: true });
   cpSync('conformance/io/power/supervisor', join(outdir, 'supervisor'), { recursive: true });
-  chmodSync(join(outdir, 'finality.js'), 0o755);
   return results;
 }
 

@@ -1,0 +1,107 @@
+// The library and the command. They are one bundle in chunks, so each module and its state exist once.
+import { chmodSync, readFileSync } from 'node:fs';
+import { dirname, join, parse, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { build, transform } from 'esbuild';
+import { bundling, COMMONJS, COMPACT, ENTRIES, write } from './shared.mjs';
+
+/** The command, and the threads and processes that run our engines. */
+const PROGRAMS = [
+  'bin/finality.ts',
+  'runs/inputs/drafts/reading.ts',
+  'runs/workers/worker.ts',
+  'extras/production/conformance/log/stores/sqlite-process.ts',
+];
+
+/**
+ * The library must use the user's fast-check, and the command must run without one. So the claims of `finality main` get
+ * a copy of their folder, with fast-check inside.
+ */
+const ownFastCheck = {
+  name: 'own fast-check',
+  setup({ onResolve, onLoad }) {
+    const namespace = 'own-fast-check';
+    const copied = ({ path, resolveDir }) => ({ path: relative('.', resolve(resolveDir, path)), namespace });
+    onResolve({ filter: /fast-check\/claims\.ts$/ }, copied);
+    onResolve({ filter: /^\.\//, namespace }, copied);
+    onResolve({ filter: /^fast-check$/, namespace }, ({ path }) => ({ path: fileURLToPath(import.meta.resolve(path)) }));
+    onLoad({ filter: /\.ts$/, namespace }, ({ path }) => ({
+      loader: 'ts',
+      contents: readFileSync(path, 'utf8'),
+      resolveDir: resolve(dirname(path)),
+    }));
+  },
+};
+
+/** esbuild runs a bundled module only at its first `require`. So each namespace that this file imports becomes one that waits for its use. */
+const deferredRoles = {
+  name: 'deferred roles',
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /runs.role-named\.ts$/ }, ({ path }) => ({
+      loader: 'ts',
+      contents: readFileSync(path, 'utf8').replace(
+        /^import \* as (\w+) from ('.+');/gm,
+        'const $1 = new Proxy({}, { get: (_, name) => require($2)[name] });',
+      ),
+    })),
+};
+
+/** Jest's `resetModules` forgets the loaded files. An engine that loads later must still get the classes and the state that the test has. */
+const runningOnce = (
+  name,
+  code,
+) => `const loadedChunks = (globalThis[Symbol.for("composite-finality.chunks")] ??= new Map());
+const chunkKey = module.path + ${JSON.stringify(name)};
+if (!loadedChunks.has(chunkKey)) {
+${code}loadedChunks.set(chunkKey, module.exports);
+}
+module.exports = loadedChunks.get(chunkKey);
+`;
+
+/** esbuild cannot split CommonJS, so each chunk is converted. Jest has no `import()`, which therefore becomes `require`. */
+async function asCommonJs(name, text) {
+  const { code } = await transform(text, {
+    ...COMPACT,
+    format: 'cjs',
+    platform: 'node',
+    target: 'node20',
+    supported: { 'dynamic-import': false },
+    define: { 'import.meta': 'importMeta' },
+  });
+  const importMeta = 'const importMeta = { url: require("node:url").pathToFileURL(__filename).href };\n';
+  const body = dirname(name) === 'library' ? runningOnce(name, code) : code;
+  return `"use strict";\n${text.includes('import.meta') ? importMeta : ''}${body}`;
+}
+
+/** Returns the result of esbuild. */
+export async function buildBundle(folder) {
+  const result = await build({
+    ...bundling(),
+    entryPoints: [
+      ...ENTRIES.map((entry) => ({ in: `${entry}.ts`, out: entry })),
+      ...PROGRAMS.map((program) => ({ in: program, out: `bin/${parse(program).name}` })),
+    ],
+    outdir: folder,
+    chunkNames: 'library/[name]-[hash]',
+    plugins: [deferredRoles, ownFastCheck],
+    metafile: true,
+  });
+  chmodSync(join(folder, 'bin', 'finality.js'), 0o755);
+  return result;
+}
+
+/** Converts the files of the bundle that the subpaths of the package reach. */
+export async function writeCommonJs(folder, { metafile }) {
+  const reached = new Set(ENTRIES.map((entry) => relative('.', join(folder, `${entry}.js`))));
+  for (const path of reached)
+    for (const each of metafile.outputs[path].imports) if (each.external !== true) reached.add(each.path);
+  await Promise.all(
+    [...reached].map(async (path) => {
+      const name = relative(folder, path);
+      write(join(folder, COMMONJS, name), await asCommonJs(name, readFileSync(path, 'utf8')));
+    }),
+  );
+  write(join(folder, COMMONJS, 'package.json'), '{ "type": "commonjs" }\n');
+  /** For `conformance/io/libraries/native.ts`. */
+  write(join(folder, 'bin', 'import.cjs'), 'module.exports = (specifier) => import(specifier);\n');
+}
