@@ -1,6 +1,7 @@
 /**
  * Reads JSON with `JSON.parse`, which is several times faster than `json-text.ts`, if it can be shown afterwards that
  * that reader would have read the same. In every other case that reader decides, and says what is wrong.
+ * Without this path, `finality check` takes an eighth longer on a large trace.
  */
 import { LIMITS } from '../input.ts';
 import { type JsonObject, type JsonValue, unicodeProblem } from './canonical-json.ts';
