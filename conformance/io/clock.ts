@@ -34,6 +34,9 @@ export const machineTime = (): number => Date.now();
 /** Whole seconds since the epoch, as APIs give them, in ISO 8601. */
 export const isoTime = (seconds: number): string => new Date(seconds * 1000).toISOString();
 
+/** For a library that wants a `Date`. */
+export const dateOf = (isoText: string): Date => new Date(isoText);
+
 /** Lets signals and timers run: a target in this process may otherwise run for minutes without a pause. */
 export const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 

@@ -45,7 +45,8 @@ export class JsonLines {
   private line = 1;
   /** How far the next object is indented. */
   private indentation = 0;
-  private isInArray = false;
+  /** Whether the objects are the items of an outer array. `possible`: a `[` would now open such an array. */
+  private outerArray: 'possible' | 'open' | 'no' = 'possible';
   /** The rest of an object that was too long is still to come. */
   private isSkipping = false;
 
@@ -79,7 +80,7 @@ export class JsonLines {
     const isCutOff = rest.startsWith('{') && extentOfObject(rest) === 'cut off';
     if (isCutOff) yield this.truncated('its last object is not whole JSON', rest);
     else if (rest !== '' && !UNDECIDED.test(rest)) yield this.parse(rest);
-    else if (rest !== '' || this.isInArray) yield this.truncated('an array or a comment is not closed', '');
+    else if (rest !== '' || this.outerArray === 'open') yield this.truncated('an array or a comment is not closed', '');
   }
 
   /** What the file is instead, if its beginning shows that. */
@@ -92,7 +93,7 @@ export class JsonLines {
     if (this.isSkipping && !this.skipDamage()) return undefined;
     this.skipPunctuation();
     // The usual file has one object on each line, which needs no search for its end.
-    const firstLine = this.isInArray ? '' : this.unread.slice(0, this.unread.indexOf('\n') + 1).trimEnd();
+    const firstLine = this.outerArray === 'open' ? '' : this.unread.slice(0, this.unread.indexOf('\n') + 1).trimEnd();
     const wholeLine = firstLine.startsWith('{') && firstLine.endsWith('}') ? this.parse(firstLine) : undefined;
     if (wholeLine?.ok === true) {
       this.unread = this.unread.slice(firstLine.length);
@@ -137,9 +138,10 @@ export class JsonLines {
       return pattern.test(this.unread) ? pattern.lastIndex : 0;
     };
     while (!this.unread.startsWith('{')) {
-      const isBracket = this.isInArray ? this.unread.startsWith(']') : lengthOf(ARRAY_OF_OBJECTS) > 0;
-      if (isBracket) this.isInArray = !this.isInArray;
-      const length = isBracket ? 1 : lengthOf(BETWEEN_OBJECTS);
+      const opens = this.outerArray === 'possible' && lengthOf(ARRAY_OF_OBJECTS) > 0;
+      const closes = this.outerArray === 'open' && this.unread.startsWith(']');
+      if (opens || closes) this.outerArray = opens ? 'open' : 'possible';
+      const length = opens || closes ? 1 : lengthOf(BETWEEN_OBJECTS);
       if (length === 0) return;
       this.advance(length);
     }
@@ -158,6 +160,7 @@ export class JsonLines {
 
   private parse(characters: string): JsonLine {
     const { line } = this;
+    if (this.outerArray === 'possible') this.outerArray = 'no';
     if (characters.length > this.maxBytes) {
       const reason = `The line is longer than ${this.maxBytes} bytes.`;
       const problem = { pointer: '', reason, remedy: 'Write one object a line, with a line break after each.' };

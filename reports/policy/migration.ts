@@ -2,7 +2,6 @@
 import * as z from 'zod';
 import { type Effort, SEEDED_RUNS } from '../../properties/results/effort.ts';
 import { IN_DEPTH, ITS_SCRIPT, OR_ITS_SOURCE } from '../../properties/results/test-form.ts';
-import type { PolicyEntry } from './policy.ts';
 
 const storedEntrySchema = z.looseObject({
   effort: z.looseObject({ with: z.array(z.unknown()).optional() }).optional(),
@@ -22,6 +21,14 @@ export function migratedEntry(stored: unknown): unknown {
   return { ...entry, effort: { ...entry.effort, with: features } };
 }
 
+/** The fields of an entry that show which release has written it. */
+interface Demands {
+  readonly kind: string;
+  readonly effort?: Effort | undefined;
+  readonly facts: Readonly<Record<string, unknown>>;
+  readonly atLeast: Readonly<Record<string, unknown>>;
+}
+
 const SUITES_BEFORE_0_5 = /^0(\.[0-4](\.|$)|$)/;
 
 /**
@@ -29,7 +36,7 @@ const SUITES_BEFORE_0_5 = /^0(\.[0-4](\.|$)|$)/;
  * arose, so a policy of that time lists them. Such a policy asks for no seeded runs beside a proof, or for a suite of
  * `test effects` that is older than 0.5.
  */
-export function acceptsVacuousChecks({ kind, effort, facts, atLeast }: PolicyEntry): boolean {
+export function acceptsVacuousChecks({ kind, effort, facts, atLeast }: Demands): boolean {
   if (kind === 'proof') return effort?.atLeast?.[SEEDED_RUNS] === undefined;
   return facts.role === 'effects' && SUITES_BEFORE_0_5.test(String(atLeast.suite));
 }

@@ -1,13 +1,10 @@
 /**
- * Reads a RUN. Its file may come from another machine, or from a process that was killed while it wrote a line. An
- * incomplete last line is ignored; every other error is reported with its line. It reads line by line to limit memory.
+ * Reads a RUN. Its file may come from another machine, or from a process that was killed while it wrote a line. Every
+ * error is reported with its line. The reader takes one line at a time, to limit memory.
  */
 
 import * as z from 'zod';
-import { type InputProblem, LIMITS } from '../../model/input.ts';
-import type { JsonValue } from '../../model/json/canonical-json.ts';
-import type { JsonRules } from '../../model/json/json-text.ts';
-import { parseJsonText } from '../../model/json/strict-json.ts';
+import type { InputProblem } from '../../model/input.ts';
 import { remarkSchema } from '../../properties/results/remarks/index.ts';
 import { type Check, CONCLUSIONS, checkSchema, recordText as text } from '../check.ts';
 import { HEADER_SCHEMAS, hasUnitDigests, migratedUnit } from './migrations/versions.ts';
@@ -37,9 +34,6 @@ const lineSchema = z.discriminatedUnion('event', [
   }),
 ]);
 
-/** A plan contains documents, which may be nested as deep as the limit themselves. */
-export const RECORD_JSON: JsonRules = { nesting: 2 * LIMITS.nesting, integers: 'rounded', characters: 'any' };
-
 export type ReadRun =
   | { readonly ok: true; readonly value: RunRecord }
   | { readonly ok: false; readonly problems: readonly InputProblem[] };
@@ -61,17 +55,8 @@ export class RunReader {
     return this.interrupted;
   }
 
-  /** Reads one line without its line break. Returns false after an error. */
-  read(line: string): boolean {
-    const json = parseJsonText(line, RECORD_JSON);
-    if (json.ok) return this.take(json.value);
-    if (this.problem !== undefined) return false;
-    this.line++;
-    return this.refuse(`this is not JSON: ${json.problems[0]?.reason}`, 'restore the file as it was written');
-  }
-
   /** Reads the value of one line. The digests are of the form in which a run writes it. Returns false after an error. */
-  take(value: JsonValue): boolean {
+  read(value: unknown): boolean {
     if (this.problem !== undefined) return false;
     this.line++;
     const line = JSON.stringify(value);
@@ -85,15 +70,11 @@ export class RunReader {
     const result = lineSchema.safeParse(value);
     if (!result.success) return this.refuse(reasonOf(result.error), 'restore the file as it was written');
     if (result.data.event !== 'finished') this.seal.add(line);
-    if (
-      result.data.event === 'unit' &&
-      result.data.digest !== this.nextDigest(this.header, value as unknown as RunUnit)
-    )
+    if (result.data.event === 'unit' && result.data.digest !== this.nextDigest(this.header, value as RunUnit))
       return this.refuse('this line, or one before it, was changed after it was written', 'do this run again');
     return this.add(this.header, result.data);
   }
 
-  /** Text after the last line break is ignored, because the process died while it wrote that line. */
   end(): ReadRun {
     if (this.problem === undefined && this.header === undefined)
       this.refuse('the file is empty', 'give the events file of a run');

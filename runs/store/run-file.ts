@@ -9,14 +9,7 @@ import { isGzip, utf8Of } from '../../model/files/encoding.ts';
 import { type JsonLine, JsonLines } from '../../model/files/json-lines.ts';
 import { type InputProblem, LIMITS, type Parsed, parsed, refused } from '../../model/input.ts';
 import { parseJson } from '../../model/json/strict-json.ts';
-import {
-  RECORD_JSON,
-  type ReadRun,
-  type RunEnvelope,
-  RunReader,
-  readEnvelope,
-  type TimedRun,
-} from '../../reports/index.ts';
+import { type ReadRun, type RunEnvelope, RunReader, readEnvelope, type TimedRun } from '../../reports/index.ts';
 import { chunksOf, readBytes, STDIN, systemReason } from '../files.ts';
 import { isFolder } from '../fingerprints/target-files.ts';
 import { InputError } from '../input-error.ts';
@@ -68,33 +61,42 @@ function runPath(name: string): Parsed<string> {
   return { ok: true, value: !existsSync(name) && existsSync(kept) ? kept : name };
 }
 
+/** A plan contains documents, which may be nested as deep as the limit themselves. */
+const recordLines = (): JsonLines =>
+  new JsonLines(LIMITS.recordLineBytes, { nesting: 2 * LIMITS.nesting, characters: 'any' });
+
+/** Reads a record that is not in a file. */
+export const runInText = (text: string): ReadRun => readLines([Buffer.from(text)], recordLines(), new RunReader());
+
 /** Afterwards, `reader` knows whether the run was interrupted. */
 export function readRun(path: string, reader: RunReader = new RunReader()): ReadRun {
-  const lines = new JsonLines(LIMITS.recordLineBytes, RECORD_JSON);
-  const read = readLines(path, lines, reader);
+  const lines = recordLines();
+  let read: ReadRun;
+  try {
+    const chunks = unpackedChunksOf(path);
+    read = chunks.ok ? readLines(chunks.value, lines, reader) : chunks;
+  } catch (error) {
+    return refused('', systemReason(error), 'check the path and its permissions');
+  }
   /** If the file is of another known format, such as a trace, the problem says so. */
   const other = read.ok ? undefined : lines.otherFormat({ name: 'record of a run', kind: /^events$/ });
   return other === undefined ? read : { ok: false, problems: [other] };
 }
 
-function readLines(path: string, lines: JsonLines, reader: RunReader): ReadRun {
+function readLines(chunks: Iterable<Uint8Array>, lines: JsonLines, reader: RunReader): ReadRun {
   const damaged = ({ line, problem }: JsonLine & { ok: false }): ReadRun =>
     refused(`line ${line}`, problem.reason, 'give the events file of a run, as it was written');
-  try {
-    const chunks = unpackedChunksOf(path);
-    if (!chunks.ok) return chunks;
-    for (const chunk of chunks.value)
-      for (const each of lines.write(chunk)) {
-        if (!each.ok) return damaged(each);
-        if (!reader.take(each.value)) return reader.end();
-      }
-  } catch (error) {
-    return refused('', systemReason(error), 'check the path and its permissions');
+  for (const chunk of chunks)
+    for (const each of lines.write(chunk)) {
+      if (!each.ok) return damaged(each);
+      if (!reader.read(each.value)) return reader.end();
+    }
+  for (const each of lines.end()) {
+    if (each.ok) reader.read(each.value);
+    // A last line without its line break was being written when the process died. The record ends before that line.
+    else if (each.damage !== 'truncated' && (each.line === 1 || each.text.endsWith('\n'))) return damaged(each);
   }
-  const [last] = lines.end();
-  /** A last line without its line break was being written when the process died. The record ends before that line. */
-  const isDamaged = last?.ok === false && last.damage !== 'truncated' && last.text.endsWith('\n');
-  return isDamaged ? damaged(last) : reader.end();
+  return reader.end();
 }
 
 /** A plain file is read piece by piece, so it may have any size. */

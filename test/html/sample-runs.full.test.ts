@@ -7,7 +7,7 @@ import { failingRun, fileOfRecord, hostileSinkRun, inconclusiveRun, longTraceRun
 /** Read back from its file. */
 function kept(run: RunRecord): RunRecord {
   const reader = new RunReader();
-  for (const line of fileOfRecord(run).trimEnd().split('\n')) reader.read(line);
+  for (const line of fileOfRecord(run).trimEnd().split('\n')) reader.read(JSON.parse(line));
   const read = reader.end();
   if (!read.ok) throw new Error(JSON.stringify(read.problems));
   return read.value;

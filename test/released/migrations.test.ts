@@ -28,7 +28,7 @@ function linesOfVersion3({ header, units, about, checks, end }: RunRecord): read
 
 function read(lines: readonly string[]): RunRecord | undefined {
   const reader = new RunReader();
-  for (const line of lines) reader.read(line);
+  for (const line of lines) reader.read(JSON.parse(line));
   const run = reader.end();
   return run.ok ? run.value : undefined;
 }
@@ -58,7 +58,9 @@ describe('a record of version 3', () => {
     (run, at) => {
       const lines = linesOfVersion3(run);
       const place = at % (lines.length - 1);
-      expect(read(lines.with(place, `${lines[place]} `))).toBeUndefined();
+      expect(
+        read(lines.with(place, (lines[place] ?? '').replace(/^\{("[^"]+":"[^"]+"),(.*)\}$/s, '{$2,$1}'))),
+      ).toBeUndefined();
     },
   );
 

@@ -78,7 +78,7 @@ const MEANS = {
 
 test.each(RUN_FORMATS)('the format %s shows a warning of a stored run that has passed, with its id', (format) => {
   const reader = new RunReader();
-  for (const line of runLines(record(reportWith([POST])))) reader.read(line);
+  for (const line of runLines(record(reportWith([POST])))) reader.read(JSON.parse(line));
   const stored = reader.end();
   if (!stored.ok) throw new Error(JSON.stringify(stored.problems));
   const shown = formatted(format, stored.value, null, MEANS).replaceAll('\\', '').replace(/\s+/g, ' ');
@@ -105,11 +105,6 @@ test('the id of a note may be accepted, and accepts nothing', () => {
 test('a policy that is written from a run with a warning does not require that warning', () => {
   const { evidence } = policyOf([record(reportWith([POST]))]);
   expect(evidence[0]?.checks).toEqual(['HOOK-POST', 'HOOK-RELEASE', 'a-case']);
-});
-
-test('a result of an earlier release has its warnings without ids', () => {
-  const text = conformanceText({ ...PASS, oddities: ['a stray line'] }, PLAIN);
-  expect(text).toMatch(/Warning +a stray line \[unnamed\]\nheld: 1 passed \(1\); 1 warning$/);
 });
 
 test.each([

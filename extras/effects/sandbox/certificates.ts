@@ -1,5 +1,6 @@
 /** A certificate authority for one search, and a certificate for the hosts of its file. The authority's key is never written. */
 import { createHash, KeyObject, webcrypto } from 'node:crypto';
+import { dateOf } from '../../../conformance/io/clock.ts';
 import { bundledLibrary } from '../../../conformance/io/libraries/bundled.ts';
 
 export interface Certificates {
@@ -15,7 +16,7 @@ export const TRUST_STORE_PASSWORD = 'changeit';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 /** The keys end with the search, so the dates only have to contain every clock. */
-const VALIDITY = { notBefore: new Date('2020-01-01T00:00:00Z'), notAfter: new Date('2049-12-31T23:59:59Z') };
+const VALIDITY = { notBefore: dateOf('2020-01-01T00:00:00Z'), notAfter: dateOf('2049-12-31T23:59:59Z') };
 const AUTHORITY_NAME = [{ CN: ['composite-finality, for one run'] }];
 
 export async function certificatesFor(hosts: readonly string[]): Promise<Certificates> {

@@ -7,7 +7,6 @@ import {
   headerLine,
   type QueuedCampaign,
   type RunHeader,
-  RunReader,
   type RunUnit,
   unitLine,
 } from '../../../reports/index.ts';
@@ -20,6 +19,7 @@ import { EXIT } from '../../exit-code.ts';
 import { systemFrom } from '../../inputs/recorded-system.ts';
 import { systemNamed, systemOf } from '../../kinds/engines.ts';
 import { canAddUp, readPlanOf } from '../../store/migrations/campaign-shards.ts';
+import { runInText } from '../../store/run-file.ts';
 import { VERSION } from '../../version.ts';
 import { type Database, DatabaseProblem, rowsOf } from './database.ts';
 import { QUEUE } from './tables.ts';
@@ -98,9 +98,7 @@ export async function plannedCampaign(database: Database, name: string, file?: s
   const headerRow = z.object({ header: z.string() });
   const [row] = await database.rows(headerRow, 'select header from finality.campaigns where name = $1', [name]);
   if (row === undefined) return undefined;
-  const reader = new RunReader();
-  for (const line of row.header.split('\n')) reader.read(line);
-  const run = reader.end();
+  const run = runInText(row.header);
   const sent = run.ok ? run.value.units.find(({ key }) => key === DRAFT)?.value : undefined;
   const named = (draft: string, kind: StoredPlan['kind'], act?: unknown): Parsed<System> => {
     if (!needsFile(kind)) return draftSent(draft, sent);

@@ -110,6 +110,11 @@ test('YAML has anchors and merges, and a problem of the schema has its line', ()
   expect(said(readTaskDocument(Buffer.from(text)))).toMatch(/^\/version line 2: /);
 });
 
+test('YAML may use one anchor a thousand times, and its keys stay as they are written', () => {
+  const text = `1.0: &x {b: 1}\nnull: [${Array(1_000).fill('*x')}]`;
+  expect(anyDocument(text)).toEqual(parsed({ '1.0': { b: 1 }, null: Array(1_000).fill({ b: 1 }) }));
+});
+
 const laughs = Array.from({ length: 12 }, (_, n) => `a${n + 1}: &a${n + 1} [${Array(9).fill(`*a${n}`)}]`).join('\n');
 
 test.each<[string, string | Uint8Array, RegExp]>([
@@ -118,6 +123,8 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ['a YAML key of the language', '__proto__: {a: 1}', /line 1: this key is not allowed/],
   ['an integer that would change', 'a: 9007199254740993', /exactly/],
   ['infinity', 'a: .inf', /exactly/],
+  ['an alias without its anchor', 'a: *b', /Unresolved alias.*: b/],
+  ['a merge of a text', 'a: {<<: b}', /Merge sources must be maps/],
   ['a tag', 'a: !Ref b', /line 1, column 4/],
   ['two YAML documents', 'a: 1\n---\na: 2', /second document/],
   ['wrong indentation', 'a:\n  b: 1\n c: 2', /line 3/],

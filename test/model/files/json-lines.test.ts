@@ -60,8 +60,20 @@ test.each<[string, string, readonly (string | number)[]]>([
   ['a banner in brackets opens no array', '[info] started\n{}\n', ['1 syntax', 2]],
   ['files that were joined keep their marks', '\uFEFF{}\n\uFEFF{}\n', [1, 2]],
   ['the limit is for an item, not for the array', JSON.stringify(Array(3).fill({ a: 'x'.repeat(30) })), [1, 1, 1]],
+  ['a damaged item of a pretty array takes no other with it', '[\n {\n  "a": x\n },\n {}\n]', ['2 syntax', 5]],
+  ['a pretty object that is cut off is one problem', '{}\n{\n "a": [\n  1', [1, '2 truncated']],
+  ['a comment may end the file', '{}\n# the end', [1]],
+  ['a comment that is not closed is cut off', '{}\n/* the', [1, '2 truncated']],
   ['a line that is too long is skipped', `{"a":"${'x'.repeat(50)}"}\n{}`, ['1 too long', 2]],
 ])('%s', (_, file, expected) => expect(inShort(read(file, 1024, 40))).toEqual(expected));
+
+test('a line that is too long is skipped over many chunks', () => {
+  expect(inShort(read(`{}\n{"a":"${'x'.repeat(500)}"}\n{}`, 7, 40))).toEqual([1, '2 too long', 3]);
+});
+
+test('a byte that is no UTF-8 damages only its own line', () => {
+  expect(inShort(read(Buffer.from('{}\n{"a":"é"}\n{}\n', 'latin1')))).toEqual([1, '2 syntax', 3]);
+});
 
 test('a problem inside a pretty object has its own line', () => {
   expect(read('{}\n{\n "a": 1,\n "a": 2\n}')[1]).toMatchObject({

@@ -2,15 +2,12 @@ import { readFileSync } from 'node:fs';
 import { test } from '@fast-check/vitest';
 import { describe, expect } from 'vitest';
 import { runPage } from '../../../reports/html/index.ts';
-import { RunReader, type RunRecord, runLines } from '../../../reports/run/index.ts';
+import { type RunRecord, runLines } from '../../../reports/run/index.ts';
+import { runInText } from '../../../runs/store/run-file.ts';
 import { anyRun } from '../formats/any-run.ts';
 import { ASSETS } from '../html/assets.ts';
 
-function read(lines: readonly string[]) {
-  const reader = new RunReader();
-  for (const line of lines) reader.read(line);
-  return reader.end();
-}
+const read = (lines: readonly string[]) => runInText(lines.map((line) => `${line}\n`).join(''));
 
 /** What JSON keeps of a value. */
 const plain = (run: RunRecord): unknown => JSON.parse(JSON.stringify(run));
@@ -50,9 +47,14 @@ describe('the record of a run', () => {
       ['violated', 1],
       ['violated', 1],
     ]);
-    expect(`${runLines(old.value).join('\n')}\n`).toBe(file);
+    expect(runLines(old.value).slice(1, -1)).toEqual(file.trimEnd().split('\n').slice(1, -1));
     const means = { assets: ASSETS, meaningOf: () => undefined, clausesOf: () => [] };
     expect(runPage(old.value, means)).toContain('child-1-1 POSTS');
+  });
+
+  test.prop([anyRun], { numRuns: 3 })('may quote the names that JavaScript gives a meaning', (run) => {
+    const plan = { constructor: 1, prototype: 2 };
+    expect(read(runLines({ ...run, header: { ...run.header, plan } }))).toMatchObject({ value: { header: { plan } } });
   });
 
   test('is refused where something was cut out of it, or follows its end', () => {

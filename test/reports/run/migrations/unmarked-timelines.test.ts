@@ -6,7 +6,7 @@ import { withMarks } from '../../../../reports/run/migrations/unmarked-timelines
 function checksOf(record: string) {
   const reader = new RunReader();
   const text = readFileSync(new URL(`../../../released/${record}.events.ndjson`, import.meta.url), 'utf8');
-  for (const line of text.trimEnd().split('\n')) reader.read(line);
+  for (const line of text.trimEnd().split('\n')) reader.read(JSON.parse(line));
   const read = reader.end();
   return read.ok ? checksOfRun(read.value) : expect.unreachable(record);
 }
