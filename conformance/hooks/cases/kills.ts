@@ -5,8 +5,8 @@
  */
 import { Interrupter } from '../interruptions/loop.ts';
 import { KILL, WRITE_ERROR } from '../interruptions/table.ts';
-import type { CallRecord } from '../record/history.ts';
-import { endOrder, expectReleased, furtherHeldOrder, heldOrder, postedOrder } from '../trial/steps.ts';
+import type { CallRecord, CompletedCall } from '../record/history.ts';
+import { continueAsKit, endOrder, expectReleased, furtherHeldOrder, heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { acrossRestarts } from './request-faults.ts';
 
@@ -23,6 +23,15 @@ async function recover(trial: HooksTrial, { hook, order, outcome, storeFault }: 
     await trial.calls.untilDefinite(hook, order);
     if (hook === 'release') await expectReleased(trial, order, 'hooks/hold-left');
     else await trial.calls.untilDefinite('lookUp', await endOrder(trial, order, 'post'));
+  });
+}
+
+/** The kit repeats no reserve. It releases the key, and that must undo whatever the killed call has left. */
+function abort(trial: HooksTrial, called: CompletedCall): Promise<void> {
+  const suspect = called.outcome === 'unknown' ? ({ hook: 'reserve', code: 'hooks/half-done' } as const) : undefined;
+  return trial.verdict.blaming(suspect, async () => {
+    await continueAsKit(trial, called, 'ABORT');
+    if (called.order.phase === 'released') await expectReleased(trial, called.order, 'hooks/hold-left');
   });
 }
 
@@ -54,6 +63,9 @@ export async function killAtWork(trial: HooksTrial): Promise<void> {
     const errors = await interrupter.handledAs({ checks: 'all calls' }).tryEach([WRITE_ERROR], 1);
     const kills = await interrupter.tryEach([KILL], MOST_KILLED_CALLS - errors);
     if (hook === 'post') killedPosts = errors + kills;
+    if (hook !== 'reserve') continue;
+    const aborting = interrupter.handledAs({ conclude: ({ called }) => abort(trial, called) });
+    await aborting.tryEach([WRITE_ERROR, KILL], MOST_KILLED_CALLS);
   }
   /** A post that only sends requests has no store of its own. */
   if (killedPosts === 0) return;

@@ -32,6 +32,7 @@ import {
   type Order,
   type RequestRecord,
 } from '../record/history.ts';
+import { nextCall } from '../record/next-calls.ts';
 import { deliverLate, endOrder, expectReleased, heldOrder, newOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
@@ -109,12 +110,12 @@ async function conclude(trial: HooksTrial, { called }: Attempt): Promise<void> {
   else if (!trial.driver.hasProviderRecords) await trial.calls.untilDefinite('lookUp', order);
 }
 
-/** The other way to end an attempt at `reserve`: a duplicate of the call arrives, and must not make a second hold. */
+/** The other way to end an attempt at `reserve`: a duplicate of the call arrives, and must not make a second hold. The kit posts only after a reserve that was done. */
 async function repeatReserve(trial: HooksTrial, { called }: Attempt): Promise<void> {
   const { order } = called;
   await confirmDone(trial, called);
   await trial.calls.once('reserve', order);
-  await endOrder(trial, order, order.phase === 'posted' ? 'post' : 'release');
+  await endOrder(trial, order, nextCall('reserve', called.outcome, 'COMMIT') === 'post' ? 'post' : 'release');
 }
 
 /**

@@ -1,5 +1,5 @@
 /**
- * The case `hooks-slow-call`. Minutes pass while a call is held at a relay, and concurrent calls follow.
+ * The case `hooks-slow-call`. Minutes pass while a call is held at a relay, and concurrent calls follow or do not.
  *
  * For example, `post` takes a lock with a lease of 30 seconds, and is held before its write. The clocks jump by six minutes, a copy of the
  * call gets the expired lock, and both calls pay. If a call polls, the relay also keeps its operation pending. That finds a poll
@@ -9,9 +9,16 @@ import { CouldNotRun, NotApplicable } from '../../io/could-not-run.ts';
 import type { HookName, Outcome } from '../../kit/sink/hooks.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
-import { type Interruption, RIVALS_OF_SLOW_CALL, SLOW_CALL, STAYS_PENDING } from '../interruptions/table.ts';
+import {
+  type Interruption,
+  MINUTES_PASS,
+  RIVALS_OF_SLOW_CALL,
+  SLOW_CALL,
+  STAYS_PENDING,
+} from '../interruptions/table.ts';
 import { IN_STORES, type PointKind } from '../pause-points/pause-points.ts';
 import { type Call, type CallRecord, type CompletedCall, hasMetStaleReply, type Order } from '../record/history.ts';
+import { nextCall } from '../record/next-calls.ts';
 import { fundsTakingHook } from '../trial/competitor.ts';
 import { callUnchecked, endOrder, heldOrder, newOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -29,6 +36,8 @@ const STOPPED_EARLY = `some slow calls, since the hooks stop working if their cl
 const AT_RELAYS: readonly PointKind[] = ['request', 'reply', ...IN_STORES];
 /** Each row is tried at no more than so many points of one call. */
 const MOST_POINTS = 6;
+/** The minutes alone need no further order, so they pass at more points. */
+const MOST_POINTS_ALONE = 12;
 /** An operation may be over before the first poll, so the case makes so many calls to find one that is pending. */
 const TRIES_FOR_PENDING = 4;
 
@@ -110,7 +119,9 @@ async function conclude(trial: HooksTrial, { called, rivals, row }: Attempt, can
     responses.map(({ hook, order }): Call => [hook, order]),
     async () => responses,
   );
-  const lastHook = called.hook === 'post' ? 'post' : 'release';
+  /** A reserve that is done is released in the rows with concurrent calls, and posted in the row without. */
+  const isPromised = row === MINUTES_PASS && nextCall(called.hook, called.outcome, 'COMMIT') === 'post';
+  const lastHook = called.hook === 'post' || isPromised ? 'post' : 'release';
   for (const order of new Set(responses.map((each) => each.order))) {
     if ((await callUnchecked(trial, lastHook, order)) === 'unknown') throw new HooksHaveStopped();
     await endOrder(trial, order, lastHook);
@@ -154,6 +165,7 @@ async function delayCallsOf(trial: HooksTrial, hook: HookName, onJudged: () => v
   await canaries.reserveNext();
   await keepPending(trial, hook, interrupter);
   await interrupter.tryEach(SLOW_CALL, MOST_POINTS);
+  await interrupter.tryEach([MINUTES_PASS], MOST_POINTS_ALONE);
   await canaries.postReserved();
 }
 

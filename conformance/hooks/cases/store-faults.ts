@@ -22,7 +22,15 @@ import {
 } from '../interruptions/table.ts';
 import { IN_STORES } from '../pause-points/pause-points.ts';
 import type { Order } from '../record/history.ts';
-import { endOrder, expectReleased, heldOrder, newOrder, postedOrder, reversalOf } from '../trial/steps.ts';
+import {
+  continueAsKit,
+  endOrder,
+  expectReleased,
+  heldOrder,
+  newOrder,
+  postedOrder,
+  reversalOf,
+} from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { mayHaveJobs, tryFaultsInJobOf } from './job-faults.ts';
 
@@ -36,6 +44,9 @@ const MOST_POINTS = { withLedger: 40, without: 8 } as const;
 
 /** The rows of the table of interruptions that these cases try. Kills of the hooks and the race for the last funds have cases of their own. */
 const ALL_ROWS = [COPY, ...OTHER_ORDERS, OVERTAKING_RELEASE, LATE_RESERVE, TOP_UP, ...STORE_FAULTS, ...SERVICE_KILLS];
+
+/** The rows that can leave the work of a reserve half done, or done twice. The other rows leave its own key alone, or release that key. */
+const ROWS_BEFORE_ABORT = [COPY, ...STORE_FAULTS, ...SERVICE_KILLS];
 
 /** The state in which a call finds its order, and the rows that are tried in that state. */
 type Scenario = readonly [ready: (trial: HooksTrial) => Promise<Order>, rows: readonly Interruption[]];
@@ -59,7 +70,7 @@ const SCENARIOS: Readonly<Record<keyof Hooks, readonly Scenario[]>> = {
 };
 
 /**
- * Retries the interrupted call as the kit would. A released order must then stay without a hold after a late reserve. Any other order is
+ * Repeats the interrupted call, as the kit or a duplicate would. A released order must then stay without a hold after a late reserve. Any other order is
  * posted, and lookup must find it.
  */
 async function conclude(trial: HooksTrial, attempt: Attempt): Promise<void> {
@@ -72,6 +83,13 @@ async function conclude(trial: HooksTrial, attempt: Attempt): Promise<void> {
     await trial.calls.once('reserve', order);
     await expectReleased(trial, order, wasHeld ? 'hooks/hold-left' : 'hooks/overtaken');
   } else await trial.calls.untilDefinite('lookUp', await endOrder(trial, order, 'post'));
+  await trial.money.audit();
+}
+
+/** The other way to end an attempt at `reserve`: the transaction aborts, and the kit releases the key without another reserve. */
+async function abort(trial: HooksTrial, { called }: Attempt): Promise<void> {
+  await continueAsKit(trial, called, 'ABORT');
+  if (called.order.phase === 'released') await expectReleased(trial, called.order, 'hooks/hold-left');
   await trial.money.audit();
 }
 
@@ -109,6 +127,8 @@ export async function tryStoreFaults(trial: HooksTrial, hook: keyof Hooks): Prom
     const interrupter = await Interrupter.of(trial, situation, IN_STORES);
     attempts += await interrupter.tryEach(rows, most);
     await interrupter.tryAtOneReplica(rows, most);
+    if (hook === 'reserve' && ready === newOrder)
+      await interrupter.handledAs({ conclude: (attempt) => abort(trial, attempt) }).tryEach(ROWS_BEFORE_ABORT, most);
   }
   if (attempts > 0 || trial.jobs.wereInterrupted) return;
   if (trial.findings.whyServiceIsDirect !== null) throw new NotApplicable(trial.findings.whyServiceIsDirect);

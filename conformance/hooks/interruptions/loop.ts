@@ -84,8 +84,8 @@ export class Interrupter {
     return interrupter;
   }
 
-  /** Returns a loop over the same pause points, whose calls are made and checked in another way. */
-  handledAs(handling: CallHandling): Interrupter {
+  /** Returns a loop over the same pause points, whose calls are made, checked or concluded in another way. */
+  handledAs(handling: CallHandling & Partial<Pick<Situation, 'conclude'>>): Interrupter {
     const interrupter = new Interrupter(this.trial, { ...this.situation, ...handling });
     interrupter.stepsBySource = this.stepsBySource;
     return interrupter;

@@ -208,6 +208,15 @@ export const SLOW_CALL: readonly Interruption[] = RIVALS_OF_SLOW_CALL.map((row) 
   delayMs: DELAY_MINUTES * 60_000,
 }));
 
+/** The jump alone. A job may undo the first writes of the held call meanwhile, and no copy of the call comes to make them again. */
+export const MINUTES_PASS: Interruption = rival({
+  name: 'minutes-pass',
+  text: `${DELAY_MINUTES} minutes pass`,
+  at: ['request', ...IN_STORES],
+  before: 'each write',
+  delayMs: DELAY_MINUTES * 60_000,
+});
+
 // A kill. At a request, `kill-before` and `kill-after` below take its place.
 
 export const KILL: Interruption = {

@@ -9,7 +9,7 @@ import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { type CallRecord, type History, type HistoryEvent, isProbe, kindOfFault, type Order } from './history.ts';
 import { PHASE_AFTER } from './judge.ts';
 
-type Interruption = Pick<Circumstances, 'after' | 'at' | 'killed' | 'accounts'>;
+type Interruption = Pick<Circumstances, 'after' | 'at' | 'killed' | 'accounts' | 'rivals'>;
 
 const INTERRUPTIONS_MET: Readonly<Record<NonNullable<CallRecord['met']>, Interruption>> = {
   'top-up': { after: 'top-up' },
@@ -31,7 +31,9 @@ function concurrencyOf({ hook, order, overlaps }: CallRecord): Interruption | un
 /** Says what has interrupted this call, if anything has. A jump of the clocks counts first, then a fault, a kill, and a concurrent call. */
 function interruptionOf(called: CallRecord): Interruption | undefined {
   const { storeFault, wasKilled, sent, overlaps } = called;
-  if ([called, ...overlaps].some(({ wasDelayed }) => wasDelayed)) return { after: 'slow call' };
+  const isOnlyCall = overlaps.length === 0 && called.outcome === 'done';
+  if ([called, ...overlaps].some(({ wasDelayed }) => wasDelayed))
+    return { after: 'slow call', ...(isOnlyCall && { rivals: 'none' }) };
   if (called.met !== undefined) return INTERRUPTIONS_MET[called.met];
   /** A request that is only delayed has met no fault. The delay just makes calls overlap. */
   const requestFault = sent.find(({ fault }) => fault !== undefined && fault.delay === undefined)?.fault;
@@ -104,6 +106,13 @@ export function isOvertaken(history: History, order: Order): boolean {
 export const hasWaited = ({ events }: History): boolean =>
   events.some((event) => event.type === 'note' && event.kind === 'timer');
 
+/** True if this is an unclear reserve, and the next call for its key is the release. */
+function isReleasedUnclear(called: CallRecord, events: readonly HistoryEvent[]): boolean {
+  const ofOrder = callsIn(events).filter(({ order }) => order === called.order);
+  const next = ofOrder[ofOrder.indexOf(called) + 1];
+  return called.hook === 'reserve' && called.outcome === 'unknown' && next?.hook === 'release';
+}
+
 /**
  * Describes a violation that does not happen without an interruption. It names the last interrupted call of the blamed hook for this order,
  * or else the last of any hook.
@@ -118,6 +127,7 @@ export function interruptedBy({ events }: History, blamed: keyof Hooks, order: O
       ...interruption,
       interrupted: hookFor(called.hook, called.order.call),
       response: called.outcome ?? 'unknown',
+      ...(interruption.at === 'store' && isReleasedUnclear(called, events) && { next: 'release' }),
     };
   const hasRestarted = events.some((event) => event.type === 'note' && event.kind === 'crash');
   if (!hasRestarted || interrupted.length > 0) return { after: 'unknown' };

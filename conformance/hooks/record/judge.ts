@@ -4,20 +4,21 @@
  * - `judgeResponse` compares one response with the holds and effects of its key, before and after the call.
  * - `judgeBooks` checks those counts between calls.
  * - `judgeReference` finds a second effect where no books can be read.
- * - `judgeLastTry` names the bug of a hook that never gives a definite response.
+ * - `judgeLastTry` names the bug of a hook that never gives a definite response, and `judgeOpenPost` that of a post which never ends.
  *
  * For example, `post` returns "refused" after its reply was lost, and the books have one effect. `judgeResponse` then returns
  * `hooks/unclear-as-refusal`. `test/conformance/hooks/record/judge.txt` has more such calls, with the real results.
  */
 
 import { thrownText } from '../../io/thrown.ts';
-import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
+import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
 import {
   type CallRecord,
   type CompletedCall,
   type Count,
   type History,
   hasMetStaleReply,
+  isDefinite,
   type Order,
 } from './history.ts';
 import { type Code, callText, type Violation } from './violation.ts';
@@ -113,6 +114,23 @@ export function judgeLastTry(called: CompletedCall, count: Count): Violation {
     count,
   );
 }
+
+/**
+ * Returns the violation of a post whose outcome stays open. `called` is the last try of its lookup, and `ofOtherKey` a lookup of a new key.
+ * If that one is definite, lookup works, and is right not to guess: it is the work of the post that never ends, as when a job is lost.
+ */
+export function judgeOpenPost(called: CompletedCall, ofOtherKey: Outcome): Violation | undefined {
+  const { order, outcome, why } = called;
+  if (!isDefinite(ofOtherKey)) return undefined;
+  const post = `${hookFor('post', order.call)}(${order.name})`;
+  const got = `${callText(called)} still returned "${outcome}"${why ? ` (${why})` : ''} at its last try`;
+  const saw = `${post} was not done, and ${got}, although lookup is definite for another key. Expected the work of that post to end.`;
+  return { hook: 'post', code: 'hooks/stays-open', saw };
+}
+
+/** True if this lookup asks about an unclear post, and the books do not show that the post has had its effect. */
+export const asksAboutOpenPost = ({ hook, order }: CallRecord, { posted = 0 }: Count): boolean =>
+  hook === 'lookUp' && order.phase === 'posting' && posted === 0;
 
 /**
  * A retried post must return the same reference, which is the hooks' id of the effect. If no books can be read, a second reference is the

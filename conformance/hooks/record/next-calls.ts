@@ -5,6 +5,7 @@
  * Two calls in one row are alternatives, of which the decision of the transaction chooses one. A response that a kill or a timeout has kept
  * from the kit counts as "unknown". The network may also duplicate any call, which is no doing of the kit.
  */
+import type { Decision } from '../../../model/names.ts';
 import type { HookName, OUTCOMES, Outcome } from '../../kit/sink/hooks.ts';
 
 type NextCalls = { readonly [Hook in HookName]: Record<(typeof OUTCOMES)[Hook][number], readonly HookName[]> };
@@ -18,7 +19,7 @@ export const NEXT_CALLS = {
 } as const satisfies NextCalls;
 
 /** Returns the kit's next call for the key if the transaction has this decision, or undefined if the kit makes no further call. */
-export function nextCall(hook: HookName, outcome: Outcome, decision: 'COMMIT' | 'ABORT'): HookName | undefined {
+export function nextCall(hook: HookName, outcome: Outcome, decision: Decision): HookName | undefined {
   const byOutcome: Partial<Record<Outcome, readonly HookName[]>> = NEXT_CALLS[hook];
   const calls = byOutcome[outcome] ?? [];
   return decision === 'COMMIT' ? calls[0] : calls.at(-1);

@@ -18,10 +18,17 @@ import {
   nameOf,
   type Order,
 } from '../record/history.ts';
-import { judgeBooks, judgeLastTry, judgeReference, judgeResponse } from '../record/judge.ts';
+import {
+  asksAboutOpenPost,
+  judgeBooks,
+  judgeLastTry,
+  judgeOpenPost,
+  judgeReference,
+  judgeResponse,
+} from '../record/judge.ts';
 import { judgeChanges } from '../record/judge-changes.ts';
 import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, RETRY_DELAYS_MS } from '../record/retries.ts';
-import { RULE_OF } from '../record/violation.ts';
+import { RULE_OF, type Violation } from '../record/violation.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import type { HooksDriver } from './driver.ts';
 import { isRefusalOfNewOrder, lackOfFundsBehind } from './lack-of-funds.ts';
@@ -152,9 +159,18 @@ export class CheckedCalls {
     return mayBeRecovering(history, preciseTime()) || mayBeLockedOut(history, preciseTime());
   }
 
+  /** A lookup that stays unclear is right if its post is still under way. The lookup of a new key on the same account tells which hook is wrong. */
+  private async violationOfOpenPost(called: CompletedCall, count: Count): Promise<Violation | undefined> {
+    const { driver, money } = this;
+    if (!asksAboutOpenPost(called, count) || (await money.showsPayment(called.order))) return undefined;
+    const other = driver.furtherOrder({ act: called.order.call.act });
+    return judgeOpenPost(called, (await driver.offRecord(() => driver.call('lookUp', other))).outcome);
+  }
+
   private async failLastTry(called: CompletedCall): Promise<void> {
     const { fixture, history } = this.driver;
-    const violation = judgeLastTry(called, await this.driver.count(called.order));
+    const count = await this.driver.count(called.order);
+    const violation = (await this.violationOfOpenPost(called, count)) ?? judgeLastTry(called, count);
     /** The hooks may only be passing on that their service has stopped working. */
     const mayHaveLostStore = fixture.storesOfService.length > 0 && history.connectionLostAt !== undefined;
     const saw = mayHaveLostStore ? `${violation.saw} ${SERVICE_MAY_NOT_RECONNECT}` : violation.saw;

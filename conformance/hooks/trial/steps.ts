@@ -6,11 +6,13 @@
  *     await endOrder(trial, order, 'release');
  *     await expectReleased(trial, order, 'hooks/hold-left');
  */
+import type { Decision } from '../../../model/names.ts';
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotJudged } from '../../io/could-not-run.ts';
 import type { HookCall, HookName, Outcome } from '../../kit/sink/hooks.ts';
 import { applyResponse, type CompletedCall, type Order } from '../record/history.ts';
 import { PHASE_AFTER, withPossiblyLostHold } from '../record/judge.ts';
+import { nextCall } from '../record/next-calls.ts';
 import { mayBeLockedOut, RETRY_DELAYS_MS } from '../record/retries.ts';
 import type { Violation } from '../record/violation.ts';
 import type { HooksTrial } from './trial.ts';
@@ -70,6 +72,21 @@ export async function endOrder(trial: HooksTrial, order: Order, hook: 'post' | '
   if (order.phase !== (hook === 'post' ? 'posted' : 'released')) await trial.calls.untilDefinite(hook, order);
   await deliverLate(trial, () => trial.calls.checkBooks(order));
   return order;
+}
+
+/**
+ * Goes on after this response as the kit would under this decision (`../record/next-calls.ts`), with checked calls. No call is repeated that the
+ * kit would not repeat, so no retry can heal what an interruption has left.
+ */
+export async function continueAsKit(
+  trial: HooksTrial,
+  { hook, order, outcome }: CompletedCall,
+  decision: Decision,
+): Promise<void> {
+  const next = nextCall(hook, outcome, decision);
+  /** `untilDefinite` begins the retry of a post with its lookup. */
+  if (next !== undefined) await trial.calls.untilDefinite(next === 'lookUp' ? 'post' : next, order);
+  await deliverLate(trial, () => trial.calls.checkBooks(order));
 }
 
 /** Retries a call as the kit would, until the hook is done or has refused. It returns "unknown" if neither happens. No response is checked. */

@@ -52,6 +52,10 @@ export type Circumstances = {
   readonly timer?: 'overflows';
   /** No concurrent call was for the account of the failed order. */
   readonly accounts?: 'different';
+  /** A slow call was done, and no other call has run meanwhile. */
+  readonly rivals?: 'none';
+  /** A reserve was interrupted in a store and stayed unclear, and its key was then released without another reserve. */
+  readonly next?: 'release';
   /** The transactions of the concurrent calls have locked what they update. */
   readonly locks?: 'taken';
   /** The hook whose call was interrupted. */
@@ -135,6 +139,8 @@ export const HOOKS_REASONS = {
   'hooks/wrong-balance': FACTS,
   /** The provider has declined for good, and the hook still responds "unknown" or "not now". */
   'hooks/refusal-not-told': FACTS,
+  /** A post was not done, and the lookup of its key never became definite, although that of another key is. */
+  'hooks/stays-open': FACTS,
   /** The hook never gave a definite response, however often it was called. */
   'hooks/never-clear': FACTS,
 } as const;

@@ -27,6 +27,7 @@ interface CauseRow {
    * - `hook`: the hook to repair. `interrupted`: the hook whose call the fault hit.
    * - `killed`: the kill hit the vendor's `service`. `needs`: one process of that service does not show the failure.
    * - `hold`: the hold of a post that is done was `given back`, before its time was over.
+   * - `rivals`: no other call has run during a slow call. `next`: an unclear reserve was followed by its `release`.
    * - `timer`: a hold beyond the longest delay of a timer has ended at once, so that delay `overflows`.
    * - `startUp`: what the start-up routine of the killed service was seen to do to its databases.
    * - `response`: what the interrupted call returned, or else the last call of the hook to repair.
@@ -348,7 +349,24 @@ const AFTER_MANY_ORDERS: readonly CauseRow[] = [
   },
 ];
 
+const AFTER_UNCLEAR_RESERVE: readonly CauseRow[] = [
+  {
+    codes: ['wrong-balance', 'half-done', 'hold-left'],
+    when: { next: ['release'] },
+    cause:
+      'reserve is interrupted after one of its writes, and the release that follows does not undo exactly that work: the record of `key` and the money disagree. The kit never repeats an unclear reserve, so no repeat finishes the work',
+    fix: `let reserve write the record of \`key\` and the money in ${ONE_STEP}, and delete neither after an error, since a commit may have gone through. Let release give back exactly what was taken under \`key\``,
+  },
+];
+
 const AFTER_SLOW_CALL: readonly CauseRow[] = [
+  {
+    codes: ['wrong-balance', 'done-without-effect', 'refused-without-reason', 'hold-left'],
+    when: { after: ['slow call'], rivals: ['none'] },
+    cause:
+      'while {interrupted} is slow between two of its writes, a job or an expiry undoes or finishes its work, and {interrupted} then goes on as if nothing had changed',
+    fix: `let {interrupted} make its writes in ${ONE_STEP}, or make its last write conditional on the state that its first has left`,
+  },
   {
     codes: ['unclear-as-refusal', 'unclear-as-not-now', 'refused-without-reason', 'wrong-balance'],
     when: { after: ['pending operation'], response: ['refused', 'not now'] },
@@ -566,6 +584,7 @@ const ROWS = [
   ...BY_START_UP,
   ...IN_JOBS,
   ...AFTER_KILLED_SERVICE,
+  ...AFTER_UNCLEAR_RESERVE,
   ...AFTER_MANY_ORDERS,
   ...AFTER_SLOW_CALL,
   ...WITHOUT_INTERRUPTION,

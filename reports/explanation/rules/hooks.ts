@@ -13,11 +13,12 @@ const RULES = {
 };
 const ANY = Object.keys(RULES).join(' ');
 const THROWS = 'it throws at every try. The kit takes an exception for unknown, and would repeat the call for ever';
+const IF_OPEN = 'If the outcome is still open, the response is right: repair the job or the lock that keeps it open';
 
 // biome-ignore format: a row is its code and harm, and the cause and the fix that the code alone implies; the worst harm comes first
 const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause?: string, fix?: string])[] = [
   ['hooks/throws', 'threw {exception}', THROWS,
-    'repair what {hook} throws. If the error only says that the work is done already, or was declined, return "done" or "refused"'],
+    `repair what {hook} throws. If the error only says that the work is done already, return "done", and only if it says that the act is declined for good, "refused". ${IF_OPEN}`],
   ['hooks/transaction-left-open', 'leaves a transaction open',
     'one path of {hook} gives its connection back without COMMIT or ROLLBACK. Later calls wait for the locks of that transaction, or join it, so that their writes are not committed',
     'end the transaction on every path of {hook}, also at an early return and after an error. If {hook} calls a service, repair the handler of that request'],
@@ -71,10 +72,13 @@ const ROWS: readonly (readonly [code: ReasonCode, harm: string, cause?: string, 
   ['hooks/posted-after-release', 'leaves its hold, or post accepts a hold that has ended', 'without the books, the test sees a hold only by posting it, so either hook may be the one',
     'look for the hold in your books: if it is there, let release end it; if it has ended, let post answer refused for it'],
   ['hooks/wrong-balance', 'leaves a wrong balance'],
+  ['hooks/stays-open', 'leaves its payment open for good',
+    '{hook} hands its work to a job that is lost, or leaves a mark such as "pending" that nothing ends. A worker loses a job if it keeps it only in memory, takes it before the work is done, or reads an outbox by `id > cursor` while a lower id commits later',
+    'keep each job in the store until its work is done, and let the worker read all unfinished jobs, and not only those after a cursor. Leave lookup as it is: it must stay unclear while the payment is open'],
   ['hooks/refusal-not-told', 'does not end after the provider has declined', 'a refusal for good is answered as unknown or not now',
     'answer refused from reserve and post, and done from release, once the provider has declined; change {hook}'],
   ['hooks/never-clear', 'never gives a clear answer', 'its request is wrong, a reply such as "done already" is not understood, or its response is none that docs/hooks.md lists',
-    'let {hook} answer done, also on a repeat, or else refused or absent; docs/hooks.md says how each is written'],
+    `repair the request of {hook}, and let it understand each final reply, also that to a repeat; docs/hooks.md says how each response is written. ${IF_OPEN}`],
 ];
 
 export const HOOKS_HARMS: readonly Harm[] = [
@@ -94,7 +98,7 @@ export const HOOKS_ADVICE: readonly Advice[] = [
     'HOOK-LOOKUP',
     'hooks/throws',
     THROWS,
-    'repair what lookup throws. If the error only says that there is no such effect, return "absent"',
+    `repair what lookup throws. Return "absent" only if the error says that there is no such effect, and that none is under way. ${IF_OPEN}`,
   ),
   ...ROWS.flatMap(([code, , cause, fix]) => (cause && fix ? adviceFor(ANY, code, cause, fix) : [])),
   advice(ANY, null, null),
