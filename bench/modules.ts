@@ -29,8 +29,9 @@ function secondsOf(root: string, role: string, target: string): { readonly wall:
 
 try {
   const release = buildOfCommit('170d170e', work, process.argv[2]).root;
+  /** That release knows only the spelling `lookUp`, so the hooks get both. */
   const withReleasedNames = readFileSync('starters/hooks/module/hooks.ts', 'utf8')
-    .replace('lookup:', 'lookUp:')
+    .replace(/lookup(:.*)/, 'lookup$1 lookUp$1')
     .replaceAll('({ key', '({ reservationId: key');
   writeFileSync(join(work, 'hooks.ts'), withReleasedNames);
   writeFileSync(join(work, 'run.mjs'), RUN);

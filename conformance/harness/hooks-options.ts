@@ -17,8 +17,8 @@ export interface BooksSetting {
   readonly databaseUrl: string;
   /** Only if the option `database` has several stores: the same for each of them, by its name. */
   readonly databaseUrls?: Readonly<Record<string, string>>;
-  /** The direct URL of the option `provider`. It is absent without that option. */
-  readonly providerUrl?: string;
+  /** The direct URL of the option `provider`. It is empty without that option. */
+  readonly providerUrl: string;
 }
 
 export interface LedgerAccount extends BooksSetting {

@@ -47,7 +47,7 @@ export async function bookings(url: string): Promise<Provider> {
       await pool.query('INSERT INTO bookings (key) VALUES ($1) ON CONFLICT DO NOTHING', [keyOf(call)]);
       return 'done' as const;
     },
-    lookUp: async (call) => ((await isBooked(call)) ? 'done' : 'absent'),
+    lookup: async (call) => ((await isBooked(call)) ? 'done' : 'absent'),
   };
 }
 

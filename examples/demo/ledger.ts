@@ -1,9 +1,9 @@
 /** Payments or bookings in a file: each is held, and then posted or released. */
-import type { HookCall, Hooks } from 'composite-finality/sink';
+import type { HookCall, SinkHooks } from 'composite-finality/sink';
 import { Journal } from './journal.ts';
 
 /** The four functions that the kit makes a sink from. */
-export type Provider = Required<Pick<Hooks, 'reserve' | 'post' | 'release' | 'lookUp'>>;
+export type Provider = Required<Omit<SinkHooks, 'reverse'>>;
 
 export interface Line extends Pick<HookCall, 'compositeId' | 'childId'> {
   readonly key: string;
@@ -29,6 +29,6 @@ export function ledger(path: string): Provider {
     },
     /** The line is written even if nothing is held, so that a reserve that comes later holds nothing. */
     release: (call) => (stateOf(call) === 'posted' ? 'absent' : write(call, 'released')),
-    lookUp: (call) => (stateOf(call) === 'posted' ? 'done' : 'absent'),
+    lookup: (call) => (stateOf(call) === 'posted' ? 'done' : 'absent'),
   };
 }

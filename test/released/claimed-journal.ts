@@ -34,7 +34,7 @@ export async function expectClaimAndPromiseKept(stored: URL, alertCount: number)
       log,
       keys: JSON.parse(textOf('keys.json')).keys,
       alert: ({ reasonCode }) => void alerts.add(`${file} ${reasonCode}`),
-      hooks: { reserve: done, post: done, release: done, lookUp: async () => 'absent' as const },
+      hooks: { reserve: done, post: done, release: done, lookup: async () => 'absent' as const },
     });
     onTestFinished(() => sink.close());
     return sink;

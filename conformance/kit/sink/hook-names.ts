@@ -1,14 +1,7 @@
 /**
- * Adapts a vendor's hooks in JavaScript to the kit. Two conventions are published, and the spelling of one hook tells
- * them apart:
- *
- * | | current, as over HTTP and stdio | legacy, as in `hooks.ts` |
- * | --- | --- | --- |
- * | the hook that looks up | `lookup` | `lookUp` |
- * | `key`, `reference`, `seconds` | ordinary fields | not enumerable |
- * | `parentKey` | the `key` of the reversed post | its `idempotencyKey` |
- *
- * `key` is a digest of `reservationId`, or of `idempotencyKey` if nothing is reserved (`provider-key.ts`).
+ * Adapts a vendor's hooks in JavaScript to the kit, so that they get the same values as hooks over HTTP and stdio: `key`, `reference`,
+ * `seconds`, and as `parentKey` the `key` of the reversed post. `key` is a digest of `reservationId`, or of `idempotencyKey` if nothing is
+ * reserved (`provider-key.ts`).
  */
 import { isObject } from '../../io/values.ts';
 import type { Answering, AnyAct, HookCall, Hooks } from './hooks.ts';
@@ -16,7 +9,7 @@ import { keyOf } from './provider-key.ts';
 
 /**
  * What every hook is given. docs/hooks.md explains the fields. `Act` is the type of your acts, which the kit does not check. The kit's
- * older names are there too: `reservationId`, `idempotencyKey`, `reservationReference` for `reference`, and `holdMs` for `seconds`.
+ * own names are there too: `reservationId`, `idempotencyKey`, `reservationReference` for `reference`, and `holdMs` for `seconds`.
  */
 export interface HookFields<Act = AnyAct> extends HookCall<Act> {
   /** It names one hold and its effect in all hooks. */
@@ -29,16 +22,13 @@ export interface HookFields<Act = AnyAct> extends HookCall<Act> {
 
 type Hook<Name extends keyof Hooks, Act> = Answering<HookFields<Act>, Awaited<ReturnType<NonNullable<Hooks[Name]>>>>;
 
-/**
- * `lookup` may be spelled `lookUp`, as in the kit. With that spelling, `parentKey` is the `idempotencyKey` of the post that is reversed,
- * and not the `key` of that post.
- */
 export type SinkHooks<Act = AnyAct> = {
   readonly reserve?: Hook<'reserve', Act>;
   readonly post: Hook<'post', Act>;
   readonly release?: Hook<'release', Act>;
+  readonly lookup: Hook<'lookUp', Act>;
   readonly reverse?: Hook<'reverse', Act>;
-} & ({ readonly lookup: Hook<'lookUp', Act> } | { readonly lookUp: Hook<'lookUp', Act> });
+};
 
 export const fieldsOf = (call: HookCall): Pick<HookFields, 'key' | 'reference' | 'seconds'> => ({
   key: keyOf(call),
@@ -50,35 +40,30 @@ export const fieldsOf = (call: HookCall): Pick<HookFields, 'key' | 'reference' |
 export const parentKeyOf = ({ parentKey = '', parentReservationId = '' }: HookCall): string =>
   keyOf({ reservationId: parentReservationId, idempotencyKey: parentKey });
 
-const currentCall = (call: HookCall): HookFields => ({
+const withFields = (call: HookCall): HookFields => ({
   ...call,
   ...fieldsOf(call),
   ...(call.parent !== undefined && { parentKey: parentKeyOf(call) }),
 });
 
-/**
- * Legacy hooks may send the whole call to their provider under an idempotency key, so the JSON of a call must never
- * change. The newer fields are therefore not enumerable.
- */
-function legacyCall(call: HookCall): HookFields {
-  const newerFields = Object.entries(fieldsOf(call)).map(([name, value]) => [name, { value, writable: true }]);
-  return Object.defineProperties({ ...call }, Object.fromEntries(newerFields)) as HookFields;
-}
+const MISSPELT =
+  'the hook lookUp must be spelled lookup: rename it. If you have the hook reverse, note that its parentKey is the `key` of the reversed post, and not the idempotencyKey of that post';
 
-/** The hooks as the kit calls them. What is no function stays as it is, for the caller to refuse. */
+/** The hooks as the kit calls them. What is no function stays as it is, for the caller to refuse. It throws for a misspelt `lookup`. */
 export function kitHooks(given: SinkHooks): Hooks {
   /** JavaScript may give anything, even nothing. */
   const isContainer = typeof given === 'function' || isObject(given);
   const fieldAt = (name: string) => (isContainer ? Reflect.get(given, name) : undefined);
-  const usesLegacyNames = fieldAt('lookUp') !== undefined;
-  const callFor = usesLegacyNames ? legacyCall : currentCall;
+  if (fieldAt('lookup') === undefined && fieldAt('lookUp') !== undefined) throw new Error(MISSPELT);
   const named = (name: string) =>
-    typeof fieldAt(name) === 'function' ? (call: HookCall) => fieldAt(name).call(given, callFor(call)) : fieldAt(name);
+    typeof fieldAt(name) === 'function'
+      ? (call: HookCall) => fieldAt(name).call(given, withFields(call))
+      : fieldAt(name);
   return {
     reserve: named('reserve'),
     post: named('post'),
     release: named('release'),
-    lookUp: named(usesLegacyNames ? 'lookUp' : 'lookup'),
+    lookUp: named('lookup'),
     reverse: named('reverse'),
   };
 }

@@ -5,11 +5,14 @@
 
 export type AnyAct = Readonly<Record<string, unknown>>;
 
-/** What every hook is given. All fields but `act` are strings or numbers, so that they fit form fields. */
+/**
+ * What every hook is given. All fields but `act` are strings or numbers, so that they fit form fields. The kit passes the `idempotencyKey`
+ * of a reversed post as `parentKey`, which `parentKeyOf` turns into the `key` on the way to the hooks.
+ */
 export interface HookCall<Act = AnyAct> {
   /**
    * The name of one operation, the same in all its attempts. `reserve`, `post` and `release` each have their own, and that of
-   * `reserve` equals `reservationId`. `lookUp` gets the key of the `post` that it asks about.
+   * `reserve` equals `reservationId`. `lookup` gets the key of the `post` that it asks about.
    */
   readonly idempotencyKey: string;
   /**
@@ -27,16 +30,16 @@ export interface HookCall<Act = AnyAct> {
   readonly childId: string;
   /** The id of the child's handle. */
   readonly handleId: string;
-  /** Only for `reverse` and its `lookUp`: the `compositeId` of the effect that is reversed. */
+  /** Only for `reverse` and its `lookup`: the `compositeId` of the effect that is reversed. */
   readonly parent?: string;
-  /** With `parent`: the `idempotencyKey` of that effect's post. */
+  /** With `parent`: the `key` of that effect's post. */
   readonly parentKey?: string;
   /** With `parent`: the `reference` that this post gave. */
   readonly parentReference?: string;
   /** With `parent`: the `reservationId` of this post. */
   readonly parentReservationId?: string;
   /**
-   * What an earlier `post` or `lookUp` with this key gave in `{ outcome: 'unknown', acceptedAs }`: the id of a post that the
+   * What an earlier `post` or `lookup` with this key gave in `{ outcome: 'unknown', acceptedAs }`: the id of a post that the
    * provider has accepted and does not show yet.
    */
   readonly acceptedAs?: string | undefined;
@@ -55,7 +58,7 @@ export function refuseLongReference(reference: unknown): void {
 
 /**
  * `reference`: the provider's own name for the reservation or the effect, at most 512 characters. `why`: what made
- * it `unknown` or `refused`, for the sink's own log. `acceptedAs`, with `unknown` from `post` or `lookUp`: the provider
+ * it `unknown` or `refused`, for the sink's own log. `acceptedAs`, with `unknown` from `post` or `lookup`: the provider
  * has accepted the post under this id, and does not show it yet. The journal keeps that for later calls.
  */
 export type HookAnswer<Own extends Outcome = Outcome> =
@@ -73,7 +76,7 @@ export type Answering<Call, Answer> =
 
 type Hook<Own extends Outcome> = Answering<HookCall, HookAnswer<Own>>;
 
-/** With `post` and `lookUp` alone the sink cannot prepare, and has the mitigation profile. */
+/** With `post` and `lookup` alone the sink cannot prepare, and has the mitigation profile. */
 export interface Hooks {
   /**
    * - `done`: the provider holds what the act needs for `holdMs`, so that a post will not be refused.
@@ -85,7 +88,7 @@ export interface Hooks {
   /**
    * - `done`: the effect exists, once, however often this key was posted.
    * - `refused`: no attempt with this key has had an effect, and none ever will. An operator is told.
-   * - `not now`, `unknown`: the kit calls `lookUp`, and posts again if that says `absent`.
+   * - `not now`, `unknown`: the kit calls `lookup`, and posts again if that says `absent`.
    */
   readonly post: Hook<'done' | 'refused' | 'not now' | 'unknown'>;
   /**

@@ -55,7 +55,7 @@ export interface Alert {
 export interface SinkOptions {
   /** The name that handles are issued for. */
   readonly sinkId: string;
-  /** Your hooks, as `Hooks` and `HookCall` describe them. The entry for production also takes the other spelling of `hook-names.ts`. */
+  /** Your hooks: `reserve`, `post`, `release` and `lookup`, or only `post` and `lookup`. `reverse` is optional. */
   readonly hooks: Hooks;
   /** What `openJournal` returns, or a `JournalStore` of your own. */
   readonly journal: JournalStore;

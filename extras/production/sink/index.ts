@@ -1,152 +1,45 @@
 /** `composite-finality/sink`: a whole sink from four functions. docs/extras/production/sidecar.md is its manual. */
 
-import type { SinkParams } from '../../../conformance/kit/contract/sink-methods.ts';
-import { notNow } from '../../../conformance/kit/sink/answers.ts';
-import { MACHINE_CLOCK } from '../../../conformance/kit/sink/clock.ts';
 import { kitHooks, type SinkHooks } from '../../../conformance/kit/sink/hook-names.ts';
-import { type AnyAct, OUTCOMES } from '../../../conformance/kit/sink/hooks.ts';
-import { Kit } from '../../../conformance/kit/sink/kit.ts';
-import {
-  ALERT_AFTER_MS,
-  GRACE_MS,
-  type Outside,
-  type Sink,
-  type SinkOptions,
-  TIMEOUT_MS,
-} from '../../../conformance/kit/sink/options.ts';
-import { KitUnderTest } from '../../../conformance/kit/sink/under-test.ts';
-import { idSchema } from '../../../model/composite/handle-format.ts';
-import { checkedKeys } from './keys.ts';
-import { type Callee, calleeAt, reachLog } from './logs.ts';
+import type { AnyAct, Hooks } from '../../../conformance/kit/sink/hooks.ts';
+import type { SinkOptions as KitOptions, Sink } from '../../../conformance/kit/sink/options.ts';
+import { type OwnOptions as OwnKitOptions, openSink, openSinkUnderTest } from './open.ts';
 
 export type { HookFields, SinkHooks } from '../../../conformance/kit/sink/hook-names.ts';
-export type { HookAnswer, HookCall, Hooks, Outcome } from '../../../conformance/kit/sink/hooks.ts';
-export type { Alert, JournalStore, Row, Sink, SinkClock, SinkOptions } from '../../../conformance/kit/sink/options.ts';
+export type { HookAnswer, HookCall, Outcome } from '../../../conformance/kit/sink/hooks.ts';
+export type { Alert, JournalStore, Row, Sink, SinkClock } from '../../../conformance/kit/sink/options.ts';
 export type { VerificationKey } from '../../../model/json/signature.ts';
 export { openJournal } from '../journals/open-journal.ts';
 
+type WithHooks<Options, Act> = Omit<Options, 'hooks'> & { readonly hooks: SinkHooks<Act> };
+
+export type SinkOptions<Act = AnyAct> = WithHooks<KitOptions, Act>;
 /** What a sink under test is not given by the harness. */
-export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock' | 'acceptSettings'> &
-  Partial<Pick<SinkOptions, 'alert'>>;
+export type OwnOptions<Act = AnyAct> = WithHooks<OwnKitOptions, Act>;
 
-/** The hooks may have the documented names, or those of `Hooks`. */
-type Given<Options, Act = AnyAct> = Omit<Options, 'hooks'> & { readonly hooks: SinkHooks<Act> };
-
-function check({ sinkId, hooks: given, retryMs, timeoutMs, graceMs, alertAfterMs }: Given<OwnOptions>): void {
-  if (!idSchema.min(1).safeParse(sinkId).success) throw new Error('sinkId has 1 to 128 printable ASCII characters');
-  const hooks = kitHooks(given);
-  const canReserve = hooks.reserve !== undefined || hooks.release !== undefined;
-  const needed = canReserve ? Object.keys(OUTCOMES) : ['post', 'lookUp'];
-  const missing = needed.find((name) => typeof Object(hooks)[name] !== 'function');
-  if (missing !== undefined)
-    throw new Error(
-      `the hook ${missing.toLowerCase()} is missing: give reserve, post, release and lookup, or only post and lookup`,
-    );
-  if (hooks.reverse !== undefined && typeof hooks.reverse !== 'function')
-    throw new Error('the hook reverse is no function: give one, or leave it out');
-  for (const [name, ms] of Object.entries({ retryMs, timeoutMs, graceMs, alertAfterMs }))
-    if (ms !== undefined && !(Number.isInteger(ms) && ms > 0 && (ms < 2 ** 31 || name === 'graceMs')))
-      throw new Error(`${name} is a whole number of ms, from 1 to ${2 ** 31 - 1}`);
-}
-
-function inTime<T>(answer: T | Promise<T>, timeoutMs: number): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const late = setTimeout(() => reject(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs);
-    Promise.resolve(answer)
-      .then(resolve, reject)
-      .finally(() => clearTimeout(late));
-  });
-}
-
-function outsideOf(options: Given<OwnOptions>, log: Callee, alert: Outside['alert']): Outside {
-  const { sinkId, hooks, journal, warn = () => {}, graceMs = GRACE_MS, timeoutMs = TIMEOUT_MS } = options;
-  return {
-    ...{
-      name: 'composite-finality kit',
-      sinkId,
-      hooks: kitHooks(hooks),
-      store: journal,
-      graceMs,
-      timeoutMs,
-      alert,
-      warn,
-    },
-    alertAfterMs: options.alertAfterMs ?? ALERT_AFTER_MS,
-    askLog: (method, params) => log.call(method, params),
-    inTime: (answer) => inTime(answer, timeoutMs),
-    close: async () => void (await Promise.all([journal.close?.(), log.close?.()])),
-  };
-}
-
-/** The sink owns its journal, so that one is closed if there will be no sink. */
-async function opened<K extends Kit>(options: Given<OwnOptions>, create: () => Promise<K>): Promise<K> {
+/** The sink owns its journal, so that one is closed if the hooks are refused. */
+async function kitHooksOf({ hooks, journal }: OwnOptions): Promise<Hooks> {
   try {
-    check(options);
-    const kit = await create();
-    kit.clock.retryMs = options.retryMs ?? kit.clock.retryMs;
-    await kit.open();
-    await kit.journal.rows.durable();
-    await kit.losses.alertAtStart();
-    return kit;
+    return kitHooks(hooks);
   } catch (error) {
-    await options.journal?.close?.();
+    await journal?.close?.();
     throw error;
   }
 }
 
 /** Reads the journal, and takes up what the last life has left. */
-export function createSink<Act = AnyAct>(options: Given<SinkOptions, Act>): Promise<Sink>;
-export function createSink(options: Given<SinkOptions>): Promise<Sink>;
-export async function createSink(options: Given<SinkOptions>): Promise<Sink> {
-  const { journal, acceptSettings = [] } = options;
-  let log: Callee | undefined;
-  const kit = await opened(options, async () => {
-    const keys = checkedKeys(options.keys);
-    if (typeof options.alert !== 'function')
-      throw new Error('alert is missing: give a function that tells an operator');
-    log = await reachLog(options.log, options.timeoutMs ?? TIMEOUT_MS);
-    const made = new Kit({ ...outsideOf(options, log, options.alert), isLogAnObject: typeof options.log !== 'string' });
-    made.handles.keys = keys;
-    made.losses.commitProvesPromise = true;
-    made.clock.source = options.clock ?? MACHINE_CLOCK;
-    return made;
-  });
-  void kit.claim.begin();
-  if (kit.canReserve && log?.settings) kit.durability.watch('the log', log.settings, acceptSettings);
-  if (journal.settings) kit.durability.watch('the journal', journal.settings.bind(journal), acceptSettings);
-  void kit.resume();
-  return { handle: (method, params) => kit.handle(method, params), failed: kit.failed, close: () => kit.close() };
+export function createSink<Act = AnyAct>(options: SinkOptions<Act>): Promise<Sink>;
+export function createSink(options: SinkOptions): Promise<Sink>;
+export async function createSink(options: SinkOptions): Promise<Sink> {
+  return openSink({ ...options, hooks: await kitHooksOf(options) });
 }
 
 /**
  * The same sink for `finality test sink` or `finality test system`. Whoever calls `initialize` names its log and its
  * keys, and for `sink` drives its clock. So it must never run in production.
  */
-export function sinkUnderTest<Act = AnyAct>(options: Given<OwnOptions, Act>, role: 'sink' | 'system'): Promise<Sink>;
-export function sinkUnderTest(options: Given<OwnOptions>, role: 'sink' | 'system'): Promise<Sink>;
-export async function sinkUnderTest(options: Given<OwnOptions>, role: 'sink' | 'system'): Promise<Sink> {
-  let log: Callee | undefined;
-  let world: Callee | undefined;
-  const named: Callee = {
-    call: async (method, params) => log?.call(method, params),
-    close: async () => void (await Promise.all([log?.close?.(), world?.close?.()])),
-  };
-  const alert: Outside['alert'] = async (told) => {
-    await options.alert?.(told);
-    if (role === 'sink') await world?.call('alert', told);
-  };
-  const kit = await opened(options, async () => new KitUnderTest(outsideOf(options, named, alert)));
-  kit.hasSimulatedProvider = role === 'sink';
-  if (role === 'system') kit.clock.source = MACHINE_CLOCK;
-  const reach = ({ url }: { readonly url?: string | undefined } = {}) =>
-    url === undefined ? undefined : calleeAt(url, options.timeoutMs ?? TIMEOUT_MS);
-  async function handle(method: string, params: unknown): Promise<object> {
-    if (method === 'initialize') {
-      const start = Object(params) as SinkParams<'initialize'>;
-      [log, world] = await Promise.all([reach(start.log), reach(start.world)]);
-    } else if (log === undefined)
-      throw notNow('NOT_NOW', 'under test, initialize must name the log first', { isDefinite: true });
-    return kit.handle(method, params);
-  }
-  return { handle, failed: kit.failed, close: () => kit.close() };
+export function sinkUnderTest<Act = AnyAct>(options: OwnOptions<Act>, role: 'sink' | 'system'): Promise<Sink>;
+export function sinkUnderTest(options: OwnOptions, role: 'sink' | 'system'): Promise<Sink>;
+export async function sinkUnderTest(options: OwnOptions, role: 'sink' | 'system'): Promise<Sink> {
+  return openSinkUnderTest({ ...options, hooks: await kitHooksOf(options) }, role);
 }

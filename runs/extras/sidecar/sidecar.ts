@@ -10,6 +10,7 @@ import { type OpenOptions, openHooks } from '../../../conformance/kit/hooks/open
 import { type Callers, callersIn } from '../../../extras/production/callers.ts';
 import * as kit from '../../../extras/production/sink/index.ts';
 import { keysSchema } from '../../../extras/production/sink/keys.ts';
+import { type OwnOptions, openSink as openKit, openSinkUnderTest } from '../../../extras/production/sink/open.ts';
 import { EXIT } from '../../exit.ts';
 import { readBytes } from '../../files.ts';
 import { badInput, InputError, orThrow, usageError } from '../../input-error.ts';
@@ -170,15 +171,13 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
       ...(providerUrl && { providerUrl }),
     });
     opened.unshift(hooks.close);
-    const own: kit.OwnOptions & Pick<kit.SinkOptions, 'alert'> = {
+    const own: OwnOptions & Pick<kit.SinkOptions, 'alert'> = {
       ...{ sinkId, hooks, timeoutMs, retryMs: options.retry, graceMs: options.grace, alertAfterMs: options.alertAfter },
       journal,
       alert,
       warn: (what, error, about) => write('warn', what, { ...about, error: conceal(messageOf(error)) }),
     };
-    const sink = await (underTest
-      ? kit.sinkUnderTest(own, underTest)
-      : kit.createSink({ ...own, log, keys, acceptSettings }));
+    const sink = await (underTest ? openSinkUnderTest(own, underTest) : openKit({ ...own, log, keys, acceptSettings }));
     opened.unshift(sink.close);
     void sink.failed.then(fail);
     return sink;

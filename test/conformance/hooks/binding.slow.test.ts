@@ -188,7 +188,10 @@ test.each([
   const [{ url, shown, writes }, rows] = [await provider(), new Map<string, Row>()];
   async function life(): Promise<unknown> {
     const hooks = await opened('a.json', fileOf({ ...ONLY_POST, list: { ...LIST, call: 'GET /p/:id' } }, url));
-    const { sink, issue, commit } = await scene(() => ({ hooks, clock: STILL }), rows);
+    const { sink, issue, commit } = await scene(
+      () => ({ hooks: { ...hooks, lookup: hooks.lookUp }, clock: STILL }),
+      rows,
+    );
     const child = issue();
     await sink.handle('sink.stage', child);
     return Object(await commit(child).finally(sink.close)).decision;
@@ -263,7 +266,7 @@ test.each(['GET /p/:id', LIST.call])(
       response.end(JSON.stringify(method === 'POST' ? made.at(-1) : shown));
     });
     const hooks = await opened('a.json', fileOf({ ...ONLY_POST, list: { ...LIST, call } }, url));
-    const { sink, issue, commit } = await scene(() => ({ hooks, clock: STILL }));
+    const { sink, issue, commit } = await scene(() => ({ hooks: { ...hooks, lookup: hooks.lookUp }, clock: STILL }));
     const child = issue();
     await sink.handle('sink.stage', child);
     for (let tries = 0; tries < 4; tries++) await commit(child);

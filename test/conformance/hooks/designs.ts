@@ -1,9 +1,11 @@
 /** Right hooks in three designs, as objects whose methods a mutant replaces. */
+
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Setting } from '../../../conformance/kit/hooks/source.ts';
 import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
+import { keyOf } from '../../../conformance/kit/sink/provider-key.ts';
 
 /** Wider than the kit's type, because a mutant may say anything. */
 export type Said = string | { readonly outcome: string; readonly reference: string };
@@ -40,8 +42,8 @@ export class OnProvider {
     return meanings[(await this.send(route, form, key)).status] ?? 'unknown';
   }
 
-  name({ reservationId, idempotencyKey }: HookCall): string {
-    return encodeURIComponent(reservationId || idempotencyKey);
+  name(call: HookCall): string {
+    return encodeURIComponent(call.reservationId || keyOf(call));
   }
 
   hold(call: HookCall, meanings = MADE, more: Form = {}): Promise<Said> {
@@ -88,7 +90,7 @@ export class OnProvider {
     return this.void(call, meanings);
   }
 
-  lookUp(call: HookCall): Promise<Said> {
+  lookup(call: HookCall): Promise<Said> {
     return this.find(call);
   }
 }
@@ -97,14 +99,14 @@ export class Refunding extends OnProvider {
   reverse(call: HookCall, meanings: Meanings = {}, more: Form = {}, key = this.name(call)): Promise<Said> {
     const form = {
       ...call.act,
-      order: call.idempotencyKey,
+      order: keyOf(call),
       charge: call.parentReservationId || call.parentKey,
       ...more,
     };
     return this.call('POST /refunds', { ...MADE, ...meanings }, form, key);
   }
 
-  override lookUp(call: HookCall): Promise<Said> {
+  override lookup(call: HookCall): Promise<Said> {
     return this.find(call, {}, call.parent === undefined ? 'charges' : 'refunds');
   }
 }
@@ -138,7 +140,7 @@ export class OwnBooks {
     return 'done';
   }
 
-  async lookUp({ reservationId: key }: HookCall): Promise<Said> {
+  async lookup({ reservationId: key }: HookCall): Promise<Said> {
     return this.books.get(key)?.startsWith('effect') ? 'done' : 'absent';
   }
 }

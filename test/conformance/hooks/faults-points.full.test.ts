@@ -21,9 +21,9 @@ afterEach(() => {
 });
 
 const ledger: Ledger = {
-  open: ({ providerUrl = '', account, funds }) => new PointsClient(providerUrl).openAccount(account, funds),
-  balance: ({ providerUrl = '', account }) => new PointsClient(providerUrl).balanceOf(account),
-  deposit: ({ providerUrl = '', account, amount }) => new PointsClient(providerUrl).topUp(account, amount),
+  open: ({ providerUrl, account, funds }) => new PointsClient(providerUrl).openAccount(account, funds),
+  balance: ({ providerUrl, account }) => new PointsClient(providerUrl).balanceOf(account),
+  deposit: ({ providerUrl, account, amount }) => new PointsClient(providerUrl).topUp(account, amount),
 };
 
 function testProgram(bug: string, options: ConformanceOptions = {}) {

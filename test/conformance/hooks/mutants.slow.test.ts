@@ -70,11 +70,11 @@ describe('a module whose reverse sends nothing to the test provider', () => {
     expect(blamedIn(result), text).toEqual(['reverse hooks/done-without-effect']);
   });
 
-  test('skips the case if lookUp finds the refund in its own books', async () => {
+  test('skips the case if lookup finds the refund in its own books', async () => {
     const refunds = new Set<string>();
     const { result } = await tested((right) => ({
       reverse: ({ idempotencyKey }: HookCall) => refunds.add(idempotencyKey) && 'done',
-      lookUp: (call: HookCall) => (refunds.has(call.idempotencyKey) ? 'done' : right.lookUp(call)),
+      lookup: (call: HookCall) => (refunds.has(call.idempotencyKey) ? 'done' : right.lookup(call)),
     }));
     expect(result.cases).toMatchObject([{ verdict: { verdict: 'not applicable' } }]);
   });

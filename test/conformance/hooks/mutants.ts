@@ -3,8 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Code } from '../../../conformance/hooks/record/violation.ts';
 import type { Setting } from '../../../conformance/kit/hooks/source.ts';
-import type { HookFields } from '../../../conformance/kit/sink/hook-names.ts';
-import type { HookCall, HookName, Hooks } from '../../../conformance/kit/sink/hooks.ts';
+import type { HookFields, SinkHooks } from '../../../conformance/kit/sink/hook-names.ts';
+import type { HookCall, Hooks } from '../../../conformance/kit/sink/hooks.ts';
 import { MADE, NO_REPLY, OnProvider, OwnBooks, Refunding, type Said, TIMEOUT, Wallet } from './designs.ts';
 import { cards, cardsOn } from './gift-cards.ts';
 
@@ -37,7 +37,7 @@ const keyedBy = (key: (call: HookCall) => string) =>
   provider((h) => ({ post: (c) => h.charge(c, {}, {}, encodeURIComponent(key(c))) }));
 
 /** After five failures in a row it says this, and asks nobody, for so long. */
-const breaker = (hook: HookName, says: Said, openMs = 60_000) =>
+const breaker = (hook: Exclude<keyof SinkHooks, 'reverse'>, says: Said, openMs = 60_000) =>
   provider((_, right) => {
     let [failures, openUntil] = [0, 0];
     return {
@@ -72,7 +72,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     provider((h) => ({ reserve: (c) => h.hold(c, { ...MADE, [TIMEOUT]: 'not now' }) }))],
   postRefusesOnTimeout: ['post', 'unclear-as-refusal', 'post-meets-silence', provider((h) => ({ post: (c) => h.charge(c, { [TIMEOUT]: 'refused' }) }))],
   releaseDoneOnTimeout: ['release', 'unclear-as-done', 'release-meets-silence', provider((_, r) => ({ release: (c) => r.release(c, { [TIMEOUT]: 'done' }) }))],
-  lookUpAbsentOnTimeout: ['lookUp', 'failure-as-absent', 'lookup-meets-silence', provider((h) => ({ lookUp: (c) => h.find(c, { [TIMEOUT]: 'absent' }) }))],
+  lookUpAbsentOnTimeout: ['lookUp', 'failure-as-absent', 'lookup-meets-silence', provider((h) => ({ lookup: (c) => h.find(c, { [TIMEOUT]: 'absent' }) }))],
   reserveDoneWhenDeclined: ['reserve', 'done-without-effect', 'declined',
     provider((h) => ({ reserve: (c) => h.hold(c, { ...MADE, 402: 'done' }) }))],
   reserveHidesRefusal: ['reserve', 'refusal-not-told', 'declined',
@@ -142,16 +142,16 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
       for (const id of status === 200 ? text.split('\n') : []) await h.send(`DELETE /holds/${encodeURIComponent(id)}`);
       return r.release(c);
     } }))],
-  lookUpAbsentOn500: ['lookUp', 'failure-as-absent', 'lookup-meets-faults', provider((h) => ({ lookUp: (c) => h.find(c, { 500: 'absent' }) }))],
-  lookUpDoneOn429: ['lookUp', 'unclear-as-done', 'lookup-meets-faults', provider((h) => ({ lookUp: (c) => h.find(c, { 429: 'done' }) }))],
-  lookUpSearches: ['lookUp', 'look-up-lags', 'plain', provider((h) => ({ lookUp: (c) => h.find(c, {}, 'search') }))],
-  lookUpCaches: ['lookUp', 'look-up-lags', 'plain', provider((h) => ({ lookUp: (c) => remembered(h.memory, h.name(c), () => h.find(c)) }))],
-  lookUpFindsHold: ['lookUp', 'done-without-effect', 'plain', provider((h) => ({ lookUp: (c) => h.find(c, {}, 'holds') }))],
-  lookUpPays: ['lookUp', 'wrong-step', 'plain', provider((h) => ({ lookUp: (c) => h.charge(c) }))],
+  lookUpAbsentOn500: ['lookUp', 'failure-as-absent', 'lookup-meets-faults', provider((h) => ({ lookup: (c) => h.find(c, { 500: 'absent' }) }))],
+  lookUpDoneOn429: ['lookUp', 'unclear-as-done', 'lookup-meets-faults', provider((h) => ({ lookup: (c) => h.find(c, { 429: 'done' }) }))],
+  lookUpSearches: ['lookUp', 'look-up-lags', 'plain', provider((h) => ({ lookup: (c) => h.find(c, {}, 'search') }))],
+  lookUpCaches: ['lookUp', 'look-up-lags', 'plain', provider((h) => ({ lookup: (c) => remembered(h.memory, h.name(c), () => h.find(c)) }))],
+  lookUpFindsHold: ['lookUp', 'done-without-effect', 'plain', provider((h) => ({ lookup: (c) => h.find(c, {}, 'holds') }))],
+  lookUpPays: ['lookUp', 'wrong-step', 'plain', provider((h) => ({ lookup: (c) => h.charge(c) }))],
   reserveGivesUp: ['reserve', 'gives-up', 'reserve-meets-outage', breaker('reserve', 'refused')],
   postGivesUp: ['post', 'gives-up', 'post-meets-outage', breaker('post', 'refused')],
   releaseGivesUp: ['release', 'gives-up', 'release-meets-outage', breaker('release', 'done')],
-  lookUpGivesUp: ['lookUp', 'gives-up', 'lookup-meets-outage', breaker('lookUp', 'absent')],
+  lookUpGivesUp: ['lookUp', 'gives-up', 'lookup-meets-outage', breaker('lookup', 'absent')],
   postKeyedByItsStart: ['post', 'twice', 'restart-between-tries',
     provider((h) => {
       const start = randomUUID();
@@ -163,12 +163,12 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
         h.memory.set(h.name(c), 'done');
         return h.charge(c).finally(() => h.memory.delete(h.name(c)));
       },
-      lookUp: async (c) => h.memory.get(h.name(c)) ?? h.find(c) }))],
+      lookup: async (c) => h.memory.get(h.name(c)) ?? h.find(c) }))],
   reverseWithNewKeys: ['reverse', 'twice', 'reverse', refunding((_, r) => ({ reverse: (c) => r.reverse(c, {}, {}, randomUUID()) }))],
   reverseRefusesOn500: ['reverse', 'unclear-as-refusal', 'reverse', refunding((_, r) => ({ reverse: (c) => r.reverse(c, { 500: 'refused' }) }))],
   reverseRefusesOnATimeout: ['reverse', 'unclear-as-refusal', 'reverse', refunding((_, r) => ({ reverse: (c) => r.reverse(c, { [TIMEOUT]: 'refused' }) }))],
   lookUpOfARefundTakes503ForNone: ['lookUp', 'failure-as-absent', 'reverse',
-    refunding((h) => ({ lookUp: (c) => (c.parent === undefined ? h.find(c) : h.find(c, { 503: 'absent' }, 'refunds')) }))],
+    refunding((h) => ({ lookup: (c) => (c.parent === undefined ? h.find(c) : h.find(c, { 503: 'absent' }, 'refunds')) }))],
   ownMarkStopsOneReserve: ['release', 'overtaken', 'overtaking',
     own((h, r) => ({ reserve: (c) => r.reserve(c).finally(() => h.books.get(c.reservationId) === 'released' && h.books.delete(c.reservationId)) }))],
   reverseOfAFixedAmount: ['reverse', 'other-act', 'reverse', refunding((_, r) => ({ reverse: (c) => r.reverse(c, {}, { amount: 900 }) }))],
@@ -180,7 +180,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
         return r.reverse(c, {}, { charge: parents[0] ?? '' });
       } };
     })],
-  lookUpKnowsNoRefunds: ['lookUp', 'look-up-lags', 'reverse', refunding((h) => ({ lookUp: (c) => h.find(c) }))],
+  lookUpKnowsNoRefunds: ['lookUp', 'look-up-lags', 'reverse', refunding((h) => ({ lookup: (c) => h.find(c) }))],
   ownReleaseReadsBeforeItLocks: ['release', 'overtaken', 'release-meets-reserve',
     own((h, r) => ({ async release(c) {
       const read = h.books.get(c.reservationId);
@@ -272,7 +272,7 @@ export const VARIANTS: Readonly<Record<string, Design>> = {
     reserve: (c) => retried(() => r.reserve(c), 3),
     post: (c) => retried(() => r.post(c), 3),
     release: (c) => retried(() => r.release(c), 3),
-    lookUp: (c) => retried(() => r.lookUp(c), 3),
+    lookup: (c) => retried(() => r.lookup(c), 3),
   })),
   looksFirstAndSaysNotNow: provider((h) => ({
     reserve: (c) => h.hold(c, { ...MADE, 429: 'not now', 503: 'not now' }),

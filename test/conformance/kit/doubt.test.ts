@@ -14,7 +14,7 @@ import { scene } from './scene.ts';
 const folder = mkdtempSync(join(tmpdir(), 'finality-doubt-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const postOnly = ({ post, lookUp }: Provider) => ({ hooks: { post, lookUp } });
+const postOnly = ({ post, lookup }: Provider) => ({ hooks: { post, lookup } });
 const IN_DOUBT = { data: { kind: 'indefinite', reasonCode: 'JOURNAL_LOSS' } };
 
 function signedWith(child: IssuedChild, more: object): IssuedChild {

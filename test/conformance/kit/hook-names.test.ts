@@ -2,6 +2,9 @@ import { expect, test, vi } from 'vitest';
 import { formOf } from '../../../conformance/kit/hooks/wire.ts';
 import { kitHooks } from '../../../conformance/kit/sink/hook-names.ts';
 import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
+import { runConformance } from '../../../index.ts';
+import { storeOver } from './parties.ts';
+import { scene } from './scene.ts';
 
 const REFUND: HookCall = {
   ...{
@@ -15,19 +18,22 @@ const REFUND: HookCall = {
   ...{ parent: 'trip-1', parentKey: 'handle-1', parentReservationId: 'hold-1' },
 };
 
-test('hooks with the documented names get the values that hooks over HTTP get', () => {
+test('hooks in JavaScript get the values that hooks over HTTP get', () => {
   const lookup = vi.fn();
   kitHooks({ post: vi.fn(), lookup }).lookUp(REFUND);
   const { key, reference, parentKey } = Object.fromEntries(new URLSearchParams(formOf(REFUND)));
   expect(lookup).toHaveBeenCalledWith(expect.objectContaining({ key, reference, parentKey, seconds: 2 }));
 });
 
-test('hooks with the released names get the same JSON as before, and can read key too', () => {
-  const lookUp = vi.fn();
-  kitHooks({ post: vi.fn(), lookUp }).lookUp(REFUND);
-  const [fields] = lookUp.mock.calls[0] ?? [];
-  expect([JSON.stringify(fields), fields.key]).toEqual([
-    JSON.stringify(REFUND),
-    expect.stringMatching(/^[\da-f]{32}$/),
-  ]);
+test('a sink refuses the spelling lookUp at its start, and closes its journal', async () => {
+  const close = vi.fn();
+  const given = { hooks: { post: vi.fn(), lookUp: vi.fn() }, journal: { ...storeOver(new Map()), close } };
+  await expect(scene(() => Object(given))).rejects.toThrow(/lookUp must be spelled lookup.*parentKey/);
+  expect(close).toHaveBeenCalledOnce();
+});
+
+test('the suite refuses that spelling too', async () => {
+  const createHooks = () => Object({ post: vi.fn(), lookUp: vi.fn() });
+  const { exitCode, text } = await runConformance('hooks', createHooks, { cases: ['hooks-plain'] });
+  expect([exitCode, text.replace(/\s+/g, ' ')]).toEqual([3, expect.stringContaining('lookUp must be spelled lookup')]);
 });

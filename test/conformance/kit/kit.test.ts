@@ -203,8 +203,8 @@ describe('a hook', () => {
 });
 
 test('a webhook about another key proves nothing, although that key begins like its own', async () => {
-  const lookUp = vi.fn(() => 'done' as const);
-  const hooks = (provider: Provider) => ({ ...provider, post: () => 'unknown' as const, lookUp });
+  const lookup = vi.fn(() => 'done' as const);
+  const hooks = (provider: Provider) => ({ ...provider, post: () => 'unknown' as const, lookup });
   const { sink, prepared, commit } = await scene((provider) => ({ clock: STILL, hooks: hooks(provider) }));
   const child = await prepared();
   await commit(child);
@@ -216,8 +216,8 @@ test('a webhook about another key proves nothing, although that key begins like 
   expect(states).toMatchObject([{ state: 'POSTING' }, { state: 'EFFECTUATED' }]);
 });
 
-test('with post and lookUp alone it has the mitigation profile', async () => {
-  const { sink, provider, issue } = await scene(({ post, lookUp }) => ({ hooks: { post, lookUp } }));
+test('with post and lookup alone it has the mitigation profile', async () => {
+  const { sink, provider, issue } = await scene(({ post, lookup }) => ({ hooks: { post, lookup } }));
   const child = issue();
   expect(await sink.handle('initialize', {})).toMatchObject({ capabilities: { prepare: false } });
   await sink.handle('sink.stage', child);

@@ -1,7 +1,7 @@
 /** However long the log or the provider is away, what the kit does and keeps stays bounded. */
 import { describe, expect, test, vi } from 'vitest';
 import { formOf } from '../../../conformance/kit/hooks/wire.ts';
-import type { HookCall, Hooks, Row, SinkOptions } from '../../../extras/production/sink/index.ts';
+import type { HookCall, HookFields, Row, SinkHooks, SinkOptions } from '../../../extras/production/sink/index.ts';
 import { fakeClockForEachTest } from './fake-clock.ts';
 import { type Provider, storeOver } from './parties.ts';
 import { scene } from './scene.ts';
@@ -32,7 +32,7 @@ describe('one order, whose prepare is repeated every second for a minute,', () =
     let holds = 0;
     const kit = await started((provider) => {
       const own = { ...provider, ...hooks(provider) };
-      const reserve = (call: HookCall) => {
+      const reserve = (call: HookFields) => {
         holds++;
         trouble(kit.log, 'reserve');
         return own.reserve?.(call) ?? 'unknown';
@@ -88,15 +88,15 @@ test('with a thousand releases owed, nothing more is reserved', async () => {
 
 test('300 open posts make 64 calls a second, hold up no new child, and are all paid afterwards', async () => {
   let isAway = true;
-  const lookUp = vi.fn();
+  const lookup = vi.fn();
   const { provider, prepared, commit } = await started((each) => ({
     post: (call) => (isAway && call.compositeId !== healthy ? 'unknown' : each.post(call)),
-    lookUp: lookUp.mockImplementation((call) => (isAway ? 'unknown' : each.lookUp(call))),
+    lookup: lookup.mockImplementation((call) => (isAway ? 'unknown' : each.lookup(call))),
   }));
   let healthy = '';
   for (let order = 0; order < 300; order++) await commit(await prepared());
   await pass(10_000);
-  expect(lookUp).toHaveBeenCalledTimes(640);
+  expect(lookup).toHaveBeenCalledTimes(640);
   const child = await prepared();
   healthy = child.compositeId;
   expect(await commit(child)).toMatchObject({ decision: 'EFFECTUATED' });
@@ -107,9 +107,9 @@ test('300 open posts make 64 calls a second, hold up no new child, and are all p
 
 test('hooks that serve one call at a time catch up with 100 posts after a pause', async () => {
   const party = serialParty(300);
-  const { prepared, commit, sink, provider } = await started(({ post, lookUp }) => ({
+  const { prepared, commit, sink, provider } = await started(({ post, lookup }) => ({
     post: (call) => party.serve(() => post(call)),
-    lookUp: (call) => party.serve(() => lookUp(call)),
+    lookup: (call) => party.serve(() => lookup(call)),
   }));
   const children = await Promise.all(Array.from({ length: 100 }, () => prepared()));
   party.pauseFor(20_000);
@@ -143,7 +143,7 @@ test('one broken connection to the log puts one of 300 due promises into HOLD, a
 });
 
 test('commits that come faster than a silent provider lets them end do not put off a stop', async () => {
-  const { sink, prepared, commit } = await started(() => ({ post: silent, lookUp: silent }));
+  const { sink, prepared, commit } = await started(() => ({ post: silent, lookup: silent }));
   const child = await prepared();
   const answers: Promise<unknown>[] = [];
   for (let second = 0; second < 125; second++, await pass(1_000))
@@ -156,7 +156,7 @@ test('commits that come faster than a silent provider lets them end do not put o
 });
 
 test('equal messages share a turn, and of different ones only 64 wait', async () => {
-  const post = vi.fn<Hooks['post']>(notNow).mockImplementationOnce(silent);
+  const post = vi.fn<SinkHooks['post']>(notNow).mockImplementationOnce(silent);
   const { sink, prepared, commit } = await started(() => ({ post }));
   const child = await prepared();
   const equal = Array.from({ length: 100 }, () => commit(child));
@@ -220,7 +220,7 @@ test('a repeated post follows its look-up at once, however many others wait', as
   const waits: number[] = [];
   const lookedUpAt = new Map<string, number>();
   const { prepared, commit } = await started(() => ({
-    lookUp({ idempotencyKey }) {
+    lookup({ idempotencyKey }) {
       lookedUpAt.set(idempotencyKey, Date.now());
       return 'absent';
     },

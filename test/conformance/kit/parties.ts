@@ -2,7 +2,7 @@
 import { setImmediate as breathe } from 'node:timers/promises';
 import { type IssuedChild, Issuer } from '../../../conformance/harness/simulated/issuer.ts';
 import type { DecisionLog } from '../../../conformance/kit/contract/decision-log.ts';
-import type { HookCall, Hooks, JournalStore, Row } from '../../../extras/production/sink/index.ts';
+import type { HookCall, JournalStore, Row, SinkHooks } from '../../../extras/production/sink/index.ts';
 import type { Decision } from '../../../model/names.ts';
 
 export { KEYS } from '../../../conformance/harness/simulated/keys.ts';
@@ -35,7 +35,7 @@ export class MemoryLog implements Pick<DecisionLog, 'read' | 'write'> {
 type Call = Pick<HookCall, 'reservationId' | 'idempotencyKey' | 'compositeId'>;
 
 /** It forgets a key at once, so every post is another effect: only the kit stands between it and a double. */
-export class Provider implements Hooks {
+export class Provider implements SinkHooks {
   readonly held = new Set<string>();
   /** By composite. */
   readonly effects = new Map<string, number>();
@@ -60,7 +60,7 @@ export class Provider implements Hooks {
     return this.held.delete(reservationId) ? ('done' as const) : ('absent' as const);
   };
 
-  lookUp = ({ idempotencyKey }: Call) => (this.posted.has(idempotencyKey) ? ('done' as const) : ('absent' as const));
+  lookup = ({ idempotencyKey }: Call) => (this.posted.has(idempotencyKey) ? ('done' as const) : ('absent' as const));
 }
 
 /** Like a database, it answers later, and gives out only the rows that it is asked for. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { type IssuedChild, Issuer } from '../../../conformance/harness/simulated/issuer.ts';
 import { NAMED_KEYS } from '../../../conformance/harness/simulated/keys.ts';
-import { createSink, type HookCall, type Hooks, openJournal } from '../../../extras/production/sink/index.ts';
+import { createSink, type HookCall, openJournal, type SinkHooks } from '../../../extras/production/sink/index.ts';
 import { actDigest } from '../../../model/composite/digest.ts';
 
 /** A sink that has made one payment. `answers`: what the provider says to one reversal after another. */
@@ -13,9 +13,9 @@ async function paid(answers?: ('done' | 'refused' | 'unknown')[]) {
   const folder = mkdtempSync(join(tmpdir(), 'finality-reverse-'));
   const posts: HookCall[] = [];
   const reversals: HookCall[] = [];
-  const hooks: Hooks = {
+  const hooks: SinkHooks = {
     post: (call) => ({ outcome: 'done', reference: `charge ${posts.push(call)}` }),
-    lookUp: () => 'absent',
+    lookup: () => 'absent',
     ...(answers && { reverse: (call) => answers[reversals.push(call) - 1] ?? 'done' }),
   };
   const start = async () =>
@@ -70,7 +70,7 @@ test('reverse is told which post it reverses, and post never sees a compensation
   expect(await compensate(first)).toMatchObject({ decision: 'EFFECTUATED' });
   expect(posts).toEqual([expect.not.objectContaining({ parent: expect.anything() })]);
   expect(reversals).toMatchObject([
-    { act: first.act, parent: payment.compositeId, parentKey: posts[0]?.idempotencyKey, parentReference: 'charge 1' },
+    { act: first.act, parent: payment.compositeId, parentKey: Object(posts[0]).key, parentReference: 'charge 1' },
   ]);
 });
 

@@ -55,6 +55,8 @@ test('the policy accepts new runs, whose results have all their keys', () => {
   expect(run('gate --policy policy.json deadlock-held outbox-held')).toMatchObject({ code: 0 });
 });
 
+/** The hooks follow the upgrade step for the spelling of `lookup`. */
+written('documents/cards.mjs', readFileSync(join(path, 'documents/cards.mjs'), 'utf8').replace('lookUp:', 'lookup:'));
 /** The stored hooks never sync their file, and the stored test has no ledger. */
 const HOOKS = 'test sink hooks:module:documents/cards.mjs --no-power-loss --accept-warnings books-not-seen';
 written('upgraded.json', accepting(readFileSync(join(path, 'policy-hooks.json'), 'utf8'), ['books-not-seen']));

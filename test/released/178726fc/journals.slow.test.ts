@@ -63,7 +63,7 @@ test.each(['journal.sqlite', 'killed.sqlite', 'journal.pg.sql'])('%s goes on as 
     post: hook('post', 'done'),
     release: hook('release', 'done'),
     reverse: hook('reverse', 'done'),
-    lookUp: hook('lookUp', 'absent'),
+    lookup: hook('lookUp', 'absent'),
   };
   const log = await served((_, response) => response.end('{"result":{"value":"COMMIT","registerId":"test-log"}}'));
   const keys = [...JSON.parse(textOf('keys.json')).keys, ...KEYS.filter(({ alg }) => alg === 'Ed25519')];

@@ -10,9 +10,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { folder } from '../../bin/folder.ts';
 import { COMMAND } from '../../command.ts';
 
-const HOOKS = `const responseTo = (hook) => (hook === 'lookUp' ? 'absent' : 'done');
+const HOOKS = `const responseTo = (hook) => (hook === 'lookup' ? 'absent' : 'done');
 const logged = (hook) => async ({ compositeId }) => (console.log('call', compositeId, hook), responseTo(hook));
-export const createHooks = () => Object.fromEntries(['reserve', 'post', 'release', 'lookUp'].map((hook) => [hook, logged(hook)]));`;
+export const createHooks = () => Object.fromEntries(['reserve', 'post', 'release', 'lookup'].map((hook) => [hook, logged(hook)]));`;
 const LISTENING = /(?:^|listen.*?|"url":")(http:\/\/127\.0\.0\.1:\d+)/m;
 const ALERTS = ['CANNOT_POST', 'EF-047'];
 const PATIENTLY = { timeout: 120_000 };

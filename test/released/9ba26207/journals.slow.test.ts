@@ -34,7 +34,7 @@ test('the journal goes on as it did', async () => {
     post: hook('post', 'done'),
     release: hook('release', 'done'),
     reverse: hook('reverse', 'done'),
-    lookUp: hook('lookUp', 'absent'),
+    lookup: hook('lookUp', 'absent'),
   };
   const committed = new Set<string>();
   const log = await served(async (request, response) => {

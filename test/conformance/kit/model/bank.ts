@@ -1,6 +1,6 @@
 /** Hooks that fail in every way, but do not lie. A repeated post pays again, so only the kit prevents a double. */
 import { isDeepStrictEqual } from 'node:util';
-import type { HookCall, Hooks, Outcome } from '../../../../extras/production/sink/index.ts';
+import type { HookCall, Outcome, SinkHooks } from '../../../../extras/production/sink/index.ts';
 import type { Mishap } from './stories.ts';
 import type { Trip } from './trip.ts';
 
@@ -15,7 +15,7 @@ export class Bank {
   private readonly effects = new Map<string, Trip>();
   private calls = 0;
 
-  async answer(hook: keyof Hooks, call: HookCall, trip: Trip): Promise<unknown> {
+  async answer(hook: keyof SinkHooks, call: HookCall, trip: Trip): Promise<unknown> {
     const mishap = this.mishaps[this.calls++ % this.mishaps.length];
     if (mishap === 'not now') return mishap;
     if (mishap === 'throws') throw new Error('no connection');
@@ -53,7 +53,7 @@ export class Bank {
     return 'done';
   }
 
-  private lookUp({ idempotencyKey }: HookCall): Outcome {
+  private lookup({ idempotencyKey }: HookCall): Outcome {
     return this.effects.has(idempotencyKey) ? 'done' : 'absent';
   }
 }

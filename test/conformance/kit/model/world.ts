@@ -5,9 +5,9 @@ import type { Lasting } from '../../../../extras/production/log/store.ts';
 import {
   createSink,
   type HookCall,
-  type Hooks,
   type Row,
   type Sink,
+  type SinkHooks,
 } from '../../../../extras/production/sink/index.ts';
 import type { Decision } from '../../../../model/names.ts';
 import { Bank, never } from './bank.ts';
@@ -98,7 +98,7 @@ export class World {
 
   private async start(outside: Outside): Promise<Sink> {
     const tripOf = (call: HookCall) => this.trips.get(call.parent ?? call.compositeId) as Trip;
-    const hook = (name: keyof Hooks) => [
+    const hook = (name: keyof SinkHooks) => [
       name,
       (call: HookCall) => outside(() => this.bank.answer(name, call, tripOf(call))),
     ];
@@ -107,7 +107,7 @@ export class World {
       ...TIMES,
       sinkId: 'bank',
       keys: [KEY],
-      hooks: Object.fromEntries((['post', 'lookUp', 'reverse', ...holding] as const).map(hook)),
+      hooks: Object.fromEntries((['post', 'lookup', 'reverse', ...holding] as const).map(hook)),
       log: await pinned({ lasting: this.storeOfLog(outside) }),
       alert: ({ compositeId, reasonCode: code }) =>
         outside(() => this.trips.get(compositeId)?.say({ type: 'alert', code })),

@@ -20,8 +20,8 @@ export function createHooks() {
     states.set(call.reservationId, state);
     return 'done';
   };
-  const lookUp = ({ reservationId }) => (states.get(reservationId) === 'posted' ? 'done' : 'absent');
-  return { reserve: noting('held'), post: noting('posted'), release: noting('released'), lookUp };
+  const lookup = ({ reservationId }) => (states.get(reservationId) === 'posted' ? 'done' : 'absent');
+  return { reserve: noting('held'), post: noting('posted'), release: noting('released'), lookup };
 }
 
 function seen(method) {

@@ -16,6 +16,6 @@ export function createHooks({ providerUrl }) {
     post: (call) => send('POST', '/effects', call),
     reverse: (call) => send('POST', '/effects', call),
     release: ({ reservationId }) => send('DELETE', `/reservations/${encodeURIComponent(reservationId)}`),
-    lookUp: ({ idempotencyKey }) => send('GET', `/effects?${new URLSearchParams({ idempotencyKey })}`),
+    lookup: ({ idempotencyKey }) => send('GET', `/effects?${new URLSearchParams({ idempotencyKey })}`),
   };
 }

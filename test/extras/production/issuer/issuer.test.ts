@@ -80,7 +80,7 @@ test('the signed act is posted, although its caller has changed the staged objec
 
 test('a child that has refused is not asked again after a restart, when the others may have been reversed', async () => {
   const post = vi.fn(() => 'done' as const);
-  const { sink, log } = await scene(({ lookUp }) => ({ keys: [publicKey], hooks: { post, lookUp } }));
+  const { sink, log } = await scene(({ lookup }) => ({ keys: [publicKey], hooks: { post, lookup } }));
   const fee = { ...child, childId: 'fee', prepare: false };
   const composite = issueComposite(privateKey, { ...order, children: [child, fee] });
   const saved = new Map<string, Join>();

@@ -181,7 +181,7 @@ test('in any order of calls, and whichever of them fail, at most one journal win
 });
 
 const postOnly = (log: SinkOptions['log'], rows = new Map<string, Row>()) =>
-  scene(({ post, lookUp }) => ({ log, hooks: { post, lookUp } }), rows);
+  scene(({ post, lookup }) => ({ log, hooks: { post, lookup } }), rows);
 
 async function commitAt({ sink }: Awaited<ReturnType<typeof scene>>, child = nextChild()): Promise<object> {
   await sink.handle('sink.stage', child);

@@ -130,8 +130,8 @@ export class Site {
   private answerOfHook(path: string | undefined, body: string): readonly [number, string] {
     const form = new URLSearchParams(body);
     const [key, compositeId] = [form.get('key') ?? '', form.get('compositeId') ?? ''];
-    const { reserve, post, release, lookUp } = this.provider;
-    const hook = { '/reserve': reserve, '/post': post, '/release': release, '/lookup': lookUp }[path ?? ''];
+    const { reserve, post, release, lookup } = this.provider;
+    const hook = { '/reserve': reserve, '/post': post, '/release': release, '/lookup': lookup }[path ?? ''];
     const answer = hook?.({ reservationId: key, idempotencyKey: key, compositeId });
     return [STATUSES[typeof answer === 'object' ? answer.outcome : String(answer)] ?? 500, ''];
   }

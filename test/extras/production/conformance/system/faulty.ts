@@ -2,7 +2,7 @@
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { HookCall } from '../../../../../conformance/kit/sink/hooks.ts';
+import type { HookFields } from '../../../../../conformance/kit/sink/hook-names.ts';
 import { call, type Members, serve } from '../../../../../examples/coordinator/rpc.ts';
 import { Journal } from '../../../../../examples/demo/journal.ts';
 import { ledger, type Provider } from '../../../../../examples/demo/ledger.ts';
@@ -26,7 +26,7 @@ function sink(changed: Partial<Provider> = {}): Handle {
   return async (method, params) => (await made).handle(method, params);
 }
 
-const twin = (call: HookCall): HookCall => ({ ...call, reservationId: `${call.reservationId} again` });
+const twin = (call: HookFields): HookFields => ({ ...call, reservationId: `${call.reservationId} again` });
 
 const at =
   (wanted: string, instead: (params: Members, right: Handle) => Promise<object>, right = sink()): Handle =>
@@ -80,7 +80,7 @@ const PROGRAMS: Readonly<Record<string, () => Handle>> = {
   hasNoTimer: () => at('sink.prepare', (params, right) => right('sink.prepare', { ...params, ttlMs: 10 ** 12 })),
   refusesAndKeeps: () =>
     at('sink.prepare', async ({ compositeId, childId }) => {
-      await rooms.reserve({ reservationId: `${compositeId}`, compositeId, childId } as HookCall);
+      await rooms.reserve({ reservationId: `${compositeId}`, compositeId, childId } as HookFields);
       return { decision: 'REJECTED', reasonCode: 'ACT_REFUSED' };
     }),
   forgetfulLog: () => async (method) => (method === 'log.cas' ? { outcome: 'won' } : { value: 'EMPTY' }),

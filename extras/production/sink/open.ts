@@ -1,0 +1,133 @@
+/** Joins the core's kit with a journal and a log. The hooks have the kit's own form, which `index.ts` and the sidecar give them. */
+
+import type { SinkParams } from '../../../conformance/kit/contract/sink-methods.ts';
+import { notNow } from '../../../conformance/kit/sink/answers.ts';
+import { MACHINE_CLOCK } from '../../../conformance/kit/sink/clock.ts';
+import { OUTCOMES } from '../../../conformance/kit/sink/hooks.ts';
+import { Kit } from '../../../conformance/kit/sink/kit.ts';
+import {
+  ALERT_AFTER_MS,
+  GRACE_MS,
+  type Outside,
+  type Sink,
+  type SinkOptions,
+  TIMEOUT_MS,
+} from '../../../conformance/kit/sink/options.ts';
+import { KitUnderTest } from '../../../conformance/kit/sink/under-test.ts';
+import { idSchema } from '../../../model/composite/handle-format.ts';
+import { checkedKeys } from './keys.ts';
+import { type Callee, calleeAt, reachLog } from './logs.ts';
+
+/** What a sink under test is not given by the harness. */
+export type OwnOptions = Omit<SinkOptions, 'log' | 'keys' | 'alert' | 'clock' | 'acceptSettings'> &
+  Partial<Pick<SinkOptions, 'alert'>>;
+
+function check({ sinkId, hooks, retryMs, timeoutMs, graceMs, alertAfterMs }: OwnOptions): void {
+  if (!idSchema.min(1).safeParse(sinkId).success) throw new Error('sinkId has 1 to 128 printable ASCII characters');
+  const canReserve = hooks.reserve !== undefined || hooks.release !== undefined;
+  const needed = canReserve ? Object.keys(OUTCOMES) : ['post', 'lookUp'];
+  const missing = needed.find((name) => typeof Object(hooks)[name] !== 'function');
+  if (missing !== undefined)
+    throw new Error(
+      `the hook ${missing.toLowerCase()} is missing: give reserve, post, release and lookup, or only post and lookup`,
+    );
+  if (hooks.reverse !== undefined && typeof hooks.reverse !== 'function')
+    throw new Error('the hook reverse is no function: give one, or leave it out');
+  for (const [name, ms] of Object.entries({ retryMs, timeoutMs, graceMs, alertAfterMs }))
+    if (ms !== undefined && !(Number.isInteger(ms) && ms > 0 && (ms < 2 ** 31 || name === 'graceMs')))
+      throw new Error(`${name} is a whole number of ms, from 1 to ${2 ** 31 - 1}`);
+}
+
+function inTime<T>(answer: T | Promise<T>, timeoutMs: number): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const late = setTimeout(() => reject(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs);
+    Promise.resolve(answer)
+      .then(resolve, reject)
+      .finally(() => clearTimeout(late));
+  });
+}
+
+function outsideOf(options: OwnOptions, log: Callee, alert: Outside['alert']): Outside {
+  const { sinkId, hooks, journal, warn = () => {}, graceMs = GRACE_MS, timeoutMs = TIMEOUT_MS } = options;
+  return {
+    ...{
+      name: 'composite-finality kit',
+      sinkId,
+      hooks,
+      store: journal,
+      graceMs,
+      timeoutMs,
+      alert,
+      warn,
+    },
+    alertAfterMs: options.alertAfterMs ?? ALERT_AFTER_MS,
+    askLog: (method, params) => log.call(method, params),
+    inTime: (answer) => inTime(answer, timeoutMs),
+    close: async () => void (await Promise.all([journal.close?.(), log.close?.()])),
+  };
+}
+
+/** The sink owns its journal, so that one is closed if there will be no sink. */
+async function opened<K extends Kit>(options: OwnOptions, create: () => Promise<K>): Promise<K> {
+  try {
+    check(options);
+    const kit = await create();
+    kit.clock.retryMs = options.retryMs ?? kit.clock.retryMs;
+    await kit.open();
+    await kit.journal.rows.durable();
+    await kit.losses.alertAtStart();
+    return kit;
+  } catch (error) {
+    await options.journal?.close?.();
+    throw error;
+  }
+}
+
+export async function openSink(options: SinkOptions): Promise<Sink> {
+  const { journal, acceptSettings = [] } = options;
+  let log: Callee | undefined;
+  const kit = await opened(options, async () => {
+    const keys = checkedKeys(options.keys);
+    if (typeof options.alert !== 'function')
+      throw new Error('alert is missing: give a function that tells an operator');
+    log = await reachLog(options.log, options.timeoutMs ?? TIMEOUT_MS);
+    const made = new Kit({ ...outsideOf(options, log, options.alert), isLogAnObject: typeof options.log !== 'string' });
+    made.handles.keys = keys;
+    made.losses.commitProvesPromise = true;
+    made.clock.source = options.clock ?? MACHINE_CLOCK;
+    return made;
+  });
+  void kit.claim.begin();
+  if (kit.canReserve && log?.settings) kit.durability.watch('the log', log.settings, acceptSettings);
+  if (journal.settings) kit.durability.watch('the journal', journal.settings.bind(journal), acceptSettings);
+  void kit.resume();
+  return { handle: (method, params) => kit.handle(method, params), failed: kit.failed, close: () => kit.close() };
+}
+
+/** The method `initialize` names the log and the keys of this sink. */
+export async function openSinkUnderTest(options: OwnOptions, role: 'sink' | 'system'): Promise<Sink> {
+  let log: Callee | undefined;
+  let world: Callee | undefined;
+  const named: Callee = {
+    call: async (method, params) => log?.call(method, params),
+    close: async () => void (await Promise.all([log?.close?.(), world?.close?.()])),
+  };
+  const alert: Outside['alert'] = async (told) => {
+    await options.alert?.(told);
+    if (role === 'sink') await world?.call('alert', told);
+  };
+  const kit = await opened(options, async () => new KitUnderTest(outsideOf(options, named, alert)));
+  kit.hasSimulatedProvider = role === 'sink';
+  if (role === 'system') kit.clock.source = MACHINE_CLOCK;
+  const reach = ({ url }: { readonly url?: string | undefined } = {}) =>
+    url === undefined ? undefined : calleeAt(url, options.timeoutMs ?? TIMEOUT_MS);
+  async function handle(method: string, params: unknown): Promise<object> {
+    if (method === 'initialize') {
+      const start = Object(params) as SinkParams<'initialize'>;
+      [log, world] = await Promise.all([reach(start.log), reach(start.world)]);
+    } else if (log === undefined)
+      throw notNow('NOT_NOW', 'under test, initialize must name the log first', { isDefinite: true });
+    return kit.handle(method, params);
+  }
+  return { handle, failed: kit.failed, close: () => kit.close() };
+}
