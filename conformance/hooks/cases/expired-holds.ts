@@ -4,13 +4,13 @@
  * late release of the first order frees the seats 1 to 5 again.
  *
  * Each hold has an account of its own, whose funds cover only one order. Nothing says whether a hold has expired, so these accounts are
- * left out of the usual comparisons, and `../record/judge-expired.ts` judges their balances.
+ * left out of the usual comparisons, and `../money/expired-balance.ts` judges their balances.
  */
 import { MINUTE } from '../../harness/effects-file/lengths.ts';
 import { waitUntil } from '../../io/clock.ts';
 import { type Charge, newAccount } from '../money/accounts.ts';
+import { differenceAfterExpiry, type ExpiredAccount } from '../money/expired-balance.ts';
 import type { Order } from '../record/history.ts';
-import { differenceAfterExpiry, type ExpiredAccount } from '../record/judge-expired.ts';
 import { NEXT_CALLS } from '../record/next-calls.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import { callUnchecked } from '../trial/steps.ts';

@@ -364,8 +364,8 @@ const AFTER_SLOW_CALL: readonly CauseRow[] = [
     codes: ['wrong-balance', 'done-without-effect', 'refused-without-reason', 'hold-left'],
     when: { after: ['slow call'], rivals: ['none'] },
     cause:
-      'while {interrupted} is slow between two of its writes, a job or an expiry undoes or finishes its work, and {interrupted} then goes on as if nothing had changed',
-    fix: `let {interrupted} make its writes in ${ONE_STEP}, or make its last write conditional on the state that its first has left`,
+      'while a call is slow between two of its writes, a job or an expiry undoes or finishes its work, and the call then goes on as if nothing had changed',
+    fix: `let each hook make its writes in ${ONE_STEP}, or make its last write conditional on the state that its first has left`,
   },
   {
     codes: ['unclear-as-refusal', 'unclear-as-not-now', 'refused-without-reason', 'wrong-balance'],

@@ -28,6 +28,14 @@ test('a post that fails after a kill, where no books are seen, names reserve too
   expect(result.unseen.join()).not.toContain('reverse');
 });
 
+test('no fix for an outcome that is still open offers absent or refused', async () => {
+  const [, , , design] = MUTANTS.postLosesItsJob ?? expect.unreachable();
+  const { text } = await testDesign(design, { cases: ['hooks-plain'] });
+  const [advice] = /Cause .*Seen /s.exec(text) ?? [];
+  expect(advice).toContain('job');
+  expect(advice).not.toMatch(/absent|refused/);
+});
+
 test('a post that changes the amount is blamed itself, also just after a release', async () => {
   const design: Design = (setting) => {
     const hooks = new OnProvider(setting);

@@ -142,6 +142,9 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
       for (const id of status === 200 ? text.split('\n') : []) await h.send(`DELETE /holds/${encodeURIComponent(id)}`);
       return r.release(c);
     } }))],
+  postLosesItsJob: ['post', 'stays-open', 'plain', provider((h) => ({
+    post: async (c) => h.memory.set(h.name(c), 'unknown') && 'unknown',
+    lookup: async (c) => h.memory.get(h.name(c)) ?? h.find(c) }))],
   lookUpAbsentOn500: ['lookUp', 'failure-as-absent', 'lookup-meets-faults', provider((h) => ({ lookup: (c) => h.find(c, { 500: 'absent' }) }))],
   lookUpDoneOn429: ['lookUp', 'unclear-as-done', 'lookup-meets-faults', provider((h) => ({ lookup: (c) => h.find(c, { 429: 'done' }) }))],
   lookUpSearches: ['lookUp', 'look-up-lags', 'plain', provider((h) => ({ lookup: (c) => h.find(c, {}, 'search') }))],

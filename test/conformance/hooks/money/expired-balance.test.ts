@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { differenceAfterExpiry, type ExpiredAccount } from '../../../../conformance/hooks/record/judge-expired.ts';
+import { differenceAfterExpiry, type ExpiredAccount } from '../../../../conformance/hooks/money/expired-balance.ts';
 
 type Row = [ExpiredAccount['other'], 'post' | 'release', 'done' | 'refused' | 'unknown', number[], boolean];
 

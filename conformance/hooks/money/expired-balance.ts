@@ -7,7 +7,7 @@
  *     its post is done                   is wrong with any balance, since the funds do not cover both orders
  */
 import type { Outcome } from '../../kit/sink/hooks.ts';
-import { type Balance, differenceOf, expectedBalance, type Position } from '../money/expected-balance.ts';
+import { type Balance, differenceOf, expectedBalance, type Position } from './expected-balance.ts';
 
 type State = Position['state'];
 
