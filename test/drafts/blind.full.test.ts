@@ -41,7 +41,8 @@ describe('the blind trial of specifications', { timeout: 600_000 }, () => {
   it.each<[string, Run]>([
     ['chandy-lamport', () => verify(chandyLamport)],
     ['ricart-agrawala', () => verify(ricartAgrawala)],
-    ['dijkstra-k-state', () => verify(kState)],
+    // The ring shares memory, and some machine has a privilege in every state that can be written down.
+    ['dijkstra-k-state', () => verify(kState, { acceptWarnings: ['reads-others', 'vacuous-property:alive'] })],
     ...searchRows<[string, Run]>([
       ['timer-cas-only', () => verify(invoice, { children, draft: timerCasOnly })],
       ['ask-siblings', () => verify(invoice, { children, draft: askSiblings })],

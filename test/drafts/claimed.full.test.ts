@@ -41,7 +41,7 @@ test('a guard that counts in a variable gets no proof', KNOWN, () => {
   expect([code, out, err]).toEqual([65, '', expect.stringMatching(/READ.unknown.*keeps state outside its context/s)]);
 });
 
-test('a spare transition keeps the exit code, and every "proved" names it', () => {
+test('a spare transition leaves the draft undecided, and every "proved" names it', () => {
   const source = readFileSync(input('hundred-reads'), 'utf8').replace('++failedReads > 100', 'false');
   const spare = written('spare.ts', source);
   const { code, out } = compare(spare, '--allow none');
@@ -49,7 +49,7 @@ test('a spare transition keeps the exit code, and every "proved" names it', () =
   const proved = [...out.matchAll(/^proved .*/gm), ...report('markdown').matchAll(/\| proved \|.*/g)].map(
     ([line]) => line,
   );
-  expect([code, proved]).toEqual([0, Array(8).fill(expect.stringContaining(caveat))]);
+  expect([code, proved]).toEqual([2, Array(8).fill(expect.stringContaining(caveat))]);
   const proof = run(`prove --draft ${spare} --allow none --log-access atomic --runs 0`);
   expect(proof.out.replace(/\s+/g, ' ')).toMatch(new RegExp(`Proved T1 [^:]*${caveat}`));
 });

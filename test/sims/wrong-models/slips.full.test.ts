@@ -66,7 +66,8 @@ test('slips/11-split-in-the-logs fails, and so does the message that nobody has 
   expect([exitCode, failed]).toEqual([1, ['messages-sent', 'property-agree']]);
 });
 
-test('a harmless spare handler passes with a warning', async () => {
+test('a harmless spare handler passes once its warning is accepted', async () => {
   const { exitCode, result } = await verify(slip('spare-handler'));
-  expect([exitCode, result.warnings]).toEqual([0, [expect.stringContaining('handles "AUDIT"')]]);
+  expect([exitCode, result.warnings]).toEqual([2, [expect.stringContaining('handles "AUDIT"')]]);
+  expect((await verify(slip('spare-handler'), { acceptWarnings: ['dead-handler'] })).exitCode).toBe(0);
 });
