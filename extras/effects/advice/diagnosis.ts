@@ -6,7 +6,7 @@
 
 import { EVENTS_PATH, formOf, hasWorker, routeOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import type { CallEvent } from '../../../conformance/harness/events/events.ts';
-import { type Account, changesAt } from '../check/accounts.ts';
+import { type Account, accountsOf, changesAt } from '../check/accounts.ts';
 import type { Violation } from '../check/check.ts';
 import { countsOf } from '../history/counts.ts';
 import { isLastingWrite } from '../history/edges.ts';
@@ -120,7 +120,13 @@ function whyFailsWithoutFaults(spec: Spec, history: History, evidence: Evidence)
   if (clash !== undefined) return clash;
   if (formOf(spec) === 'script') return advise('works/exit', { said: exitOfScript(history) });
   const failedRequest = evidence.requests.findLast(({ outcome }) => outcome !== 'ok');
-  return whyRefused(spec, evidence, failedRequest);
+  return whyRefused(spec, evidence, failedRequest, effectsLeftHeld(evidence.context.order, spec, history));
+}
+
+function effectsLeftHeld(order: string | null, spec: Spec, history: History): readonly string[] {
+  const isLeftHeld = ({ effect, changes }: Account) => effect.harmlessHold !== true && countsOf(changes).held > 0;
+  const accounts = accountsOf(spec, history).filter((account) => account.order.name === order && isLeftHeld(account));
+  return [...new Set(accounts.map(({ effect }) => effect.name))];
 }
 
 /** A run without faults breaks EFFECT-ENDS only at the limit of calls. If it reaches its time limit, it is not judged at all. */

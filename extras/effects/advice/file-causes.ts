@@ -11,6 +11,10 @@ export const FILE = {
     cause: TURNED_AWAY,
     fix: 'check "body" (or "form"), "headers" and "id" in the file, and the answers of the mock',
   },
+  'works/hold-left': {
+    cause: '{request} was {reply} at every try, and {effects} is left held',
+    fix: 'release the hold before the program gives the request up, and respond with a 4xx to a request that can never succeed. If this one should succeed, check its "call", "body", "headers" and "after"',
+  },
   'works/no-route': { cause: TURNED_AWAY, fix: 'check the method and path in "call", and that what it names exists' },
   'works/too-early': {
     cause: TURNED_AWAY,

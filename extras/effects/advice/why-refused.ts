@@ -3,7 +3,7 @@
  * a login or an earlier action. The guesses are tried from the most specific to the most general.
  */
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import type { CallEvent } from '../../../conformance/harness/events/events.ts';
+import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { type Evidence, replyOf, requestText } from './evidence.ts';
 import { type Advice, advise } from './reasons.ts';
 
@@ -17,7 +17,13 @@ function secretOf({ env, server, passEnv = [] }: Spec): string | undefined {
   return names.find((name) => /HOOK|SIGN|HMAC/i.test(name)) ?? names.find((name) => /SECRET$/i.test(name));
 }
 
-export function whyRefused(spec: Spec, evidence: Evidence, failed: CallEvent | undefined): Advice {
+/** `leftHeld` has the effects of which the order still has a hold in the end. */
+export function whyRefused(
+  spec: Spec,
+  evidence: Evidence,
+  failed: CallEvent | undefined,
+  leftHeld: readonly string[],
+): Advice {
   const facts = { request: failed?.label ?? requestText(failed), reply: replyOf(failed) };
   const laterCalls = evidence.callsBetween(failed);
   const notFound = laterCalls.find(({ failure }) => failure === 'not_found');
@@ -32,6 +38,9 @@ export function whyRefused(spec: Spec, evidence: Evidence, failed: CallEvent | u
     return advise('works/signature', { ...facts, secret: secret ?? 'WEBHOOK_SECRET' });
   if (demands === 'key' && spec.key === undefined) return advise('works/no-key', facts);
   if (NOT_LOGGED_IN.includes(status)) return advise('works/login', facts);
+
+  if (failed !== undefined && isUnclear(failed) && leftHeld.length > 0)
+    return advise('works/hold-left', { ...facts, effects: leftHeld.join(' as well as ') });
 
   const action = spec.actions.find(({ name }) => name === failed?.effect);
   const hasCustomerPaid = evidence.context.all.some((each) => each.type === 'late' && each.call.isPage === true);
