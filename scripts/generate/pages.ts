@@ -4,6 +4,7 @@
 import { writeFileSync } from 'node:fs';
 import { commandsPage } from '../commands-page.ts';
 import { coveragePage } from '../coverage-page.ts';
+import { effectsFaultsPage } from '../effects-faults-page.ts';
 import { effectsFieldsPage } from '../effects-fields-page.ts';
 import { explorationPage } from '../exploration-page.ts';
 import { machinePictures } from '../machine-pictures.ts';
@@ -19,6 +20,7 @@ for (const [name, schema] of Object.entries(publishedSchemas()))
   writeFileSync(docs(name), `${JSON.stringify(schema, null, 2)}\n`);
 writeFileSync(docs('generated/commands.md'), await commandsPage());
 writeFileSync(docs('generated/coverage.md'), coveragePage());
+writeFileSync(docs('generated/effects-faults.md'), await effectsFaultsPage());
 writeFileSync(docs('generated/effects-fields.md'), await effectsFieldsPage());
 writeFileSync(docs('generated/plan-entries.md'), planEntriesPage());
 writeFileSync(docs('generated/remarks.md'), remarksPage());

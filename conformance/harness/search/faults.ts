@@ -208,8 +208,8 @@ export const CLIENT_FAULTS = {
   /** The client repeats the first request after the commit, abort or undo. */
   'repeat-late': { text: 'the first request arrives again after the last one' },
   /**
-   * The client holds back the prepare, or an action, until its abort or undo has been answered. This needs version 2 or 3 of
-   * the file, and an abort or undo that names `{order}`, needs no id, and has no `after`.
+   * The client holds back the prepare, or an action, until its abort or undo has been answered. This needs
+   * an abort or undo that names `{order}`, needs no id, and has no `after`.
    */
   overtaken: { text: 'the request is held on its way, and arrives after its undo was answered' },
   /** The client closes the connection during the request (over MCP it cancels), and repeats the request. */
