@@ -51,7 +51,7 @@ export class SandboxEffects {
     const ifOwn =
       this.service.sandbox === undefined
         ? ''
-        : '. To test your own service under faults, describe it as a service with "run" and "port", in a file of version 3';
+        : '. To test your own service under faults, describe it in version 3 of the file, as a service with "run" and "port"';
     const message = `the upstream answered ${routeText(route)} with ${status}: its effect is unknown${ifOwn}`;
     const error = new CouldNotRun('target', message);
     if (!hasBook) throw error;

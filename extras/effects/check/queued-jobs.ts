@@ -3,7 +3,7 @@
  * checker demands its effects as after a success (`isPromisedJob`). There are two *excuses* for a missing effect (`excuseFor`):
  * the provider has declined the job, or the program has given up after errors.
  *
- * In version 3, a job that is given up must not vanish (`vanished-jobs.ts`). An older file has jobs only if it has a worker.
+ * A job that is given up must not vanish (`vanished-jobs.ts`).
  */
 
 import { actionsBefore } from '../../../conformance/harness/effects-file/flows.ts';

@@ -1,4 +1,4 @@
-/** The faults between a successful prepare and its commit, which show whether the program keeps its promise. Only version 3 has them. */
+/** The faults between a successful prepare and its commit, which show whether the program keeps its promise. */
 import { allowed, type Effect } from '../../../conformance/harness/effects-file/spec.ts';
 import { reservationLifetimeOf } from '../file/reservations.ts';
 import { BEFORE_COMMIT } from '../history/points.ts';

@@ -255,7 +255,7 @@ export class Session {
   }
 
   /**
-   * A repeat would queue a lost job anew. So in version 3 the run is judged without one, and the fault `repeat` follows in a run of its
+   * A repeat would queue a lost job anew. So the run is judged without one, and the fault `repeat` follows in a run of its
    * own. If two requests have met, either job may have lost to the other, and only the response to a repeat tells which has won.
    */
   private repeatsAccepted(order: ClientOrder): boolean {

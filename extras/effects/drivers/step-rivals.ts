@@ -1,7 +1,7 @@
 /**
  * Forces the races of a resource. A client's fault such as `race` sends two requests at once, and only luck says how their statements
  * interleave. So each statement of a step is also held in turn while that second request runs, which is the fault `rival`. Calls to
- * providers are left out, since the client's fault holds those itself. In version 3, time may also pass before the rival
+ * providers are left out, since the client's fault holds those itself. Time may also pass before the rival
  * is sent, at a statement and at a call, so that a lock or a claim has become stale.
  */
 

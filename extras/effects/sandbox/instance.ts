@@ -14,7 +14,7 @@ interface Placement {
 export class Instance {
   readonly service: OwnService;
   readonly name: string;
-  /** How a sentence names it: "the program", "wallet-2". */
+  /** How a sentence names it: "the program", "the worker", "wallet-2". */
   readonly title: string;
   readonly host: Host;
   /** Its `{dir}`. */
@@ -36,7 +36,7 @@ export class Instance {
   constructor(service: OwnService, { name, host, dir }: Placement) {
     this.service = service;
     this.name = name;
-    this.title = name === PROGRAM ? `the ${name}` : name;
+    this.title = name === PROGRAM || name === service.kind ? `the ${name}` : name;
     this.host = host;
     this.dir = dir;
     this.isWorker = service.kind === 'worker';

@@ -69,7 +69,7 @@ it('a race inside one statement is found before its commit', async () => {
   const { result, text } = await tested(wallet('insert-unless-exists', {}, only('rival')));
   expect([failedIn(result), flat(text)], text).toEqual([
     ['SAGA-DOUBLE.credit'],
-    expect.stringContaining('rival at hook/sql(commit of insert into credits'),
+    expect.stringContaining('rival at hook/program>database sql(commit of insert into credits'),
   ]);
 });
 
@@ -84,16 +84,9 @@ it('a select that calls a function of the program is a write', async () => {
   expect(failedIn(result), text).toEqual(['EFFECT-ACK.credit']);
 });
 
-it('a program that only pings its database gets no verdict', async () => {
-  const { exitCode, text } = await tested(wallet('ping'));
-  expect([exitCode, flat(text)]).toEqual([2, expect.stringContaining('neither read nor wrote this database')]);
-});
-
-it('says when writes after the answer got no faults, and only then', async () => {
-  for (const style of ['note-later', 'mark-in-transaction']) {
-    const { text } = await tested(wallet(style, {}, { limits: { settleMs: 500 }, ...only('reply-lost') }));
-    expect(flat(text).includes('writes after the last answer got no faults'), text).toBe(style === 'note-later');
-  }
+it('a program that only pings its database does not pass', async () => {
+  const { exitCode, text } = await tested(wallet('ping'), { failOnWarnings: true });
+  expect([exitCode, flat(text)]).toEqual([2, expect.stringContaining('neither read nor wrote database')]);
 });
 
 it('writes after the answer get faults if they alone make the effect', async () => {
@@ -158,7 +151,7 @@ it('the setup may take longer than a request', async () => {
 it('a replay says in words that the setup of its database was ended', async () => {
   const file = wallet('mark-in-transaction', { setup: 'sleep infinity' }, { limits: { runMs: 100 } });
   const [run] = await playsOf(file, [], 1);
-  expect(JSON.stringify(run)).toContain('the setup of the database was ended: its run is over');
+  expect(JSON.stringify(run)).toContain('the setup of database was ended: its run is over');
 });
 
 it('a copy in MariaDB has the rows, keys, views and triggers of its template', async () => {

@@ -9,7 +9,7 @@ test("a request's commit gets its faults, under its usual name, beside a poller 
   const file = withPoller(wallet('two-transactions'), 'in-transaction');
   const { result, schedules, text } = await tested(file, { only: 'kill-after', failFast: true, jobs: 1 });
   expect(failedIn(result), text).toEqual(['EFFECT-ACK.credit']);
-  expect(schedules[0]?.schedule.steps).toEqual([{ at: 'hook/sql(commit)#1', fault: 'kill-after' }]);
+  expect(schedules[0]?.schedule.steps).toEqual([{ at: 'hook/program>database sql(commit)#1', fault: 'kill-after' }]);
   expect(result.oddities).toContainEqual(
     expect.stringMatching(/idle program repeats got no faults: "select table_name/),
   );

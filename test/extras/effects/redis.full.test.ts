@@ -26,7 +26,7 @@ it.each<[string, string, FaultName, string, string]>([
 ])('%s breaks %s by %s, every time', async (STYLE, rule, fault, reason, command) => {
   const { result, text } = await tested(locker({ STYLE }, [fault]), { failFast: true, jobs: 1 });
   expect([failedIn(result), reasonIn(result, rule)], text).toEqual([[rule], reason]);
-  expect(flat(text)).toContain(`redis(${command})`);
+  expect(flat(text)).toContain(`program>redis ${command}`);
   expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced).toEqual([2, 2]);
 });
 
@@ -75,10 +75,13 @@ it('a script is tested at its commands, and a Redis that it does not use is no p
   const effects = { pay: { list: { run: 'redis-cli -u $REDIS_URL lrange paid 0 -1', count: '{order}' } } };
   const file = locker({}, ['kill-after'], { serve: undefined, actions: undefined, books: undefined, run, effects });
   expect(failedIn((await tested(file)).result)).toEqual(['SAGA-DOUBLE.pay']);
-  const { exitCode, text } = await tested({
-    ...file,
-    run: 'true',
-    effects: { pay: { list: { run: 'echo 1', count: '1' } } },
-  });
-  expect([exitCode, flat(text)]).toEqual([2, expect.stringContaining('neither read nor wrote this redis')]);
+  const { exitCode, text } = await tested(
+    {
+      ...file,
+      run: 'true',
+      effects: { pay: { list: { run: 'echo 1', count: '1' } } },
+    },
+    { failOnWarnings: true },
+  );
+  expect([exitCode, flat(text)]).toEqual([2, expect.stringContaining('neither read nor wrote redis')]);
 });

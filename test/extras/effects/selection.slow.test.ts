@@ -24,14 +24,9 @@ test('a program is contained although the PATH has no nsenter', async () => {
 test('only the selected faults are played, and a pass names that, and keeps general limits for --verbose', async () => {
   const { result, text } = await tested(script('', { without: [], recover: 'true' }), { only: 'reply-lost, down' });
   expect(result.search?.levels[1]?.ran).toBe(2);
-  expect(result.unseen.filter((line) => text.includes(line))).toEqual([
-    expect.stringMatching(/^timeouts, leases and keys that run out/),
-    'all faults but reply-lost, down',
-  ]);
-  expect(result.search?.notSeen?.slice(0, 4)).toEqual([
-    { code: 'timers', facts: {}, isGeneral: false },
+  expect(result.unseen.filter((line) => text.includes(line))).toEqual(['all faults but reply-lost, down']);
+  expect(result.search?.notSeen?.slice(0, 2)).toEqual([
     { code: 'selected-faults', facts: { faults: 'reply-lost, down' }, isGeneral: false },
-    { code: 'older-version', facts: { version: '1' }, isGeneral: false },
     { code: 'mocks', facts: { services: 'bank', are: 'is' }, isGeneral: true },
   ]);
 });

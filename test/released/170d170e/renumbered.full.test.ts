@@ -19,7 +19,7 @@ function replay(style: string) {
 test('a failure whose commit has got another number still fails', () => {
   const { code, text } = replay('');
   expect([code, text]).toEqual([1, expect.stringContaining('STILL FAILS')]);
-  expect(text).toContain('the failure has moved to kill-after at pay/sql(COMMIT)#3');
+  expect(text).toContain('the failure has moved to kill-after at pay/program>database sql(COMMIT)#3');
 });
 
 test('it is fixed once the program is', () => {

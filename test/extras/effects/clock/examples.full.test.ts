@@ -1,4 +1,4 @@
-/** The right examples, in version 2 and with a clock. */
+/** The right examples, with a written clock. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
@@ -8,7 +8,7 @@ import { only, tester } from '../tested.ts';
 import { fileAt } from './files.ts';
 
 const { tested, written, folder } = tester();
-const TIMED = { version: 2, clock: '2d', passEnv: [], ...only('time-passes', 'kill-after') };
+const TIMED = { clock: '2d', passEnv: [], ...only('time-passes', 'kill-after') };
 beforeAll(installExamples);
 
 const RIGHT_EXAMPLES = [

@@ -80,8 +80,8 @@ test('a store that is not used hides no double, and still keeps a right program 
   const unused = { version: 2, redis: { env: 'REDIS_URL' } } as const;
   const { result, text } = await tested(script(KEYLESS, unused));
   expect(failedIn(result), text).toEqual(['SAGA-DOUBLE.charge']);
-  expect(result.oddities.join()).toContain('neither read nor wrote this redis');
-  expect((await tested(script('', unused))).exitCode).toBe(2);
+  expect(result.oddities.join()).toContain('neither read nor wrote redis');
+  expect((await tested(script('', unused), { failOnWarnings: true })).exitCode).toBe(2);
 });
 
 test('a failure is reported after an interruption, even if the run under way does not end', async () => {

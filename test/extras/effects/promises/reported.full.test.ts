@@ -73,9 +73,9 @@ test('the mock of an agent answers at the URL that the program is given', async 
   expect(exitCode, text).toBe(0);
 });
 
-test('an older file keeps its pass, which says what it lacks', async () => {
+test('an older file gets the rule for reservations too', async () => {
   const serve = { run: 'node tcc.mjs', port: 'env:PORT', env: { DATA: '{dir}' } };
   const older = { ...reported('tcc'), version: 2, services: undefined, serve, clock: '10m' };
-  const { exitCode, text } = await tested(older, { only: 'time-passes,repeat', jobs: 1 });
-  expect([exitCode, flat(text)]).toEqual([0, expect.stringMatching(/a refused commit.*version 2.*To upgrade/)]);
+  const { result, text } = await tested(older, { only: 'time-passes,repeat', jobs: 1 });
+  expect(failedIn(result), text).toContainEqual(expect.stringMatching(/^EFFECT-PROMISE/));
 });

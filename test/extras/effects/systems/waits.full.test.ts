@@ -103,22 +103,3 @@ test('a search in real time does not pass, unless the file leaves time-passes ou
   expect([exitCode, result.remarks?.map(({ id }) => id)], text).toEqual([2, ['clock-not-moved:service']]);
   expect((await tested({ ...BY_TIMER, ...only('repeat') }, options)).exitCode).toBe(0);
 });
-
-test('a file of version 2 keeps its pass, and names what was left out', async () => {
-  const { exitCode, result, text } = await tested(
-    {
-      ...BY_TIMER,
-      version: 2,
-      env: undefined,
-      serve: { run: 'node late-commit.mjs shop', port: 'env:PORT' },
-      services: { wallet: { env: 'WALLET_URL', routes: { 'POST /undo/:order': {} } } },
-      effects: { debit: { at: 'wallet', do: 'POST /commit/:order' } },
-      actions: { pay: BY_TIMER.actions.pay, close: { call: 'POST /refund/{order}', after: 'pay' } },
-      books: undefined,
-      ...only('request-lost', 'rival', 'time-passes'),
-    },
-    { jobs: 1, only: 'request-lost,time-passes' },
-  );
-  expect(exitCode, text).toBe(0);
-  expect(result.unseen.join()).toMatch(/that needs "clock" in the file.*only version 3 of the file tries that/);
-});

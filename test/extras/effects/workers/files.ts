@@ -59,8 +59,8 @@ export const scriptOnTable = (style: 'right' | 'lossy', seconds: number, more: P
 const pathOfQueue = (queue: string): string => join(QUEUES, `${queue}.effects.yaml`);
 
 export const CLOCKS = [
-  ['without a clock', {}],
-  ['with a clock', { clock: '1h' }],
+  ['with the default clock', {}],
+  ['with a written clock', { clock: '1h' }],
 ] as const;
 
 /** A file of examples/workers, by default in its older form. */

@@ -37,7 +37,7 @@ describe('two consumers', () => {
   test('race if the file allows several', async () => {
     const { result, text } = await firstFailure(shopOnRedis('checks-then-charges', { workers: 2 }), 'rival');
     expect(failedIn(result), text).toEqual(['SAGA-DOUBLE.charge']);
-    expect(text).toContain('second worker');
+    expect(text).toContain('worker-2');
   });
 
   test('do no harm to a worker that claims its job', async () => {

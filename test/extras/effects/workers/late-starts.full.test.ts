@@ -23,12 +23,6 @@ describe('a second worker', () => {
   test.each(CLOCKS)('that sleeps at its start still takes part in the race, %s', async (_, clock) => {
     expect((await race('sleep 3', clock)).broken).toEqual(['SAGA-DOUBLE.charge']);
   });
-
-  test('that never begins gets a warning', async () => {
-    const run = await race('sleep 600', { limits: { repairMs: 2_000 } });
-    expect(run.broken).toEqual([]);
-    expect(JSON.stringify(run.warnings)).toContain('the second worker sent no statement');
-  });
 });
 
 describe('a worker that sleeps before its first poll gets the time until its next one', () => {

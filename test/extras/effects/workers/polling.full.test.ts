@@ -41,7 +41,7 @@ describe('a script that only queues its job', () => {
     const file = scriptOnTable('lossy', 5, { effects: { result: { list } } });
     const { result, text } = await tested(file, { only: 'kill-after', jobs: 2, failFast: true });
     expect(reasonIn(result, 'SAGA-SUCCESS.result'), text).toBe('job/removed-early');
-    expect(flat(text)).toContain('kill-after at sql(delete from jobs');
+    expect(flat(text)).toContain('kill-after at worker>database sql(delete from jobs');
   });
 });
 

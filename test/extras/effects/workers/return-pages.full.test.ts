@@ -65,7 +65,7 @@ describe('a payment that the shop learns of on its return page', () => {
   test.each(['10', '180'])('gets faults at the prompt sale, at the late one, and at a job after %s s', async (MAIL) => {
     const file = shop('right', '202', { pending: { status: 202 } });
     const { points, warnings } = await played({ ...file, env: { ...file.env, MAIL, RESEAT: '1' } });
-    const ids = points.filter(({ faults }) => faults.length > 0).map(({ id }) => id);
+    const ids = points.filter(({ faults }) => faults.length > 0).map(({ id }) => id.replace(/\w+>database /, ''));
     expect(ids).toContain('checkout/sql(update holds set mailed = true where id = ?)#1');
     expect(ids).toContain('confirm/sql(update holds set state = ? where id = ? and state <> ?)#1');
     expect(ids).toContain('confirm/sql(update holds set state = ?, until = null where id = ? and state = ?)#1');

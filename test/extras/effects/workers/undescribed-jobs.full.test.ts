@@ -28,7 +28,9 @@ describe('if no invariant looks for the job', () => {
   test('an action that works before the job too is also sent after it', async () => {
     const file = stock('right', { order: ORDER, cancel: { call: 'POST /cancel/{order}', after: 'order' } });
     const { points } = await played({ ...file, always });
-    expect(points.map(({ id }) => id)).toContain('cancel/sql(delete from picks where id = ?)#1');
+    expect(points.map(({ id }) => id)).toContainEqual(
+      expect.stringMatching(/^cancel\/\w+>database sql\(delete from picks where id = \?\)#1$/),
+    );
   });
 
   test('the next action waits until a slow job has ended', async () => {
