@@ -94,7 +94,7 @@ export class RunContext {
   readonly polls: Polls;
   readonly lookups: Lookups;
   readonly provider: Provider;
-  /** Undefined in real time, and in an older file without `clock`. */
+  /** Undefined in real time. */
   readonly time: Time | undefined;
   /** Only in the replay of a failure. */
   readonly tracer: Tracer | undefined;

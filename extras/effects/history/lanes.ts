@@ -67,6 +67,9 @@ export function lanesOf(
   return new Attribution(events, backgroundKinds, asides).assignAll();
 }
 
+/** The lane `program` has the calls of unknown origin. So the later work of a server with that name goes to the lane `background`. */
+const isOfConsumer = ({ isOfWorker, from }: CallEvent): boolean => isOfWorker === true && from !== PROGRAM;
+
 const newLane = (name: string): Lane => ({ name, calls: [] });
 
 function titleOf(request: CallEvent): string {
@@ -129,7 +132,7 @@ class Attribution {
       .filter(isOwnCall)
       .toSorted((a, b) => sentAt(a) - sentAt(b));
     const isInBackground = (call: CallEvent) =>
-      !call.isOfWorker && call.phase !== 'recover' && this.handlers.length > 0 && this.openAt(call).length === 0;
+      !isOfConsumer(call) && call.phase !== 'recover' && this.handlers.length > 0 && this.openAt(call).length === 0;
     this.backgroundKinds = new Set([...knownBackgroundKinds, ...this.calls.filter(isInBackground).map(kindOfCall)]);
   }
 
@@ -154,7 +157,7 @@ class Attribution {
    * this call is over before that one goes on, it must come from another consumer.
    */
   private consumerOf(call: CallEvent): Lane | undefined {
-    if (!call.isOfWorker) return undefined;
+    if (!isOfConsumer(call)) return undefined;
     const isStillPaused = (earlier: CallEvent) => earlier.isRoutine !== true && timeOf(earlier) > endOf(call);
     const isFirstConsumerPaused = this.consumers.get(call.from)?.calls.some(isStillPaused) === true;
     const name = isFirstConsumerPaused ? `${call.from}'s other consumer` : call.from;

@@ -94,13 +94,13 @@ const GENERAL = {
     'a timeout that the program adds up from many short sleeps: the steps of the clock skip some of them',
   repairs: 'repairs by {what}: the file has no "recover"',
   'strict-profile': "the draft's strict profile, which needs a log and handles",
-  /** A line of an earlier release that has no code. */
+  /** A stored line that has no code. */
   other: '{text}',
 } as const;
 
-const TEXTS = { ...MET, ...OF_STORED_RUNS, ...GENERAL };
+export const TEXTS = { ...MET, ...OF_STORED_RUNS, ...GENERAL };
 export type UnseenCode = keyof typeof TEXTS;
-const CODES = Object.keys(TEXTS) as UnseenCode[];
+export const CODES = Object.keys(TEXTS) as UnseenCode[];
 
 export const unseenSchema = z.object({ code: z.enum(CODES), facts: z.record(z.string(), z.string()) });
 export type Unseen = z.infer<typeof unseenSchema>;
@@ -120,13 +120,3 @@ export const inOrderOfReport = (lines: readonly Unseen[]): readonly Unseen[] =>
   [...new Map(lines.map((line) => [unseenText(line), line])).values()].toSorted(
     (a, b) => CODES.indexOf(a.code) - CODES.indexOf(b.code),
   );
-
-/** The plans of releases up to 0.6 have only the texts. */
-export function unseenOfText(text: string): Unseen {
-  for (const code of CODES.filter((each) => TEXTS[each] !== '{text}')) {
-    const pattern = TEXTS[code].replace(/[().]/g, '\\$&').replace(/\{(\w+)\}/g, '(?<$1>.*)');
-    const match = new RegExp(`^${pattern}$`, 's').exec(text);
-    if (match !== null) return unseen(code, match.groups);
-  }
-  return unseen('other', { text });
-}

@@ -15,6 +15,7 @@ import { timeOf } from '../history/time.ts';
 import { type Unseen, unseen } from '../history/unseen.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import { hasSeenTransactions, type Run, type Writer } from './run.ts';
+import { hasExercised } from './run-migration.ts';
 import type { Node } from './tree/tree.ts';
 
 /** For each counted effect of one run, the calls that made it after `firstTriedAt`, when the harness began to inject faults. */
@@ -113,11 +114,7 @@ export function unexercised(id: string, nodes: readonly Node<Run>[]): CheckVerdi
   const { situation } = RULE[rule];
   if (situation === undefined) return undefined;
   const { otherwise, faults } = situation;
-  /** A run that release 0.4 has stored does not say what it exercised. There a fitting fault at the case's resource must do. */
-  const resourceAt = (point: string) => parsePoint(point).scope.split('.')[0];
-  const mayHaveExercised = ({ schedule }: Node<Run>) =>
-    faults === undefined || schedule.some(({ at, fault }) => faults.includes(fault) && resourceAt(at) === name);
-  if (nodes.some((node) => node.run.exercised?.includes(id) ?? mayHaveExercised(node))) return undefined;
+  if (nodes.some((node) => hasExercised(node, id, name, faults))) return undefined;
   const needs = faults === undefined ? '' : ` (that takes the fault ${faults.join(' or ')})`;
   return { verdict: 'not applicable', why: `not exercised: ${otherwise}${needs}` };
 }

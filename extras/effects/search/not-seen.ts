@@ -2,16 +2,17 @@
 
 import { MAX_IN_BACKGROUND, MAX_TRANSACTIONS } from '../drivers/sqlite-points.ts';
 import { exchangeAt, parsePoint } from '../history/points.ts';
-import { type Unseen, type UnseenCode, unseen, unseenOfText } from '../history/unseen.ts';
+import { type Unseen, type UnseenCode, unseen } from '../history/unseen.ts';
 import { isAtOneTransaction, isUnreached } from './levels.ts';
 import type { EffectsPlan } from './plan.ts';
+import { plannedUnseenOf } from './plan-migration.ts';
 import type { Run } from './run.ts';
 import { hasSeenTransactions } from './run.ts';
 import type { Node } from './tree/tree.ts';
 
 /** `nodes` begins with the run without faults. */
 export function notSeenIn(plan: EffectsPlan, nodes: readonly Node<Run>[]): readonly Unseen[] {
-  const planned = plan.unseen ?? plan.limitations.map(unseenOfText);
+  const planned = plannedUnseenOf(plan);
   const hasTimers = nodes.some(({ run }) => run.hasBackground);
   return [
     ...planned

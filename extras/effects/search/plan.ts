@@ -39,7 +39,7 @@ export const effectsPlanSchema = z.strictObject({
   canPrepare: z.boolean().nullable(),
   /** What a pass says nothing about. A report lists it under "Not seen". */
   limitations: z.array(text).max(100),
-  /** The same as codes with facts. Releases up to 0.6 wrote none. */
+  /** The same as codes with facts. Read it by `plan-migration.ts`. */
   unseen: z.array(unseenSchema).max(100).optional(),
   effort: effortSchema.optional(),
   /** The program runs in a network namespace of its own. */

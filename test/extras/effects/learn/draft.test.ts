@@ -82,7 +82,7 @@ describe('a HAR file', () => {
       books: { pay: { call: 'GET /carts/{cart}', state: '/state', stands: ['paid'], gone: ['open'] } },
       passEnv: expect.arrayContaining(['CLIENT_API_KEY', 'CLIENT_PASSWORD']),
     });
-    expect(Object.keys(Object(draft).serve.headers)).toEqual(['x-api-key']);
+    expect(Object.keys(Object(draft).services.server.headers)).toEqual(['x-api-key']);
     expect(JSON.stringify(draft)).toMatch(/left out \(5\): requests to other hosts.*ads.example.test.*\(1\): static/);
   });
 

@@ -1,6 +1,7 @@
 /** The plans of earlier releases have their limits only as texts. */
 import { expect, test } from 'vitest';
-import { unseenOfText, unseenText } from '../../../../extras/effects/history/unseen.ts';
+import { unseenText } from '../../../../extras/effects/history/unseen.ts';
+import { unseenOfText } from '../../../../extras/effects/search/plan-migration.ts';
 import { scopeOf } from '../../../../extras/effects/search/scope.ts';
 import { specOfOlder } from '../older-files.ts';
 import { script } from '../tested.ts';

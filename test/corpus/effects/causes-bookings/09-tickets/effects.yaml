@@ -1,5 +1,6 @@
 format: composite-finality/effects
 version: 3
+clock: 10m
 oneHost: true
 services:
   program: { run: python3 -B app.py, port: "env:PORT", ready: GET /health, env: { DATA_DIR: "{dir}" } }

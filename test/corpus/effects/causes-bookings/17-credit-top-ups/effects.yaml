@@ -1,5 +1,6 @@
 format: composite-finality/effects
 version: 3
+clock: 10m
 oneHost: true
 services:
   # On PostgreSQL, since no kill can be placed between two statements of SQLite.
