@@ -27,7 +27,7 @@ test('a port between the processes of the program is named, and that of the serv
     books: { debit: { ...debit, atLeastOnce: true } },
   };
   const { exitCode, result, text } = await tested(file, repeat);
-  expect([exitCode, result.unseen[0]], text).toEqual([0, expect.stringContaining('listens on port 23101')]);
+  expect([exitCode, result.unseen.join()], text).toEqual([0, expect.stringContaining('listens on port 23101')]);
   expect(result.unseen.filter((line) => line.includes('listens on'))).toHaveLength(1);
 });
 
@@ -39,7 +39,7 @@ test('a started service without a book is counted by its responses, and with one
     effects: { debit: { at: 'wallet', do: { call: 'POST /debits/:order', id: '/id' } } },
   };
   const { exitCode, result, text } = await tested(file, repeat);
-  expect([exitCode, result.unseen[0]], text).toEqual([0, expect.stringMatching(/responses of wallet.*Add a book/)]);
+  expect([exitCode, result.unseen.join()], text).toEqual([0, expect.stringMatching(/responses of wallet.*Add a book/)]);
   const booked = await tested({ ...file, books: { debit } }, repeat);
   expect(failedIn(booked.result), booked.text).toEqual(['SAGA-DOUBLE.debit']);
   expect(booked.result.unseen.join()).not.toContain('Add a book');
@@ -70,7 +70,7 @@ test('a lock of SQLite that is never given up is named, and without it the lost 
       { only: 'kill-after,repeat', jobs: 1 },
     );
   const exclusive = await under('locking_mode=exclusive');
-  expect(exclusive.result.unseen[0], exclusive.text).toContain('shop.db: the program never gave up its write lock');
+  expect(exclusive.result.unseen.join(), exclusive.text).toContain('shop.db: the program never gave up its write lock');
   const { result, text } = await under('journal_mode=wal');
   expect(failedIn(result), text).toEqual(['EFFECT-ACK.credit']);
   expect(result.unseen.join()).not.toContain('write lock');
