@@ -79,7 +79,9 @@ export const SIDECAR_FILE: DocumentKind<HooksFile> = {
 function firstFieldOfTests(spec: Spec): string | undefined {
   const [program, ...further] = spec.ownServices;
   const [database] = databasesOf(spec);
-  const furtherStores = spec.installed.filter((each) => each !== database);
+  /** The sidecar ignores a store that a migration has made a service, so that such a file still starts it. */
+  const isMigrated = ({ place }: InstalledService) => pointerOf(place) in spec.source.origins;
+  const furtherStores = spec.installed.filter((each) => each !== database && !isMigrated(each));
   return [
     ...spec.services.flatMap(({ name, upstream }) => (upstream === undefined ? [] : `/services/${name}/upstream`)),
     ...[...further, ...furtherStores].map(({ name }) => `/services/${name}`),

@@ -20,8 +20,6 @@ const MET = {
     'faults at "{call}", which its caller also sends while it is idle: if it takes a job, the loss of its reply was not tried',
   'sum-unread':
     'the sum {sum} in the runs in which a customer never got a value that a term needs: read that term by {order}, or for all customers',
-  'no-replica': 'a race between two instances of {services}: if several are deployed, write "replicas": 2',
-  'broker-restart': 'a restart of {broker}, which loses what is not durable: write "has": [restart]',
   'port-without-faults': 'faults at port {port} ("allow"): none was injected there',
   'port-left-out': 'faults at port {port} ("allow"): {why}',
   socket: 'faults at the socket {path} ("allow"): only ports get them',
@@ -40,6 +38,8 @@ const MET = {
   'sqlite-unsteady': 'faults at some transactions of SQLite, which come only in some runs',
   'unheld-statement':
     'a race inside "{statement}", which may check and act in one, as a trigger does: MySQL cannot be held before it commits that',
+  'no-replica': 'a race between two instances of {services}: if several are deployed, write "replicas": 2',
+  'broker-restart': 'a restart of {broker}, which loses what is not durable: write "has": [restart]',
   timers: 'timeouts, leases and keys that run out during a request or a job: that needs "clock" in the file',
   'no-wait': 'timeouts and timers while a call or a delivery is slow: in real time, none is held for long',
   'cancel-as-rival':

@@ -73,3 +73,8 @@ test.each<[string, object]>([
   const file = { format, version: 3, services: { hooks, ...services } };
   expect([HOOKS_FILE.read(file), SIDECAR_FILE.read(file)]).toMatchObject([{ ok: true }, { problems: [{ pointer }] }]);
 });
+
+test('the sidecar takes an older file that has a database and Redis', () => {
+  const file = { format, version: 2, run: './hooks', database: db, redis: { env: 'CACHE' } };
+  expect(SIDECAR_FILE.read(file)).toMatchObject({ ok: true });
+});

@@ -26,7 +26,7 @@ test('a pass says so if the worker had no job, and only then', async () => {
   };
   const jobless = stock('right', { 'sign-up': { call: 'POST /sign-up/{order}' } });
   const unannounced = { ...stock('right', { order: { call: ORDER.call } }), env: { STYLE: 'right', STATUS: '200' } };
-  expect((await notSeenBy(jobless))[0]).toMatch(/^faults at the worker: .* only polls of it/);
+  expect((await notSeenBy(jobless)).join('\n')).toMatch(/^faults at the worker: .* only polls of it/m);
   expect((await notSeenBy(unannounced)).join('\n')).not.toContain('faults at the worker');
 });
 
