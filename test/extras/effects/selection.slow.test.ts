@@ -27,6 +27,6 @@ test('only the selected faults are played, and a pass names that, and keeps gene
   expect(result.unseen.filter((line) => text.includes(line))).toEqual(['all faults but reply-lost, down']);
   expect(result.search?.notSeen?.slice(0, 2)).toEqual([
     { code: 'selected-faults', facts: { faults: 'reply-lost, down' }, isGeneral: false },
-    { code: 'mocks', facts: { services: 'bank', are: 'is' }, isGeneral: true },
+    { code: 'long-timers', facts: { clock: '2d' }, isGeneral: true },
   ]);
 });

@@ -26,7 +26,7 @@ const OF_V3 = { format, version: 3, services: { hooks, db, cache, bank: { env: '
 /** Each object of the schemas, with a file that has one. Routes have a binding here, which obeys `key` and `headers`. */
 const PARTS: readonly [place: string, file: object, schema: unknown, obeyed: readonly string[]][] = [
   ['', OF_V3, V3, [...OBEYED_FIELDS.file, 'key']],
-  ['/services/hooks', OF_V3, OWN, [...OBEYED_FIELDS.program, 'headers']],
+  ['/services/hooks', OF_V3, OWN, [...OBEYED_FIELDS.program, 'headers', 'expires']],
   ['/services/db', OF_V3, INSTALLED, OBEYED_FIELDS.database],
   ['/services/cache', OF_V3, INSTALLED, OBEYED_FIELDS.redis],
   ['/services/bank', OF_V3, MOCK, OBEYED_FIELDS.mock],
