@@ -99,7 +99,10 @@ export async function watch({ context, deliveries }: Session, command: string): 
   const http = createServer({ maxHeaderSize: MAX_HEADER_BYTES }, (...both) =>
     pass(...both).catch(() => both[1].destroy()),
   );
-  const door = (await network.listen(0)).on('connection', (socket) => http.emit('connection', socket));
+  /** The client runs in the hub, and the server may have a host of its own. */
+  const door = (await context.deployment.site.topology.hub.listen(0)).on('connection', (socket) =>
+    http.emit('connection', socket),
+  );
   try {
     const BASE_URL = `http://127.0.0.1:${(door.address() as AddressInfo).port}`;
     context.watchdog.watch('the client', false);
