@@ -23,7 +23,7 @@ const effects = {
 const OF_V2 = { format, version: 2, serve: hooks, services: { bank: { env: 'BANK' } }, effects };
 const OF_V3 = { format, version: 3, services: { hooks, db, cache, bank: { env: 'BANK' } }, effects };
 
-/** Each object of the schemas, with a file that has one. Routes have a binding here, which obeys `key` and `headers`. */
+/** Each object of the schemas, with a file that has one. Routes have a binding here, which obeys `key`, `headers` and `expires`. */
 const PARTS: readonly [place: string, file: object, schema: unknown, obeyed: readonly string[]][] = [
   ['', OF_V3, V3, [...OBEYED_FIELDS.file, 'key']],
   ['/services/hooks', OF_V3, OWN, [...OBEYED_FIELDS.program, 'headers', 'expires']],
