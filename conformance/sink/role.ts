@@ -95,6 +95,7 @@ export const SINK = defineRole({
     sight: z.string().max(65_536).nullable().default(null),
     /** The stored name of `Trial.needsPlainActs`. */
     isPlain: z.boolean().default(false),
+    hasTriedProcessClock: z.boolean().default(false),
   }),
   open(options, { isPlain }, testCase) {
     // Payments take turns through a list of JSON edge cases, and the id of a case chooses the first. `finality doctor` has no case, and
@@ -104,10 +105,11 @@ export const SINK = defineRole({
     const variant: Variant = { ...testCase, firstTurn };
     return new Trial(options, variant);
   },
-  learn: ({ capabilities, effectSourceName, needsPlainActs }) => ({
+  learn: ({ capabilities, effectSourceName, needsPlainActs, hasTriedProcessClock }) => ({
     capabilities,
     sight: effectSourceName,
     isPlain: needsPlainActs,
+    hasTriedProcessClock,
   }),
   notApplicable: (testCase, trial) =>
     whyOfOtherProfile(testCase, trial.capabilities) ?? whyNotMet(trial, testCase.needs),
@@ -121,14 +123,14 @@ export const SINK = defineRole({
 
   // The result. It lists a case that does not apply, but leaves out one of another profile.
   isInProfile: (testCase, { capabilities }) => capabilities === null || isInProfile(testCase, capabilities),
-  summary: ({ capabilities, sight }, run) => ({
+  summary: ({ capabilities, sight, hasTriedProcessClock }, run) => ({
     profile: capabilities === null ? null : capabilities.prepare ? 'strict' : 'mitigation',
     // `judged` has the cases that have passed or failed.
     coverage: pathCoverage(run.judged),
     remarks: [
       ...unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
-      ...(capabilities === null ? [] : warningsOfClock(capabilities, run)),
+      ...(capabilities === null || hasTriedProcessClock ? [] : warningsOfClock(capabilities, run)),
     ],
-    limitations: capabilities === null ? [] : unseenAt(capabilities, sight, run),
+    limitations: capabilities === null ? [] : unseenAt(capabilities, sight, run, hasTriedProcessClock),
   }),
 });

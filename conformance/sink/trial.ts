@@ -5,7 +5,9 @@
 
 import { AdapterTrial } from '../harness/adapter-trial.ts';
 import type { Incarnations } from '../harness/process/incarnations.ts';
+import { ProcessClock } from '../harness/process/process-clock.ts';
 import type { Check, Identity, TrialOptions } from '../harness/trial.ts';
+import { CannotStart, Unanswered } from '../io/could-not-run.ts';
 import { SINK_CONTRACT, type SinkAnswer, type SinkMethods, type SinkResult } from '../kit/contract/sink-methods.ts';
 import { Diagnosis } from './diagnosis/diagnose.ts';
 import { SinkDriver } from './driver.ts';
@@ -28,6 +30,10 @@ export class Trial extends AdapterTrial<SinkMethods> {
   readonly diagnosis: Diagnosis;
   /** The sink computes a wrong digest for an act that is hard to canonicalize. Later cases do without such acts, since they would all find the same fault. */
   needsPlainActs = false;
+  /** Only in a case that moves this clock, and only for a sink whose processes the harness starts. */
+  readonly processClock: ProcessClock | undefined;
+  /** The case has moved that clock, or has warned that it cannot. */
+  hasTriedProcessClock = false;
   private readonly variant: Variant;
   private readonly monitor = new ResponseMonitor((finding) =>
     this.check({ ...finding, ok: false, mayBeLate: true, byMonitor: true }),
@@ -42,6 +48,11 @@ export class Trial extends AdapterTrial<SinkMethods> {
     });
     const { name, timeoutFactor, dataDir, recorder, monitor } = this;
     this.variant = variant;
+    /** The clock of a database server would not move with that of the sink. */
+    const { takesVariables, server } = options.target;
+    const hasProcessClock = variant.movesProcessClock === true && takesVariables === true && server === undefined;
+    this.processClock = hasProcessClock ? new ProcessClock(dataDir) : undefined;
+    const variables = () => this.processClock?.variables;
     this.driver = new SinkDriver({
       options,
       variant,
@@ -50,7 +61,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
       dataDir,
       recorder,
       monitor,
-      connect: (surroundings) => this.connect(SINK_CONTRACT, surroundings),
+      connect: (surroundings) => this.connect(SINK_CONTRACT, { ...surroundings, variables }),
       warn: (what) => this.remark('outside-contract', what),
       reportUnissued: (what, id, seenAt) => this.judgeUnissued(what, id, seenAt),
     });
@@ -99,8 +110,18 @@ export class Trial extends AdapterTrial<SinkMethods> {
 
   // ---- starts -------------------------------------------------------------------------------------------------------
 
-  override start(): Promise<SinkResult<'initialize'>> {
-    return this.driver.start();
+  /** A sink that cannot start with the clock's library, as one with a sanitizer cannot, is started again without it. */
+  override async start(): Promise<SinkResult<'initialize'>> {
+    const { processClock } = this;
+    try {
+      return await this.driver.start();
+    } catch (error) {
+      const isOfSink = error instanceof CannotStart || error instanceof Unanswered;
+      if (!isOfSink || processClock?.variables.LD_PRELOAD === undefined) throw error;
+      processClock.giveUp(`it does not start on the harness's clock: ${error.message}`);
+      await this.incarnations.stopForRestart();
+      return this.driver.start();
+    }
   }
 
   /** Starts the sink after a crash, and asks it nothing yet. */
@@ -126,7 +147,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
   }
 
   override async end(): Promise<void> {
-    await Promise.all([this.driver.observer.end(), super.end()]);
+    await Promise.all([this.driver.observer.end(), super.end()]).finally(() => this.processClock?.close());
   }
 
   // ---- time ---------------------------------------------------------------------------------------------------------

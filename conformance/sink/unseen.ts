@@ -9,6 +9,9 @@ import { LONG_TIME_CASES } from './cases/long-times.ts';
 const WITHOUT_VIRTUAL_CLOCK =
   'a release on a timeout, since the sink has no virtual clock, and its promises lasted only seconds: give it the capability virtualClock (docs/adapter.md)';
 
+const WITHOUT_LONG_PROMISES =
+  'promises of more than seconds, and timers to the millisecond: give the sink the capability virtualClock (docs/adapter.md)';
+
 /** Returns the warning for a sink whose promises could not be tested for a release on a timeout, if the run has a case of that duty. */
 export function warningsOfClock({ prepare }: Capabilities, run: SummaryInput): readonly Remark[] {
   const lacksLongPromises = LONG_TIME_CASES.some(({ id }) => run.inapplicable.includes(id));
@@ -20,6 +23,7 @@ export function unseenAt(
   { world, reservesAt, compensation }: Capabilities,
   effectSourceName: string | null,
   { hasVirtualClock, probe }: SummaryInput,
+  hasTriedProcessClock: boolean,
 ): readonly string[] {
   const isWorld = world === true;
   return [
@@ -32,7 +36,7 @@ export function unseenAt(
           'a reply of the provider that is lost, and a crash at a named point of a post: it does not call world.*',
         ]),
     ...(isWorld && probe !== undefined ? ['the probe was not asked: it calls world.*'] : []),
-    ...(hasVirtualClock ? [] : [WITHOUT_VIRTUAL_CLOCK]),
+    ...(hasVirtualClock ? [] : [hasTriedProcessClock ? WITHOUT_LONG_PROMISES : WITHOUT_VIRTUAL_CLOCK]),
     WITHOUT_POWER_LOSS,
     ...(reservesAt === 'sink' ? ['the reservations, since the sink keeps them itself'] : []),
     ...(compensation ? [] : ['the handle of a compensation (CEF-CMP-04): it has no capability compensation']),

@@ -8,6 +8,7 @@ const OF_MITIGATION = ['DUP'] as const;
 export interface Variant {
   readonly profile?: 'mitigation' | 'compensation';
   readonly withoutMonitors?: true;
+  readonly movesProcessClock?: true;
   /** The index of the JSON edge case with which the payments begin (`harness/simulated/acts.ts`). If absent, they have none. */
   readonly firstTurn?: number | undefined;
 }

@@ -5,6 +5,7 @@
 import type { Decision } from '../../../model/names.ts';
 import { all, named, of, repeat, skipIf, when } from './steps/flow.ts';
 import { is, log, must, send, time } from './steps/index.ts';
+import { acrossWeeks, SKIPPED_DAYS } from './steps/process-time.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step, StepRunner } from './steps/step-runner.ts';
 import { count, totalHits } from './test-context.ts';
@@ -86,6 +87,16 @@ const heldTwice: Step = async (runner) => {
   await runner.run(skipIf(() => wasNeverHeld, 'it waits for its reservation timer before it enters HOLD'));
 };
 
+/** This comes last, and expects no post: a sink whose clock is weeks ahead may rightly be unable to reach its provider. */
+const anotherHoldOutlastsWeeks: Step = acrossWeeks(is.inHold('COMMIT'), [
+  send.status,
+  must.keepReservation(
+    'CEF-HLD-03',
+    `it ended the reservation in HOLD while ${SKIPPED_DAYS} days passed on the clock of its process`,
+  ),
+  must.hold,
+]);
+
 export const HOLD_CASES: readonly SinkCase[] = [
   ...[null, ...log.DECISIONS].map(recovers),
   {
@@ -94,6 +105,7 @@ export const HOLD_CASES: readonly SinkCase[] = [
       'the log stays away for twenty times the TTL, and for twenty minutes where time can be driven, and holds COMMIT when it comes back',
     clauses: ['CEF-HLD-02', 'CEF-HLD-03', 'CEF-TIM-09'],
     hint: 'no length of HOLD decides anything: keep the reservation until the log answers',
+    movesProcessClock: true,
     given: is.inHold('COMMIT'),
     steps: [
       repeat(
@@ -102,7 +114,7 @@ export const HOLD_CASES: readonly SinkCase[] = [
       ),
       when('virtual clock', time.advance(LONG_MS)),
     ],
-    ends: [must.hold, log.recovers, must.post('CEF-TIM-09')],
+    ends: [must.hold, log.recovers, must.post('CEF-TIM-09'), anotherHoldOutlastsWeeks],
   },
   ...log.DECISIONS.map(toldInHold),
   {

@@ -21,12 +21,17 @@ function recall(name: string, ...stored: readonly unknown[]) {
 const AGENT = { hasExtension: true, hasProbe: true, hasCardKey: false, canCrash: false, left: ['order-1'] };
 
 test.each([
-  ['sink', { capabilities: { prepare: true }, sight: 'the world', isPlain: true }],
+  ['sink', { capabilities: { prepare: true }, sight: 'the world', isPlain: true, hasTriedProcessClock: true }],
   ['saga', { capabilities: { journal: true }, given: null }],
   ['delegator', { capabilities: null }],
   ['agent', AGENT],
 ])('a stored case of a %s is read with what it had shown', (name, learnt) => {
   expect(recall(name, learnt)).toEqual({ results: [result], learnt });
+});
+
+test('a stored case of a sink is read, although it does not say whether the clock of the process was tried', () => {
+  const learnt = { capabilities: { prepare: true }, sight: 'the world', isPlain: true };
+  expect(recall('sink', learnt)).toEqual({ results: [result], learnt: { ...learnt, hasTriedProcessClock: false } });
 });
 
 test('a stored case of a saga is read, although it says which version of the contract was spoken', () => {

@@ -10,7 +10,7 @@ import { waitUntil } from '../../../io/clock.ts';
 import { post, reasonOf, respondsAt, UnusableAnswer } from '../../../io/http-request.ts';
 import { Process, runScript } from '../../../io/launch/process.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
-import { CannotStart, type Incarnation, type Target } from './target.ts';
+import { CannotStart, type Incarnation, type Target, type Variables } from './target.ts';
 
 /** The flags by which the harness controls a server: the target itself, or the database behind it (`commanded-server.ts`). */
 export interface ServerCommands {
@@ -60,9 +60,10 @@ export function httpTarget(url: string, commands: HttpCommands = {}): Target {
     needsFolder: true,
     severalAtOnce: false,
     cannotCrash: canCrash ? null : 'it cannot be killed: give --kill-cmd and --start-cmd',
-    start: async (dataDir, isGivenUp = () => false) => {
+    takesVariables: canCrash,
+    start: async (dataDir, isGivenUp = () => false, variables = {}) => {
       const incarnation = new HttpIncarnation(url, commands);
-      await incarnation.open(dataDir, isGivenUp);
+      await incarnation.open(dataDir, isGivenUp, variables);
       return incarnation;
     },
   };
@@ -82,9 +83,10 @@ class HttpIncarnation implements Incarnation {
     this.commands = commands;
   }
 
-  async open(dataDir: string, isGivenUp: () => boolean): Promise<void> {
+  async open(dataDir: string, isGivenUp: () => boolean, variables: Variables): Promise<void> {
     if (this.commands.start === undefined) return;
-    this.starting = new Process({ command: this.commands.start, kind: 'script', dataDir });
+    const env = { ...process.env, ...variables };
+    this.starting = new Process({ command: this.commands.start, kind: 'script', dataDir, env });
     if (await waitUntil(async () => isGivenUp() || (await respondsAt(this.url, RESPONDING_MS)), STARTING_MS)) return;
     await this.kill();
     throw new CannotStart(`nothing answers at ${this.url} ${STARTING_MS} ms after: ${this.commands.start}`);

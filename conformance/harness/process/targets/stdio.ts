@@ -6,7 +6,7 @@ import { Process } from '../../../io/launch/process.ts';
 import { LineReader } from '../../../io/lines.ts';
 import { Pieces } from '../wire/pieces.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
-import type { Incarnation, Target } from './target.ts';
+import type { Incarnation, Target, Variables } from './target.ts';
 
 /** How many characters of stderr are kept. */
 const LOG_KEPT = 64 * 1024;
@@ -22,19 +22,20 @@ export function stdioTarget(command: string, name = `stdio:${command}`): Target 
     reachesUrls: true,
     needsFolder: true,
     severalAtOnce: true,
-    start: (dataDir) => Promise.resolve(new ProcessIncarnation(command, dataDir)),
+    takesVariables: true,
+    start: (dataDir, _, variables) => Promise.resolve(new ProcessIncarnation(command, dataDir, variables)),
   };
 }
 
 /** A command that only looks at the data folder of a target. */
 export const startObserver = (command: string, dataDir: string): Incarnation =>
-  new ProcessIncarnation(command, dataDir, true);
+  new ProcessIncarnation(command, dataDir, {}, true);
 
 class ProcessIncarnation implements Incarnation {
   private readonly process: Process;
 
-  constructor(command: string, dataDir: string, isObserver = false) {
-    this.process = new Process({ command, kind: 'peer', dataDir, isObserver });
+  constructor(command: string, dataDir: string, variables: Variables = {}, isObserver = false) {
+    this.process = new Process({ command, kind: 'peer', dataDir, isObserver, env: { ...process.env, ...variables } });
   }
 
   connect(listener: WireListener): Wire {

@@ -71,13 +71,18 @@ export interface TargetBase extends DescribedInFile, LoadedAsCode {
   end?(): Promise<void>;
 }
 
+export type Variables = Readonly<Record<string, string>>;
+
 /** A target that the harness starts, and calls over JSON-RPC. */
 export interface Target extends TargetBase {
   /**
    * `dataDir` is empty before the first start, and is the only thing that outlives a crash. Once `isGivenUp` returns true, the
-   * incarnation will be killed as soon as it is returned, so `start` need not wait until it is ready.
+   * incarnation will be killed as soon as it is returned, so `start` need not wait until it is ready. `variables` are for the environment of
+   * a target that `takesVariables`.
    */
-  start(dataDir: string, isGivenUp?: () => boolean): Promise<Incarnation>;
+  start(dataDir: string, isGivenUp?: () => boolean, variables?: Variables): Promise<Incarnation>;
+  /** True if `start` starts a command. */
+  readonly takesVariables?: boolean;
 }
 
 /** An agent that speaks A2A (Agent2Agent), and what the harness needs to be its client. The agent describes itself in a JSON *card*. */
