@@ -1,4 +1,4 @@
-/** One expiry of 15 minutes, right and wrong, on five kinds of timer. */
+/** One expiry of 15 minutes, right and wrong, on six kinds of timer. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -20,11 +20,13 @@ const RUNTIMES: Readonly<Record<string, Partial<OlderFile>>> = {
   'pg-boss': { env: { TIMER: 'pg-boss' }, database: { kind: 'postgres', env: 'DATABASE_URL' } },
   BullMQ: { env: { TIMER: 'bullmq' }, redis: { env: 'REDIS_URL' } },
   ScheduledExecutorService: served(`java -XX:TieredStopAtLevel=1 -cp ${folder} Shop`),
+  'time.AfterFunc': served(join(folder, 'shop')),
 };
 
 beforeAll(() => {
   installIn(EXPIRY);
   execFileSync('javac', ['-d', folder, join(BASE.cwd, 'Shop.java')]);
+  execFileSync('go', ['build', join(BASE.cwd, 'shop.go')], { cwd: folder });
 });
 
 describe.each(Object.entries(RUNTIMES))('an expiry on %s', (_, changes) => {
