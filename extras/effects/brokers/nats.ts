@@ -1,6 +1,7 @@
-/** NATS with JetStream. It is written in Go, and gets the virtual clock by `conformance/harness/clock/library/go.c`. */
+/** NATS with JetStream. It is written in Go, so it gets the virtual clock by the launcher, or where that does not work by `conformance/harness/clock/library/go.c`. */
 import { delimiter } from 'node:path';
 import { whyDeaf } from '../../../conformance/harness/clock/executables.ts';
+import { doesLauncherWork } from '../../../conformance/harness/clock/launcher-trial.ts';
 import { installedPath } from '../../../conformance/harness/stores/premises.ts';
 import { attempt } from '../../../conformance/io/launch/tree.ts';
 import { NatsAdmin } from './nats-admin.ts';
@@ -25,24 +26,28 @@ write_deadline: "24h"
 const serverPath = (): string =>
   installedPath('nats-server', [...(process.env.PATH ?? '').split(delimiter), PACKAGE_FOLDER]);
 
-export const whyNatsIsDeaf = (): string | undefined => attempt(() => whyDeaf(serverPath(), { allowsGo: true }));
+export const whyNatsIsDeaf = (): string | undefined => {
+  const why = attempt(() => whyDeaf(serverPath(), { allowsGo: true }));
+  return why === undefined || doesLauncherWork() ? undefined : `${why}, and this machine cannot trace it`;
+};
 
 export class Nats extends BrokerServer<NatsWire> {
-  readonly timers = 'hidden';
+  readonly timers = this.setting.clock === undefined || doesLauncherWork() ? 'published' : 'hidden';
   readonly hasDeadLetterRoute = false;
   private readonly traffic = new NatsTraffic();
   private admin: NatsAdmin | undefined;
 
-  /** Go looks at its timers whenever it has work. */
   noticeJump(ms: number): void {
     this.traffic.sinceMessageIdMs += ms;
-    this.admin?.ping();
+    /** Go looks at its timers whenever it has work. */
+    if (this.timers === 'hidden') this.admin?.ping();
   }
 
   protected async launch(port: number): Promise<void> {
     const { site } = this;
     this.admin = undefined;
-    const variables = this.setting.clock && { ...this.setting.clock, FINALITY_GO: '1', GOMAXPROCS: '1' };
+    const withoutLauncher = this.timers === 'hidden' && { FINALITY_GO: '1' };
+    const variables = this.setting.clock && { ...this.setting.clock, ...withoutLauncher, GOMAXPROCS: '1' };
     const server = site.start(
       serverPath(),
       ['--config', site.write('nats.conf', configuration(port, site.password))],

@@ -1,0 +1,27 @@
+/** Finds out before a start whether the launcher works on this machine. A user's program needs no such trial, since the launcher reports. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { SharedClock } from './shared-clock.ts';
+
+let outcome: boolean | undefined;
+
+/** The same for the life of this process. */
+export function doesLauncherWork(): boolean {
+  outcome ??= launchesShell();
+  return outcome;
+}
+
+function launchesShell(): boolean {
+  const folder = mkdtempSync(join(tmpdir(), 'finality-launcher-'));
+  const clock = new SharedClock(folder);
+  try {
+    if (clock.whyNoLauncher !== undefined) return false;
+    const { status } = spawnSync(clock.launcher, [clock.path, '/bin/sh', 'sh', '-c', ':']);
+    return status === 0 && !clock.newStarts().some((report) => report.startsWith('stray\t'));
+  } finally {
+    clock.close();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
