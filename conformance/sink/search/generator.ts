@@ -13,6 +13,8 @@ interface Learnt {
   readonly capabilities: Capabilities | null;
   readonly sight: string | null;
   readonly isPlain: boolean;
+  /** A case has moved the clock of the sink's processes, or has warned that it cannot. */
+  readonly hasTriedProcessClock: boolean;
 }
 
 const DEFAULT_RUNS = 400;
