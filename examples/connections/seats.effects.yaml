@@ -5,7 +5,11 @@ allow: [27017]
 oneHost: true
 services:
   program:
-    { run: node seats.mjs, port: "env:PORT", env: { MONGO_URL: "mongodb://127.0.0.1:27017/seats?directConnection=true" } }
+    {
+      run: node seats.mjs,
+      port: "env:PORT",
+      env: { MONGO_URL: "mongodb://127.0.0.1:27017/seats?directConnection=true" },
+    }
 actions:
   book: { call: "POST /tickets/{schedule}/{order}", atMost: 1 }
 books:
