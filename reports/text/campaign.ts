@@ -63,7 +63,9 @@ export function campaignFacts(result: CampaignResult): readonly Fact[] {
 }
 
 /** The violation of a property that is not required is no failure, but the user must still see it. */
-export function unclaimedFacts(properties: readonly Pick<PropertyResult, 'property' | 'required' | 'verdict'>[]): Fact[] {
+export function unclaimedFacts(
+  properties: readonly Pick<PropertyResult, 'property' | 'required' | 'verdict'>[],
+): Fact[] {
   const ids = properties.flatMap((each) => (each.verdict === 'violated' && !each.required ? each.property : []));
   return ids.length === 0 ? [] : [['Warning', `violated, but not required here: ${[...new Set(ids)].join(', ')}`]];
 }

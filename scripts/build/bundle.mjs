@@ -24,7 +24,9 @@ const ownFastCheck = {
     const copied = ({ path, resolveDir }) => ({ path: relative('.', resolve(resolveDir, path)), namespace });
     onResolve({ filter: /fast-check\/claims\.ts$/ }, copied);
     onResolve({ filter: /^\.\//, namespace }, copied);
-    onResolve({ filter: /^fast-check$/, namespace }, ({ path }) => ({ path: fileURLToPath(import.meta.resolve(path)) }));
+    onResolve({ filter: /^fast-check$/, namespace }, ({ path }) => ({
+      path: fileURLToPath(import.meta.resolve(path)),
+    }));
     onLoad({ filter: /\.ts$/, namespace }, ({ path }) => ({
       loader: 'ts',
       contents: readFileSync(path, 'utf8'),
