@@ -84,7 +84,9 @@ async function endExpiredHold(trial: HooksTrial, { order, charge, hook }: Expiri
   /** The sums may be right although the other order has lost its hold. */
   const posted = await callUnchecked(trial, 'post', other);
   if (posted === 'refused') fail(`${story}, and post(${other.name}) returned "refused". Expected "done".`);
-  if (posted !== 'done' || !wasRight) return;
+  /** Books may show an expired hold until its end, although another order has its funds. Even such books must not pay both orders. */
+  const hasPaidBoth = hook === 'post' && lateCall.outcome === 'done';
+  if (posted !== 'done' || !(wasRight || hasPaidBoth)) return;
   const afterPost = await lastingDifference(trial, charge, { lateCall, other: 'paid' });
   if (afterPost !== undefined) fail(`${story}. After post(${other.name}), the account ${afterPost}.`);
 }

@@ -67,7 +67,15 @@ export const wallet =
         if (is(`purges ${hold.state}`) && age > 86_400) delete books.holds[key];
       }
     };
-    const sweep = (afterSeconds?: number) => change(dataDir, (books) => expire(books, afterSeconds));
+    /** Such a wallet sweeps nothing, so its balance keeps an expired hold until that is released. */
+    const looksPastExpired = is('looks past expired holds') || is('posts a hold that reserve looks past');
+    const isOver = ({ state, at, seconds }: Hold) => state === 'held' && Date.now() > at + 1000 * seconds;
+    const expiredAmount = ({ holds }: Books, account: string) =>
+      Object.values(holds)
+        .filter((hold) => looksPastExpired && hold.account === account && isOver(hold))
+        .reduce((sum, { amount }) => sum + amount, 0);
+    const sweep = (afterSeconds?: number) =>
+      looksPastExpired || change(dataDir, (books) => expire(books, afterSeconds));
     const sweepOne = (key: string) =>
       change(dataDir, (books) => books.holds[key]?.state === 'held' && giveBack(books, books.holds[key]));
     const longestLife = Math.min(...traits.map((trait) => LONGEST_LIFE[trait] ?? Infinity));
@@ -93,7 +101,7 @@ export const wallet =
         if (is('refuses more than a week') && seconds > WEEK) return 'refused';
         if (is('throws for more than a week') && seconds > WEEK) throw new Error('the hold is too long');
         if (is('accepts an hour too much') && seconds > WEEK + 3600) return 'refused';
-        if (add(books, account, 0) < amount && !is('overdraws')) return 'refused';
+        if (add(books, account, 0) + expiredAmount(books, account) < amount && !is('overdraws')) return 'refused';
         add(books, account, -amount);
         const asked = is('rounds down to minutes') ? seconds - (seconds % 60) : seconds;
         const life = is('drops whole days') ? asked % 86_400 : Math.min(asked, longestLife);
@@ -105,6 +113,7 @@ export const wallet =
         const hold = books.holds[key];
         if (is('posts an expired hold') && hold?.hasExpired) hold.state = 'held';
         if (hold?.state !== 'held') return hold?.state === 'posted' ? 'done' : 'refused';
+        if (is('looks past expired holds') && isOver(hold)) return 'refused';
         hold.state = 'posted';
         purgeByTimer(key, 'posted');
         if (is('fee')) add(books, hold.account, -30);

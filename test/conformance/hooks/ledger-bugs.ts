@@ -19,6 +19,7 @@ export const WALLET_BUGS: Readonly<Record<string, Bug>> = {
   'accepts an hour too much': ['reserve', 'hold-ends-early', 'time'],
   'timer for each hold': ['reserve', 'hold-ends-early', 'time'],
   'posts an expired hold': ['post', 'uses-expired-hold', 'time'],
+  'posts a hold that reserve looks past': ['post', 'uses-expired-hold', 'time'],
   'releases an expired hold again': ['release', 'uses-expired-hold', 'time'],
   'purges posted': ['lookUp', 'forgets-key', 'time'],
   'purges released': ['reserve', 'forgets-key', 'time'],
