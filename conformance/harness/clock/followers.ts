@@ -120,6 +120,12 @@ export class Followers {
     this.clock.close();
   }
 
+  /** The processes of the program, without those of its stores. */
+  get programIds(): readonly number[] {
+    this.addNewProcesses();
+    return [...this.processes].filter(([, { role = 'program' }]) => role === 'program').map(([pid]) => pid);
+  }
+
   /** The sleeps of the program at the last rest, without those of its stores. */
   get timers(): readonly Timer[] {
     const { now } = this.clock;

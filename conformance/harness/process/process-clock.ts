@@ -6,6 +6,7 @@ import { readdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { preciseTime } from '../../io/clock.ts';
 import { Followers } from '../clock/followers.ts';
+import { dataOutsideTest } from '../clock/outside-data.ts';
 import { SharedClock } from '../clock/shared-clock.ts';
 import { MINUTE, SECOND } from '../effects-file/lengths.ts';
 
@@ -33,9 +34,10 @@ export class ProcessClock {
     return this.whyGivenUp ?? this.followers.whyNot;
   }
 
-  /** A skip runs the jobs that delete old data. So it needs a target that keeps its data in the trial's folder. */
+  /** A skip runs the jobs that delete old data. So it needs a target that keeps its data in the trial's folder, and uses no other. */
   get maySkip(): boolean {
-    return readdirSync(this.dataDir).length > 0;
+    const { followers, dataDir } = this;
+    return readdirSync(dataDir).length > 0 && dataOutsideTest({ followers, folder: dirname(dataDir) }) === undefined;
   }
 
   /** From now on, a process that starts keeps the real time. */

@@ -154,7 +154,7 @@ export async function tryLongHolds(trial: HooksTrial, clock: HooksClock): Promis
   driver.beginTrace();
   const longestMs = await longestHoldMs(trial, LONGEST_HOLD_MS);
   if (longestMs <= USUAL_HOLD_MS || !(await expectNoOverflow(trial, clock, longestMs))) return;
-  const gap = longestMs > USUAL_SKIP_MS ? await gapIfWeeksMustNotPass(trial) : undefined;
+  const gap = longestMs > USUAL_SKIP_MS ? await gapIfWeeksMustNotPass(trial, clock) : undefined;
   if (gap !== undefined) return noteGap(trial, gap);
   await postInStages(trial, clock, [...EARLIER_STAGES_MS.filter((ms) => ms < longestMs), longestMs]);
 }

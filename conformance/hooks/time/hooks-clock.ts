@@ -108,7 +108,7 @@ export class HooksClock {
   private readonly inProcess = areTimersFake() ? undefined : new SkippingClock();
   private readonly socketTimeouts = new SocketTimeouts();
   /** The processes on the shared clock: the hooks, their service, and the first store that the harness has started. */
-  private readonly followers: Followers | undefined;
+  readonly followers: Followers | undefined;
   /** Each further server that the option `database` has started has a clock of its own. */
   private readonly furtherFollowers: readonly Followers[];
   private readonly setting: ClockSetting;

@@ -69,6 +69,6 @@ export function firstPlayOf(options: TrialOptions<HooksTarget>, learnt: Learnt, 
     killsService: killsServiceIn(setup, learnt, demands),
     ownHost: setup.backends.vendorService?.host.needsOwnHost === true,
     isOneProcess: learnt.needsOneProcess || demands.id === undefined || options.powerLoss?.isDefault === true,
-    watchesSockets: learnt.records === null,
+    watchesSockets: learnt.records === null || demands.id === 'hooks-time',
   };
 }
