@@ -64,10 +64,13 @@ export const holdOfTwoDays = (trial: HooksTrial, clock: HooksClock): Promise<Lon
 
 /** The routes of an existing API are not told `seconds`, so they have promised no length unless their file states one. */
 async function warnIfUnstatedHoldHasEnded(trial: HooksTrial, order: Order, passedMs: number): Promise<boolean> {
+  /** The balance comes first, since the post of a hold that has ended may take the money anew. */
+  const difference = await trial.money.lastingDifference(order);
   const outcome = await callUnchecked(trial, 'post', order);
   trial.money.forget(order);
-  if (outcome === 'done') return true;
-  const text = `post returned "${outcome}" for a hold that was ${lengthText(passedMs)} old, and the file does not say how long the API keeps a hold: give the service "expires": { "hold": LENGTH }, with a length such as "7d"`;
+  if (outcome === 'done' && difference === undefined) return true;
+  const sign = outcome === 'done' ? 'the balance did not show' : `post returned "${outcome}" for`;
+  const text = `${sign} a hold that was ${lengthText(passedMs)} old, and the file does not say how long the API keeps a hold: give the service "expires": { "hold": LENGTH }, with a length such as "7d"`;
   trial.remark('hold-length-not-stated', text);
   return false;
 }
@@ -87,9 +90,8 @@ export async function expectHoldKept(
   const passedMs = clock.now - since;
   await touchAccount(trial, order);
   expectTimeLeft(clock, expiryOf(hold));
-  const { ownRoutes } = setup.program;
-  if (ownRoutes !== undefined && ownRoutes.longestHoldMs === undefined)
-    return warnIfUnstatedHoldHasEnded(trial, order, passedMs);
+  const { ownRoutes, statedHoldMs } = setup.program;
+  if (ownRoutes !== undefined && statedHoldMs === Infinity) return warnIfUnstatedHoldHasEnded(trial, order, passedMs);
   const difference = await money.lastingDifference(order);
   const passed = `${Math.round(passedMs / SECOND)} s of a reservation for ${order.call.holdMs / SECOND} s`;
   if (difference !== undefined)

@@ -88,7 +88,7 @@ export async function letTimePass(trial: HooksTrial): Promise<void> {
     trial.playAgain('a store may hold due times of the future, so the case must begin later', { resumesTime: true });
   const since = clock.now;
   trial.driver.beginTrace();
-  const order = await furtherHeldOrder(trial, { holdMs: HOLD_MS });
+  const order = await furtherHeldOrder(trial, { holdMs: Math.min(HOLD_MS, trial.setup.program.statedHoldMs) });
   const reservesInLedger = trial.canReserve && trial.driver.accounts !== undefined;
   if (trial.canReserve) await almostExpire(trial, clock, order, since);
   await expectKnown(trial, await endOrder(trial, order, 'post'));

@@ -103,9 +103,6 @@ const UNUSED_FIELDS = ['client', 'recover', 'outcome', 'allOrNone', 'answers', '
 /** The routes that are used after the first, which is `prepare`, or `do` for hooks that cannot reserve. */
 const LATER_VERBS = ['commit', 'abort', 'list'] as const;
 
-/** The kit asks for the time of its promise and an hour more, so it could promise next to nothing with a shorter hold. */
-const SHORTEST_HOLD = '2h';
-
 /** `holdMs` says how long the API keeps a hold, and is infinite if the file does not say. */
 function withBinding(file: HooksFile, bound: Parsed<Bound>, holdMs: number): Parsed<HooksFile> {
   if (!bound.ok) return bound;
@@ -275,14 +272,8 @@ function hooksIn(value: unknown, source: SourceOfSpec, lineOf?: LineOf): Parsed<
   const lacks = whatRoutesLack(own);
   if (lacks !== undefined)
     return refused(`/effects/${own.name}`, `As hooks it needs ${lacks}.`, 'See docs/guides/existing-service.md.');
-  const [{ name, expires }] = spec.ownServices;
+  const [{ expires }] = spec.ownServices;
   const holdMs = expires === undefined ? Infinity : msOf(expires.hold);
-  if (holdMs < msOf(SHORTEST_HOLD))
-    return refused(
-      `/services/${name}/expires/hold`,
-      'The kit needs a hold to last an hour longer than its promise.',
-      `Let the API keep a hold for at least ${SHORTEST_HOLD}, and write that length.`,
-    );
   return withBinding(file, bind(spec, own, spec.key, LATER_VERBS), holdMs);
 }
 

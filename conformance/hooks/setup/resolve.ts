@@ -8,6 +8,7 @@
 
 import { type Parsed, parsed } from '../../../model/input.ts';
 import { combinedEffort, type Effort } from '../../../properties/results/effort.ts';
+import { msOf } from '../../harness/effects-file/lengths.ts';
 import { allowed } from '../../harness/effects-file/spec.ts';
 import { mayHaveQuirk } from '../../harness/mocks/quirks.ts';
 import { secretsOf } from '../../harness/mocks/webhooks.ts';
@@ -83,6 +84,11 @@ function mustRunOneByOne({ file }: Source, { always }: TargetExtras, checked: Ch
   return sharesStore || hasFixedPort || hasInvariantOnSharedBooks;
 }
 
+/** A slow call takes six minutes, which a hold must outlast. */
+const SHORTEST_HOLD_FOR_SKIPS = '10m';
+
+const statedHoldMsOf = ({ file }: Source): number => file?.binding?.longestHoldMs ?? Infinity;
+
 function programOf({ source, create, isElsewhere }: NamedHooks): ProgramSetup {
   const { file, ...partsOfName } = source;
   return {
@@ -96,6 +102,7 @@ function programOf({ source, create, isElsewhere }: NamedHooks): ProgramSetup {
     runsAlready: isElsewhere === true,
     /** Without an effect of the program's own, a binding has the routes of a provider's preset, which are not the vendor's. */
     ownRoutes: file?.own === undefined ? undefined : file.binding,
+    statedHoldMs: statedHoldMsOf(source),
   };
 }
 
@@ -164,6 +171,8 @@ function limitsOf(hooks: NamedHooks, options: TargetExtras, { vendorService }: C
 
 function whyNoClock({ source, isElsewhere }: NamedHooks): string | undefined {
   if (source.file?.urlIn !== undefined) return 'the file has no program';
+  if (statedHoldMsOf(source) < msOf(SHORTEST_HOLD_FOR_SKIPS))
+    return `\`expires.hold\` is less than ${SHORTEST_HOLD_FOR_SKIPS}`;
   return isElsewhere === true ? 'the hooks run already' : undefined;
 }
 

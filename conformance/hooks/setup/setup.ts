@@ -57,6 +57,8 @@ export interface ProgramSetup extends Pick<Source, 'where' | 'isPostOnly' | 'isR
   readonly runsAlready: boolean;
   /** The routes of the vendor's existing API, if those routes are the hooks. */
   readonly ownRoutes: Binding | undefined;
+  /** How long the routes keep a hold, by their file or preset. It is infinite if neither says so. */
+  readonly statedHoldMs: number;
 }
 
 /** What the hooks talk to: stores, and either a simulated provider or a service of the vendor. */

@@ -248,7 +248,7 @@ export class HooksDriver {
       idempotencyKey: '',
       reservationId: createHash('sha256').update(`${name} ${number}`).digest('hex').slice(0, 32),
       reservationReference: '',
-      holdMs: USUAL_HOLD_MS,
+      holdMs: Math.min(USUAL_HOLD_MS, this.setup.program.statedHoldMs),
       act: { ...(this.setup.books.sampleAct ?? { amount, currency: CURRENCY, account: `account-${number}` }) },
       compositeId: idOf('composite'),
       childId: idOf('child'),

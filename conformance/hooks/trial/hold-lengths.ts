@@ -45,7 +45,7 @@ async function acceptsHold(trial: HooksTrial, holdMs: number): Promise<boolean> 
 
 /** Returns the longest hold up to `mostMs` that the hooks accept. A bisection finds that length to the minute, and skips no time. */
 export async function longestHoldMs(trial: HooksTrial, mostMs: number): Promise<number> {
-  const firstTryMs = Math.min(mostMs, trial.setup.program.ownRoutes?.longestHoldMs ?? Infinity);
+  const firstTryMs = Math.min(mostMs, trial.setup.program.statedHoldMs);
   if (await acceptsHold(trial, firstTryMs)) return firstTryMs;
   let [acceptedMs, declinedMs] = [USUAL_HOLD_MS, firstTryMs];
   while (declinedMs - acceptedMs > MINUTE) {

@@ -22,7 +22,7 @@ const unclear = (states: readonly string[], before = ''): HookResponse => ({
 
 const tooLong = (askedMs: number, longestMs: number): HookResponse => ({
   outcome: 'refused',
-  why: `the reservation must last ${Math.ceil(askedMs / 1000)} s, and the API keeps one only for ${longestMs / 1000} s`,
+  why: `the reservation must last ${Math.ceil(askedMs / 1000)} s, and the API keeps one only for ${longestMs / 1000} s: shorten the promise, or the sidecar's --grace`,
 });
 
 export function byRoutes(binding: Binding, baseUrl: () => Promise<string>): Transport {

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { HOOKS_FILE, withoutSamples } from '../../../../conformance/hooks/file/file.ts';
+import { SIDECAR_FILE, withoutSamples } from '../../../../conformance/hooks/file/file.ts';
 import { openHooks } from '../../../../conformance/kit/hooks/open.ts';
 import { type Conformance, runConformance } from '../../../../index.ts';
 import { ledger, wallet } from '../file-wallet.ts';
@@ -11,7 +11,7 @@ import { blamedIn, inFolder, PROGRAMS, testFile, warningsIn } from '../run.ts';
 const cases = ['hooks-time'];
 const flat = ({ text }: Conformance) => text.replace(/\s+/g, ' ');
 
-test.each(['refuses more than a week', 'throws for more than a week', 'prunes old keys'])(
+test.each(['refuses more than a week', 'throws for more than a week', 'prunes old keys', 'looks past expired holds'])(
   'a right wallet that %s passes, and no gap is left',
   async (trait) => {
     const run = await runConformance('hooks', wallet(trait), { ledger, cases });
@@ -63,22 +63,38 @@ test.each<[number, string | undefined, unknown[]]>([
   [168, '7d', [0]],
   [3, '3h', [0]],
   [167, '7d', [1]],
+  [1.5, '90m', [0]],
+  [0.25, '15m', [0]],
+  [0.2, '15m', [1]],
+  [0.1, '6m', [2, 'clock-not-moved:hooks']],
 ])('the routes of an API that keeps a hold for %s hours, whose file states %s', async (hours, hold, end) => {
   const { exitCode, result, text } = await testFile(fileOfApi(hours, hold), { cases });
   expect([exitCode, ...warningsIn(result)], text).toEqual(end);
   expect(text).not.toContain('what the file says at');
 });
 
-test('a file whose holds are too short for any promise is refused', async () => {
-  await expect(testFile(fileOfApi(1, '1h'), { cases })).rejects.toThrow(/an hour longer than its promise/);
+test('a hold of unstated length has ended, although its post takes the money anew', async () => {
+  const file = fileOfApi(168);
+  Object.assign(file.services.api.env, { CAPTURES_EXPIRED: 'yes' });
+  Object.assign(file.effects.pay.prepare.body, { amount: '{amount}', account: '{account}' });
+  const ledger = {
+    act: { account: '{account}', amount: '{amount}' },
+    open: { run: 'true' },
+    balance: { run: 'curl -sf {api.url}/accounts/{account}' },
+  };
+  const { exitCode, result, text } = await testFile({ ...file, ledger }, { cases });
+  expect([exitCode, ...warningsIn(result)], text).toEqual([2, 'hold-length-not-stated']);
 });
 
-test('in production, the routes refuse a hold that is longer than their file states', () =>
+test.each([
+  ['7d', 7 * 86_400_000],
+  ['15m', 900_000],
+])('in production, the routes refuse a hold that is longer than %s', (hold, holdMs) =>
   inFolder(async (dataDir) => {
-    const written = { format: 'composite-finality/effects', cwd: PROGRAMS, ...fileOfApi(168, '7d') };
+    const written = { format: 'composite-finality/effects', cwd: PROGRAMS, ...fileOfApi(168, hold) };
     const path = join(dataDir, 'api.json');
     writeFileSync(path, JSON.stringify(written));
-    const file = HOOKS_FILE.read(written);
+    const file = SIDECAR_FILE.read(written);
     const readFile = () => (file.ok ? withoutSamples(file.value) : expect.unreachable());
     const hooks = await openHooks(path, { dataDir, timeoutMs: 10_000, readFile });
     const ids = {
@@ -88,10 +104,10 @@ test('in production, the routes refuse a hold that is longer than their file sta
       handleId: 'handle',
       act: { amount: 5 },
     };
-    const reserve = (key: string, holdMs: number) =>
-      hooks.reserve?.({ ...ids, idempotencyKey: key, reservationId: key, holdMs });
-    const week = 7 * 86_400_000;
-    const responses = [await reserve('a', week), await reserve('b', week + 1)];
+    const reserve = (key: string, askedMs: number) =>
+      hooks.reserve?.({ ...ids, idempotencyKey: key, reservationId: key, holdMs: askedMs });
+    const responses = [await reserve('a', holdMs), await reserve('b', holdMs + 1)];
     await hooks.close();
     expect(responses).toMatchObject([{ outcome: 'done' }, { outcome: 'refused' }]);
-  }));
+  }),
+);
