@@ -134,6 +134,8 @@ export interface Monitor<Whole, Child> {
   /** The initial states of the composite, and of each child. */
   readonly whole: Whole;
   readonly child: Child;
+  /** A text that is equal exactly for equal states of the whole, if one is much shorter than their JSON. */
+  keyOfWhole?(whole: Whole): string;
   /** `child` is the state of the child that the observation is about, or the initial state if there is none. */
   step(whole: Whole, child: Child, observation: Observation, standing: Standing): Step<Whole, Child>;
   /**

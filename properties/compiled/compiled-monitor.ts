@@ -18,21 +18,23 @@ export const IGNORED_LETTER = -1;
 /** A monitor's states are plain JSON values, and equal values get the same number. */
 class StateNumbers {
   readonly states: unknown[] = [];
-  private readonly numbersByJson = new Map<string, number>();
+  private readonly numbersByKey = new Map<string, number>();
   private readonly limit: number;
+  private readonly keyOf: (state: unknown) => string;
 
-  constructor(initialState: unknown, limit: number) {
+  constructor(initialState: unknown, limit: number, keyOf: (state: unknown) => string = JSON.stringify) {
     this.limit = limit;
+    this.keyOf = keyOf;
     this.numberOf(initialState);
   }
 
   numberOf(state: unknown): number {
-    const json = JSON.stringify(state);
-    const known = this.numbersByJson.get(json);
+    const key = this.keyOf(state);
+    const known = this.numbersByKey.get(key);
     if (known !== undefined) return known;
     const number = this.states.length;
     if (number >= this.limit) throw new RangeError(`a monitor has more than ${this.limit} states`);
-    this.numbersByJson.set(json, number);
+    this.numbersByKey.set(key, number);
     this.states.push(state);
     return number;
   }
@@ -51,7 +53,7 @@ export class CompiledMonitor {
   constructor(property: Property, judgement: Judgement) {
     this.property = property;
     this.monitor = property.monitor(judgement);
-    this.globals = new StateNumbers(this.monitor.whole, MAX_GLOBAL_STATES);
+    this.globals = new StateNumbers(this.monitor.whole, MAX_GLOBAL_STATES, this.monitor.keyOfWhole);
     this.locals = new StateNumbers(this.monitor.child, MAX_LOCAL_STATES);
   }
 

@@ -7,6 +7,7 @@ import { childOf } from '../../model/observation.ts';
 import { isBounce, type SagaEnd } from '../../model/saga/observations.ts';
 import { defineProperty, type Property } from '../property.ts';
 import type { Reason } from '../results/reasons/index.ts';
+import { keyOfFacts } from './facts-key.ts';
 import { NO_STEP, recordedStepAfter, type StepFacts, stepAfter, stepWith } from './step-facts.ts';
 
 export type { StepFacts };
@@ -289,6 +290,7 @@ export function sagaProperty(
           }
         : NOTHING,
       child: null,
+      keyOfWhole: keyOfFacts,
       ...(doubt && { doubt }),
       step(before, child, observation) {
         const whole = sharedFactsAfter(before, observation);

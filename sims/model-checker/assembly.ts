@@ -92,6 +92,19 @@ export interface Assembly {
   readonly timeoutReply: (access: LogAccess) => LogReply;
   /** Whether two composites share one register of the log, as they do if they have the same id (the ambiguity AMB-22). */
   readonly sharedRegister?: boolean;
+
+  /** Bounds a search that would be too large (`reductions/busy-children.ts`). */
+  readonly busyChildren?: BusyChildrenBound;
+}
+
+/** A child *rests* directly after an order, and at the end of a usual course that follows. Otherwise the child is *busy*. */
+export interface BusyChildrenBound {
+  /** No state is expanded in which more children are busy. */
+  readonly most: number;
+  /** The orders that the head may give to the leg of a child. */
+  readonly ordersTo: (kind: ChildKind) => readonly EventObject[];
+  /** Each course gives every action a delay, by its name. The course always takes the action that is due first. */
+  readonly usualCourses: readonly ((action: string) => number)[];
 }
 
 /** The properties of a child that never change. Children of the same kind are interchangeable. */

@@ -45,11 +45,15 @@ export function verdictOf(id: string, { violated, exercised, ended }: SearchResu
 }
 
 /** Returns the members of a report that describe the search itself. */
-export function searchFigures(searched: SearchResult, options: Limits & Reductions & Pick<SearchOptions, 'order'>) {
+export function searchFigures(
+  searched: SearchResult,
+  options: Limits & Reductions & Pick<SearchOptions, 'order' | 'skipsSpentFaults'>,
+) {
   const { states, edges, changingEdges, depth, bytes } = searched;
   const reductions = [
     ...(searched.symmetry ? ['symmetry'] : []),
     ...(options.deadMessages ? ['messages that no party reacts to'] : []),
+    ...(options.skipsSpentFaults === true ? ['faults that leave no trace'] : []),
   ];
   const bounded = boundedBecause(searched, options);
   return { reductions, order: options.order, bounded, states, edges, changingEdges, depth, bytes };

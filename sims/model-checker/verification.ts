@@ -4,6 +4,8 @@
  */
 import type { Property } from '../../properties/property.ts';
 import { hasProperty, NO_PROPERTIES } from '../../properties/property-set.ts';
+import type { Remark } from '../../properties/results/remarks/index.ts';
+import { engineRemarks } from '../../properties/results/remarks/of-models.ts';
 import type { ExploredProperty, VerificationResult } from '../../properties/results/result.ts';
 import type { NamedDraft } from '../run/observations/trace-lines.ts';
 import type { Searchable } from './assembly.ts';
@@ -50,16 +52,23 @@ export interface Verifiable {
   readonly closesByTimers?: { readonly property: Property; readonly settings: readonly Searchable[] };
   /** Says why a property need not be exercised, or returns null if it must be. */
   readonly excuse: (property: Property) => string | null;
+  /** What is verified instead, if the main search finds no violation in so many states and has not ended. */
+  readonly instead?: { readonly afterStates: number; readonly verifiable: Verifiable } | undefined;
+  /** What the bounds leave untested. */
+  readonly remarks?: readonly Remark[];
 }
 
 export function* verifyingAssembly(
   verifiable: Verifiable,
-  limits: Limits & Partial<Reductions & Pick<SearchOptions, 'symmetry'>>,
+  limits: Limits & Partial<Reductions & Pick<SearchOptions, 'symmetry' | 'skipsSpentFaults'>>,
 ): Slices<Verified> {
-  const { system, searched, safety, closure } = verifiable;
-  const options = { ...PLAIN_SEARCH, deadMessages: true, ...limits };
+  const { system, searched, safety, closure, instead } = verifiable;
+  const mostStates = Math.min(limits.mostStates, instead?.afterStates ?? Number.POSITIVE_INFINITY);
+  const options = { ...PLAIN_SEARCH, deadMessages: true, ...limits, mostStates };
   const space = new StateSpace(searched.assembly(safety), options);
   const result = yield* exploring(space, options);
+  if (instead !== undefined && result.ended === 'states' && result.violated.length === 0)
+    return yield* verifyingAssembly(instead.verifiable, limits);
   const interrupted = result.ended === 'interrupted';
   const violatedIds = interrupted ? [] : result.violated.map(({ id }) => id);
   const counterexamples = yield* findingShortestPaths(searched, safety, violatedIds, options);
@@ -99,6 +108,7 @@ export function* verifyingAssembly(
       // A system without a head or a log has empty machines for them, which the report leaves out.
       coverage: coverageOf(space.machines, result.transitions).filter(({ transitions }) => transitions > 0),
       failures: summaries,
+      ...engineRemarks(verifiable.remarks ?? []),
     },
     traces,
     files,

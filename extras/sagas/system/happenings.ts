@@ -1,7 +1,7 @@
 /** What happens by itself in a saga, and how long that takes in a run. People are slower than programs. */
 import type { Group } from '../../../model/outputs.ts';
 import type { Closure } from '../../../model/saga/observations.ts';
-import type { Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import type { BusyChildrenBound, Spontaneous } from '../../../sims/model-checker/assembly.ts';
 import { lackOf } from '../model/messages.ts';
 import type { PlanEvent } from '../model/orchestrator.ts';
 import type { OwnerEvent } from '../model/owner.ts';
@@ -29,6 +29,19 @@ export const SAGA_TIMES: Readonly<Record<string, number>> = {
   'the owner has it tried again': 1_000,
   'the owner accepts what remains': 3_000,
 };
+
+const delayOf = (action: string): number => SAGA_TIMES[action] ?? 0;
+const isRefusalOfCall = (action: string): boolean => action.includes('CALL') && action.includes('is refused');
+
+/** At most so many steps are busy at once. A step rests if all of its calls were carried out or refused, and answered in time. */
+export const busyStepsBound = (most: number): BusyChildrenBound => ({
+  most,
+  ordersTo: ({ group: step }) => [
+    ...['CALL', 'QUERY_HOLD', 'REVERSE', 'LEAVE'].map((order) => ({ type: `${order}.${step}` })),
+    { type: 'ACCEPT' },
+  ],
+  usualCourses: [delayOf, (action) => (isRefusalOfCall(action) ? -1 : delayOf(action))],
+});
 
 /** The budgets of the faults that a correct orchestrator may ignore in every state. */
 export const IGNORABLE: readonly (keyof SagaBounds)[] = ['breakers', 'migrations', 'releases', 'expiries'];

@@ -1,6 +1,7 @@
 /** Every schedule of a saga up to a bound, judged by every property; in the words of any exploration. */
 
 import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import type { Searchable } from '../../../sims/model-checker/assembly.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
@@ -12,36 +13,65 @@ import type { SagaPlan } from '../model/plan.ts';
 import { sagaAssembly } from './assembly.ts';
 import { NO_MISHAPS, type SagaBounds } from './bounds.ts';
 import { CompiledSaga } from './compiled-saga.ts';
+import { busyStepsBound } from './happenings.ts';
 import { SagaSystem } from './system.ts';
 
 /** That every saga comes to an end is a matter of cycles, not of single steps. */
 export const SAFETY = SAGA_PROPERTIES.filter(({ id }) => id !== 'SAGA-CLOSE');
 export const CLOSE = SAGA_PROPERTIES.filter(({ id }) => id === 'SAGA-CLOSE');
-const MOST_GRAPH_STATES = 100_000;
+const MOST_GRAPH_STATES = 400_000;
 
-export const searchableSaga = (draft: SagaDraft, plan: SagaPlan, bounds: SagaBounds): Searchable => ({
+/** Each further step of a chain multiplies the states by about nine, and four steps have a million. */
+const MOST_STEPS_WITHOUT_BOUND = 4;
+/** A search of so many states takes about a minute. */
+const STATES_BEFORE_NARROWING = 3_000_000;
+
+/** How many steps may be busy at once. `all` is no bound. */
+export type BusySteps = number | 'all';
+
+/** The bounds that the default tries, one after the other, until a search ends. */
+export const usualBusySteps = ({ steps }: SagaPlan): readonly BusySteps[] => [
+  ...(steps.length <= MOST_STEPS_WITHOUT_BOUND ? (['all'] as const) : []),
+  ...[2, 1].filter((most) => most < steps.length),
+];
+
+export const searchableSaga = (
+  draft: SagaDraft,
+  plan: SagaPlan,
+  bounds: SagaBounds,
+  busySteps: BusySteps = 'all',
+): Searchable => ({
   setting: { plan, bounds },
-  assembly: (properties) => sagaAssembly(draft, new CompiledSaga(plan, properties), bounds),
+  assembly: (properties) => ({
+    ...sagaAssembly(draft, new CompiledSaga(plan, properties), bounds),
+    ...(busySteps !== 'all' && { busyChildren: busyStepsBound(busySteps) }),
+  }),
   nameOf: (place) => plan.steps[place]?.step ?? '',
 });
 
-/** `closure`: whether it is judged that every saga comes to an end. */
+interface SagaLimits extends Limits {
+  /** Whether it is judged that every saga comes to an end. */
+  readonly closure: boolean;
+  /** The bounds to try, widest first. */
+  readonly busySteps?: readonly BusySteps[];
+}
+
 export function verifyingSaga(
   draft: SagaDraft,
   plan: SagaPlan,
   bounds: SagaBounds,
-  { closure, ...limits }: Limits & { readonly closure: boolean },
+  { closure, busySteps = [], ...limits }: SagaLimits,
 ): Slices<Verified> {
   const system = new SagaSystem(draft);
-  const verifiable: Verifiable = {
+  const verifiableWithin = ([busy = 'all', ...narrower]: readonly BusySteps[]): Verifiable => ({
     system: { ...system, ...draft },
     name: plan.workflow,
-    bounds: Object.entries(bounds).map(([name, value]) => ({ name, value: String(value) })),
-    searched: searchableSaga(draft, plan, bounds),
+    bounds: Object.entries({ ...bounds, 'busy steps': busy }).map(([name, value]) => ({ name, value: String(value) })),
+    searched: searchableSaga(draft, plan, bounds, busy),
     safety: SAFETY,
     liveness: closure ? CLOSE : [],
     closure: {
-      settings: [searchableSaga(draft, plan, NO_MISHAPS)],
+      settings: [searchableSaga(draft, plan, NO_MISHAPS, busy)],
       where: 'without faults',
       mostStates: MOST_GRAPH_STATES,
     },
@@ -51,9 +81,20 @@ export function verifyingSaga(
         ? null
         : (WHY_NOT[property.id] ?? 'no step of the workflow has an inverse');
     },
-  };
-  return verifyingAssembly(verifiable, limits);
+    instead:
+      narrower.length === 0
+        ? undefined
+        : { afterStates: STATES_BEFORE_NARROWING, verifiable: verifiableWithin(narrower) },
+    remarks: busy === 'all' ? [] : [busyStepsRemark(busy)],
+  });
+  return verifyingAssembly(verifiableWithin(busySteps), { ...limits, skipsSpentFaults: true });
 }
+
+const busyStepsRemark = (most: number): Remark =>
+  remark(
+    'busy-steps',
+    `schedules in which more than ${most === 1 ? 'one step is' : `${most} steps are`} busy at once, because this workflow has too many. A step is busy while a call is under way, and after a timeout or another fault has left its trace. finality sim samples such schedules, and --allow usual searches them all`,
+  );
 
 const WHY_NOT: Partial<Record<ExploredProperty['property'], string>> = {
   'SAGA-INVARIANT': 'the workflow names no invariant of its effects',

@@ -48,6 +48,9 @@ export const MODEL_REMARKS = {
   'lasting-holds': notTested(
     'A workflow has a tentative step, and the chosen faults lack `lapses`, so its hold never expires.',
   ),
+  'busy-steps': notTested(
+    'A workflow has too many schedules, so `verify` has let only some of its steps be busy at once.',
+  ),
   'needs-more-faults': notTested('The allowed faults do not reach a transition that you have written.'),
   'proofs-not-compared': notTested(
     '`--max-states` is below its default, so `compare` has not looked for lost proofs of the other rules.',

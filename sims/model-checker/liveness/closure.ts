@@ -10,6 +10,7 @@ import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
 import type { Assembly, Searchable } from '../assembly.ts';
 import { type Path, pathOfSteps } from '../counterexamples/path.ts';
 import { stepName } from '../counterexamples/step-words.ts';
+import { hasTooManyBusyChildren } from '../reductions/busy-children.ts';
 import { counting, reporting, type Slices } from '../slices.ts';
 import type { StateVector } from '../state/state-vector.ts';
 import { StateSpace } from '../successors/state-space.ts';
@@ -111,7 +112,8 @@ function* checkingGraph(
   const space = new StateSpace(assembly, { deadMessages: true });
   const begun = beginning(space);
   const tables = [space.machines];
-  const isBeyondSearch = hasAnotherChildActed(space, onlyActingChild);
+  const bounds = [hasAnotherChildActed(space, onlyActingChild), hasTooManyBusyChildren(space)];
+  const isBeyondSearch = (state: StateVector): boolean => bounds.some((isBeyond) => isBeyond(state));
   const building = buildingGraph(space, mostStates, isBeyondSearch, begun.at(-1)?.next);
   let statesSoFar = 0;
   let slice = building.next();

@@ -17,6 +17,8 @@ export interface SearchOptions {
    * that it would find from this one (`reductions/covered-states.ts`).
    */
   readonly skipsCovered?: boolean;
+  /** The search skips a state that an expanded one equals, but for having used fewer faults (`reductions/spent-faults.ts`). */
+  readonly skipsSpentFaults?: boolean;
   /** If this is false, each field of a stored state gets a word of its own. Tests use that to check the packing. */
   readonly packed: boolean;
   /** The search stops once it has found more states than this. */

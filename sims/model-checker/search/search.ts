@@ -3,7 +3,9 @@
  * are new to the frontier, until no state is left or a limit is reached. The monitors check each step on the way.
  */
 import { hasProperty, type PropertySet } from '../../../properties/property-set.ts';
+import { hasTooManyBusyChildren } from '../reductions/busy-children.ts';
 import { coveredStatesOf } from '../reductions/covered-states.ts';
+import { SpentFaults } from '../reductions/spent-faults.ts';
 import { representativeOf, usesSymmetry } from '../reductions/symmetry.ts';
 import { finished, type Slices } from '../slices.ts';
 import { hasFact } from '../state/facts.ts';
@@ -32,6 +34,8 @@ export function* exploring(space: StateSpace, asked: SearchOptions): Slices<Sear
   const findings = new Findings(new StepSummaries(space.assembly.observer), options.order === 'registry steps');
   const expansion = new Expansion(space, options, visited, findings);
   const covered = options.skipsCovered === true ? coveredStatesOf(space, symmetry) : undefined;
+  const spent = options.skipsSpentFaults === true ? new SpentFaults(space) : undefined;
+  const isBeyondBound = hasTooManyBusyChildren(space);
 
   const bytes = (): number => visited.bytes + frontier.bytes;
   const hasFoundAll = (): boolean =>
@@ -61,7 +65,8 @@ export function* exploring(space: StateSpace, asked: SearchOptions): Slices<Sear
       continue;
     }
     visited.read(number, state);
-    if (covered?.admit(state) !== false) expansion.expand(number, state, frontier.currentDistance);
+    const isSkipped = isBeyondBound(state) || spent?.admit(state) === false || covered?.admit(state) === false;
+    if (!isSkipped) expansion.expand(number, state, frontier.currentDistance);
     expanded++;
     if (visited.size > options.mostStates) ended = 'states';
     else if (expanded % STATES_BETWEEN_REPORTS === 0) {

@@ -31,6 +31,7 @@ const ALL_PROPERTIES: PropertySet = ~NO_PROPERTIES;
 
 export class StateSpace {
   readonly assembly: Assembly;
+  readonly reductions: Reductions;
   readonly machines: Machines;
   readonly reactions: Reactions;
   readonly globalActions: GlobalActions;
@@ -45,6 +46,7 @@ export class StateSpace {
   constructor(assembly: Assembly, { deadMessages }: Reductions = { deadMessages: false }) {
     const machines = new Machines(assembly);
     this.assembly = assembly;
+    this.reductions = { deadMessages };
     this.machines = machines;
     this.reactions = new Reactions(machines);
     this.deadMessages = deadMessages ? new DeadMessages(machines) : undefined;

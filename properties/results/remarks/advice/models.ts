@@ -140,6 +140,13 @@ export const MODEL_ADVICE = {
     repair:
       'Correct the name, or add the action that assigns the field. If the field may be absent, list it in `optional` of the role.',
   },
+  'busy-steps': {
+    tried:
+      'The model checker searched every schedule in which only so many steps are busy at once. A step rests before its call, and once its calls were carried out or refused, and answered in time.',
+    why: 'A violation that needs faults at more steps at the same time would not be found.',
+    repair:
+      'Run `finality sim`, which samples all schedules. `--allow usual` searches them all, but each step multiplies the time by about nine.',
+  },
   'lasting-holds': {
     tried:
       'The workflow has a step of the class `tentative`, and the faults of this run lack `lapses`. So no hold has expired.',

@@ -1,0 +1,73 @@
+/**
+ * Children that are not interchangeable multiply the number of states: each may be in the middle of something, or be left
+ * in one of many ways. This bound lets only a few children be like that at the same time. Unlike a reduction it can hide
+ * a violation, one that needs more of them at once. Every violation that the search finds is a run of the whole system.
+ */
+import type { BusyChildrenBound } from '../assembly.ts';
+import { FIRST_CHILD_FIELD, globalIdIn, localIdsIn, type StateVector } from '../state/state-vector.ts';
+import { StateSpace } from '../successors/state-space.ts';
+
+/** Returns whether a state of this space has more busy children than its assembly allows. */
+export function hasTooManyBusyChildren(space: StateSpace): (state: StateVector) => boolean {
+  const { busyChildren: bound, observer: _, ...withoutMonitors } = space.assembly;
+  if (bound === undefined) return () => false;
+  // A space of its own, since the tables of a space record which transitions its search has taken.
+  const resting = restingStates(new StateSpace(withoutMonitors, space.reductions), bound);
+  const isBusyById: boolean[] = [];
+  return (state) => {
+    let busy = 0;
+    for (let field = FIRST_CHILD_FIELD; field < state.length; field++) {
+      const localId = state[field] as number;
+      isBusyById[localId] ??= !resting.has(describedLocal(space, localId));
+      if (isBusyById[localId]) busy++;
+    }
+    return busy > bound.most;
+  };
+}
+
+/** The same text for the same local state in every space of one system. */
+function describedLocal({ locals, machines }: StateSpace, localId: number): string {
+  const { kind, legs, child, toChild, toLeg, timers } = locals.get(localId);
+  const messages = [machines.toChild.messagesOf(toChild), machines.toLeg.messagesOf(toLeg)].map((list) =>
+    list.map((message) => JSON.stringify(message)).sort(),
+  );
+  return JSON.stringify([
+    kind,
+    legs.map((leg) => machines.leg.keys[leg]),
+    machines.child.keys[child],
+    messages,
+    timers,
+  ]);
+}
+
+function restingStates(space: StateSpace, { ordersTo, usualCourses }: BusyChildrenBound): ReadonlySet<string> {
+  const { machines, initial } = space;
+  const globalId = globalIdIn(initial);
+  const resting = new Set(localIdsIn(initial));
+  // The loop also visits the states that it adds.
+  for (const localId of resting) {
+    const kind = machines.kinds[space.locals.get(localId).kind];
+    for (const order of kind === undefined ? [] : ordersTo(kind)) {
+      const step = space.afterFollowUp(machines.followUps.order(0, machines.leg.event(order)), globalId, localId);
+      if (step !== undefined) resting.add(space.localIdAfter(step));
+    }
+    for (const delayOf of usualCourses) resting.add(endOfCourse(space, localId, delayOf));
+  }
+  return new Set([...resting].map((localId) => describedLocal(space, localId)));
+}
+
+/** A course has no faults. It ends where no action leads to a state that is new to it. */
+function endOfCourse(space: StateSpace, start: number, delayOf: (action: string) => number): number {
+  const passed = new Set([start]);
+  for (let localId = start; ; ) {
+    const next = space
+      .actionsOfChild(globalIdIn(space.initial), localId)
+      .filter(({ isFault }) => !isFault)
+      .toSorted((a, b) => delayOf(a.name) - delayOf(b.name))
+      .flatMap(({ results }) => results.map((step) => space.localIdAfter(step)))
+      .find((each) => !passed.has(each));
+    if (next === undefined) return localId;
+    passed.add(next);
+    localId = next;
+  }
+}
