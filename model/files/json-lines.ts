@@ -4,7 +4,7 @@
  * The reader holds one object at a time, up to a limit.
  */
 
-import { visit } from 'jsonc-parser';
+import { createScanner, visit } from 'jsonc-parser';
 import { type InputProblem, LIMITS } from '../input.ts';
 import { isJsonObject, type JsonObject } from '../json/canonical-json.ts';
 import { type JsonLimits, parseJson, parseJsonText } from '../json/strict-json.ts';
@@ -30,6 +30,8 @@ const LAST_LINE_COMMENT = /^(?:\/\/|#|```)/;
 const ARRAY_OF_OBJECTS = /\[[ \t\r\n]*[{\]/]/y;
 const UNDECIDED = /^(?:\[[ \t\r\n]*$|\/\*)/;
 const NOT_ASCII = /[\x80-\xFF]/;
+/** An object of this length is not searched for its end after every chunk, which would take quadratic time. */
+const LONG_OBJECT = 64 * 1024;
 
 export class JsonLines {
   private readonly maxBytes: number;
@@ -49,6 +51,10 @@ export class JsonLines {
   private outerArray: 'possible' | 'open' | 'no' = 'possible';
   /** The rest of an object that was too long is still to come. */
   private isSkipping = false;
+  /** How much of the next object has been searched for its end in vain. */
+  private searched = 0;
+  /** The line on which the last object has begun. */
+  private lastLine = 0;
 
   constructor(maxBytes: number = LIMITS.traceLineBytes, rules: JsonLimits = {}) {
     this.maxBytes = maxBytes;
@@ -93,15 +99,19 @@ export class JsonLines {
     if (this.isSkipping && !this.skipDamage()) return undefined;
     this.skipPunctuation();
     // The usual file has one object on each line, which needs no search for its end.
-    const firstLine = this.outerArray === 'open' ? '' : this.unread.slice(0, this.unread.indexOf('\n') + 1).trimEnd();
+    const isLineShared = this.outerArray === 'open' || this.line === this.lastLine;
+    const firstLine = isLineShared ? '' : this.unread.slice(0, this.unread.indexOf('\n') + 1).trimEnd();
     const wholeLine = firstLine.startsWith('{') && firstLine.endsWith('}') ? this.parse(firstLine) : undefined;
     if (wholeLine?.ok === true) {
       this.unread = this.unread.slice(firstLine.length);
+      this.searched = 0;
       return wholeLine;
     }
     const length = this.lengthOfNext();
     if (length === undefined && this.unread.length <= this.maxBytes) return undefined;
     const read = this.parse(this.unread.slice(0, length));
+    this.searched = 0;
+    this.lastLine = this.line;
     if (length === undefined) this.isSkipping = true;
     else this.advance(length);
     return read;
@@ -111,9 +121,16 @@ export class JsonLines {
   private lengthOfNext(): number | undefined {
     if (UNDECIDED.test(this.unread)) return undefined;
     if (!this.unread.startsWith('{')) return this.unread.includes('\n') ? this.unread.indexOf('\n') : undefined;
-    const extent = extentOfObject(this.unread.slice(0, this.maxBytes + 1));
+    const text = this.unread.slice(0, this.maxBytes + 1);
+    const canWait = !this.hasEnded && text.length <= this.maxBytes;
+    if (canWait && this.searched > LONG_OBJECT && text.length < 2 * this.searched) return undefined;
+    this.searched = text.length;
+    const extent = extentOfObject(text);
     if (typeof extent === 'number') return extent;
-    return extent === 'damaged' || this.hasEnded ? this.endOfDamage() : undefined;
+    if (extent === 'cut off' && !this.hasEnded) return undefined;
+    const end = this.endOfDamage();
+    // The items of an array may share one line, and a `NaN` in one of them must not cost the others.
+    return (this.outerArray === 'open' ? endOfBraces(text.slice(0, end)) : undefined) ?? end;
   }
 
   /** A crash can cut a line off. So a damaged object ends before the next line that is not indented further. */
@@ -221,6 +238,18 @@ function extentOfObject(text: string): Extent {
     if (thrown !== STOP) throw thrown;
   }
   return extent;
+}
+
+/** The length up to the brace that closes the first one, whatever stands between the two. */
+function endOfBraces(text: string): number | undefined {
+  const scanner = createScanner(text);
+  for (let depth = 0; scanner.getPosition() < text.length; ) {
+    scanner.scan();
+    const first = text[scanner.getTokenOffset()];
+    if (first === '{') depth += 1;
+    if (first === '}' && --depth === 0) return scanner.getPosition();
+  }
+  return undefined;
 }
 
 const STOP = new Error('The parser has found the end of the object.');

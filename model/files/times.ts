@@ -26,18 +26,30 @@ export function dateInMs(time: number): number {
   return unit === undefined ? time : IN_MS[unit](time);
 }
 
-const BEGINS_WITH_DAY = /^\d{4}-\d\d-\d\d/;
+const LOOKS_LIKE_ISO = /^\d{4}-\d\d-\d\d[T\d :.,+-]*(?:Z|UTC)?$/i;
 const WITHOUT_ZONE = /^\d{4}-\d\d-\d\d(?:[T ][\d:.,]+)?$/i;
-/** Databases and loggers write a space before the zone, and `UTC` for `Z`. */
 const SPACE_BEFORE_ZONE = / (?=Z$|[+-])/i;
+const DAY_BEFORE_ZONE = /^\d{4}-\d\d-\d\d(?=[Z+-])/i;
+const BELOW_NANOSECONDS = /(?<=[.,]\d{9})\d+/;
 const EXAMPLE = '"2026-12-21T03:00:00Z"';
+
+/** Databases and loggers also write `UTC` for `Z`, a space before the zone, a day without a time, and picoseconds. */
+const inStandardForm = (text: string): string =>
+  text
+    .replace(/UTC$/i, 'Z')
+    .replace(SPACE_BEFORE_ZONE, '')
+    .replace(DAY_BEFORE_ZONE, '$&T00:00')
+    .replace(BELOW_NANOSECONDS, '');
 
 /** An ISO 8601 time with its zone, in ms. A time without a zone is ambiguous. */
 function isoTime(text: string, pointer: string): Parsed<number> {
+  const shown = JSON.stringify(text.slice(0, 60));
   try {
-    return parsed(instantOf(text.replace(/UTC$/i, 'Z').replace(SPACE_BEFORE_ZONE, '')).epochMilliseconds);
+    const ms = instantOf(inStandardForm(text)).epochMilliseconds;
+    // Go and .NET write the year 1 for a time that was never set. As a deadline, it would have passed long ago.
+    if (ms < 0) return refused(pointer, `The time ${shown} is before 1970.`, 'Leave out a time that is not set.');
+    return parsed(ms);
   } catch {
-    const shown = JSON.stringify(text.slice(0, 60));
     if (!WITHOUT_ZONE.test(text))
       return refused(pointer, `${shown} is not a time.`, `Write milliseconds since 1970 as a number, or ${EXAMPLE}.`);
     return refused(
@@ -83,7 +95,7 @@ export class LineClock {
       if (given === undefined || this.isInMs(given)) continue;
       const time = this.timeOf(given, name);
       /** Only `at` is needed on every line; the schema of the line decides about the others. */
-      if (!time.ok && (name === 'at' || BEGINS_WITH_DAY.test(String(given)))) return time;
+      if (!time.ok && (name === 'at' || LOOKS_LIKE_ISO.test(String(given)))) return time;
       if (time.ok && time.value !== given) converted = { ...converted, [name]: time.value };
     }
     return parsed(converted);

@@ -16,11 +16,14 @@ export interface YamlOptions {
   readonly isForeign?: boolean;
 }
 
-/** `checkNodes` finds duplicate keys; the library would need quadratic time for that. */
+/**
+ * `checkNodes` finds duplicate keys; the library would need quadratic time for that. The tags of YAML 1.1, such as
+ * `!!set`, stay unknown, since JSON has no such values.
+ */
 const OPTIONS = {
   schema: 'core',
   merge: true,
-  stringKeys: true,
+  resolveKnownTags: false,
   uniqueKeys: false,
   intAsBigInt: true,
   prettyErrors: false,
@@ -33,6 +36,9 @@ export function parseYaml(text: string, { isForeign = false }: YamlOptions = {})
   const yaml = library();
   const lineCounter = new yaml.LineCounter();
   const lineAt = (node: Yaml.Node | null): number => lineCounter.linePos(node?.range?.[0] ?? 0).line;
+  const refuse: Refuse = (node, reason, remedy) => {
+    throw new JsonRefusal({ pointer: '', reason: `line ${lineAt(node)}: ${reason}.`, remedy });
+  };
   try {
     const document = yaml.parseDocument(text, { ...OPTIONS, lineCounter });
     const warnings = document.warnings.filter(({ code }) => !isForeign || code !== 'TAG_RESOLVE_FAILED');
@@ -43,13 +49,16 @@ export function parseYaml(text: string, { isForeign = false }: YamlOptions = {})
       const what = error.code === 'MULTIPLE_DOCS' ? 'a second document begins' : error.message.slice(0, 200);
       return refused('', `line ${line}, column ${col}: ${what}.`, 'Correct the YAML at this place.');
     }
-    checkNodes(document, isForeign, lineAt);
-    const value = writtenOut(document.toJS({ maxAliasCount: -1 }));
+    const resolve = resolveAliases(document, refuse);
+    checkNodes(document, isForeign, resolve, refuse);
+    checkSize(document, resolve);
+    // The library gives all aliases of an anchor the same object, so the value is copied.
+    const value: JsonValue = JSON.parse(JSON.stringify(document.toJS({ maxAliasCount: -1 })));
     return parsed({ value, lineOf: (pointer) => lineAt(nodeAt(document, pointer)) });
   } catch (error) {
     if (error instanceof JsonRefusal) return { ok: false, problems: [error.problem] };
     if (error instanceof RangeError) return TOO_DEEP;
-    return refused('', `${(error as Error).message}.`, 'Correct the anchors, the aliases and the merges of the YAML.');
+    throw error;
   }
 }
 
@@ -59,24 +68,53 @@ const TOO_DEEP: Parsed<never> = refused(
   'Flatten the document; an alias may not contain itself.',
 );
 
-/** Refuses what JSON cannot hold, and turns each integer into a number. */
-function checkNodes(document: Yaml.Document, isForeign: boolean, lineAt: (node: Yaml.Node) => number): void {
+type Refuse = (node: Yaml.Node, reason: string, remedy: string) => never;
+/** The node that an alias stands for. Any other node stands for itself. */
+type Resolve = (node: unknown) => unknown;
+
+/** The library would find an alias without its anchor too, but would not say where. */
+function resolveAliases(document: Yaml.Document, refuse: Refuse): Resolve {
   const yaml = library();
-  const refuse = (node: Yaml.Node, reason: string, remedy: string): never => {
-    throw new JsonRefusal({ pointer: '', reason: `line ${lineAt(node)}: ${reason}.`, remedy });
-  };
+  const anchors = new Map<string, Yaml.Node>();
+  const targets = new Map<unknown, Yaml.Node>();
   yaml.visit(document, {
-    Map(_, { items }) {
-      const names = new Set<unknown>();
-      for (const key of items.map((item) => item.key).filter((each) => yaml.isScalar(each))) {
-        const name = String(key.value);
+    Value(_, node) {
+      if (node.anchor !== undefined) anchors.set(node.anchor, node);
+    },
+    Alias(_, node) {
+      const reason = `no anchor &${node.source} stands before its alias`;
+      const remedy = 'Define it first, or put a text that begins with * in quotes.';
+      targets.set(node, anchors.get(node.source) ?? refuse(node, reason, remedy));
+    },
+  });
+  return (node) => targets.get(node) ?? node;
+}
+
+/** Refuses what JSON cannot hold, and turns each key into its text and each integer into a number. */
+function checkNodes(document: Yaml.Document, isForeign: boolean, resolve: Resolve, refuse: Refuse): void {
+  const yaml = library();
+  const isMergeable = (node: unknown): boolean =>
+    yaml.isSeq(node) ? node.items.map(resolve).every(yaml.isMap) : yaml.isMap(node);
+  yaml.visit(document, {
+    Map(_, map) {
+      const names = new Set<string>();
+      for (const { key, value } of map.items) {
+        if (!yaml.isScalar(key))
+          return refuse(yaml.isNode(key) ? key : map, 'a key is not a text', 'Write a name before the colon.');
+        if (isMergeKey(key)) {
+          if (isMergeable(resolve(value))) continue;
+          refuse(key, 'only mappings can be merged', 'Write an alias of a mapping after "<<".');
+        }
+        const name = key.source ?? String(key.value);
         if (NAMES_OF_THE_LANGUAGE.includes(name)) refuse(key, 'this key is not allowed', 'Rename it.');
         if (names.has(name)) refuse(key, 'this key stands twice in one mapping', 'Remove one of the two.');
-        // The merge key may stand several times.
-        if (name !== '<<') names.add(name);
+        names.add(name);
+        key.value = name;
       }
+      return undefined;
     },
-    Scalar(_, node) {
+    Scalar(place, node) {
+      if (place === 'key' && isMergeKey(node)) return;
       if (typeof node.value === 'bigint' && isForeign && !Number.isSafeInteger(Number(node.value)))
         node.value = String(node.value);
       if (!isExactInJson(node.value))
@@ -86,32 +124,36 @@ function checkNodes(document: Yaml.Document, isForeign: boolean, lineAt: (node: 
   });
 }
 
+/** The library gives the key `<<` a symbol as its value. */
+const isMergeKey = ({ value }: Yaml.Scalar): boolean => typeof value === 'symbol';
+
 function isExactInJson(value: unknown): boolean {
   if (typeof value === 'bigint') return Number.isFinite(Number(value)) && BigInt(Number(value)) === value;
   if (typeof value === 'string') return unicodeProblem(value) === undefined;
   return value === null || typeof value === 'boolean' || Number.isFinite(value);
 }
 
-/**
- * The library gives all aliases of an anchor the same object. So a small file can stand for a huge value, or for one
- * that contains itself. This copies the value within the limits.
- */
-function writtenOut(shared: unknown): JsonValue {
+/** Through aliases and merges, a small file can stand for a huge value, or for one that contains itself. */
+function checkSize({ contents }: Yaml.Document, resolve: Resolve): void {
+  const yaml = library();
   let values = 0;
   let characters = 0;
-  const copy = (value: unknown, depth: number): JsonValue => {
+  const lengthOf = (node: unknown): number =>
+    yaml.isScalar(node) && typeof node.value === 'string' ? node.value.length : 0;
+  const count = (node: unknown, depth: number): void => {
     values += 1;
-    if (typeof value === 'string') characters += value.length;
+    characters += lengthOf(node);
     if (values > LIMITS.yamlValues || characters > LIMITS.documentBytes) {
       const reason = `With its aliases written out, the document has more than ${LIMITS.yamlValues} values or ${LIMITS.documentBytes} characters.`;
       throw new JsonRefusal({ pointer: '', reason, remedy: 'Use fewer aliases.' });
     }
     if (depth > LIMITS.nesting) throw new RangeError('The value is nested too deeply.');
-    if (Array.isArray(value)) return value.map((item) => copy(item, depth + 1));
-    if (typeof value !== 'object' || value === null) return value as JsonValue;
-    return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, copy(member, depth + 1)]));
+    for (const item of yaml.isCollection(node) ? node.items : []) {
+      if (yaml.isPair(item)) characters += lengthOf(item.key);
+      count(resolve(yaml.isPair(item) ? item.value : item), depth + 1);
+    }
   };
-  return copy(shared, 0);
+  count(contents, 0);
 }
 
 /** The node at a pointer, or the innermost one on the way there. */

@@ -110,6 +110,10 @@ test('YAML has anchors and merges, and a problem of the schema has its line', ()
   expect(said(readTaskDocument(Buffer.from(text)))).toMatch(/^\/version line 2: /);
 });
 
+test('a merge may have the tag that yq writes before it', () => {
+  expect(anyDocument('a: &x {b: 1}\nc:\n  !!merge <<: *x\n')).toEqual(parsed({ a: { b: 1 }, c: { b: 1 } }));
+});
+
 test('YAML may use one anchor a thousand times, and its keys stay as they are written', () => {
   const text = `1.0: &x {b: 1}\nnull: [${Array(1_000).fill('*x')}]`;
   expect(anyDocument(text)).toEqual(parsed({ '1.0': { b: 1 }, null: Array(1_000).fill({ b: 1 }) }));
@@ -123,8 +127,15 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ['a YAML key of the language', '__proto__: {a: 1}', /line 1: this key is not allowed/],
   ['an integer that would change', 'a: 9007199254740993', /exactly/],
   ['infinity', 'a: .inf', /exactly/],
-  ['an alias without its anchor', 'a: *b', /Unresolved alias.*: b/],
-  ['a merge of a text', 'a: {<<: b}', /Merge sources must be maps/],
+  ['an alias without its anchor', 'a: 1\nc: *b', /line 2: no anchor &b/],
+  ['a merge of a text', 'a: 1\nc: {<<: b}', /line 2: only mappings can be merged/],
+  ['a placeholder of a template', 'a: 1\nb: {{ name }}', /line 2: a key is not a text/],
+  ['a set, whose members JSON would lose', 'a: !!set {x, y}', /line 1, column 4/],
+  [
+    'merges that multiply',
+    `a0: &a0 {x: 1}\n${laughs.replaceAll('[', '{<<: [').replaceAll(']', ']}')}`,
+    /200000 values/,
+  ],
   ['a tag', 'a: !Ref b', /line 1, column 4/],
   ['two YAML documents', 'a: 1\n---\na: 2', /second document/],
   ['wrong indentation', 'a:\n  b: 1\n c: 2', /line 3/],

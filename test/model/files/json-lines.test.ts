@@ -61,6 +61,7 @@ test.each<[string, string, readonly (string | number)[]]>([
   ['files that were joined keep their marks', '\uFEFF{}\n\uFEFF{}\n', [1, 2]],
   ['the limit is for an item, not for the array', JSON.stringify(Array(3).fill({ a: 'x'.repeat(30) })), [1, 1, 1]],
   ['a damaged item of a pretty array takes no other with it', '[\n {\n  "a": x\n },\n {}\n]', ['2 syntax', 5]],
+  ['a damaged item takes no other on its line with it', '[{}, {"a": NaN, "b": {}}, {}]', [1, '1 syntax', 1]],
   ['a pretty object that is cut off is one problem', '{}\n{\n "a": [\n  1', [1, '2 truncated']],
   ['a comment may end the file', '{}\n# the end', [1]],
   ['a comment that is not closed is cut off', '{}\n/* the', [1, '2 truncated']],
@@ -69,6 +70,11 @@ test.each<[string, string, readonly (string | number)[]]>([
 
 test('a line that is too long is skipped over many chunks', () => {
   expect(inShort(read(`{}\n{"a":"${'x'.repeat(500)}"}\n{}`, 7, 40))).toEqual([1, '2 too long', 3]);
+});
+
+test.each([0, 1])('a long object with the indentation %i is read over many chunks', (indentation) => {
+  const long = JSON.stringify({ a: Array(30_000).fill('text') }, null, indentation);
+  expect(read(`${long}\n${long}{}`, 16_384).map((each) => each.ok)).toEqual([true, true, true]);
 });
 
 test('a byte that is no UTF-8 damages only its own line', () => {
@@ -100,6 +106,18 @@ describe('times', () => {
   );
 
   test.each([
+    ['2026-12-21T02:10:00.200123456789Z', MS],
+    ['2026-12-21Z', Date.UTC(2026, 11, 21)],
+    ['2026-12-21-01:00', Date.UTC(2026, 11, 21, 1)],
+  ])('%s', (at, ms) => expect(timeOf(at)).toEqual(parsed({ at: ms })));
+
+  test("a vendor's own field may have a text that begins with a day", () => {
+    const line = { at: MS, expires: '2026-12-21 at noon' };
+    expect(new LineClock().inMs(line)).toEqual(parsed(line));
+  });
+
+  test.each([
+    ['0001-01-01T00:00:00Z', /before 1970/],
     ['2026-12-21T02:10:00', /no time zone/],
     ['2026-12-21', /no time zone/],
     ['2026-02-30T00:00:00Z', /not a time/],
