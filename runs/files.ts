@@ -159,7 +159,7 @@ function replaceFile(file: string, text: string): void {
 }
 
 /** Makes a file that does not exist, with this text, and returns its open descriptor. If it throws, it leaves no file. */
-export function beginFile(path: string, text: string): number {
+export function beginFile(path: string, text: string | Uint8Array): number {
   const descriptor = openSync(path, 'wx');
   try {
     writeFileSync(descriptor, text);

@@ -25,7 +25,7 @@ const OTHERS = [RUNS_OF_THIS_USER, RUNS_ELSEWHERE];
 /** `name.events.ndjson`, then `name.2.events.ndjson` and so on, which begins with `text`. Throws if none of the folders can be written. */
 export function newRecord(
   name: string,
-  text: string,
+  text: string | Uint8Array,
   folder = RUNS,
   [next, ...others]: readonly string[] = OTHERS,
 ): NewRecord {
@@ -37,7 +37,7 @@ export function newRecord(
   }
 }
 
-function newRecordIn(folder: string, name: string, text: string): NewRecord {
+function newRecordIn(folder: string, name: string, text: string | Uint8Array): NewRecord {
   makeFolder(folder);
   for (let count = 1; ; count++) {
     const path = join(folder, `${count === 1 ? name : `${name}.${count}`}${EVENTS}`);

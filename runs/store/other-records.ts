@@ -33,11 +33,12 @@ export function keepDisplaced(path: string): void {
   if (read?.ok !== true) return;
   const { header, units, end } = read.value;
   const isHarmless = end === null ? units.length === 0 : end.exitCode === 0;
-  const text = readFileSync(path, 'utf8');
-  if (isHarmless || recordsOfSamePlan(header).some((other) => readFileSync(other, 'utf8') === text)) return;
-  const kept = newRecord(nameOf(header), text);
+  /** The record may have been saved as UTF-16 or gzip. */
+  const bytes = readFileSync(path);
+  if (isHarmless || recordsOfSamePlan(header).some((other) => readFileSync(other).equals(bytes))) return;
+  const kept = newRecord(nameOf(header), bytes);
   closeSync(kept.descriptor);
-  const place = end === null ? kept.path : renameByContent(kept.path, header, text);
+  const place = end === null ? kept.path : renameByContent(kept.path, header, bytes);
   notice(`${path} held a run that ${end === null ? 'was killed' : 'did not hold'}; it is kept as ${place}`);
 }
 
@@ -52,7 +53,7 @@ export function fileCompleteRecord(path: string, header: RunHeader, text: string
  * A complete record is named after what is in it, so that the records of several machines can be unpacked into one folder: equal runs are equal
  * bytes and one file, and no other run has that name.
  */
-function renameByContent(path: string, header: RunHeader, text: string): string {
+function renameByContent(path: string, header: RunHeader, text: string | Uint8Array): string {
   const content = createHash('sha256').update(text).digest('hex').slice(0, 10);
   const named = join(dirname(path), `${nameOf(header)}.${content}${EVENTS}`);
   renameSync(path, named);

@@ -1,6 +1,8 @@
 /** An output replaces only an earlier output of its kind: `--events journal.ndjson` must not cost the journal. */
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { OUR_TABLES } from '../earlier-outputs.ts';
+import { readRun } from './run-file.ts';
 
 /** By option: what its file is, and how such a file begins. A run that was killed may have left half a line. */
 const KINDS = {
@@ -18,8 +20,11 @@ export type Outputs = { readonly [option in keyof typeof KINDS]?: string };
 export function foreignOutput(outputs: Outputs): string | undefined {
   for (const [option, { name, start }] of Object.entries(KINDS)) {
     const path = outputs[option as keyof Outputs];
-    const text = path === undefined ? '' : startOf(path);
-    if (text !== '' && !start.test(text))
+    if (path === undefined) continue;
+    const text = startOf(path);
+    // A record that gzip or `jq` has saved begins in another way.
+    const isOurs = text === '' || start.test(text) || (option === 'events' && readRun(path).ok);
+    if (!isOurs)
       return `${path} exists and is no ${name}, so it is left as it is: name another file to write to, or remove it`;
   }
   return undefined;
@@ -32,7 +37,7 @@ function startOf(path: string): string {
     if (!statSync(path).isFile()) return '';
     descriptor = openSync(path, 'r');
     const bytes = Buffer.alloc(1_024);
-    return bytes.toString('utf8', 0, readSync(descriptor, bytes)).trim();
+    return legacyHookDecode(bytes.subarray(0, readSync(descriptor, bytes))).trim();
   } catch {
     return '';
   } finally {

@@ -1,7 +1,8 @@
 /** No command replaces its input, and none that judges replaces a file of the user with one of its own. */
-import { readFileSync, symlinkSync } from 'node:fs';
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { gzipSync } from 'node:zlib';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { foreignOutput } from '../../../runs/store/outputs.ts';
 import { example, folder } from '../../bin/folder.ts';
 
@@ -35,6 +36,31 @@ test.each([
   ['writePolicy', '{\n  "format": "composite-finality/policy"\n}', true],
 ])('%s over %j: %s', (option, text, isAllowed) => {
   expect(foreignOutput({ [option]: written('there', text) }) === undefined).toBe(isAllowed);
+});
+
+test.each([
+  ['UTF-16', (text: string) => Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')],
+  ['gzip', (text: string) => gzipSync(text)],
+])('a record that was saved as %s is resumed, and is kept whole if it has failed', (_, saved) => {
+  const own = folder();
+  onTestFinished(own.remove);
+  const record = join(own.path, 'run.ndjson');
+  const sim = (...more: string[]) =>
+    own.finality(['sim', example('strict'), '--runs', '100', '--events', record, ...more]);
+  expect(sim('--draft', 'reference+M-17').code).toBe(1);
+  const text = readFileSync(record, 'utf8');
+
+  writeFileSync(record, saved(text.slice(0, text.indexOf('\n') + 20)));
+  expect(sim('--draft', 'reference+M-17', '--resume')).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('goes on'),
+  });
+  expect(readFileSync(record, 'utf8')).toBe(text);
+
+  writeFileSync(record, saved(text));
+  sim();
+  const store = join(own.path, '.finality', 'runs');
+  expect(readdirSync(store).map((name) => readFileSync(join(store, name)))).toContainEqual(saved(text));
 });
 
 test('`report --output` replaces any file but an input, by whatever name', () => {
