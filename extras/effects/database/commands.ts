@@ -14,7 +14,9 @@ const OPTION = /^(NX|XX|EX|PX)$/;
 
 export function kindOfCommands(commands: readonly Words[]): Kind {
   const names = commands.map(([name = '']) => name).filter((name) => !UPKEEP.test(name));
-  return names.length === 0 ? 'upkeep' : names.every((name) => READ.test(name)) ? 'read' : 'write';
+  if (names.length === 0) return 'upkeep';
+  const queued = names.filter((name) => name !== 'EXEC');
+  return queued.length > 0 && queued.every((name) => READ.test(name)) ? 'read' : 'write';
 }
 
 /** `key` is scrubbed. Any other part of it that may be an id or a token is left out. */

@@ -59,6 +59,8 @@ function queueIn(events: readonly Event[]): Queue {
   /** A slow timer of the library also sends statements that are no routine. Only a job comes from the queue, or calls a provider. */
   const isSignOfJob = (call: CallEvent) => {
     if (call.isStatement !== true) return isJobCall(call) && isTellingProviderCall(call);
+    // A worker may ask for the length of its queue when it starts. In Redis, no read takes a job.
+    if (isToRedis(call) && call.access?.kind === 'read') return false;
     return isQueueSeen ? touchesQueue(call) && (isJobCall(call) || hasFoundItem(call)) : isJobCall(call);
   };
   return { touchesQueue, isSignOfJob };

@@ -7,5 +7,5 @@ export const OF_STORED_RUNS = {
   'one-consumer':
     'a race between two consumers, which was not tried: the worker took one job at a time. If several instances may run, write "workers": 2',
   'older-version':
-    'a refused commit, a vanished job, a slow message, and a webhook before a retry: version {version} of the file lacks these checks. To upgrade, see "Effects files of versions 1 and 2" in CHANGELOG.md',
+    'a refused commit, a vanished job, a slow message, and a webhook before a retry: version {version} of the file lacks these checks',
 } as const;

@@ -70,3 +70,8 @@ it('an answer shows no value but a small number', () => {
     'error WRONGTYPE',
   ]);
 });
+
+test.each([
+  [['MULTI', 'LLEN', 'LLEN', 'EXEC'], 'read'],
+  [['MULTI', 'LLEN', 'LPOP', 'EXEC'], 'write'],
+])('the transaction %j is a %s', (names, kind) => expect(kindOfCommands(names.map((name) => [name]))).toBe(kind));

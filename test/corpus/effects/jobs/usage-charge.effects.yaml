@@ -8,6 +8,8 @@ services:
   provider: { env: PROVIDER_URL, key: "header:Idempotency-Key" }
 passEnv: [REPAIRED]
 env: { DATABASE_FILE: "{dir}/jobs.db" }
+# Every quarter of an hour has a charge of its own, so the test ends before the first one.
+clock: 10m
 effects:
   charge: { at: provider, same: ref, do: POST /charges }
 actions:

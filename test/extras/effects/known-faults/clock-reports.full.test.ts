@@ -19,7 +19,7 @@ describe.each([
   ['E01', 'a rollback overtakes its branch', /SAGA-LEAK.stock.*POST \/rollback.*POST \/deduct/],
   ['E03', "a node recovers its neighbour's transaction", /EFFECT-ACK.*neighbour/],
   ['E04', 'a reader forgets a hole that is a minute old', /EFFECT-ACK.projected.*61 seconds pass/],
-  ['E06', 'a timeout undoes a finished saga', /SAGA-SUCCESS.*31 minutes pass.*compensate/],
+  ['E06', 'a timeout undoes a finished saga', /SAGA-SUCCESS.*61 seconds pass.*30 minutes pass.*compensate/],
   ['E07', 'an expired ticket can still be paid', /EFFECT-BOOKS.pay.*61 minutes pass/],
   ['E08', 'an abandoned page cancels a paid order', /15 minutes pass.*payment.failed/],
   ['E10', 'a message becomes visible again', /SAGA-DOUBLE.row.*31 seconds pass/],

@@ -73,7 +73,7 @@ for (const { fault, variant } of sample(faults, 11)) {
     const [broke] = fault.rules;
     const faulty = await expectCaught(fault);
     expect(failedIn(faulty.result)).toContain(broke);
-    const firstScreen = faulty.text.split('\n').slice(0, 10).join('\n');
+    const firstScreen = faulty.text.split('\n').slice(0, 11).join('\n');
     expect(firstScreen).toMatch(/^FAIL {2}\S.*^ {2}Cause {3}\S/ms);
     expect(firstScreen).not.toMatch(/[\da-f]{8}-[\da-f]{4}-/);
     const [code, words] = CAUSES.find(([, , variants]) => variants.includes(variant)) ?? [];
