@@ -46,6 +46,8 @@ export interface LongHold {
   readonly order: Order;
   /** The time on the clock just before the hold was made. */
   readonly since: number;
+  /** A shorter hold on the same account, which may have expired. */
+  readonly neighbour?: Order;
 }
 
 const expiryOf = ({ order, since }: LongHold): number => since + order.call.holdMs;
@@ -59,8 +61,26 @@ async function longHold(trial: HooksTrial, clock: HooksClock, holdMs: number): P
   return { order, since };
 }
 
-export const holdOfTwoDays = (trial: HooksTrial, clock: HooksClock): Promise<LongHold | undefined> =>
-  longHold(trial, clock, TWO_DAYS_MS);
+/**
+ * Books may keep one deadline or one timer for a whole account. So a shorter hold follows on the same account. With a ledger it is left to
+ * expire, and otherwise released at once.
+ */
+export async function holdOfTwoDays(trial: HooksTrial, clock: HooksClock): Promise<LongHold | undefined> {
+  const hold = await longHold(trial, clock, TWO_DAYS_MS);
+  if (hold === undefined) return undefined;
+  if (trial.driver.accounts === undefined) return touchAccount(trial, hold.order).then(() => hold);
+  const neighbour = trial.driver.furtherOrder({ act: hold.order.call.act });
+  await callUnchecked(trial, 'reserve', neighbour);
+  trial.driver.note(
+    'timer',
+    `${neighbour.name} is on the same account, and was asked for ${neighbour.call.holdMs / SECOND} s`,
+    hold.order,
+  );
+  await untilBooked(trial, neighbour);
+  trial.jobs.abandon(neighbour);
+  trial.money.forget(neighbour);
+  return { ...hold, neighbour };
+}
 
 /** The routes of an existing API are not told `seconds`, so they have promised no length unless their file states one. */
 async function warnIfUnstatedHoldHasEnded(trial: HooksTrial, order: Order, passedMs: number): Promise<boolean> {
@@ -85,9 +105,10 @@ export async function expectHoldKept(
   hold: LongHold,
   suspect?: Suspect,
 ): Promise<boolean> {
-  const { order, since } = hold;
+  const { order, since, neighbour } = hold;
   const { money, verdict, setup } = trial;
   const passedMs = clock.now - since;
+  if (neighbour !== undefined) await callUnchecked(trial, 'release', neighbour);
   await touchAccount(trial, order);
   expectTimeLeft(clock, expiryOf(hold));
   const { ownRoutes, statedHoldMs } = setup.program;

@@ -71,7 +71,7 @@ it('an answer shows no value but a small number', () => {
   ]);
 });
 
-test.each([
+it.each([
   [['MULTI', 'LLEN', 'LLEN', 'EXEC'], 'read'],
   [['MULTI', 'LLEN', 'LPOP', 'EXEC'], 'write'],
 ])('the transaction %j is a %s', (names, kind) => expect(kindOfCommands(names.map((name) => [name]))).toBe(kind));

@@ -1,0 +1,3 @@
+module fuel
+
+go 1.22
