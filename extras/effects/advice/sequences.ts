@@ -3,10 +3,17 @@
  * one pattern, and returns undefined unless the run shows it. The last, `inSequence`, always applies, and just retells the run.
  * A *lane* is one part of the program, such as the handler of one request.
  */
-import { type CallEvent, callsIn, isCrash, isUnclear, PROGRAM } from '../../../conformance/harness/events/events.ts';
+import {
+  type CallEvent,
+  callsIn,
+  type Event,
+  isCrash,
+  isUnclear,
+  PROGRAM,
+} from '../../../conformance/harness/events/events.ts';
 import { isWebhook } from '../history/calls.ts';
 import { hasFoundNothing, shareTable } from '../history/statements.ts';
-import { endOf, isDelay, sentAt, timeOf } from '../history/time.ts';
+import { endOf, isClockStep, isDelay, sentAt, timeOf } from '../history/time.ts';
 import { undoes } from './evidence.ts';
 import { type FailureContext, isAttributed, isReading, isTroubled, WEIGHT } from './failure-context.ts';
 import type { Explanation } from './finding.ts';
@@ -156,9 +163,15 @@ function textBeginningWith(write: CallEvent, failure: FailureContext): string {
   const lane = failure.laneOf(write);
   const ownCalls = lane.calls.filter((call) => timeOf(call) <= timeOf(write) && !failure.isPoll(call));
   const read = ownCalls.findLast(isReading);
-  /** "Before that" ends where this lane last took over from another. */
+  /** "Before that" ends where this lane last took over from another, or went on after time had passed. */
   const followsOtherLane = (call: CallEvent, index: number) => calls[calls.indexOf(call) - 1] !== ownCalls[index - 1];
-  const takeover = ownCalls.findLast(followsOtherLane) ?? write;
+  const followsWait = (call: CallEvent, index: number): boolean => {
+    const previous = ownCalls[index - 1] ?? call;
+    const isBetween = (step: Event): boolean => timeOf(previous) < timeOf(step) && timeOf(step) < sentAt(call);
+    return failure.events.filter(isClockStep).some(isBetween);
+  };
+  const takeover =
+    ownCalls.findLast((call, index) => followsOtherLane(call, index) || followsWait(call, index)) ?? write;
   const before = describeTurns(failure, 0, sentAt(takeover));
   const afterRead = read === undefined ? '' : ` after it had ${failure.describe(read, 'run')}`;
   return `${failure.name(lane)} ${failure.describe(write)}${afterRead}. Before that, ${before}`;

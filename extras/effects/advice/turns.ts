@@ -77,7 +77,8 @@ function addCall(call: CallEvent, turns: Turn[], failure: FailureContext): void 
 
 /** Undefined if the note says nothing about a cause. */
 function noteText(note: NoteEvent, failure: FailureContext): string | undefined {
-  if (isClockStep(note)) return `${note.retold}${whileText(note, failure)}`;
+  const isBeforeFirstCall = !failure.events.some((event) => event.type === 'call' && sentAt(event) < timeOf(note));
+  if (isClockStep(note)) return isBeforeFirstCall ? undefined : `${note.retold}${whileText(note, failure)}`;
   if (note.job === undefined) return note.retold;
   /** A job that makes calls has a turn of its own. */
   const next = failure.events[failure.events.indexOf(note) + 1];

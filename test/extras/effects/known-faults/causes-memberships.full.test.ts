@@ -33,7 +33,7 @@ test.each([
   ],
   ['15-game-economy', /Cause transact#1 answered 200; then the program was killed/],
   ['16-packing-desk', /Cause paid#2, a repeat of paid#1, .* from 1 to 2 during paid#2/],
-  ['17-shoe-shop', /^(?!.*> \d+ checkout).* Cause .*refund#1 sent POST \/refunds \(it was accepted, and will fail\)/],
+  ['17-shoe-shop', /^(?!.*> \d+ checkout).* Cause .*refund sent POST \/refunds \(it was accepted, and will fail\)/],
   [
     '18-mining-pool',
     /^[^>]*balance > [^>]*> \d+ payout INSERT INTO runs [^>]*> \d+ payout UPDATE miners [^>]*> \d+ program .* Cause payout read .* before earn/,

@@ -84,7 +84,10 @@ test.each([
     '03-site-mail-queue',
     /Cause in the program \(outside any request\), POST \/messages had no effect.* to 0 \(error\) outside/,
   ],
-  ['04-miner-withdrawals', /Cause .* killed.* from 0 \(pending\) to 0 \(processing\)/],
+  [
+    '04-miner-withdrawals',
+    /Cause .*outside any request\) sent POST \/transfers .* killed.* no transfer .*\(processing\)/,
+  ],
 ])('the report of effects/causes-wallets/%s tells what its timer has changed', KNOWN, async (program, told) => {
   const withRareTimers = fileWith(program, 'app.py', `'${RARE_TIMERS}'`);
   expect(await reportOf(program, 'causes-wallets', withRareTimers)).toMatch(told);

@@ -11,7 +11,7 @@ const { run, expectCaught, expectFound, expectTwinHolds } = replayerOf(CLOCK_REP
 
 const CAUSES: Readonly<Record<string, RegExp>> = {
   E01: /Cause rollback read .*\(no row\).* then deduct ran "insert into taken/,
-  E06: /Cause job recover sent POST \S+compensate .* 31 minutes passed Faults/,
+  E06: /Cause job recover sent POST \S+compensate .* 30 minutes passed Faults/,
   E08: /Cause webhook#2 payment.failed ran "update orders/,
 };
 
