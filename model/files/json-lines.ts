@@ -27,7 +27,7 @@ export type JsonLine =
 const BETWEEN_OBJECTS = /[ \t\r\n,]+|\xEF\xBB\xBF|(?:\/\/|#|```)[^\n]*\n|\/\*[\s\S]*?\*\//y;
 const LAST_LINE_COMMENT = /^(?:\/\/|#|```)/;
 /** A log line such as `[info] started` opens no array. */
-const ARRAY_OF_OBJECTS = /\[[ \t\r\n]*[{\]/]/y;
+const ARRAY_OF_OBJECTS = /\[[ \t\r\n]*[{\]/#]/y;
 const UNDECIDED = /^(?:\[[ \t\r\n]*$|\/\*)/;
 const NOT_ASCII = /[\x80-\xFF]/;
 /** An object of this length is not searched for its end after every chunk, which would take quadratic time. */

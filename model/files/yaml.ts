@@ -93,6 +93,7 @@ function resolveAliases(document: Yaml.Document, refuse: Refuse): Resolve {
 /** Refuses what JSON cannot hold, and turns each key into its text and each integer into a number. */
 function checkNodes(document: Yaml.Document, isForeign: boolean, resolve: Resolve, refuse: Refuse): void {
   const yaml = library();
+  const isMerge = ({ key }: Yaml.Pair): boolean => yaml.isScalar(key) && isMergeKey(key);
   const isMergeable = (node: unknown): boolean =>
     yaml.isSeq(node) ? node.items.map(resolve).every(yaml.isMap) : yaml.isMap(node);
   yaml.visit(document, {
@@ -111,6 +112,8 @@ function checkNodes(document: Yaml.Document, isForeign: boolean, resolve: Resolv
         names.add(name);
         key.value = name;
       }
+      // The merged members come first, wherever the merge key stands. The first service of an effects file is a special one.
+      map.items.sort((a, b) => Number(isMerge(b)) - Number(isMerge(a)));
       return undefined;
     },
     Scalar(place, node) {

@@ -101,9 +101,9 @@ describe('a faulty program', () => {
   it('that keeps its payments in memory loses one that it has acknowledged', async () => {
     const { result } = await tested(
       { ...FILES.payments, env: { MUTANT: 'volatile' }, ...only('restart') },
-      { failFast: true, jobs: 1 },
+      { jobs: 1 },
     );
-    expect(failedIn(result)).toEqual(['EFFECT-ACK.pay']);
+    expect(failedIn(result).toSorted()).toEqual(['EFFECT-ACK.pay', 'EFFECT-PROMISE.pay']);
     expect(result.profile).toBeNull();
   });
 });

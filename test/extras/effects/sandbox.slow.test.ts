@@ -214,11 +214,12 @@ describe('the other commands of a file', () => {
 
   it('kills hit the worker, which is started again while the program waits', async () => {
     const worker = (charge: string) => ({
-      run: 'until [ -e {dir}/done ]; do sleep 0.05; done',
-      worker: `${charge} && touch {dir}/done; sleep infinity`,
+      run: 'touch {dir}/job; until [ -e {dir}/done ]; do sleep 0.05; done',
+      worker: `until [ -e {dir}/job ]; do sleep 0.05; done; ${charge} && touch {dir}/done; sleep infinity`,
       ...only('kill-after'),
     });
-    expect((await tested(script('', worker(CHARGE)))).exitCode).toBe(0);
+    const { exitCode, text } = await tested(script('', worker(CHARGE)));
+    expect(exitCode, text).toBe(0);
     expect(failedIn((await tested(script('', worker(CHARGE.replace(': k', () => ': $$'))))).result)).toEqual([
       'SAGA-DOUBLE.charge',
     ]);

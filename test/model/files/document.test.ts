@@ -119,6 +119,10 @@ test('YAML may use one anchor a thousand times, and its keys stay as they are wr
   expect(anyDocument(text)).toEqual(parsed({ '1.0': { b: 1 }, null: Array(1_000).fill({ b: 1 }) }));
 });
 
+test('the merged members of a YAML mapping come first', () => {
+  expect(JSON.stringify(anyDocument('a: &x {b: 1}\nd: {c: 2, <<: *x}'))).toContain('"d":{"b":1,"c":2}');
+});
+
 const laughs = Array.from({ length: 12 }, (_, n) => `a${n + 1}: &a${n + 1} [${Array(9).fill(`*a${n}`)}]`).join('\n');
 
 test.each<[string, string | Uint8Array, RegExp]>([

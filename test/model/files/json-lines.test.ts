@@ -63,6 +63,7 @@ test.each<[string, string, readonly (string | number)[]]>([
   ['a damaged item of a pretty array takes no other with it', '[\n {\n  "a": x\n },\n {}\n]', ['2 syntax', 5]],
   ['a damaged item takes no other on its line with it', '[{}, {"a": NaN, "b": {}}, {}]', [1, '1 syntax', 1]],
   ['a pretty object that is cut off is one problem', '{}\n{\n "a": [\n  1', [1, '2 truncated']],
+  ['a comment may begin an array', '[\n# the first\n{}]', [3]],
   ['a comment may end the file', '{}\n# the end', [1]],
   ['a comment that is not closed is cut off', '{}\n/* the', [1, '2 truncated']],
   ['a line that is too long is skipped', `{"a":"${'x'.repeat(50)}"}\n{}`, ['1 too long', 2]],

@@ -237,6 +237,7 @@ const IN_PLANS: readonly Weakening[] = [
     ...without('replicas', 'hooks', 4, 'replicas'),
     weak: fc.option(below(4, 1), { nil: undefined }).map((replicas) => ({ replicas })),
   },
+  without('longSkips', 'hooks', true, 'without longSkips'),
   without('standby', 'log', '127.0.0.1:1', '--standby'),
   without('cutCmd', 'log', 'true', '--cut-cmd'),
   without('healCmd', 'log', 'true', '--heal-cmd'),
