@@ -80,17 +80,16 @@ export type Message = Presented & { readonly said: 'COMMIT' | 'ABORT' };
 
 /**
  * Returns a function that gives the commit or abort which the sink is serving for a child, if any. The reference passes the params of
- * both to `receive` without their method. So this marks the params object of a commit, and takes every other one for an abort.
+ * both to `receive` without their method. So this adds a field to the params of a commit, and takes all others for those of an abort.
  */
 export function currentMessage(sink: Sink): (child: Child) => Message | undefined {
-  const said = new WeakMap<Presented, Message['said']>();
   const current = new Map<string, Message>();
-  wrap(sink, 'handle', (handle, method, params) => {
-    if (method === 'sink.commit') said.set(params as Presented, 'COMMIT');
-    return handle(method, params);
-  });
-  wrap(sink.messages, 'receive', (receive, message) => {
-    current.set(sink.journal.keyOf(message), { ...message, said: said.get(message) ?? 'ABORT' });
+  wrap(sink, 'handle', (handle, method, params) =>
+    handle(method, method === 'sink.commit' && isObject(params) ? { ...params, said: 'COMMIT' } : params),
+  );
+  wrap(sink.messages, 'receive', (receive, marked) => {
+    const { said = 'ABORT', ...message } = marked as Presented & Partial<Pick<Message, 'said'>>;
+    current.set(sink.journal.keyOf(message), { ...message, said });
     return receive(message).finally(() => current.delete(sink.journal.keyOf(message)));
   });
   return (child) => current.get(sink.journal.keyOf(child));

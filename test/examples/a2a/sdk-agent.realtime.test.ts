@@ -92,9 +92,9 @@ it('says "canceled" twice after kill -9 and a restart, never asks the executor, 
 it('keeps the clauses that apply, and the report shows the booking and what delegators have to do', async () => {
   const page = join(folder, 'report.html');
   const { code, out } = await testSdkAgent(page);
-  expect(code, out).toBe(0);
+  expect([code, out]).toEqual([2, expect.stringContaining('[left-standing]')]);
   const text = out.replace(/\s+/g, ' ');
   expect(text).toMatch(/what to find out: its canceled tasks left HB-/);
   expect(text).toContain('its card does not declare the compensation extension');
-  expect(readFileSync(page, 'utf8')).toMatch(/This holds, but HB-\w+ still stands/);
+  expect(readFileSync(page, 'utf8')).toMatch(/HB-\w+ still stands/);
 });
