@@ -71,6 +71,8 @@ function reportedEndOf({ expected }: Account, spec: Spec): readonly Observed[] {
 
 function observationsOf(events: readonly Event[], takesKeys: boolean): readonly Observed[] {
   const knownIds = new Set<string>();
+  /** The steps and keys of the calls that have succeeded so far. */
+  const succeeded = new Set<string>();
   return events.flatMap((event, index): readonly Observed[] => {
     /** Each new resource at the provider means that the first step has taken effect once more. */
     const created: Observed[] = [];
@@ -91,7 +93,10 @@ function observationsOf(events: readonly Event[], takesKeys: boolean): readonly 
     /** If a call should have a key, each try without one counts as having a new key. Otherwise all tries count as having the same. */
     const shouldHaveKey = takesKeys && isCreating(verb);
     const key = event.key ?? (shouldHaveKey ? `none-${index}` : `${verb}`);
-    return [[{ type: 'step.called', key }, step], ...created, ...responseTo(event, step)];
+    /** A second worker may repeat a call that has succeeded. If that repeat gets no response, the outcome is known all the same. */
+    const isKnownAnyway = event.outcome === 'unknown' && succeeded.has(`${step} ${key}`);
+    if (event.outcome === 'ok' && key === event.key) succeeded.add(`${step} ${key}`);
+    return [[{ type: 'step.called', key }, step], ...created, ...(isKnownAnyway ? [] : responseTo(event, step))];
   });
 }
 

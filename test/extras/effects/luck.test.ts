@@ -49,3 +49,11 @@ test.each<[string, readonly CallEvent[], Partial<CallEvent>]>([
 ])('the outcome stays unknown if the webhook %s', (_, calls, webhook) => {
   expect(warningsAfter(calls, [{ ...WEBHOOK, ...webhook }])).toEqual([expect.stringContaining('SAGA-UNKNOWN')]);
 });
+
+test('a lost repeat of a call that has succeeded leaves nothing unknown, unless it has another key', () => {
+  const succeeded = callOf('do', 'ok');
+  expect(warningsAfter([succeeded, callOf('do', 'unknown')], [])).toEqual([]);
+  expect(warningsAfter([succeeded, { ...callOf('do', 'unknown'), key: 'other' }], [])).toContainEqual(
+    expect.stringContaining('SAGA-UNKNOWN'),
+  );
+});
