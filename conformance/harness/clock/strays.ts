@@ -39,7 +39,7 @@ export class Strays {
    *                                              1 says that the new environment keeps the clock
    *   timeout  read socket:[8812]  1             reads of this socket have a timeout now (1), or have none (0)
    *   loader   /usr/bin/go                       this program is a tool of Go
-   *   stray    /work/pay  it uses an alarm, …    the launcher cannot move the clock of this program, for this reason
+   *   stray    /srv/pay   it uses an alarm, …    the launcher cannot move the clock of this program, for this reason
    */
   readReports(): readonly number[] {
     return this.clock.newStarts().flatMap((line) => {
