@@ -12,7 +12,7 @@ import { type Conclusion, conclusionOf } from './checks.ts';
 import { SINK_CHECK } from './comparison-checks.ts';
 import { tallyText } from './explanation/index.ts';
 import { openChecks } from './formats/judged-checks.ts';
-import { IN_BASELINE, rowsOf, transitionsIn } from './run/comparison-facts.ts';
+import { IN_BASELINE, IN_FIRST_DRAFT, rowsOf, transitionsIn } from './run/comparison-facts.ts';
 import type { Named } from './run/record.ts';
 import { NO_COMMIT, NO_PASSAGE, PASSAGES_TITLE, PROOF_IS_LOST } from './text/change-notes.ts';
 import { otherColumn } from './text/comparison.ts';
@@ -76,7 +76,7 @@ const NOT_LISTED =
 const PARTS_OF_COORDINATOR = 'The coordinator consists of a head, which decides, and one leg for each child.';
 const ownMachine = (name: string, which: string): [string, string] => [
   name,
-  `The ${which} child has a machine of its own, ${name}, so the rows for "child" do not apply to it. It differs from the baseline only in its own rows.`,
+  `The ${which} child has a machine of its own, ${name}, so the rows for "child" do not apply to it. It differs from the first draft only in its own rows.`,
 ];
 const ABOUT_MACHINES: ReadonlyMap<string, string> = new Map([
   ['head', PARTS_OF_COORDINATOR],
@@ -115,7 +115,7 @@ function claimsSection(claims: readonly Claim[], facts: readonly Named[]): Secti
     `${name} (${property})`,
     statement,
     scope.startsWith(PROOF_IS_LOST) ? 'proof lost' : verdict,
-    scope,
+    scope.replace(IN_BASELINE, IN_FIRST_DRAFT),
   ]);
   const notes = rowsOf(facts, 'note');
   const namesUsualFaults = [...rows, ...notes].flat().some((cell) => cell.includes('the usual faults'));
@@ -213,7 +213,7 @@ function headlineOf(claims: readonly Claim[], broken: readonly Claim[], departur
   const losses = lost.length === 0 ? '' : `, but loses the proof of ${lostNames}, which may be broken`;
   const counts = ['proved', 'passed', 'undecided', 'broken']
     .filter((verdict) => countOf(verdict) > 0)
-    .map((verdict) => `${countOf(verdict)} ${verdict === 'broken' ? 'broken in the baseline too' : verdict}`);
+    .map((verdict) => `${countOf(verdict)} ${verdict === 'broken' ? 'broken in the first draft too' : verdict}`);
   const departs = departures.length === 0 ? '' : `, and departs from ${counted(departures.length, 'other rule')}`;
   const keptClaims = kept === claims.length ? `all ${kept} claims` : `${kept} ${ofAll}`;
   return `The change keeps ${keptClaims}${counts.length === 0 ? '' : ` (${counts.join(', ')})`}${losses}${departs}`;

@@ -91,7 +91,7 @@ const OPTIONS_OF_SINK = ['yesSandbox', 'startCmd', 'killCmd', 'probe', 'callTime
 
 export function compareCommand(): Command {
   const command = new Command('compare')
-    .argument('<a>', 'the baseline, a draft or your own system: a name, a file, or a file in git (my-draft.ts@HEAD~1)')
+    .argument('<a>', 'the first draft, or your own system: a name, a file, or a file in git (my-draft.ts@HEAD~1)')
     .argument('<b>', 'the changed one')
     .option('--children <n>', 'required children of a composite; 2 by default')
     .option(

@@ -232,7 +232,7 @@ export const comparisonResultSchema = z.object({
   betterComparison: z
     .object({ advice: z.string(), command: z.string() })
     .optional()
-    .describe('If the baseline is a published text: a comparison whose baseline keeps the claims.'),
+    .describe('If the first draft is a published text: a comparison whose first draft keeps the claims.'),
   vectors: changeVectorsSchema
     .optional()
     .describe('With `--vectors` or `--sink`: scripts after which the children of the two drafts differ from outside.'),

@@ -28,7 +28,9 @@ const TABLES = [
 ] as const;
 type Table = (typeof TABLES)[number];
 
+/** The mark of a claim in a stored record. Reports show `IN_FIRST_DRAFT` in its place, since a *baseline* is a file of the CI gate. */
 export const IN_BASELINE = 'the baseline breaks it too';
+export const IN_FIRST_DRAFT = 'the first draft breaks it too';
 
 const SEPARATOR = ' ¦ ';
 const LONGEST_CELL = 2_000;
@@ -71,7 +73,7 @@ export function comparisonFacts(result: ComparisonResult): readonly Named[] {
     ...neverTaken.map((transition) => row('note', 'Not taken', neverTakenText(transition))),
     ...(repairs === undefined ? [] : [row('note', 'Repairs', repairsText(repairs))]),
     ...(lostProofs === undefined ? [] : [row('note', 'Proofs', lostProofs)]),
-    ...(baseline === undefined ? [] : [row('note', 'Baseline', `${baseline.text} ${baseline.command ?? ''}`)]),
+    ...(baseline === undefined ? [] : [row('note', 'Draft A', `${baseline.text} ${baseline.command ?? ''}`)]),
     ...affectedClauses.map(({ clause, statement, because, related }) =>
       row('affected clause', clause, statement, because.join(', '), related.join(', ')),
     ),

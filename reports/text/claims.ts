@@ -22,6 +22,7 @@ import {
 import { counted, oneLine } from '../characters.ts';
 import { hasOnlyClaims, isBrokenByDishonesty } from '../comparison-checks.ts';
 import type { Paint } from '../paint.ts';
+import { IN_FIRST_DRAFT } from '../run/comparison-facts.ts';
 import {
   NO_COMMIT,
   NO_PASSAGE,
@@ -96,7 +97,7 @@ export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], pai
   }[verdict];
   const remarks = [
     run === undefined ? detail : `in ${counted(run.schedule.length, 'step')} (${detail})`,
-    ...(inBaseline === true ? ['the baseline breaks it too'] : []),
+    ...(inBaseline === true ? [IN_FIRST_DRAFT] : []),
     ...(isBroken && excuse !== undefined ? [excuse] : []),
   ];
   return `${brush(verdict.padEnd(VERDICT_WIDTH))}  ${title}  ${oneLine(remarks.join('; '))}`;
@@ -172,7 +173,7 @@ function departureLines(
     const marks = [
       ...(accepted.includes(property) ? ['(accepted)'] : []),
       ...(now.claimed ? [] : ['(not claimed)']),
-      ...(change === 'sooner' ? ['(sooner than the baseline)'] : []),
+      ...(change === 'sooner' ? ['(sooner than in the first draft)'] : []),
     ];
     return `  ${oneLine(property).padEnd(width)}  ${oneLine([...marks, rule].join(' '))}`;
   };

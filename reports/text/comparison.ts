@@ -98,7 +98,7 @@ export function limitLines(result: ComparisonResult): readonly string[] {
   return [
     ...labelled('Undecided', LABEL_WIDTH, undecidedLines(properties.filter(isUndecided))),
     ...labelled('Proofs', LABEL_WIDTH, proofLines(result)),
-    ...labelled('Baseline', LABEL_WIDTH, baselineLines(result)),
+    ...labelled('Draft A', LABEL_WIDTH, baselineLines(result)),
     ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, oneLine(drafts[BASELINE]), children > 0)),
     ...labelled('Incomplete', LABEL_WIDTH, incompleteLines(settings)),
   ];

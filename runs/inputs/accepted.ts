@@ -20,7 +20,7 @@ export function acceptedFrom(
     if (theorem === undefined) continue;
     const remedy = isOfComposites
       ? 'a draft that gives it up lists what it keeps under `claims`'
-      : 'repair the draft, or compare it with a baseline that lacks the claim too';
+      : 'repair the draft, or compare it with a draft that lacks the claim too';
     throw usageError(`--accept: ${name} is the claim "${theorem.name}", which cannot be accepted as broken; ${remedy}`);
   }
   return names;

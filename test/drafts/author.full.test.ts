@@ -39,7 +39,13 @@ describe('children that trust the coordinator', () => {
   test.each([
     ['the author accepts that', relay, '--allow rogue --accept dishonest-coordinator', 'reference', 'you accept that'],
     ['--allow excludes lies', relay, '--allow none', 'reference', 'does not name the fault "rogue"'],
-    ['the baseline has lost it', `${relay}+drive_all=false`, '--allow rogue', relay, 'the baseline breaks it too'],
+    [
+      'the first draft has lost it',
+      `${relay}+drive_all=false`,
+      '--allow rogue',
+      relay,
+      'the first draft breaks it too',
+    ],
     ['no log decides', example('two-phase-commit'), '', 'reference', 'only if a log decides'],
     [
       'atomicity is not claimed',
