@@ -67,7 +67,7 @@ export function unclaimedFacts(
   properties: readonly Pick<PropertyResult, 'property' | 'required' | 'verdict'>[],
 ): Fact[] {
   const ids = properties.flatMap((each) => (each.verdict === 'violated' && !each.required ? each.property : []));
-  return ids.length === 0 ? [] : [['Warning', `violated, but not required here: ${[...new Set(ids)].join(', ')}`]];
+  return ids.length === 0 ? [] : [['Note', `violated, but not required here: ${[...new Set(ids)].join(', ')}`]];
 }
 
 export function verdictCell(verdict: PropertyResult['verdict'], paint: Paint): Cell {

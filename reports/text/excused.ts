@@ -2,7 +2,7 @@
 import type { Check, Evidence } from '../check.ts';
 import { explain } from '../explanation/index.ts';
 import type { Paint } from '../paint.ts';
-import { warningLines } from './failure.ts';
+import { noteLines } from './failure.ts';
 
 const TITLES: ReadonlyMap<string, string> = new Map([
   ['T1', 'Theorem 1 (safety)'],
@@ -28,7 +28,7 @@ export function excusedLines(
   const shown = isVerbose ? worstFirst : worstFirst.slice(0, MAX_RUNS);
   const hidden = worstFirst.slice(shown.length).map(({ label }) => label);
   return [
-    ...shown.flatMap((evidence) => [...warningLines(headline(evidence), explain(evidence), paint, isVerbose), '']),
+    ...shown.flatMap((evidence) => [...noteLines(headline(evidence), explain(evidence), paint, isVerbose), '']),
     ...(hidden.length === 0 ? [] : [`         --verbose also shows the runs of ${hidden.join(', ')}`, '']),
   ];
 }

@@ -71,7 +71,7 @@ export const runLines = (failure: FailureSummary, paint: Paint): readonly string
   stepLines(explain(evidenceOfFailure(failure)).steps, paint);
 
 /** A run that is no failure, and so has no cause and no fix. */
-export function warningLines(
+export function noteLines(
   title: string,
   explanation: Explanation,
   paint: Paint,
@@ -79,7 +79,7 @@ export function warningLines(
 ): readonly string[] {
   const { harm, steps, keySteps, seen } = explanation;
   return [
-    ...labelled('Warning', LABEL + 1, wrapped(title, widthOf(paint) - LABEL - 1)).map(paint.yellow),
+    ...labelled('Note', LABEL + 1, wrapped(title, widthOf(paint) - LABEL - 1)).map(paint.yellow),
     ...stepLines(isVerbose ? steps : keySteps, paint),
     ...indented([...seen.flatMap((text) => field(paint, 'Seen', text)), ...field(paint, 'Harm', harm)]),
   ];

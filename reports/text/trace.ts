@@ -20,7 +20,7 @@ export function traceText(result: TraceResult, paint: Paint, isVerbose = false):
   const facts: readonly Fact[] = [
     ['Trace', `${file}: ${counted(lines, 'line')}, ${name}${ignored}`],
     ...unknownNames.flatMap(({ line, says, mayChangeVerdict }): readonly Fact[] =>
-      mayChangeVerdict ? [] : [['Warning', `line ${line}: ${says}`]],
+      mayChangeVerdict ? [] : [['Note', `line ${line}: ${says}`]],
     ),
     ...unclaimedFacts([...composites.flatMap(({ properties }) => properties), ...others.verdicts]),
   ];

@@ -39,7 +39,7 @@ test.each([
   ['--draft reference+ehc_check=before_cas --allow revocation --log-access split', 'CUR'],
 ])('verify %s shows the run of what it excuses, and exits with 0', (options, property) => {
   const { code, out } = run(`verify --children 2 --runs 0 ${options}`);
-  expect(out.split(`Warning  ${property} fails in this run`)[1]).toMatch(/^.*\n(.*\n)?[ >] +1 {2}\w/);
+  expect(out.split(`Note     ${property} fails in this run`)[1]).toMatch(/^.*\n(.*\n)?[ >] +1 {2}\w/);
   expect(out).toMatch(/^Model +the built-in example, with the children pay and book/m);
   expect(code).toBe(0);
 });

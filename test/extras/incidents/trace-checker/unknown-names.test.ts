@@ -53,7 +53,7 @@ test.each([
   ['child', 'late', child('rejected', 'late', { code: 'LATE_PREPARE', handleUsable: false })],
 ])('the %s "%s" gets a warning', async (kind, name, line) => {
   const { exitCode, text } = await checked([...RIGHT, line]);
-  expect([exitCode, text]).toEqual([0, expect.stringMatching(new RegExp(`Warning +line 6: the ${kind} "${name}"`))]);
+  expect([exitCode, text]).toEqual([0, expect.stringMatching(new RegExp(`Note +line 6: the ${kind} "${name}"`))]);
 });
 
 test('a flag under another name is no pass, unless the recorder writes it on other lines too', async () => {
