@@ -6,7 +6,7 @@
  * the log has decided, and the sink posts or releases. A response may have a receipt, which says what the sink did
  * under which handle.
  *
- * The comments on the methods are copied into `docs/adapter.md`, which also has the tables of states and codes. They
+ * The comments on the methods are copied into `docs/generated/sink-methods.md`. They
  * address the author of a sink as "you".
  */
 

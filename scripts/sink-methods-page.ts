@@ -1,0 +1,29 @@
+/** `docs/generated/sink-methods.md`: the methods and capabilities of a sink's contract, from the comments beside their schemas. */
+import { tableOf } from './page-tables.ts';
+
+const CONTRACT = 'conformance/kit/contract';
+
+export async function sinkMethodsPage(): Promise<string> {
+  return `# The methods of a sink
+
+[The adapter contract](../adapter.md) has the duties behind these methods, and \`finality schema adapter\` prints their JSON Schema.
+
+## What you are asked
+
+${await tableOf('methods', `${CONTRACT}/sink-methods.ts#SINK_METHODS`)}
+
+## What you ask
+
+${await tableOf('methods', `${CONTRACT}/harness-methods.ts#HARNESS_METHODS`)}
+
+## Capabilities
+
+Declare these in your response to \`initialize\`. Only \`prepare\` is required.
+
+${await tableOf('fields', `${CONTRACT}/sink-methods.ts#capabilitiesSchema`)}
+
+## What a probe is asked
+
+${await tableOf('methods', `${CONTRACT}/probe-methods.ts#PROBE_METHODS`)}
+`;
+}
