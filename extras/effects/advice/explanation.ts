@@ -5,11 +5,11 @@ import { type CallEvent, CLIENT, callsIn, type Event, PROGRAM } from '../../../c
 import type { Violation } from '../check/check.ts';
 import { isOwnCall } from '../history/calls.ts';
 import { hasSeveralServices, type LastingWrite, lanesByInstance } from '../history/edges.ts';
-import type { History } from '../history/history.ts';
+import type { History, Snapshot } from '../history/history.ts';
 import { deliveriesIn } from '../history/jobs.ts';
 import { lanesOf } from '../history/lanes.ts';
 import { firstErrorsIn, hasChangedRows } from '../history/statements.ts';
-import { isDuringDelay } from '../history/time.ts';
+import { isDuringDelay, timeOf } from '../history/time.ts';
 import { whyBranchesDiffer } from './branches.ts';
 import { ACCEPTED_IN_VAIN, diagnose } from './diagnosis.ts';
 import { undoes } from './evidence.ts';
@@ -76,7 +76,7 @@ export function explain(
 
   const findings = violations.map((violation) => {
     const finding = diagnose(violation, spec, history);
-    const failure = new FailureContext(finding, events, lanes, spec);
+    const failure = new FailureContext(finding, events, lanes, spec, eventTimeBeforeChange(violation, history));
     const isSum = finding.reason.code === 'invariant/sum';
     const isStuck = ACCEPTED_IN_VAIN.includes(finding.reason.code) && isStuckAtCall(failure.calls);
     const isOfEdges = isSum || isStuck || (isAcrossServices && finding.reason.code === 'unexplained');
@@ -105,6 +105,23 @@ export function explain(
   const rows = traceOf(events, { lanes, essential, marks, jobSteps, scrubbed, namesCallees: isAcrossServices });
   const bystanders = bystandersIn(callsIn(events), findings);
   return { findings, trace: rows.map((row) => withoutMarksOf(bystanders, row, scrubbed)) };
+}
+
+/** Finds the last reading of the violation's record that differs from the one which shows the violation. Returns the time of the event before it. */
+function eventTimeBeforeChange({ name, seenIn }: Violation, { snapshots, events }: History): number {
+  const contentOf = ({ records, invariants }: Snapshot): readonly unknown[] => [
+    ...records.filter(({ effect }) => effect === name).map(({ text }) => text),
+    ...invariants.filter((each) => each.name === name).map(({ value }) => value),
+  ];
+  const shownAt = seenIn === undefined ? snapshots.length - 1 : snapshots.indexOf(seenIn);
+  const [shown, ...earlier] = snapshots
+    .slice(0, shownAt + 1)
+    .filter((each) => contentOf(each).length > 0)
+    .toReversed();
+  const differing =
+    shown && earlier.find((each) => JSON.stringify(contentOf(each)) !== JSON.stringify(contentOf(shown)));
+  const eventBefore = differing && events[differing.eventCount - 1];
+  return eventBefore === undefined ? -Infinity : timeOf(eventBefore);
 }
 
 const asNoteOfSystem = (event: Event): Event =>

@@ -93,11 +93,20 @@ export class FailureContext {
   readonly mentioned = new Set<Event>();
   /** The routes of the finding's effect at its provider. */
   readonly routes: readonly Route[];
+  /** The affected record was last seen to change after the event of this time. It is -Infinity if no change was seen. */
+  readonly recordChangedAfter: number;
   private readonly laneByCall: ReadonlyMap<CallEvent, Lane>;
   /** The words of the affected record's query. */
   private readonly queryWords: ReadonlySet<string>;
 
-  constructor(finding: Finding, events: readonly Event[], laneByCall: ReadonlyMap<CallEvent, Lane>, spec: Spec) {
+  constructor(
+    finding: Finding,
+    events: readonly Event[],
+    laneByCall: ReadonlyMap<CallEvent, Lane>,
+    spec: Spec,
+    recordChangedAfter: number,
+  ) {
+    this.recordChangedAfter = recordChangedAfter;
     const affected = [...spec.books, ...spec.always, ...spec.effects].filter(({ name }) => name === finding.effect);
     const queries = affected.map((each) => routeOf(each, 'list')?.sql ?? routeOf(each, 'list')?.run);
     this.finding = finding;

@@ -12,7 +12,7 @@ import {
 } from '../../../conformance/harness/events/events.ts';
 import { isOwnCall, isRestart } from '../history/calls.ts';
 import type { Lane } from '../history/lanes.ts';
-import { endOf, isClockStep, sentAt, timeOf } from '../history/time.ts';
+import { endOf, isClockStep, isDelay, sentAt, timeOf } from '../history/time.ts';
 import { changeText, type FailureContext, WEIGHT } from './failure-context.ts';
 
 const MAX_TURNS = 6;
@@ -24,13 +24,16 @@ interface Turn {
   request?: CallEvent;
   /** The whole clause, if the turn has no lane. */
   readonly text?: string;
-  /** The turn is a step of the clock. */
-  readonly isTime?: boolean;
+  /** The step of the clock, if the turn is one. */
+  readonly step?: NoteEvent;
+  /** The time of the event by which the turn begins. */
+  readonly at: number;
 }
 
 /** Of the turns between two times, the last and the most relevant others, in their order. */
 export function describeTurns(failure: FailureContext, from: number, to = Infinity): string {
-  const turns = withoutFailedRetries(turnsBetween(failure, from, to));
+  const all = withoutFailedRetries(turnsBetween(failure, from, to));
+  const turns = to === Infinity ? withoutNeedlessTime(all, failure) : all;
   const [last, ...earlier] = turns.toReversed();
   const heaviestFirst = earlier.toSorted((a, b) => weightOf(b, turns, failure) - weightOf(a, turns, failure));
   const chosen = [last, ...heaviestFirst].slice(0, MAX_TURNS);
@@ -54,10 +57,11 @@ function turnsBetween(failure: FailureContext, from: number, to: number): readon
   for (const event of events.toSorted((a, b) => momentOf(a) - momentOf(b))) {
     if (event.type === 'late') {
       const changes = event.changes.map(changeText).join(' and ');
-      if (changes !== '') turns.push({ calls: [], text: `${changes} at ${event.call.to}` });
+      if (changes !== '') turns.push({ calls: [], text: `${changes} at ${event.call.to}`, at: timeOf(event) });
     } else if (event.type === 'note') {
       const text = noteText(event, failure);
-      if (text !== undefined) turns.push({ calls: [], text, isTime: isClockStep(event) });
+      if (text !== undefined)
+        turns.push({ calls: [], text, at: timeOf(event), ...(isClockStep(event) && { step: event }) });
     } else addCall(event, turns, failure);
   }
   return turns;
@@ -69,7 +73,7 @@ function addCall(call: CallEvent, turns: Turn[], failure: FailureContext): void 
   if (!isRequest && (failure.weightOf(call) === WEIGHT.nothing || failure.isPoll(call))) return;
   const lane = failure.laneOf(call);
   const last = turns.at(-1);
-  const turn: Turn = last?.lane === lane ? last : { lane, calls: [] };
+  const turn: Turn = last?.lane === lane ? last : { lane, calls: [], at: timeOf(call) };
   if (turn !== last) turns.push(turn);
   if (isRequest) turn.request = call;
   else turn.calls.push(call);
@@ -109,9 +113,24 @@ function withoutFailedRetries(turns: readonly Turn[]): readonly Turn[] {
   return turns.filter((turn) => !(isFailedRequest(turn) && repeatsEarlierTurn(turn)));
 }
 
+/**
+ * Time passes at the end of every run. If no turn follows, the failure has needed that time only if the time is a fault of the schedule,
+ * or if the affected record has changed meanwhile, as it does by a timer that makes no call.
+ */
+function withoutNeedlessTime(turns: readonly Turn[], failure: FailureContext): readonly Turn[] {
+  const { events, recordChangedAfter } = failure;
+  const isOfFault = (step: NoteEvent) => {
+    const previous = events[events.indexOf(step) - 1];
+    return previous !== undefined && isDelay(previous);
+  };
+  const lastNeeded = turns.findLastIndex(({ step }) => step === undefined || isOfFault(step));
+  const hasRecordChangedSince = recordChangedAfter >= (turns[lastNeeded]?.at ?? 0);
+  return hasRecordChangedSince ? turns : turns.slice(0, lastNeeded + 1);
+}
+
 /** Kills, expiries, faults and the first step of the clock weigh most. Further steps of the clock weigh less than any other turn. */
 function weightOf(turn: Turn, turns: readonly Turn[], failure: FailureContext): number {
-  const isFurtherTime = turn.isTime === true && turns.find(({ isTime }) => isTime) !== turn;
+  const isFurtherTime = turn.step !== undefined && turns.find(({ step }) => step !== undefined) !== turn;
   if (isFurtherTime) return WEIGHT.readOfAffectedRecord;
   if (turn.text !== undefined || turn.request?.fault) return WEIGHT.decisive;
   return Math.max(WEIGHT.relatedWrite, ...turn.calls.map((call) => failure.weightOf(call)));
