@@ -37,6 +37,15 @@ for (const [bug, id] of Object.entries(caughtBy))
     expect(exitCode, text).toBe(1);
   });
 
+test.each(['hotel/sweep-by-date', 'fuel/zoneless-journal'])(
+  `${BATCH}/%s is not blamed on a call that finds the hold gone`,
+  async (name) => {
+    const { result, text } = await testProgram(name, { cases: ['hooks-restart-between-tries', 'hooks-restarts'] });
+    const codes = result.cases.map(({ reasons }) => reasons?.[0]?.code);
+    expect(codes, text).toEqual(['hooks/hold-ends-early', 'hooks/hold-ends-early']);
+  },
+);
+
 test.each(['hotel/right', 'fuel/right'])(`${BATCH}/%s keeps its holds`, KNOWN, async (name) => {
   const { exitCode, text } = await testProgram(name, { cases: ['hooks-plain', 'hooks-time'] });
   expect(exitCode, text).toBe(0);
