@@ -1,17 +1,18 @@
 /**
- * Finds data that a program uses and that does not belong to the test. A skip of weeks would run the program's retention jobs on such data.
- * For example, hooks keep their holds in the test's folder, and are also connected to the developer's own database.
+ * Finds data that a program has used and that does not belong to the test. A skip of weeks would run the program's retention jobs on such
+ * data. For example, hooks keep their holds in the test's folder, and also write each payment to the developer's own database.
  *
- * Only what is open at this moment can be seen, so finding nothing is no proof.
+ * Only what the program has used so far can be seen, so finding nothing is no proof.
  */
-import { constants, statSync } from 'node:fs';
-import { type Address, addressText } from '../../io/address.ts';
-import { openFilesOf, tcpSocketsOf } from '../../io/launch/sockets.ts';
-import { attempt, procFile, withDescendants } from '../../io/launch/tree.ts';
+import { realpathSync, statSync } from 'node:fs';
+import { type Address, addressText, remoteHostOf } from '../../io/address.ts';
+import { type LocalServer, localServers, socketsOf } from '../../io/launch/sockets.ts';
+import { attempt, withDescendants } from '../../io/launch/tree.ts';
+import { type Contacts, contactsOn } from './contacts.ts';
 import type { Followers } from './followers.ts';
 
 export interface DataUser {
-  /** The processes of the program, if it has any. */
+  /** The processes of the program, if it has any. Their contacts must have been watched since their start. */
   readonly followers: Followers | undefined;
   /** The folder of the test. */
   readonly folder: string;
@@ -19,41 +20,72 @@ export interface DataUser {
   readonly givenUrls?: readonly string[];
   /** Further addresses that the program was seen to connect to. */
   readonly contacts?: readonly Address[];
+  /** The program has no data in the folder, so any file that it has written elsewhere may have its books. */
+  readonly suspectsAnyFile?: boolean;
 }
 
-/** A server belongs to the test if it was given to the program, or runs in a process of the test. */
-function serversOutside(pids: readonly number[], { givenUrls = [], contacts = [] }: DataUser): readonly string[] {
-  const sockets = tcpSocketsOf([...new Set([...withDescendants(process.pid), ...pids])]);
-  const portsOfTest = new Set([
-    ...sockets.filter(({ state }) => state === 'listening').map(({ localPort }) => localPort),
-    ...givenUrls.filter((url) => URL.canParse(url)).map((url) => Number(new URL(url).port)),
-  ]);
-  const connections = sockets.filter(({ pid, state }) => state === 'connected' && pids.includes(pid));
-  const outgoing = connections.filter(({ localPort }) => !portsOfTest.has(localPort));
-  return [
-    ...contacts.filter((address) => !('port' in address && portsOfTest.has(address.port))).map(addressText),
-    ...outgoing.filter(({ remotePort }) => !portsOfTest.has(remotePort)).map(({ remotePort }) => `port ${remotePort}`),
-  ];
+/** Those of DNS, syslog and DNS over TLS. */
+const SYSTEM_PORTS = [53, 514, 853];
+/** Those of the log, of the services that look up names and users, and of the desktop. */
+const SYSTEM_SOCKETS =
+  /^\/dev\/log$|^(\/var)?\/run\/(nscd|nslcd|systemd|dbus|avahi-daemon|samba|user\/\d+\/bus)(\/|$)|^\/var\/lib\/sss\/|^@?\/tmp\/(\.X11-unix\/|dbus-)/;
+/** A cloud tells a machine about itself at such an address. */
+const LINK_LOCAL = /^169\.254\./;
+
+/** Whether the address is that of a service of the system, which keeps no data of a program. */
+export const isSystemService = (address: Address): boolean =>
+  'path' in address
+    ? SYSTEM_SOCKETS.test(address.path)
+    : SYSTEM_PORTS.includes(address.port) || LINK_LOCAL.test(address.host);
+
+const realPathOf = (path: string): string => attempt(() => realpathSync(path)) ?? path;
+
+const isIn = (folder: string, path: string): boolean => realPathOf(path).startsWith(`${realPathOf(folder)}/`);
+
+/** What this run has made has no old data. */
+const isOlderThanRun = (path: string): boolean =>
+  (attempt(() => statSync(path).birthtimeMs) ?? Infinity) < performance.timeOrigin;
+
+const isAt = (address: Address, { at }: LocalServer): boolean =>
+  'path' in address ? typeof at === 'string' && realPathOf(at) === realPathOf(address.path) : at === address.port;
+
+/**
+ * A server belongs to the test if it was given to the program, or runs in a process of the test. An address of this machine at which
+ * no server is left does not count: the program has tried it in vain, or a process of the test has listened there until its restart.
+ */
+function serverOutside(addresses: readonly Address[], user: DataUser): Address | undefined {
+  const { followers, folder, givenUrls = [] } = user;
+  const servers = localServers();
+  const socketsOfTest = new Set([...withDescendants(process.pid), ...(followers?.programIds ?? [])].flatMap(socketsOf));
+  const givenPorts = givenUrls.filter((url) => URL.canParse(url)).map((url) => Number(new URL(url).port));
+  return addresses.find((address) => {
+    if (remoteHostOf(address) !== undefined) return true;
+    const serversThere = servers.filter((server) => isAt(address, server));
+    const isGiven = 'path' in address ? isIn(folder, address.path) : givenPorts.includes(address.port);
+    if (isGiven || serversThere.some(({ socket }) => socket !== undefined && socketsOfTest.has(socket))) return false;
+    /** The Unix socket of a server in a container is in no table of this machine's network. */
+    return serversThere.length > 0 || ('path' in address && isOlderThanRun(address.path));
+  });
 }
 
-/** A database opens its file for reading and writing, whereas a log is only appended to. A file that this run has made has no old data. */
-function isOldDatabase(pid: number, descriptor: string): boolean {
-  const [, octalFlags = '0'] = /^flags:\s*(\d+)/m.exec(procFile(`${pid}/fdinfo/${descriptor}`)) ?? [];
-  const isUpdated = (Number.parseInt(octalFlags, 8) & (constants.O_RDWR | constants.O_APPEND)) === constants.O_RDWR;
-  const file = isUpdated ? attempt(() => statSync(`/proc/${pid}/fd/${descriptor}`)) : undefined;
-  return file?.isFile() === true && file.nlink > 0 && file.birthtimeMs < performance.timeOrigin;
+/** A log is only appended to, a lock file is empty, and a cache can be made again. So none of them counts as an old database. */
+function fileOutside(files: Contacts['files'], { folder, suspectsAnyFile = false }: DataUser): string | undefined {
+  return files.find(({ path, isUpdated }) => {
+    if (isIn(folder, path) || /^\/(proc|sys)\/|\/\.cache\//.test(path)) return false;
+    const file = attempt(() => statSync(path));
+    /** A file that is gone may have been renamed to the file of the books. */
+    if (suspectsAnyFile) return file === undefined || file.isFile();
+    return isUpdated && file?.isFile() === true && file.size > 0 && isOlderThanRun(path);
+  })?.path;
 }
 
-const filesOutside = (pid: number, folder: string): readonly string[] =>
-  openFilesOf(pid)
-    .filter(({ descriptor, name }) => !name.startsWith(`${folder}/`) && isOldDatabase(pid, descriptor))
-    .map(({ name }) => name);
-
-/** Returns words such as "the server at port 5432", or undefined if no such data is seen. */
+/** Returns words such as "the server at 127.0.0.1:5432", or undefined if no such data was seen. */
 export function dataOutsideTest(user: DataUser): string | undefined {
-  const pids = user.followers?.programIds ?? [];
-  const [server] = serversOutside(pids, user);
-  if (server !== undefined) return `the server at ${server}`;
-  const [file] = pids.flatMap((pid) => filesOutside(pid, user.folder));
+  const { followers, contacts = [] } = user;
+  const { addresses = [], files = [] } = followers === undefined ? {} : contactsOn(followers.clock);
+  const possibleStores = [...contacts, ...addresses].filter((address) => !isSystemService(address));
+  const server = serverOutside(possibleStores, user);
+  if (server !== undefined) return `the server at ${addressText(server)}`;
+  const file = fileOutside(files, user);
   return file && `the file ${file}`;
 }

@@ -49,6 +49,10 @@ void stop_unless_equal(int number, int argument, uint32_t value) {
   RULE(number, LOAD_LOW_HALF(argument), SKIP_IF(BPF_JEQ, value, 1), STOP);
 }
 
+void stop_if_any_bit(int number, int argument, uint32_t bits) {
+  RULE(number, LOAD_LOW_HALF(argument), SKIP_UNLESS(BPF_JSET, bits, 1), STOP);
+}
+
 static bool install(void) {
   /* Without the flag, older kernels slow down a process that has a filter, to guard it against speculative execution. */
   return !syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW, &(struct sock_fprog){rule_count, rules});

@@ -10,7 +10,7 @@ static char clock_path[PATH_MAX], log_path[PATH_MAX], launcher_path[PATH_MAX];
 static const char *search_path(const char *name) { return strchr(name, '/') ? "" : getenv("PATH") ?: "/bin:/usr/bin"; }
 
 void report(const char *line) {
-  int error = errno, file = open(log_path, O_WRONLY | O_APPEND | O_CLOEXEC);
+  int error = errno, file = kernel(SYS_openat, AT_FDCWD, (long)log_path, O_WRONLY | O_APPEND | O_CLOEXEC, 0, 0, 0);
   if (file >= 0) {
     kernel(SYS_write, file, (long)line, strlen(line), 0, 0, 0);
     close(file);

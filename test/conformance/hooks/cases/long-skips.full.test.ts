@@ -1,36 +1,18 @@
 /** Hooks whose books are in the test, and whose retention job also prunes an archive that the test was not given. */
-import { execFileSync } from 'node:child_process';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { isListening } from '../../../../conformance/io/address.ts';
-import { waitUntil } from '../../../../conformance/io/clock.ts';
-import { freePort } from '../../../../conformance/io/free-port.ts';
+import { afterAll, expect, test } from 'vitest';
 import { type CreateHooks, runConformance } from '../../../../index.ts';
 import { folder } from '../../../bin/folder.ts';
+import { foreignRedis } from '../../harness/clock/foreign-redis.ts';
 import { ledger, wallet } from '../file-wallet.ts';
 import { PROGRAMS, warningsIn } from '../run.ts';
 
 const cases = ['hooks-time'];
-const { path, written, remove } = folder();
+const { written, remove } = folder();
 const WEEK_MS = 7 * 86_400_000;
-const port = await freePort();
-const redis = (...words: string[]) => execFileSync('redis-cli', ['-p', `${port}`, ...words], { encoding: 'utf8' });
-
-/** As a daemon, the server descends from no process of the test. */
-beforeAll(async () => {
-  const options = { port, bind: '127.0.0.1', dir: path, daemonize: 'yes', pidfile: join(path, 'pid') };
-  execFileSync(
-    'redis-server',
-    Object.entries(options).flatMap(([name, value]) => [`--${name}`, `${value}`]),
-  );
-  await waitUntil(() => isListening({ host: '127.0.0.1', port }), 30_000);
-});
-beforeEach(() => void redis('SET', 'archive', 'kept'));
-afterAll(() => {
-  redis('SHUTDOWN', 'NOSAVE');
-  remove();
-});
+const { port, socket, archive: archiveNow } = await foreignRedis();
+afterAll(remove);
 
 const pruning: CreateHooks = async (setting) => {
   const hooks = await wallet()(setting);
@@ -50,7 +32,7 @@ test.each([
   [true, [], ''],
 ])('a function, with longSkips %s', async (longSkips, warnings, archive) => {
   const { result, text } = await runConformance('hooks', pruning, { ledger, cases, longSkips });
-  expect([warningsIn(result), redis('GET', 'archive').trim()], text).toEqual([warnings, archive]);
+  expect([warningsIn(result), archiveNow()], text).toEqual([warnings, archive]);
 });
 
 function testApi(run: string) {
@@ -73,8 +55,24 @@ test('a command keeps its archive, and the warning names the server', async () =
     setInterval(() => Date.now() > startedAt + ${WEEK_MS} && archive.write('DEL archive\\r\\n'), 3_600_000);`,
   );
   const { result, text } = await testApi(`node -r ${job} expiring-api.mjs`);
-  expect([warningsIn(result), redis('GET', 'archive').trim()], text).toEqual([['clock-not-moved:store'], 'kept']);
-  expect(text).toContain(`port ${port}`);
+  expect([warningsIn(result), archiveNow()], text).toEqual([['clock-not-moved:store'], 'kept']);
+  expect(text).toContain(`127.0.0.1:${port}`);
+});
+
+test.each([
+  ['a port', `-p ${port}`, `127.0.0.1:${port}`],
+  ['a Unix socket', `-s ${socket}`, socket],
+])('a short connection to %s keeps the archive too', async (_, where, address) => {
+  const job = written(
+    'job.cjs',
+    `const redis = (words) => require('node:child_process').execSync('redis-cli ${where} ' + words);
+    const startedAt = Date.now();
+    redis('PING');
+    setInterval(() => Date.now() > startedAt + ${WEEK_MS} && redis('DEL archive'), 3_600_000);`,
+  );
+  const { result, text } = await testApi(`node -r ${job} expiring-api.mjs`);
+  expect([warningsIn(result), archiveNow()], text).toEqual([['clock-not-moved:store'], 'kept']);
+  expect(text).toContain(address);
 });
 
 test('a file from before the run counts if it is open as a database is, and not if it is a log', async () => {
