@@ -81,7 +81,7 @@ export interface Target extends TargetBase {
    * a target that `takesVariables`.
    */
   start(dataDir: string, isGivenUp?: () => boolean, variables?: Variables): Promise<Incarnation>;
-  /** True if `start` starts a command. */
+  /** True if `start` starts a command, and false for a server that runs already. It is absent for code that the harness loads. */
   readonly takesVariables?: boolean;
 }
 

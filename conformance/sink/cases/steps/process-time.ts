@@ -1,13 +1,19 @@
 /** Weeks that pass on the clock of the sink's own processes, while the virtual clock stands still. */
 import { Unanswered } from '../../../io/could-not-run.ts';
+import type { Trial } from '../../trial.ts';
 import type { Step, Steps } from './step-runner.ts';
 import { DAY_MS } from './time.ts';
 
 export const SKIPPED_DAYS = 32;
 
+function warn(trial: Trial, why: string): void {
+  const text = `the suite could not test a release by a timer of the sink's own process, since ${why}`;
+  trial.remark('clock-not-moved', text, { subject: 'sink' });
+}
+
 /**
- * Runs `given`, skips the days, and runs `checks`. It does nothing for a sink whose clock may not be moved, and warns if that clock
- * cannot be moved.
+ * Runs `given`, skips the days, and runs `checks`. It warns if the clock cannot be moved, or must not be. A sink without a virtual clock
+ * gets its warning from `../../unseen.ts` if this step does nothing.
  */
 export function acrossWeeks(given: Steps, checks: Steps): Step {
   return async (runner) => {
@@ -15,7 +21,13 @@ export function acrossWeeks(given: Steps, checks: Steps): Step {
     const { processClock, hasVirtualClock, capabilities } = trial;
     /** Such a sink would rightly take its reservation for expired. */
     const expiresByOwnClock = !hasVirtualClock && capabilities.providerExpiryMs !== undefined;
-    if (processClock?.maySkip !== true || expiresByOwnClock || trial.failures.length > 0) return;
+    if (expiresByOwnClock || trial.failures.length > 0) return;
+    if (processClock === undefined) {
+      const runsAlready = trial.options.target.takesVariables === false;
+      if (hasVirtualClock && runsAlready)
+        warn(trial, 'the suite has not started the sink: give --start-cmd and --kill-cmd');
+      return;
+    }
     trial.hasTriedProcessClock = true;
     try {
       await runner.run(given);
@@ -26,8 +38,6 @@ export function acrossWeeks(given: Steps, checks: Steps): Step {
       processClock.giveUp(`it stopped responding when its clock was moved: ${error.message}`);
     }
     const { whyNot } = processClock;
-    if (whyNot === undefined) return;
-    const text = `the suite could not test a release by a timer of the sink's own process, since ${whyNot}`;
-    trial.remark('clock-not-moved', text, { subject: 'sink' });
+    if (whyNot !== undefined) warn(trial, whyNot);
   };
 }
