@@ -28,7 +28,7 @@ export interface CompositeChange extends Change {
   readonly beyondBounds?: { readonly baseline: Draft; readonly focus: readonly string[] } | undefined;
 }
 
-const PROVED_CLOSURE_TEXT = 'proved for any number of children, with crashes, outages, lost messages and refusals';
+const SCOPE_OF_CLOSURE_PROOF = 'for any number of children, with crashes, outages, lost messages and refusals';
 
 /** Theorem 2 is checked within the bounds if the user asks for that, and otherwise only if the draft claims it. */
 function questionsOf(draft: Draft, { options: { closure } }: Setting): readonly Question[] {
@@ -77,8 +77,10 @@ export async function verificationOfComposite(
   const closure = judgment.findingsOf(searchOfClosure)?.closure;
   const provedFirst = [proofOfClosure, proofOfMonitors].flatMap((check) => provedIn(judgment.findingsOf(check)));
   const properties = propertyReports({ draft, setting, judgment, checks: bounded, blind });
+  // The checks end at a violation, and the faults that they have not tried may break more. So what holds until then has only passed.
+  const proofs = isSettled(judgment) ? [] : judgment.answers.filter((answer) => answer.verdict === 'proved');
   const proved = PROPERTIES.map(({ id }) => id)
-    .filter((id) => provedFirst.includes(id) && judgment.answerOn(id)?.verdict === 'proved')
+    .filter((id) => provedFirst.includes(id) && proofs.some(({ question }) => question.property === id))
     .toSorted((one, other) => Number(other === 'T2') - Number(one === 'T2'));
   const inOrder = checks.flatMap((check) => judgment.findingsOf(check)?.counterexamples ?? []);
   const isShown = (failure: ShownFailure): boolean => {
@@ -100,8 +102,10 @@ export async function verificationOfComposite(
     ...(main.estimate !== undefined && { bounded: whyNotBegun(main.estimate, options.mostBytes) }),
     properties,
     ...(proved.length > 0 && { proved }),
-    ...provedBeyondBounds(judgment),
-    closure: provedFirst.includes('T2') ? PROVED_CLOSURE_TEXT : closureText(closure, closureSettings),
+    ...provedBeyondBounds(proofs),
+    closure: provedFirst.includes('T2')
+      ? `${proved.includes('T2') ? 'proved' : 'checked'} ${SCOPE_OF_CLOSURE_PROOF}`
+      : closureText(closure, closureSettings),
     coverage: coverageOf(main.space.machines, main.search.transitions),
     failures: summaries,
     ...engineRemarks([...ofLostProofs, ...(isSettled(judgment) ? [] : untakenRemarks(change))]),
@@ -134,10 +138,10 @@ async function lostProofRemarks(
 }
 
 /** Only the proofs of the change have a scope. */
-function provedBeyondBounds({
-  answers,
-}: Judgment<Draft, ShownFailure>): Pick<VerificationResult, 'provedBeyondBounds'> {
-  const proved = answers.flatMap((answer) => (answer.verdict === 'proved' && answer.scope !== '' ? [answer] : []));
+function provedBeyondBounds(
+  proofs: readonly { readonly question: Question; readonly scope: string }[],
+): Pick<VerificationResult, 'provedBeyondBounds'> {
+  const proved = proofs.filter(({ scope }) => scope !== '');
   const scope = proved.at(-1)?.scope;
   if (scope === undefined) return {};
   return {
