@@ -69,7 +69,9 @@ export const verificationResultSchema = z.object({
   proved: z
     .array(propertyIdSchema)
     .optional()
-    .describe('The properties that hold by a proof, and so were left out of the search. Absent if there are none.'),
+    .describe(
+      'The properties that hold by a proof, and so were left out of the search. Absent if there are none, or if the draft is broken.',
+    ),
   provedBeyondBounds: z
     .object({ properties: z.array(propertyIdSchema), scope: z.string() })
     .optional()
@@ -80,7 +82,7 @@ export const verificationResultSchema = z.object({
   seededRuns: z
     .int()
     .optional()
-    .describe("Of a system of one's own: runs of the simulator, which cross-check the search."),
+    .describe("Of a saga or a system of one's own: runs of the simulator, which cross-check the search."),
   cutBy: z.array(z.string()).optional().describe('The bounds that have left out some steps.'),
   beyondWithin: z
     .array(z.object({ property: propertyIdSchema, schedule: z.array(z.string()) }))

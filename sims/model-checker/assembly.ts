@@ -97,12 +97,13 @@ export interface Assembly {
   readonly busyChildren?: BusyChildrenBound;
 }
 
-/** A child *rests* directly after an order, and at the end of a usual course that follows. Otherwise the child is *busy*. */
+/**
+ * A child *rests* directly after any order, wherever a usual course that follows changes what the head sees of the child, and at the
+ * end of such a course. Otherwise the child is *busy*.
+ */
 export interface BusyChildrenBound {
   /** No state is expanded in which more children are busy. */
   readonly most: number;
-  /** The orders that the head may give to the leg of a child. */
-  readonly ordersTo: (kind: ChildKind) => readonly EventObject[];
   /** Each course gives every action a delay, by its name. The course always takes the action that is due first. */
   readonly usualCourses: readonly ((action: string) => number)[];
 }

@@ -2,12 +2,13 @@
  * The plain loop: an assembly in time, from the same tables, facts and messages as the explorer. A run is a function of
  * (assembly, scenario, choices) and of nothing else. It has one head, and no log.
  */
-import type { MachineTable } from '../../../model/machine/table.ts';
+import { MachineRefused, type MachineTable } from '../../../model/machine/table.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { Message, Output } from '../../../model/outputs.ts';
 import type { ChildKind } from '../../../sims/model-checker/assembly.ts';
 import type { ObservationSource } from '../../../sims/model-checker/observer.ts';
 import { Facts } from '../../../sims/model-checker/state/facts.ts';
+import { MAX_TRIGGERS_PER_STEP } from '../../../sims/model-checker/successors/triggers.ts';
 import { type Choices, TOTAL_WEIGHT } from '../../../sims/run/choices.ts';
 import { EventQueue } from '../../../sims/run/clock/event-queue.ts';
 import { drawDuration, Timers } from '../../../sims/run/clock/timers.ts';
@@ -282,10 +283,19 @@ export class TimedSimulator implements Simulation {
   private step(party: number, event: number): void {
     if (!this.react(party, event)) return;
     this.taken++;
-    for (let fold = this.fold(); fold >= 0; fold = this.fold()) {
+    for (let fold = this.fold(), folds = 0; fold >= 0; fold = this.fold(), folds++) {
+      if (folds === MAX_TRIGGERS_PER_STEP) throw this.endlessReaction(fold);
       this.taken++;
       this.react(0, fold);
     }
+  }
+
+  private endlessReaction(event: number): MachineRefused {
+    const head = this.tableOf('head');
+    const reaction = head.rowName(head.row(this.states[0] as number, event));
+    return new MachineRefused(
+      `${head.role}: it never comes to rest in ${reaction}; that reaction, or the order that it gives, must change a state`,
+    );
   }
 
   private fold(): number {

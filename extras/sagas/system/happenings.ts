@@ -2,6 +2,7 @@
 import type { Group } from '../../../model/outputs.ts';
 import type { Closure } from '../../../model/saga/observations.ts';
 import type { BusyChildrenBound, Spontaneous } from '../../../sims/model-checker/assembly.ts';
+import { isTimerAction } from '../../../sims/model-checker/successors/action.ts';
 import { lackOf } from '../model/messages.ts';
 import type { PlanEvent } from '../model/orchestrator.ts';
 import type { OwnerEvent } from '../model/owner.ts';
@@ -30,16 +31,15 @@ export const SAGA_TIMES: Readonly<Record<string, number>> = {
   'the owner accepts what remains': 3_000,
 };
 
-const delayOf = (action: string): number => SAGA_TIMES[action] ?? 0;
+/** In the usual course, a timer of a draft fires after every message has arrived, and before an answer is overdue. */
+const USUAL_DELAY_OF_TIMER = 200;
+
+const delayOf = (action: string): number => SAGA_TIMES[action] ?? (isTimerAction(action) ? USUAL_DELAY_OF_TIMER : 0);
 const isRefusalOfCall = (action: string): boolean => action.includes('CALL') && action.includes('is refused');
 
 /** At most so many steps are busy at once. A step rests if all of its calls were carried out or refused, and answered in time. */
 export const busyStepsBound = (most: number): BusyChildrenBound => ({
   most,
-  ordersTo: ({ group: step }) => [
-    ...['CALL', 'QUERY_HOLD', 'REVERSE', 'LEAVE'].map((order) => ({ type: `${order}.${step}` })),
-    { type: 'ACCEPT' },
-  ],
   usualCourses: [delayOf, (action) => (isRefusalOfCall(action) ? -1 : delayOf(action))],
 });
 

@@ -4,7 +4,8 @@ import { engineRemarks } from '../../../properties/results/remarks/of-models.ts'
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import type { PropertyVerdict } from '../../../properties/results/verdict.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
-import type { Verified } from '../../../sims/model-checker/verification-result.ts';
+import { formsOf, type Verified } from '../../../sims/model-checker/verification-result.ts';
+import type { CrossChecked } from '../../../sims/prover/cross-check.ts';
 import { judge } from '../judge/judge.ts';
 import {
   type Answer,
@@ -22,6 +23,8 @@ export interface EnginePlan<Model> {
   search(model: Model): Slices<Verified>;
   /** The same with all faults, if the search has only the usual ones. */
   readonly searchWithAllFaults?: ((model: Model) => Slices<Verified>) | undefined;
+  /** Seeded runs, which reach what the bounds of the search leave out. */
+  readonly seededRuns?: (() => Slices<CrossChecked>) | undefined;
   readonly change?: Change | undefined;
 }
 
@@ -64,28 +67,29 @@ export async function verificationBy<Model>(
       return { ...findingsIn(verified.result.properties), tables: verified.tables ?? [], verified };
     },
   });
-  const { properties, search, searchWithAllFaults, change } = plan;
+  const { properties, search, searchWithAllFaults, seededRuns, change } = plan;
   const first = { ...checkOf(search), isIndispensable: true };
   const wider = searchWithAllFaults === undefined ? [] : [{ ...checkOf(searchWithAllFaults), isForUntaken: true }];
   const latest = (soFar: Progression<Counterexample>): Verified =>
     ([first, ...wider].flatMap((check) => soFar.findingsOf(check) ?? []).at(-1) as Found).verified;
+  const hasFailures = (soFar: Progression<Counterexample>): boolean => latest(soFar).result.failures.length > 0;
   /** A search that has failed or was cut off says nothing about what can be reached. */
-  const isSettled = (soFar: Progression<Counterexample>): boolean => {
-    const { failures, bounded } = latest(soFar).result;
-    return failures.length > 0 || bounded !== null;
-  };
+  const isSettled = (soFar: Progression<Counterexample>): boolean =>
+    hasFailures(soFar) || latest(soFar).result.bounded !== null || (sampled(soFar)?.violated.size ?? 0) > 0;
+  const runs = seededRuns && { ...checkOfRuns<Model>(seededRuns), isSkipped: hasFailures };
+  const sampled = (soFar: Progression<Counterexample>): CrossChecked | undefined => runs && soFar.findingsOf(runs);
   const judgment = await judge(
     model,
     {
       questions: properties.map(({ id }) => ({ property: id })),
-      checks: [first, ...wider],
+      checks: [first, ...wider, ...(runs === undefined ? [] : [runs])],
       written: change?.written,
       mayLeaveUntaken: (soFar) =>
         change?.mayLeaveUntaken === true || (soFar.findingsOf(first) !== undefined && isSettled(soFar)),
     },
     control,
   );
-  const verified = latest(judgment);
+  const verified = withSeededRuns(latest(judgment), sampled(judgment));
   const rowOf = (row: ExploredProperty): ExploredProperty => {
     const answer = judgment.answerOn(row.property);
     if (answer === undefined) return row;
@@ -95,10 +99,36 @@ export async function verificationBy<Model>(
   const remarks = isSettled(judgment) ? [] : untakenRemarks(change);
   return {
     ...verified,
+    interrupted: verified.interrupted || control.stop(),
     result: {
       ...result,
       properties: result.properties.map(rowOf),
       ...(remarks.length > 0 && engineRemarks(remarks, result)),
     },
   };
+}
+
+function checkOfRuns<Model>(
+  seededRuns: () => Slices<CrossChecked>,
+): Check<Model, Counterexample, Findings<Counterexample> & CrossChecked> {
+  return {
+    role: 'extra search',
+    takes: () => true,
+    async run(_model, _properties, control) {
+      const sample = await interruptibly(seededRuns(), control);
+      return { ...sample, counterexamples: [...sample.violated.keys()].map((property) => ({ property })) };
+    },
+  };
+}
+
+/** The runs are made only after a search without a failure, so all failures are theirs. */
+function withSeededRuns(searched: Verified, sample: CrossChecked | undefined): Verified {
+  if (sample === undefined) return searched;
+  const { summaries, files, traces } = formsOf([...sample.violated.values()]);
+  const excuse = `in ${sample.runs} seeded runs, though not in the search`;
+  const properties = searched.result.properties.map((row) =>
+    sample.violated.has(row.property) ? { ...row, required: true, excuse } : row,
+  );
+  const result = { ...searched.result, seededRuns: sample.runs, properties, failures: summaries };
+  return { ...searched, result, files, traces };
 }

@@ -5,7 +5,7 @@ import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
 import { letsHoldsExpire, type SagaBounds } from '../../../extras/sagas/system/bounds.ts';
 import { sagaExplorable, sagaSettingSchema } from '../../../extras/sagas/system/explorable.ts';
 import { SagaSystem } from '../../../extras/sagas/system/system.ts';
-import { usualBusySteps, verifyingSaga } from '../../../extras/sagas/system/verification.ts';
+import { samplingSaga, usualBusySteps, verifyingSaga } from '../../../extras/sagas/system/verification.ts';
 import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import { SAGA_THEOREMS } from '../../../properties/theorems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
@@ -50,7 +50,8 @@ function sagaSearch(options: VerifySettings, limits: Limits, hasChosenFaults: bo
   const settings = { ...limits, closure: options.closure };
   const { plan, remarks } = sagaUnder(options.file, { ...options, holdsExpire: holdsExpireUnder(options.allow) });
   const bounds = withLapses(sagaBoundsOf(options.allow), plan);
-  const { draft } = sagaSystemFrom(options.draft, [plan], options.inline.definition);
+  const system = sagaSystemFrom(options.draft, [plan], options.inline.definition);
+  const { draft } = system;
   const busySteps = hasChosenFaults ? [] : usualBusySteps(plan);
   const searchWith = (faults: SagaBounds) => (each: SagaDraft) =>
     verifyingSaga(each, plan, faults, { ...settings, busySteps });
@@ -58,6 +59,7 @@ function sagaSearch(options: VerifySettings, limits: Limits, hasChosenFaults: bo
     properties: SAGA_PROPERTIES,
     search: searchWith(bounds),
     searchWithAllFaults: searchWith({ ...bounds, errors: 1, bounces: 1 }),
+    seededRuns: hasChosenFaults ? undefined : () => samplingSaga(system, plan, options.closure),
     change: changeOf(draft, options, hasChosenFaults),
   };
   return {

@@ -5,6 +5,8 @@
  */
 import type { BusyChildrenBound } from '../assembly.ts';
 import { FIRST_CHILD_FIELD, globalIdIn, localIdsIn, type StateVector } from '../state/state-vector.ts';
+import type { FollowUp } from '../successors/follow-ups.ts';
+import type { Machines } from '../successors/machines.ts';
 import { StateSpace } from '../successors/state-space.ts';
 
 /** Returns whether a state of this space has more busy children than its assembly allows. */
@@ -40,34 +42,43 @@ function describedLocal({ locals, machines }: StateSpace, localId: number): stri
   ]);
 }
 
-function restingStates(space: StateSpace, { ordersTo, usualCourses }: BusyChildrenBound): ReadonlySet<string> {
-  const { machines, initial } = space;
-  const globalId = globalIdIn(initial);
-  const resting = new Set(localIdsIn(initial));
+function restingStates(space: StateSpace, { usualCourses }: BusyChildrenBound): ReadonlySet<string> {
+  const globalId = globalIdIn(space.initial);
+  const orders = ordersOf(space.machines);
+  const resting = new Set(localIdsIn(space.initial));
   // The loop also visits the states that it adds.
   for (const localId of resting) {
-    const kind = machines.kinds[space.locals.get(localId).kind];
-    for (const order of kind === undefined ? [] : ordersTo(kind)) {
-      const step = space.afterFollowUp(machines.followUps.order(0, machines.leg.event(order)), globalId, localId);
+    for (const order of orders) {
+      const step = space.afterFollowUp(order, globalId, localId);
       if (step !== undefined) resting.add(space.localIdAfter(step));
     }
-    for (const delayOf of usualCourses) resting.add(endOfCourse(space, localId, delayOf));
+    for (const delayOf of usualCourses) resting.add(nextRest(space, localId, delayOf));
   }
   return new Set([...resting].map((localId) => describedLocal(space, localId)));
 }
 
-/** A course has no faults. It ends where no action leads to a state that is new to it. */
-function endOfCourse(space: StateSpace, start: number, delayOf: (action: string) => number): number {
+/** All orders that the head or the operator can give. One order may reach every child, and must not make all of them busy. */
+function ordersOf({ head, operator, leg, followUps }: Machines): readonly FollowUp[] {
+  const rows = [head, operator].flatMap((table) => table?.closed().rows ?? []);
+  const outputs = rows.flatMap(([, , outputsOfRow]) => outputsOfRow);
+  const orders = new Set(outputs.flatMap((output) => (output.type === 'tell' ? [output.order] : [])));
+  return [...orders].map((order) => followUps.order(0, leg.event({ type: order })));
+}
+
+/** Follows a course without faults, until the head can see a change or no action leads to a state that is new to the course. */
+function nextRest(space: StateSpace, start: number, delayOf: (action: string) => number): number {
   const passed = new Set([start]);
-  for (let localId = start; ; ) {
+  let localId = start;
+  while (space.triggers.areLocalsAlike(start, localId)) {
     const next = space
       .actionsOfChild(globalIdIn(space.initial), localId)
       .filter(({ isFault }) => !isFault)
       .toSorted((a, b) => delayOf(a.name) - delayOf(b.name))
       .flatMap(({ results }) => results.map((step) => space.localIdAfter(step)))
       .find((each) => !passed.has(each));
-    if (next === undefined) return localId;
+    if (next === undefined) break;
     passed.add(next);
     localId = next;
   }
+  return localId;
 }
