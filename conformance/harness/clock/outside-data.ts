@@ -54,6 +54,7 @@ const isAt = (address: Address, { at }: LocalServer): boolean =>
  * no server is left does not count: the program has tried it in vain, or a process of the test has listened there until its restart.
  */
 function serverOutside(addresses: readonly Address[], user: DataUser): Address | undefined {
+  if (addresses.length === 0) return undefined;
   const { followers, folder, givenUrls = [] } = user;
   const servers = localServers();
   const socketsOfTest = new Set([...withDescendants(process.pid), ...(followers?.programIds ?? [])].flatMap(socketsOf));
