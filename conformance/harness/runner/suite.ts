@@ -2,7 +2,7 @@
  * Runs the suite of a role against one target, in three steps:
  *
  * 1. The first case runs alone. It shows whether the target starts, and which of the other cases apply.
- * 2. The other named cases run, side by side if the target allows that.
+ * 2. The other named cases run, side by side if the target allows that, or one in each copy of the target.
  * 3. The role's search runs generated schedules, if a search was asked for.
  *
  * Each finished case goes into the journal of the run, so `--resume` does not repeat it. A case that could not run is never a pass.
@@ -39,6 +39,9 @@ import { buildSuiteResult } from './suite-result.ts';
 /** In real time, most of a case is waiting, so at least this many cases run at once. */
 const REAL_TIME_JOBS = 4;
 
+/** A further lane starts servers of its own, which takes longer than a few cases do. */
+const LEAST_CASES_FOR_LANES = 6;
+
 export interface SuiteOptions extends SearchOptions, SuiteRequest {
   readonly probe?: string;
   /** How many cases run at once, if the target can be started several times. The default is 1, and in real time it is at least `REAL_TIME_JOBS`. */
@@ -72,11 +75,11 @@ export async function continueSuite(
 
 async function runNamedCases(progress: SuiteProgress, options: SuiteOptions): Promise<void> {
   const { state, request, results } = progress;
-  const runOrSkip = async (testCase: CaseRow, left: number | null): Promise<void> => {
+  const runOrSkip = async (testCase: CaseRow, left: number | null, target = options.target): Promise<void> => {
     const { skipReason } = progress;
     const result =
       skipReason === null
-        ? await restoreOrRun(testCase, progress, options, left)
+        ? await restoreOrRun(testCase, progress, { ...options, target }, left)
         : skippedCaseResult(testCase, skipReason);
     results.set(testCase, result);
   };
@@ -91,8 +94,28 @@ async function runNamedCases(progress: SuiteProgress, options: SuiteOptions): Pr
   // Neighbouring cases take about equally long, so the shards get them in turn.
   const others = casesOfRun(progress).filter((each) => each !== first);
   const ofThisShard = others.filter((_, index) => belongsToShard(index, options.part));
-  const jobs = jobsFor(options, state, REAL_TIME_JOBS);
-  await pooled([...ofThisShard.entries()], jobs, ([index, each]) => runOrSkip(each, ofThisShard.length - index));
+  const lanes = await lanesFor(ofThisShard, progress, options);
+  const jobs = Math.max(lanes.length, jobsFor(options, state, REAL_TIME_JOBS));
+  try {
+    await pooled([...ofThisShard.entries()], jobs, ([index, each], worker) =>
+      runOrSkip(each, ofThisShard.length - index, lanes[worker % lanes.length]),
+    );
+  } finally {
+    for (const lane of lanes) await lane.end?.();
+  }
+}
+
+/** Returns the copies of the target over which the cases are spread, or an empty list if all cases get the target itself. */
+async function lanesFor(
+  cases: readonly CaseRow[],
+  { state, skipReason }: SuiteProgress,
+  options: SuiteOptions,
+): Promise<readonly TargetBase[]> {
+  const { role, facts } = state;
+  const isWorthStarts =
+    cases.length >= LEAST_CASES_FOR_LANES && skipReason === null && options.signal?.aborted !== true;
+  if (role.lanesOf === undefined || !isWorthStarts || options.powerLoss !== undefined) return [];
+  return role.lanesOf({ ...options, name: 'lanes' }, facts.learnt, options.jobs ?? 1);
 }
 
 async function runSearchIfAsked(

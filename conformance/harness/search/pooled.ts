@@ -1,21 +1,21 @@
 /** Work on several items at once. */
 
-/** The results that are not undefined, in the order of the items. After an error no further item begins. */
+/** The results that are not undefined, in the order of the items. After an error no further item begins. The workers count from 0. */
 export async function pooled<Item, Result>(
   items: readonly Item[],
   jobs: number,
-  work: (item: Item) => Promise<Result | undefined>,
+  work: (item: Item, worker: number) => Promise<Result | undefined>,
 ): Promise<readonly Result[]> {
   const results: (Result | undefined)[] = [];
   const errors: unknown[] = [];
   const waiting = items.entries();
-  const worker = async () => {
+  const runWorker = async (worker: number): Promise<void> => {
     for (const [index, item] of waiting) {
       if (errors.length > 0) return;
-      results[index] = await work(item).catch((error: unknown) => void errors.push(error));
+      results[index] = await work(item, worker).catch((error: unknown) => void errors.push(error));
     }
   };
-  await Promise.all(Array.from({ length: jobs }, worker));
+  await Promise.all(Array.from({ length: jobs }, (_, worker) => runWorker(worker)));
   if (errors.length > 0) throw errors[0];
   return results.filter((result) => result !== undefined);
 }

@@ -11,7 +11,7 @@ import { cutPowerAfterEachWrite } from './power-cuts.ts';
 import { learnWhetherServiceSurvives } from './restart-experiment.ts';
 import { restartServiceBetweenCalls } from './service-restart.ts';
 
-/** How long `hooks-hold-lasts` waits, in real time. */
+/** How long `hooks-hold-lasts` waits. */
 const WAIT_MS = 4_000;
 
 /** `hooks-plain`: one order is posted, and another is released. Lookup must be "absent" before the post, and "done" after it. */
@@ -25,11 +25,12 @@ export async function plainOrders(trial: HooksTrial): Promise<void> {
   await expectReleased(trial, released, 'hooks/hold-left');
 }
 
-/** `hooks-hold-lasts`: a hold must still be there for its post after some seconds. */
+/** `hooks-hold-lasts`: a hold must still be there for its post after some seconds. They pass in real time unless all clocks can move. */
 export async function holdLasts(trial: HooksTrial): Promise<void> {
+  const { clock } = trial.driver.fixture;
   const order = await heldOrder(trial);
   trial.driver.note('timer', `${WAIT_MS / 1000} s pass`);
-  await sleep(WAIT_MS);
+  await (clock !== undefined && trial.jobs.movesAllClocks ? clock.skipTo(clock.now + WAIT_MS) : sleep(WAIT_MS));
   order.outlived = 'a wait';
   await endOrder(trial, order, 'post');
 }

@@ -40,7 +40,7 @@ export async function killService({ driver }: HooksTrial, pause: Pause, fault: F
   await driver.killService(async () => noteDeath());
 }
 
-const UNCLEAR_TOP_UPS = 'the free funds after some top-ups, since `ledger.deposit` has failed while a call was held';
+const UNCLEAR_TOP_UPS = 'the free funds after some top-ups, since `ledger.deposit` has failed while a call was paused';
 
 /** Adds funds to the account of the held call. The call goes on once the top-up has ended, or is blocked by it. */
 export async function topUp({ driver, findings }: HooksTrial, order: Order, pause: Pause): Promise<void> {

@@ -23,6 +23,8 @@ export interface Learnt {
   readonly lacksFree: boolean;
   /** Balances lag behind the responses, so a background job probably finishes the calls. */
   readonly hasJobs: boolean;
+  /** A worker waits for jobs at a queue, and may do them so fast that no balance lags. */
+  readonly hasWaitingWorker: boolean;
   /** The writes of such a job have met faults. */
   readonly interruptsJobs: boolean;
   /** The hooks do not start on the harness's clock. */
@@ -85,6 +87,7 @@ export const learntSchema: z.ZodType<Learnt> = z.preprocess(
     sendsRequests: z.boolean().default(false),
     lacksFree: z.boolean().default(false),
     hasJobs: z.boolean().default(false),
+    hasWaitingWorker: z.boolean().default(false),
     interruptsJobs: z.boolean().default(false),
     isClockUnusable: z.boolean().default(false),
     hasMovedAllClocks: z.boolean().default(false),

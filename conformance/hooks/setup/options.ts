@@ -74,6 +74,7 @@ function mistakeInNames(names: readonly string[]): string | undefined {
 function storesOf(
   { source, isElsewhere }: NamedHooks,
   option: HooksOptions['database'],
+  lane: number,
 ): Parsed<Map<string, StoreSource>> {
   const ofFile = source.file?.spec.installed ?? [];
   if (option !== undefined && ofFile.length > 0)
@@ -84,7 +85,7 @@ function storesOf(
   if (mistake !== undefined) return refused('', mistake, "choose names such as 'books' and 'cache'");
   const named = [
     ...ofFile.map((each) => [each.name, sourceOfService(each)] as const),
-    ...ofOption.map(([name, store]) => [name, sourceOfOption(store, name)] as const),
+    ...ofOption.map(([name, store]) => [name, sourceOfOption(store, name, lane)] as const),
   ];
   const stores = new Map<string, StoreSource>();
   for (const [name, store] of named) {
@@ -108,6 +109,7 @@ function serviceAt(url: string, title: string): Parsed<ServiceSource> {
 function serviceOf(
   { source: { file }, isElsewhere }: NamedHooks,
   options: HooksOptions,
+  lane: number,
 ): Parsed<ServiceSource | undefined> {
   const { provider } = options;
   if (provider === undefined) {
@@ -116,13 +118,13 @@ function serviceOf(
     const { name, run, port, kills } = file.service;
     const replicas = replicasInFile(file, name);
     if ((replicas ?? 1) > 1 && port !== undefined) return atOnePort();
-    return parsed(serviceForEachCase({ run, kills, replicas }, port));
+    return parsed(serviceForEachCase({ run, kills, replicas }, port, lane));
   }
   if (isElsewhere === true) return runsAlready('provider');
   if (file !== undefined && (file.spec.services.length > 0 || file.service !== undefined))
     return refused('', 'the file has a provider already', 'leave out the option `provider`');
   if (typeof provider === 'string') return serviceAt(provider, '`provider`');
-  return startedServiceOf(provider);
+  return startedServiceOf(provider, lane);
 }
 
 const atOnePort = (): Parsed<never> =>
@@ -131,7 +133,7 @@ const atOnePort = (): Parsed<never> =>
 const isNumberOfReplicas = (value: number): boolean => Number.isInteger(value) && value >= 1 && value <= MAX_REPLICAS;
 
 /** Checks the option `provider: { run, kills, replicas }`. */
-function startedServiceOf(provider: StartedProvider): Parsed<ServiceSource> {
+function startedServiceOf(provider: StartedProvider, lane: number): Parsed<ServiceSource> {
   const fields = Object.keys(provider ?? {});
   const unknown = fields.find((name) => !PROVIDER_FIELDS.includes(name));
   if (unknown !== undefined) {
@@ -148,7 +150,7 @@ function startedServiceOf(provider: StartedProvider): Parsed<ServiceSource> {
     return refused('', '`provider.kills` is no boolean', 'write kills: true or kills: false');
   if (replicas !== undefined && !isNumberOfReplicas(replicas))
     return refused('', `\`provider.replicas\` is no whole number from 1 to ${MAX_REPLICAS}`, 'two are enough');
-  return parsed(sharedService({ run, kills, replicas }));
+  return parsed(sharedService({ run, kills, replicas }, lane));
 }
 
 /**
@@ -254,15 +256,15 @@ function refusalOfRemoteBackend({ stores, vendorService }: CheckedOptions): Pars
   return remoteService === undefined ? undefined : refusalOfRemote('service', remoteService);
 }
 
-/** Returns the first mistake in the options, or else the backends that the options and the file ask for. */
-export function checkOptions(hooks: NamedHooks, options: TargetExtras): Parsed<CheckedOptions> {
+/** Returns the first mistake in the options, or else the backends of this lane that the options and the file ask for. */
+export function checkOptions(hooks: NamedHooks, options: TargetExtras, lane = 0): Parsed<CheckedOptions> {
   const wrongBooks = refusalOfBooks(hooks, options);
   if (wrongBooks !== undefined) return wrongBooks;
   if (options.longSkips !== undefined && typeof options.longSkips !== 'boolean')
     return refused('', '`longSkips` is no boolean', 'write longSkips: true, or leave it out');
-  const stores = storesOf(hooks, options.database);
+  const stores = storesOf(hooks, options.database, lane);
   if (!stores.ok) return stores;
-  const service = serviceOf(hooks, options);
+  const service = serviceOf(hooks, options, lane);
   if (!service.ok) return service;
   const replicas = replicasOf(hooks, options.replicas);
   if (!replicas.ok) return replicas;

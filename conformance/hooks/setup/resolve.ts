@@ -24,14 +24,24 @@ import { TestProvider } from '../provider/test-provider.ts';
 import { Webhooks } from '../provider/webhooks.ts';
 import type { Records } from '../record/history.ts';
 import { invariantsOfFile, ledgerOfFile, listingOfFile } from './file-books.ts';
+import { canHaveLanes, ONLY_LANE } from './lanes.ts';
 import { type CheckedOptions, checkOptions } from './options.ts';
 import { effortOfReplicas, howToSetReplicas, replicasOf } from './replicas.ts';
-import type { Advice, BackendsSetup, BooksSetup, HooksSetup, HooksTarget, ProgramSetup, RunLimits } from './setup.ts';
+import type {
+  Advice,
+  BackendsSetup,
+  BooksSetup,
+  HooksSetup,
+  HooksTarget,
+  Lane,
+  ProgramSetup,
+  RunLimits,
+} from './setup.ts';
 import type { NamedHooks } from './target.ts';
 
 /** Checks the options, and returns the hooks with their set-up. Nothing is started yet. */
-export function resolveSetup(hooks: NamedHooks, options: TargetExtras): Parsed<HooksTarget> {
-  const result = checkOptions(hooks, options);
+export function resolveSetup(hooks: NamedHooks, options: TargetExtras, lane = ONLY_LANE): Parsed<HooksTarget> {
+  const result = checkOptions(hooks, options, lane.index);
   if (!result.ok) return result;
   const checked = result.value;
   const { source, create: _, ...target } = hooks;
@@ -47,12 +57,15 @@ export function resolveSetup(hooks: NamedHooks, options: TargetExtras): Parsed<H
     setup: {
       program: programOf(hooks),
       replicas,
-      backends: backendsOf(source, checked),
+      backends: { ...backendsOf(source, checked), lane: lane.index },
       books,
-      limits: limitsOf(hooks, options, checked),
+      limits: { ...limitsOf(hooks, options, checked), lanes: lane.count },
       advice: adviceFor(hooks, checked, replicas),
     },
     severalAtOnce: hooks.severalAtOnce && !mustRunOneByOne(source, options, checked),
+    ...(canHaveLanes(hooks, options, checked) && {
+      inLane: (other: Lane) => resolveSetup(hooks, options, other),
+    }),
     async end() {
       restoreSockets();
       for (const store of checked.stores.values()) await store.end?.();
@@ -106,7 +119,7 @@ function programOf({ source, create, isElsewhere }: NamedHooks): ProgramSetup {
   };
 }
 
-function backendsOf(source: Source, { stores, vendorService }: CheckedOptions): BackendsSetup {
+function backendsOf(source: Source, { stores, vendorService }: CheckedOptions): Omit<BackendsSetup, 'lane'> {
   const { file } = source;
   const storesOfFile = file?.spec.installed ?? [];
   return {
@@ -155,7 +168,11 @@ function recordsOf(file: HooksFile | undefined, { vendorService }: CheckedOption
   return file === undefined && vendorService === undefined ? undefined : 'answers';
 }
 
-function limitsOf(hooks: NamedHooks, options: TargetExtras, { vendorService }: CheckedOptions): RunLimits {
+function limitsOf(
+  hooks: NamedHooks,
+  options: TargetExtras,
+  { vendorService }: CheckedOptions,
+): Omit<RunLimits, 'lanes'> {
   const { file } = hooks.source;
   return {
     allowsFault: (name) => file === undefined || allowed([name], file.spec, file.provided).length > 0,

@@ -3,6 +3,7 @@
  * option `database: { kind: 'postgres' }` of a test and a service with `"kind": "postgres"` in an effects file both become an entry of
  * `stores`. `resolve.ts` builds the value once for each run, so no code above this folder asks where a setting came from.
  */
+import type { Parsed } from '../../../model/input.ts';
 import type { HooksOptions, Ledger } from '../../harness/hooks-options.ts';
 import type { TargetBase } from '../../harness/process/targets/target.ts';
 import type { CallFaultName, Quirk } from '../../harness/search/faults.ts';
@@ -20,6 +21,14 @@ import type { Store, StoreSource } from '../stores/store.ts';
 /** The hooks under test, as the runner hands them to each trial. */
 export interface HooksTarget extends TargetBase {
   readonly setup: HooksSetup;
+  /** Returns the same hooks with the service and the stores of this lane. It is absent if the set-up allows only one lane. */
+  inLane?(lane: Lane): Parsed<HooksTarget>;
+}
+
+/** One of `count` copies of the service and the stores (`lanes.ts`). */
+export interface Lane {
+  readonly index: number;
+  readonly count: number;
 }
 
 export interface HooksSetup {
@@ -63,6 +72,8 @@ export interface ProgramSetup extends Pick<Source, 'where' | 'isPostOnly' | 'isR
 
 /** What the hooks talk to: stores, and either a simulated provider or a service of the vendor. */
 export interface BackendsSetup {
+  /** The index of the lane to which the stores and the service belong. */
+  readonly lane: number;
   /** The stores by their names, in the order in which they start. */
   readonly stores: ReadonlyMap<string, StoreSource>;
   /** True if a process gets the URLs of the stores in variables such as DATABASE_URL. Otherwise it gets them by placeholders. */
@@ -117,6 +128,8 @@ export interface RunLimits {
   readonly hasNoProgram: boolean;
   /** The user has allowed a skip of weeks on books that do not belong to the test. */
   readonly allowsLongSkips: boolean;
+  /** How many lanes share the machine. */
+  readonly lanes: number;
   /** The option `timeout`. */
   readonly timeoutMs: number | undefined;
   /** The user has said that the hooks reach another machine, or may do so. The suite then makes few payments. */

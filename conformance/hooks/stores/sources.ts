@@ -56,7 +56,7 @@ function otherStoreAt(url: string, title: string): Parsed<StoreSource> {
 }
 
 /** Checks one store of the option `database`, and returns its source. `name` is empty if the option has only that store. */
-export function sourceOfOption(option: string | StartedDatabase, name: string): Parsed<StoreSource> {
+export function sourceOfOption(option: string | StartedDatabase, name: string, lane: number): Parsed<StoreSource> {
   const place = name === UNNAMED ? 'database' : `database.${name}`;
   const title = `\`${place}\``;
   if (typeof option === 'string')
@@ -68,7 +68,9 @@ export function sourceOfOption(option: string | StartedDatabase, name: string): 
     return refused('', `\`${place}.kind\` is none of 'postgres', 'mysql' and 'redis'`, FORMS);
   if (typeof setup !== 'string' && typeof setup !== 'function')
     return refused('', `\`${place}.setup\` is neither a function nor a command`, 'give what makes your tables');
-  return parsed(kind === 'redis' ? onStartedRedis(option.setup, name) : onStartedServer(kind, option.setup, name));
+  return parsed(
+    kind === 'redis' ? onStartedRedis(option.setup, name, lane) : onStartedServer(kind, option.setup, name, lane),
+  );
 }
 
 /** Returns the source for a store of an effects file. With `"server": "env:NAME"`, that variable has the URL of the vendor's own server. */

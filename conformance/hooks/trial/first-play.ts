@@ -13,6 +13,8 @@ export interface StartDemands {
   readonly skipsTime?: boolean;
   /** The case moves the clock of the hooks through its silences. */
   readonly skipsSilences?: boolean;
+  /** The case skips a short wait if the other cases could not run meanwhile. */
+  readonly skipsWait?: boolean;
   /** The case also holds calls at the SQL statements of the vendor's service. */
   readonly holdsService?: boolean;
   /** The case kills the vendor's service between two calls. */
@@ -39,6 +41,11 @@ export const resumesTimeAfter = ({ hasJobs, hasMovedAllClocks, hasSeenSkew }: Le
 export const mayEnterService = ({ backends, books }: HooksSetup): boolean =>
   backends.vendorService?.isStarted === true && backends.stores.size > 0 && books.hasLedger;
 
+/** True if the cases take turns at stores that the test has started, and the books are in the service before those stores. */
+const wouldKeepOthersWaiting = (setup: HooksSetup): boolean =>
+  mayEnterService(setup) &&
+  [...setup.backends.stores.values()].every(({ isOfThisProcess }) => isOfThisProcess === true);
+
 function relaysServiceIn(setup: HooksSetup, learnt: Learnt, demands: StartDemands): Play['relaysService'] {
   if (demands.holdsService !== true || !mayEnterService(setup) || learnt.whyServiceIsDirect !== null) return 'no';
   return learnt.holdsService ? 'yes' : 'if it works';
@@ -55,9 +62,12 @@ function killsServiceIn(setup: HooksSetup, learnt: Learnt, demands: StartDemands
 export function firstPlayOf(options: TrialOptions<HooksTarget>, learnt: Learnt, demands: StartDemands): Play {
   const { setup } = options.target;
   const mayHaveClock = whyNoClockIn(options) === undefined;
-  const wantsClockForJobs = demands.clockForJobs === 'from the start' && learnt.hasJobs;
+  const wantsClockForJobs = demands.clockForJobs === 'from the start' && (learnt.hasJobs || learnt.hasWaitingWorker);
+  const wantsClockForWait = demands.skipsWait === true && wouldKeepOthersWaiting(setup);
   const isClockForJobs =
-    demands.skipsTime !== true && wantsClockForJobs && mayHaveClockForJobs(options, learnt, demands);
+    demands.skipsTime !== true &&
+    (wantsClockForJobs || wantsClockForWait) &&
+    mayHaveClockForJobs(options, learnt, demands);
   const skipsTime = isClockForJobs || (demands.skipsTime === true && mayHaveClock);
   const skipsSilences = demands.skipsSilences === true && mayHaveClock && !learnt.isClockUnusable;
   const clockWithoutSkips = skipsSilences ? 'hooks' : 'real';

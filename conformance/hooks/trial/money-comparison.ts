@@ -128,7 +128,8 @@ export class MoneyComparison {
 
   /** Compares every account at the end of a case. If a job may have been interrupted, a day passes first. */
   async compareAtEnd(): Promise<void> {
-    if (!this.isStopped) await this.retries.passLastDay();
+    const hasAnythingToCompare = this.lastMoves.size > 0 || this.driver.fixture.books.audit !== undefined;
+    if (!this.isStopped && hasAnythingToCompare) await this.retries.passLastDay();
     await this.compareAll();
     const { gap } = this.retries;
     if (gap !== undefined) this.gaps.add(gap);

@@ -97,10 +97,11 @@ async function startRedisOfTests(setup: StartedDatabase['setup']): Promise<Relay
   }
 }
 
-/** Suites with the same `setup` and name share one Redis. */
-export const onStartedRedis = (setup: StartedDatabase['setup'], name: string): StoreSource => ({
+/** Suites with the same `setup` and name share one Redis in each lane. */
+export const onStartedRedis = (setup: StartedDatabase['setup'], name: string, lane = 0): StoreSource => ({
   isShared: true,
   isOfThisProcess: true,
-  lockName: `the Redis of process ${process.pid}`,
-  open: async ({ user }) => new OpaqueStore(await startedRedis.of(setup, name, () => startRedisOfTests(setup)), user),
+  lockName: `the Redis in lane ${lane} of process ${process.pid}`,
+  open: async ({ user }) =>
+    new OpaqueStore(await startedRedis.of(setup, `${name} ${lane}`, () => startRedisOfTests(setup)), user),
 });

@@ -157,8 +157,8 @@ interface ServerOfTests {
   readonly databases: StartedStores<RelayedDatabase>;
 }
 
-/** The servers that were started for the option `database`, one of each kind. They end with this process. */
-const serversOfTests = new Map<DatabaseKind, Promise<ServerOfTests>>();
+/** The servers that were started for the option `database`, one of each kind in each lane. They end with this process. */
+const serversOfTests = new Map<string, Promise<ServerOfTests>>();
 
 async function startServerOfTests(kind: DatabaseKind): Promise<ServerOfTests> {
   const site = new ServerSite({ hasClock: true });
@@ -185,11 +185,16 @@ async function migrated({ started }: ServerOfTests, setup: StartedDatabase['setu
   return { ...database, connect: async () => server.engine.connect(await server.account(), undefined) };
 }
 
-export const onStartedServer = (kind: DatabaseKind, setup: StartedDatabase['setup'], name: string): StoreSource => ({
+export const onStartedServer = (
+  kind: DatabaseKind,
+  setup: StartedDatabase['setup'],
+  name: string,
+  lane = 0,
+): StoreSource => ({
   isShared: true,
   isOfThisProcess: true,
   async open({ user, locks }) {
-    const server = await remembered(serversOfTests, kind, () => startServerOfTests(kind));
+    const server = await remembered(serversOfTests, `${kind} ${lane}`, () => startServerOfTests(kind));
     const database = await server.databases.of(setup, name, () => migrated(server, setup));
     return new SqlStore(database, user).acquireLock(`the started ${kind}`, locks);
   },

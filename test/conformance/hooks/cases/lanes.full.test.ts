@@ -1,0 +1,70 @@
+/** Cases run in several lanes only if the lanes share no data, and then get the same verdicts. */
+import { availableParallelism } from 'node:os';
+import { expect, test } from 'vitest';
+import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
+import { foreignRedis } from '../../harness/clock/foreign-redis.ts';
+import { PROGRAMS } from '../run.ts';
+
+const { connect } = await import(`${PROGRAMS}/../one-verdict/wallet/books/inside.mjs`);
+const { port } = await foreignRedis();
+const SERVICE = `'${PROGRAMS}/wallet-service.mjs'`;
+const CASES = ['plain', 'post-statements', 'lookup-statements', 'repeats', 'restarts', 'alike', 'overtaking'];
+const BOTH_LANES = Math.min(2, availableParallelism());
+
+type Setting = { readonly providerUrl: string };
+
+const ledgerBy = (clientOf: (setting: Setting) => ReturnType<typeof connect>): Ledger => ({
+  open: (setting) => clientOf(setting).open(setting.account, setting.funds),
+  balance: (setting) => clientOf(setting).balance(setting.account),
+});
+
+/** Returns the verdicts, and how many databases the cases have used. The experiment comes before the second case. */
+async function tested(options: ConformanceOptions = {}, run = `node ${SERVICE}`) {
+  const databases = new Set<string>();
+  const createHooks: CreateHooks = (setting) => {
+    const { hooks } = connect(setting);
+    const reserve: typeof hooks.reserve = (call: { compositeId: string }) => {
+      if (!call.compositeId.includes('.lane-')) databases.add(String(setting.databaseUrl));
+      return hooks.reserve(call);
+    };
+    return { ...hooks, reserve };
+  };
+  const { result, text } = await runConformance('hooks', createHooks, {
+    ledger: ledgerBy(connect),
+    database: { kind: 'postgres' },
+    provider: { run },
+    cases: CASES.map((id) => `hooks-${id}`),
+    jobs: 2,
+    ...options,
+  });
+  const verdicts = result.cases.map(({ id, verdict }) => `${id}: ${verdict.verdict}`);
+  return { verdicts, gaps: result.unseen, lanes: databases.size, text };
+}
+
+const PASSES = CASES.map((id) => `hooks-${id}: passed`);
+
+test.each(['', 'two commits'])('the verdicts and gaps do not depend on the lanes (traits: %s)', async (traits) => {
+  const run = `TRAITS='${traits}' node ${SERVICE}`;
+  const [inOne, inTwo] = [await tested({ jobs: 1 }, run), await tested({}, run)];
+  expect([inOne.lanes, inTwo.lanes]).toEqual([1, BOTH_LANES]);
+  expect([inTwo.verdicts, inTwo.gaps], inTwo.text).toEqual([inOne.verdicts, inOne.gaps]);
+  expect(inTwo.verdicts[1]).toBe(`hooks-post-statements: ${traits === '' ? 'passed' : 'failed'}`);
+});
+
+test('a ledger that keeps its first client gets one lane', async () => {
+  let client: ReturnType<typeof connect>;
+  const { verdicts, lanes, text } = await tested({ ledger: ledgerBy((setting) => (client ??= connect(setting))) });
+  expect([verdicts, lanes], text).toEqual([PASSES, 1]);
+});
+
+test('a `setup` that is a function runs once', async () => {
+  let setups = 0;
+  const { verdicts, lanes } = await tested({ database: { kind: 'postgres', setup: () => setups++ } });
+  expect([verdicts, lanes, setups]).toEqual([PASSES, 1, 1]);
+});
+
+test('a service that uses a server outside the test gets one lane', async () => {
+  const connects = `data:text/javascript,import{connect}from"node:net";connect(${port},"127.0.0.1")`;
+  const { verdicts, lanes, text } = await tested({}, `node --import '${connects}' ${SERVICE}`);
+  expect([verdicts, lanes], text).toEqual([PASSES, 1]);
+});
