@@ -23,12 +23,12 @@ const hooksWith =
     const timers: NodeJS.Timeout[] = [];
     function move({ key, act }: { key: string; act: Act }, from: 'free' | 'held', to: 'free' | 'held' | 'paid') {
       const books = read(folder ?? dataDir, act.account);
-      if (books.keys[key] === (from === 'free' ? undefined : from)) {
+      if (books.keys[key] === (from === 'free' ? undefined : from) && books[from] >= act.amount) {
         books[from] -= act.amount;
         books[to] += act.amount;
         books.keys[key] = to;
       }
-      if (to === 'free') books.keys[key] ??= to;
+      if (to !== 'paid') books.keys[key] ??= 'free';
       write(folder ?? dataDir, act.account, books);
       return books.keys[key];
     }
