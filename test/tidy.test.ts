@@ -100,6 +100,15 @@ const importsWithinHooks = (source: Source): readonly string[] =>
         .filter((to) => to.startsWith(`${HOOKS}/`))
     : [];
 
+const BODY_OF_TYPE = /^(?:export )?(?:interface|class) [^{]*\{$[\s\S]*?^\}/gm;
+const WRITABLE_FIELD = /^ {2}(\w+)\??(?::| =)|^ {2}readonly (\w+)\??: \w+\[\]/gm;
+
+/** Finds the public fields that can be assigned, and the lists that can be pushed to. */
+const writableFieldsIn = (source: string): readonly string[] =>
+  (source.match(BODY_OF_TYPE) ?? []).flatMap((body) =>
+    [...body.matchAll(WRITABLE_FIELD)].map(([, field, list]) => `has the writable field ${field ?? list}`),
+  );
+
 const RULES: readonly Rule[] = [
   {
     name: 'every source lies in a known layer',
@@ -230,6 +239,21 @@ const RULES: readonly Rule[] = [
     fine: [
       file('conformance/hooks/cases/a.ts', `import type { HooksTrial } from '../trial/trial.ts';`),
       file('conformance/hooks/a.ts', `import { HOOKS_CASES } from './cases/cases.ts';`),
+    ],
+  },
+  {
+    name: 'the history of hooks has no writable field',
+    because: 'what is known of a case changes only by a new fact, so a reader finds every rule in the fold',
+    offences: ({ path, text }) => (path.startsWith(`${HOOKS}/record/`) ? writableFieldsIn(code(text)) : []),
+    offenders: [
+      file('conformance/hooks/record/a.ts', 'interface Order {\n  phase: Phase;\n}'),
+      file('conformance/hooks/record/a.ts', 'interface Call {\n  readonly sent: Request[];\n}'),
+      file('conformance/hooks/record/a.ts', 'class History {\n  kills = 0;\n}'),
+    ],
+    fine: [
+      file('conformance/hooks/record/a.ts', 'interface Call {\n  readonly sent: readonly Request[];\n}'),
+      file('conformance/hooks/record/a.ts', 'function f(\n  order: Order,\n) {}'),
+      file('conformance/hooks/trial/a.ts', 'interface Order {\n  phase: Phase;\n}'),
     ],
   },
   {

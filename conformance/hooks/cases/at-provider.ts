@@ -1,7 +1,7 @@
 /** Cases for which the harness must simulate the provider: it declines orders, or lets a day pass. */
 import { DAY } from '../../harness/effects-file/lengths.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
-import type { Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
 import { longestHoldMs } from '../trial/hold-lengths.ts';
 import { endOrder, furtherHeldOrder, heldOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -11,22 +11,22 @@ import { withLostReply } from './request-faults.ts';
 const THREE_DAYS_MS = 3 * 24 * 3_600_000;
 
 /** From now on, the provider refuses each new hold or payment for this order. */
-export function declined(order: Order): Order {
-  order.isDeclined = true;
+export function declined({ driver }: HooksTrial, order: Order): Order {
+  driver.history.add({ type: 'declined', order });
   return order;
 }
 
 /** `hooks-declined`: the hooks must pass a refusal of the provider on, and must neither say "done" nor stay at "unknown". */
 export async function declinedOrders(trial: HooksTrial): Promise<void> {
   // The provider declines the post of a held order, twice. Lookup must find no effect.
-  const order = declined(await heldOrder(trial));
+  const order = declined(trial, await heldOrder(trial));
   await callTwice(trial, 'post', order);
   await trial.calls.untilDefinite('lookUp', order);
   if (!trial.canReserve || !trial.driver.provider.books.hasHolds) return;
 
   // The provider declines a hold. A release must still succeed, with or without a reserve before it.
   for (const hooks of [['reserve', 'release'], ['release']] as const) {
-    const other = declined(trial.driver.newOrder());
+    const other = declined(trial, trial.driver.newOrder());
     for (const hook of hooks) await trial.calls.untilDefinite(hook, other);
   }
 }
@@ -52,6 +52,6 @@ export async function aDayLater(trial: HooksTrial): Promise<void> {
 
   // The short hold may rightly have expired. Its post may then be refused.
   const hasExpired = trial.canReserve && (await driver.count(shortHold)).held === 0;
-  if (hasExpired) declined(shortHold).phase = 'new';
+  if (hasExpired) driver.history.add({ type: 'hold expired', order: declined(trial, shortHold) });
   await trial.calls.untilDefinite('post', shortHold);
 }

@@ -2,9 +2,10 @@
  * The check that ends each experiment of the case `hooks-balance` (`balances.ts`). The balance comes from the vendor's ledger or from an
  * invariant. If there is neither, `funds.ts` measures the balance by the largest amount that `reserve` accepts.
  */
+
 import { sleep } from '../../io/clock.ts';
 import { NotReached } from '../../io/could-not-run.ts';
-import type { Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import { RULE_OF, type Violation } from '../record/violation.ts';
 import type { HooksTrial } from '../trial/trial.ts';

@@ -7,12 +7,15 @@
  * 3. `finishCalls` retries each call until it is done.
  * 4. The balance is checked. `experimentOf` says which hook is to blame if it is wrong.
  */
+
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { COPY, CROWDS, KILL, OTHER_ORDERS, OVERTAKING_RELEASE, TOP_UP } from '../interruptions/table.ts';
 import { OUTSIDE_STORES } from '../pause-points/pause-points.ts';
-import { applyResponse, kitHookOf, type Order } from '../record/history.ts';
+import { kitHookOf } from '../record/calls.ts';
+import type { Order } from '../record/facts.ts';
+import type { HooksTrial } from '../trial/trial.ts';
 import type { Account, WritingHook } from './account.ts';
 import type { BalanceContext, Experiment } from './balance-check.ts';
 
@@ -33,11 +36,15 @@ async function prepareOrder(account: Account, write: WritingHook): Promise<Order
   return order;
 }
 
-async function finishCalls(account: Account, { called, rivals, plannedRivals, row }: Attempt): Promise<void> {
+async function finishCalls(
+  { driver }: HooksTrial,
+  account: Account,
+  { called, rivals, plannedRivals, row }: Attempt,
+): Promise<void> {
   const responses = [called, ...rivals];
   for (const { hook, order, outcome } of responses) await account.judgeRefusal(hook, order, outcome);
   /** The response of a killed call is ignored, so that the call is retried. Hooks in this process may still return one after their kill. */
-  if (row !== KILL) for (const response of responses) applyResponse(response);
+  if (row !== KILL) for (const response of responses) driver.takeResponse(response);
   /** The kit does not retry a reserve whose key it has released. */
   if (row !== OVERTAKING_RELEASE) await account.finish(called.hook, called.order);
   for (const rival of plannedRivals) await account.finish(...rival);
@@ -64,7 +71,7 @@ export async function findPausePoints(
     /** To the kit, a reverse is a post. So if a reverse is held, a rival `post` stands for another reverse. */
     otherOrder: (hook) => account.readyFor(hook === kitHookOf(write) ? write : (hook as WritingHook)),
     async conclude(attempt) {
-      await finishCalls(account, attempt);
+      await finishCalls(trial, account, attempt);
       await balance.endExperiment(experimentOf(write, attempt));
     },
   });

@@ -2,7 +2,8 @@
  * The experiments of `hooks-balance` (`balances.ts`) that need no fault: calls that come again, or in the wrong order. Each function lists
  * all calls of its experiment from top to bottom. `account.finish` retries a call until it is done, and `driver.call` sends it once.
  */
-import { kitHookOf } from '../record/history.ts';
+
+import { kitHookOf } from '../record/calls.ts';
 import type { WritingHook } from './account.ts';
 import type { BalanceContext } from './balance-check.ts';
 

@@ -10,10 +10,9 @@ import { MINUTE } from '../../harness/effects-file/lengths.ts';
 import { waitUntil } from '../../io/clock.ts';
 import { type Charge, newAccount } from '../money/accounts.ts';
 import { differenceAfterExpiry, type ExpiredAccount } from '../money/expired-balance.ts';
-import type { Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
 import { NEXT_CALLS } from '../record/next-calls.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
-import { callUnchecked } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { untilBooked } from './job-faults.ts';
 
@@ -40,7 +39,7 @@ export async function holdsThatWillExpire(trial: HooksTrial): Promise<readonly E
   for (const hook of NEXT_CALLS.reserve.done) {
     const charge = { account: newAccount(funds), amount };
     const order = driver.furtherOrder({}, charge);
-    if ((await callUnchecked(trial, 'reserve', order)) === 'done') holds.push({ order, charge, hook });
+    if ((await trial.driver.untilDone('reserve', order)) === 'done') holds.push({ order, charge, hook });
     await untilBooked(trial, order);
     money.giveUpAccountOf(order);
     trial.jobs.abandon(order);
@@ -68,13 +67,13 @@ async function lastingDifference(
 
 async function endExpiredHold(trial: HooksTrial, { order, charge, hook }: ExpiringHold): Promise<void> {
   const other = trial.driver.furtherOrder({}, charge);
-  const reserved = await callUnchecked(trial, 'reserve', other);
+  const reserved = await trial.driver.untilDone('reserve', other);
   const isTaken = reserved === 'done';
-  if (reserved === 'unknown') await callUnchecked(trial, 'release', other);
+  if (reserved === 'unknown') await trial.driver.untilDone('release', other);
   const stateOfOther = isTaken ? 'held' : 'none';
   /** A balance that is wrong already is not the doing of the late call. */
   const wasRight = (await lastingDifference(trial, charge, { other: stateOfOther })) === undefined;
-  const lateCall = { hook, outcome: await callUnchecked(trial, hook, order) };
+  const lateCall = { hook, outcome: await trial.driver.untilDone(hook, order) };
   const taken = isTaken ? `, and reserve(${other.name}) was done on its account` : '';
   const story = `The time of the hold of ${order.name} was over${taken}. Then ${hook}(${order.name}) returned "${lateCall.outcome}"`;
   const fail = (saw: string): void => trial.verdict.report({ hook, code: 'hooks/uses-expired-hold', saw }, order);
@@ -82,7 +81,7 @@ async function endExpiredHold(trial: HooksTrial, { order, charge, hook }: Expiri
   if (difference !== undefined) fail(`${story}, and the account ${difference}.`);
   if (!isTaken) return;
   /** The sums may be right although the other order has lost its hold. */
-  const posted = await callUnchecked(trial, 'post', other);
+  const posted = await trial.driver.untilDone('post', other);
   if (posted === 'refused') fail(`${story}, and post(${other.name}) returned "refused". Expected "done".`);
   /** Books may show an expired hold until its end, although another order has its funds. Even such books must not pay both orders. */
   const hasPaidBoth = hook === 'post' && lateCall.outcome === 'done';

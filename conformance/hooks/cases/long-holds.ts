@@ -8,12 +8,12 @@
  */
 import { DAY, HOUR, lengthText, MINUTE, SECOND } from '../../harness/effects-file/lengths.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
-import type { Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
 import type { Suspect } from '../record/violation.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { USUAL_HOLD_MS } from '../trial/driver.ts';
 import { holdIfAccepted, longestHoldMs } from '../trial/hold-lengths.ts';
-import { callUnchecked, endOrder } from '../trial/steps.ts';
+import { compareAtEnd, endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { untilBooked } from './job-faults.ts';
 import { gapIfWeeksMustNotPass } from './long-skips.ts';
@@ -70,7 +70,7 @@ export async function holdOfTwoDays(trial: HooksTrial, clock: HooksClock): Promi
   if (hold === undefined) return undefined;
   if (trial.driver.accounts === undefined) return touchAccount(trial, hold.order).then(() => hold);
   const neighbour = trial.driver.furtherOrder({ act: hold.order.call.act });
-  await callUnchecked(trial, 'reserve', neighbour);
+  await trial.driver.untilDone('reserve', neighbour);
   trial.driver.note(
     'timer',
     `${neighbour.name} is on the same account, and was asked for ${neighbour.call.holdMs / SECOND} s`,
@@ -86,7 +86,7 @@ export async function holdOfTwoDays(trial: HooksTrial, clock: HooksClock): Promi
 async function warnIfUnstatedHoldHasEnded(trial: HooksTrial, order: Order, passedMs: number): Promise<boolean> {
   /** The balance comes first, since the post of a hold that has ended may take the money anew. */
   const difference = await trial.money.lastingDifference(order);
-  const outcome = await callUnchecked(trial, 'post', order);
+  const outcome = await trial.driver.untilDone('post', order);
   trial.money.forget(order);
   if (outcome === 'done' && difference === undefined) return true;
   const sign = outcome === 'done' ? 'the balance did not show' : `post returned "${outcome}" for`;
@@ -108,7 +108,7 @@ export async function expectHoldKept(
   const { order, since, neighbour } = hold;
   const { money, verdict, setup } = trial;
   const passedMs = clock.now - since;
-  if (neighbour !== undefined) await callUnchecked(trial, 'release', neighbour);
+  if (neighbour !== undefined) await trial.driver.untilDone('release', neighbour);
   await touchAccount(trial, order);
   expectTimeLeft(clock, expiryOf(hold));
   const { ownRoutes, statedHoldMs } = setup.program;
@@ -117,7 +117,7 @@ export async function expectHoldKept(
   const passed = `${Math.round(passedMs / SECOND)} s of a reservation for ${order.call.holdMs / SECOND} s`;
   if (difference !== undefined)
     verdict.report({ ...(suspect ?? ENDS_EARLY), saw: `After ${passed}, the account ${difference}.` }, order);
-  order.outlived = 'a wait';
+  trial.driver.history.add({ type: 'outlived a wait', order });
   await verdict.blaming(suspect, () => endOrder(trial, order, 'post'));
   await untilBooked(trial, order);
   await money.compareAccountOf(order);
@@ -136,9 +136,7 @@ async function expectNoOverflow(trial: HooksTrial, clock: HooksClock, holdMs: nu
 
 /** The user's `ledger` may have a token too. */
 const stillWorks = (trial: HooksTrial): Promise<boolean> =>
-  trial.driver
-    .offRecord(() => paysNewOrder(trial))
-    .catch((error: unknown) => (error instanceof CouldNotRun ? false : Promise.reject(error)));
+  paysNewOrder(trial).catch((error: unknown) => (error instanceof CouldNotRun ? false : Promise.reject(error)));
 
 /** Makes all holds at once, and posts each just before its end. Only the last stage restarts the hooks, since a restart ends their timers. */
 async function postInStages(trial: HooksTrial, clock: HooksClock, lengthsMs: readonly number[]): Promise<void> {
@@ -172,7 +170,7 @@ async function postInStages(trial: HooksTrial, clock: HooksClock, lengthsMs: rea
 /** Call this last in the case. The balances of all earlier orders are compared once more, and then never again. */
 export async function tryLongHolds(trial: HooksTrial, clock: HooksClock): Promise<void> {
   const { driver, money } = trial;
-  await money.compareAtEnd();
+  await compareAtEnd(trial);
   for (const order of driver.history.orders) money.forget(order);
   driver.beginTrace();
   const longestMs = await longestHoldMs(trial, LONGEST_HOLD_MS);

@@ -9,9 +9,10 @@
  * 2. It pairs the fields that have equal values: here `act.amount` and `total.amount`.
  * 3. It pays orders with other values, here 901 and 2707, and expects each value in the record of its order.
  */
+
 import { NotApplicable } from '../../io/could-not-run.ts';
 import { isObject, leavesOf } from '../../io/values.ts';
-import type { CompletedCall, Order } from '../record/history.ts';
+import type { CompletedCall, Order } from '../record/facts.ts';
 import { endOrder, furtherHeldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
@@ -108,7 +109,7 @@ async function payVariation(trial: HooksTrial, first: Order, variation: Variatio
   for (const hook of trial.canReserve ? (['reserve', 'post'] as const) : (['post'] as const)) {
     const called = await driver.call(hook, order);
     if (called.outcome !== 'done') break;
-    if (hook === 'reserve') order.call = { ...order.call, reservationReference: called.reference ?? '' };
+    if (hook === 'reserve') driver.takeResponse(called);
     if (await expectNewValueInBooks(trial, called, variation)) hasCompared = true;
   }
   return hasCompared;

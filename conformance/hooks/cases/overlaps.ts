@@ -2,10 +2,11 @@
  * Cases in which calls overlap or arrive in the wrong order, without being held at a pause point. They find hooks that check a key and
  * write it in two steps, and hooks that forget a release which came before its reserve. `races.ts` has the cases with pause points.
  */
+
 import { sleep } from '../../io/clock.ts';
 import type { HookName } from '../../kit/sink/hooks.ts';
 import { untilIdle } from '../pause-points/idle.ts';
-import type { Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
 import { endOrder, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { DELAYED_WRITES } from './races.ts';

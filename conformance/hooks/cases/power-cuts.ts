@@ -5,8 +5,9 @@
  * A `ledger` of the test writes to that folder from outside, and such a write cannot be taken back. So all accounts are opened before the
  * folder is watched, and the balances are read only after the last cut. They are not read at all if the ledger keeps a file open.
  */
+
 import { NotApplicable } from '../../io/could-not-run.ts';
-import type { Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
 import { endOrder, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

@@ -2,9 +2,10 @@
  * The simplest cases: calls follow each other without a fault, and some are sent twice. They find hooks that are not idempotent, such
  * as a `post` that charges again when it is retried, or hooks that keep their keys only in memory.
  */
+
 import { sleep } from '../../io/clock.ts';
 import type { HookName } from '../../kit/sink/hooks.ts';
-import type { Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
 import { endOrder, expectReleased, furtherHeldOrder, heldOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { cutPowerAfterEachWrite } from './power-cuts.ts';
@@ -31,7 +32,7 @@ export async function holdLasts(trial: HooksTrial): Promise<void> {
   const order = await heldOrder(trial);
   trial.driver.note('timer', `${WAIT_MS / 1000} s pass`);
   await (clock !== undefined && trial.jobs.movesAllClocks ? clock.skipTo(clock.now + WAIT_MS) : sleep(WAIT_MS));
-  order.outlived = 'a wait';
+  trial.driver.history.add({ type: 'outlived a wait', order });
   await endOrder(trial, order, 'post');
 }
 

@@ -6,22 +6,11 @@
  * something else does survive, and the cases then find what it loses.
  */
 
-import { sleep } from '../../io/clock.ts';
-import { type CompletedCall, isDefinite, type Order } from '../record/history.ts';
-import { RETRY_DELAYS_MS } from '../record/retries.ts';
-import { callUnchecked, heldOrder, postedOrder } from '../trial/steps.ts';
+import type { Order } from '../record/facts.ts';
+import { hasDefiniteOutcome, retried } from '../trial/retried.ts';
+import { heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { untilBooked } from './job-faults.ts';
-
-/** A client of the hooks may need some tries until it has connected again. */
-async function lookUpAfterRestart({ driver }: HooksTrial, order: Order): Promise<CompletedCall> {
-  for (const delayMs of RETRY_DELAYS_MS) {
-    const called = await driver.call('lookUp', order);
-    if (isDefinite(called.outcome)) return called;
-    await sleep(delayMs);
-  }
-  return driver.call('lookUp', order);
-}
 
 /**
  * Returns why the service does not count as surviving, or undefined if it does. The hooks may know the payment from a store of their own,
@@ -29,10 +18,11 @@ async function lookUpAfterRestart({ driver }: HooksTrial, order: Order): Promise
  */
 async function lossInRestart(trial: HooksTrial, paid: Order, reserved: Order): Promise<string | undefined> {
   await trial.driver.killService();
-  const { outcome, sent } = await lookUpAfterRestart(trial, paid);
+  /** A client of the hooks may need some tries until it has connected again. */
+  const { outcome, sent } = await retried(() => trial.driver.call('lookUp', paid), hasDefiniteOutcome);
   if (outcome !== 'done') return `lookup returns "${outcome}" for a payment from before the restart`;
   const isKnownToService = sent.some(({ status = 500 }) => status < 300);
-  const outcomeOfPost = await callUnchecked(trial, 'post', reserved);
+  const outcomeOfPost = await trial.driver.untilDone('post', reserved);
   const difference = await trial.money.lastingDifference(paid).catch(() => 'cannot be read');
   const signs = [isKnownToService, outcomeOfPost === 'done', difference === undefined];
   if (signs.filter(Boolean).length >= 2) return undefined;
@@ -52,7 +42,7 @@ export async function ordersBeforeRestart(trial: HooksTrial): Promise<readonly [
 export async function losesBooksInRestart(trial: HooksTrial): Promise<boolean> {
   const { driver } = trial;
   const [paid, reserved] = await ordersBeforeRestart(trial);
-  const loss = await driver.offRecord(() => lossInRestart(trial, paid, reserved));
+  const loss = await lossInRestart(trial, paid, reserved);
   for (const order of [paid, reserved]) trial.money.giveUpAccountOf(order);
   driver.accounts?.forgetFailure();
   /** The hooks may have a login that the service has lost. */

@@ -4,7 +4,7 @@
  *
  * A start is costly, so there is only one. Before it, one order is brought into each state, and afterwards each order goes on.
  */
-import type { Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
 import { endOrder, expectReleased, furtherHeldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

@@ -2,8 +2,9 @@
  * Only the whole key tells one order from another. These cases make orders that have much else in common. They find hooks that identify an
  * order by its account, by the id of its transaction (the *composite*) or of its part in that (the *child*), or by a piece of the key.
  */
+
 import type { HookCall } from '../../kit/sink/hooks.ts';
-import type { Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
 import { endOrder, furtherHeldOrder, heldOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

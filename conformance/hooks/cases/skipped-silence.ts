@@ -8,16 +8,17 @@
 
 import { PlayAgain } from '../../harness/trial.ts';
 import { sleep } from '../../io/clock.ts';
+import type { Code } from '../record/violation.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import { areBooksRelayed } from '../trial/may-skip.ts';
-import { callUnchecked, postedOrder } from '../trial/steps.ts';
+import { postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { HooksCase } from './case.ts';
 
 const NEEDS_REAL_TIME = 'the case has not passed with the clock of the hooks ahead, so it must wait in real time';
 
 /** Right hooks respond so if their service turns away a request from the future. */
-const NO_DEFINITE_RESPONSE: readonly unknown[] = ['hooks/never-clear', 'hooks/throws'];
+const NO_DEFINITE_RESPONSE: readonly Code[] = ['hooks/never-clear', 'hooks/throws'];
 
 const onlyOnMovedClock = (id: string, saw: string): string =>
   `hooks whose clock is some seconds ahead of their servers, since ${id} has passed only in real time: if clocks may differ so in production, look into this failure: ${saw}`;
@@ -26,8 +27,8 @@ const failedOnMovedClock = (id: string, saw: string): string =>
   `${id} failed with the clock of the hooks some seconds ahead, and then passed in real time. That is a bug which does not show in every run, unless the hooks may rely on clocks that agree: ${saw}`;
 
 /** True if the books no longer keep an invariant. A second play would then ignore the invariant, so the first play must count. */
-async function areBooksBroken({ driver, money }: HooksTrial): Promise<boolean> {
-  return !money.wasBrokenBefore && (await driver.fixture.books.audit?.().catch(() => undefined)) !== undefined;
+async function areBooksBroken({ invariants }: HooksTrial): Promise<boolean> {
+  return (await invariants.all?.().catch(() => undefined)) !== undefined;
 }
 
 /** True if a later case meets state that has seen the moved clock: at the top of a function's module, in a service, or in a store. */
@@ -42,9 +43,8 @@ async function returnToRealTime(trial: HooksTrial, clock: HooksClock): Promise<v
   const { skippedMs } = clock;
   if (!trial.driver.fixture.isFunction) await trial.driver.kill();
   clock.putBack();
-  const order = trial.driver.furtherOrder();
-  const isReserved = !trial.canReserve || (await callUnchecked(trial, 'reserve', order)) === 'done';
-  const isPaid = isReserved && (await callUnchecked(trial, 'post', order)) === 'done';
+  const order = trial.driver.helperOrder();
+  const isPaid = (await trial.driver.pay(order)) === 'done';
   trial.money.forget(order);
   if (!isPaid) await sleep(skippedMs);
 }
@@ -59,14 +59,14 @@ async function runOnMovedClock({ run }: HooksCase, trial: HooksTrial, clock: Hoo
   } catch (error) {
     if (error instanceof PlayAgain) throw error;
     if (clock.skippedMs === 0 || driver.fixture.problem !== undefined || (await areBooksBroken(trial))) throw error;
-    const [failure] = trial.failures;
-    const saw = failure?.saw ?? driver.fixture.withoutSecrets(String(error));
+    const { failure } = trial;
+    const saw = failure?.violation.saw ?? driver.fixture.withoutSecrets(String(error));
     const isHarmful =
-      failure !== undefined && failure.mayBeLate !== true && !NO_DEFINITE_RESPONSE.includes(failure.reason?.code);
+      failure !== undefined && !failure.mayBeLate && !NO_DEFINITE_RESPONSE.includes(failure.violation.code);
     trial.findings.withdrawnFailure = { saw, isHarmful };
     trial.playAgain(NEEDS_REAL_TIME, { clock: 'real' });
   }
-  if (hasLastingState(trial) && clock.skippedMs > 0) await driver.offRecord(() => returnToRealTime(trial, clock));
+  if (hasLastingState(trial) && clock.skippedMs > 0) await returnToRealTime(trial, clock);
 }
 
 async function runInRealTime({ id, run }: HooksCase, trial: HooksTrial): Promise<void> {

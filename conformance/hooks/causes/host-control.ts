@@ -6,10 +6,9 @@
  * service's own address works, the relay sends that from then on, and the trial is played again. `../provider/host-choice.ts` keeps the
  * result.
  */
-import type { CallRecord } from '../record/history.ts';
+import type { CallRecord } from '../record/facts.ts';
 import { triesOwnHost } from '../trial/either-host.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { prepareControl } from './control-run.ts';
 
 const NEEDS_OWN_HOST = 'the service needs its own address in `Host`, which the relay sends from now on';
 
@@ -26,17 +25,14 @@ const isServed = ({ hook, outcome, sent }: CallRecord): boolean =>
  */
 async function servesOrder(trial: HooksTrial, providerUrl: string): Promise<boolean> {
   const { driver } = trial;
-  async function placeOrder(): Promise<boolean> {
-    await prepareControl(trial);
+  const order = driver.helperOrder();
+  const { hasPassed } = await trial.controlRun(async () => {
     await driver.fixture.restartAt(providerUrl);
-    const order = driver.furtherOrder();
     const reserve = trial.canReserve ? await driver.call('reserve', order) : undefined;
-    if (reserve === undefined || (reserve.outcome === 'done' && !isServed(reserve)))
-      return isServed(await driver.call('post', order));
-    await driver.call('release', order);
-    return isServed(reserve);
-  }
-  return driver.offRecord(placeOrder).catch(() => false);
+    const needsPost = reserve === undefined || (reserve.outcome === 'done' && !isServed(reserve));
+    await driver.call(needsPost ? 'post' : 'release', order);
+  });
+  return hasPassed && driver.history.calls.some((called) => called.order === order && isServed(called));
 }
 
 /** Places an order with the `Host` of the hooks, and if that fails, with the service's own. Returns whether the relay has changed its `Host`. */

@@ -2,7 +2,8 @@
 
 import { catchUp, within } from '../../io/clock.ts';
 import type { Pause } from '../pause-points/pause-points.ts';
-import type { Fault, Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
+import type { Fault } from '../record/fault.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { CONNECTION_CUT } from './table.ts';
 

@@ -1,14 +1,16 @@
 /** Moves the clocks from poll to poll while the relay keeps the operation of a call pending, so that a long poll takes a moment. */
+
 import { sleep } from '../../io/clock.ts';
+import type { Fixture } from '../fixture/fixture.ts';
 import { POLL_MS } from '../pause-points/idle.ts';
-import { type CallRecord, hasMetStaleReply } from '../record/history.ts';
-import type { HooksClock } from '../time/hooks-clock.ts';
+import { hasMetStaleReply } from '../record/calls.ts';
+import type { CallRecord } from '../record/facts.ts';
 
 /**
  * Resolves when the call has ended, or once `pendingMs` have been skipped. The next poll then gets the real reply. If the clock of the hooks
  * cannot be moved, the call polls in real time until its timeout.
  */
-export async function skipPolls(called: CallRecord, clock: HooksClock | undefined, pendingMs: number): Promise<void> {
+export async function skipPolls(called: CallRecord, { clock, provider }: Fixture, pendingMs: number): Promise<void> {
   let hasEnded = false;
   const isOver = (): boolean => hasEnded;
   const end = (): void => {
@@ -24,5 +26,5 @@ export async function skipPolls(called: CallRecord, clock: HooksClock | undefine
     if (clock.skippedMs === skippedMs) await sleep(POLL_MS);
   }
   if (clock === undefined) await called.ended;
-  called.staleFault = undefined;
+  provider.staleFaults.delete(called);
 }

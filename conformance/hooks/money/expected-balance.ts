@@ -1,5 +1,5 @@
 /**
- * Computes the balance that an account must show from the responses that its orders have got, and reads the balance that a vendor returns.
+ * Computes the balance that an account must show from the positions of its orders, and reads the balance that a vendor returns.
  * All functions are pure.
  *
  * For example, an account opens with 1,000. After a hold of 300 and a payment of 200, it must show `{ free: 500, held: 300, paid: 200 }`.
@@ -9,7 +9,7 @@ import { excerpt } from '../../../model/excerpt.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Hooks } from '../../kit/sink/hooks.ts';
-import type { CompletedCall } from '../record/history.ts';
+import type { Money, Order } from '../record/facts.ts';
 
 const PARTS = ['free', 'held', 'paid'] as const;
 
@@ -17,38 +17,10 @@ const PARTS = ['free', 'held', 'paid'] as const;
 export type Balance = { readonly free?: number; readonly held?: number; readonly paid?: number };
 export type ExpectedBalance = Balance & { readonly free: number };
 
-/** Where the money of one order is, as far as the responses tell. */
-export interface Position {
+/** The amount of one order, and where that money is. */
+export interface Position extends Pick<Money, 'state'> {
   readonly amount: number;
-  readonly state: 'none' | 'held' | 'paid' | 'released';
-  /** The hook whose call has had no definite response, and so may or may not have had its effect. No balance is compared while this is set. */
-  readonly uncertainCall?: 'reserve' | 'post' | 'release';
   readonly isRefund?: boolean;
-}
-
-/** Returns the position of an order after one more response. An order that is paid or released stays so. */
-export function positionAfter(before: Position, { hook, outcome }: Pick<CompletedCall, 'hook' | 'outcome'>): Position {
-  const { uncertainCall, ...certain } = before;
-  const { state } = before;
-  const uncertain = (call: NonNullable<Position['uncertainCall']>): Position => ({ ...before, uncertainCall: call });
-  /** A response of one hook does not settle what an unclear call of another hook has done. */
-  const isOtherHookUncertain = uncertainCall !== undefined && uncertainCall !== hook;
-  /** The suite posts a released key to see whether a hold is left. If that succeeds, another check fails, and the balance is not compared. */
-  if (state === 'released' && hook === 'post' && outcome === 'done') return uncertain(hook);
-  if (state === 'paid' || state === 'released') return before;
-  switch (hook) {
-    case 'reserve':
-      if (state === 'held' || isOtherHookUncertain || outcome === 'not now') return before;
-      if (outcome === 'unknown') return uncertain(hook);
-      return outcome === 'done' ? { ...certain, state: 'held' } : certain;
-    case 'post':
-      if (outcome === 'refused' && state === 'none' && !isOtherHookUncertain) return certain;
-      return outcome === 'done' ? { ...certain, state: 'paid' } : uncertain(hook);
-    case 'release':
-      return outcome === 'done' || outcome === 'absent' ? { ...certain, state: 'released' } : uncertain(hook);
-    case 'lookUp':
-      return outcome === 'done' && uncertainCall === 'post' ? { ...certain, state: 'paid' } : before;
-  }
 }
 
 /** Adds up the positions of an account's orders. Books may count `paid` before or after refunds, so it is left out once there is a refund. */
@@ -83,17 +55,18 @@ const DIRECTIONS: Readonly<Record<keyof Hooks, Required<Balance>>> = {
   lookUp: { free: 0, held: 0, paid: 0 },
 };
 
-/** Returns the hooks whose money is not known to have moved, for an order that the ledger has last shown in the state `booked`. */
-export function movesSince(
-  booked: Position['state'],
-  { state, isRefund }: Position,
-  wasHeld: boolean,
-): readonly (keyof Hooks)[] {
+/** Returns the hooks whose money the ledger has not shown yet for this order. */
+export function openMovesOf({
+  money: { state },
+  booked,
+  mayHaveHeld,
+  parent,
+}: Pick<Order, 'money' | 'booked' | 'mayHaveHeld' | 'parent'>): readonly (keyof Hooks)[] {
   if (state === booked || state === 'none') return [];
-  if (isRefund === true) return state === 'paid' ? ['reverse'] : [];
-  if (!wasHeld) return state === 'paid' ? ['reserve', 'post'] : [];
+  if (parent !== undefined) return state === 'paid' ? ['reverse'] : [];
+  if (mayHaveHeld !== true) return state === 'paid' ? ['reserve', 'post'] : [];
   const ofEnd = { held: [], paid: ['post'], released: ['release'] } as const;
-  return [...(booked === 'none' ? (['reserve'] as const) : []), ...ofEnd[state]];
+  return [...(booked === undefined ? (['reserve'] as const) : []), ...ofEnd[state]];
 }
 
 /** Money that a hook has promised to move, and that a background job may still have to move. */

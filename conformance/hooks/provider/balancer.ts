@@ -8,7 +8,7 @@
  * For example, `reserve` goes to the first replica and its `post` to the second. A copy of that `post`, sent while it is held, goes to the
  * first.
  */
-import type { CallRecord } from '../record/history.ts';
+import type { CallRecord } from '../record/facts.ts';
 
 /** The call that has sent a request. */
 export type Sender = Pick<CallRecord, 'order'>;

@@ -3,11 +3,11 @@
  * not final. So that reply is what the service says of a pending operation, and the relay can repeat it without reading it.
  *
  * Of `POST /capture`, `GET /orders/7`, `GET /orders/7`, the third request is a poll. In `GET /orders/7`, `POST /capture`, `GET /orders/7`,
- * none is, since the call may rely on reading its own write.
+ * none is, since the call may rely on reading its own write. A poll that has a new id or time in each request is not recognised.
  */
 import { createHash } from 'node:crypto';
 import type { RawReply, Request } from '../../harness/mocks/request.ts';
-import type { CallRecord, Order, RequestRecord } from '../record/history.ts';
+import type { CallRecord, Order } from '../record/facts.ts';
 
 interface SeenRequest {
   /** Requests with the same method, URL and body have the same digest. */
@@ -25,9 +25,20 @@ export function indexOfLastPoll(digests: readonly string[]): number | undefined 
   return isLoop ? earlier : undefined;
 }
 
+/** A request, with the earlier one that it repeats if it is a poll. */
+export interface Poll {
+  readonly request: SeenRequest;
+  readonly repeats: SeenRequest | undefined;
+}
+
+/** Returns the reply to the last poll if this request is a further one, and otherwise the real reply. The next poll gets the same. */
+export function pendingReply({ request, repeats }: Poll, realReply: RawReply): RawReply {
+  request.reply = repeats?.reply ?? realReply;
+  return request.reply;
+}
+
 export class Polls {
   private readonly ofCalls = new WeakMap<CallRecord, SeenRequest[]>();
-  private readonly seen = new WeakMap<RequestRecord, { request: SeenRequest; repeats: SeenRequest | undefined }>();
   /** The order for which each request was sent first. */
   private readonly owners = new Map<string, Order>();
 
@@ -36,8 +47,8 @@ export class Polls {
     this.owners.clear();
   }
 
-  /** Call this for each request of a call. It sets `isPoll` of the record. */
-  note(called: CallRecord, sent: RequestRecord, { raw: { method, url, body } }: Request): void {
+  /** Call this for each request of a call. */
+  note(called: CallRecord, { raw: { method, url, body } }: Request): Poll {
     const request = { digest: createHash('sha256').update(`${method} ${url} `).update(body).digest('hex') };
     const requests = this.ofCalls.get(called) ?? [];
     this.ofCalls.set(called, requests);
@@ -46,15 +57,6 @@ export class Polls {
     this.owners.set(request.digest, owner);
     /** A request that is the same for all orders, such as one for a new id, does not ask about the operation of this call. */
     const index = owner === called.order ? indexOfLastPoll(requests.map(({ digest }) => digest)) : undefined;
-    if (index !== undefined) sent.isPoll = true;
-    this.seen.set(sent, { request, repeats: index === undefined ? undefined : requests[index] });
-  }
-
-  /** Returns the reply to the last poll if this request is a further one, and otherwise the real reply. */
-  pendingReply(sent: RequestRecord, realReply: RawReply): RawReply {
-    const seen = this.seen.get(sent);
-    if (seen === undefined) return realReply;
-    seen.request.reply = seen.repeats?.reply ?? realReply;
-    return seen.request.reply;
+    return { request, repeats: index === undefined ? undefined : requests[index] };
   }
 }

@@ -2,8 +2,9 @@
  * Guesses which call of a hook has sent an HTTP request, since nothing in a request says so. If the calls for key-1 and key-2 are open,
  * `PUT /holds/<key-2>` belongs to the second because it has that key, and a body with `amount=1901` to the order for that amount.
  */
+
 import { keyOf } from '../../kit/sink/provider-key.ts';
-import type { CallRecord } from '../record/history.ts';
+import type { CallRecord } from '../record/facts.ts';
 
 export interface RequestText {
   readonly method: string;

@@ -1,7 +1,7 @@
 /** A *silence* is a request that gets no reply. It ends when the call ends, or else after eight seconds, and its connection is then cut. */
 import type { Socket } from 'node:net';
 import { within } from '../../io/clock.ts';
-import type { CallRecord } from '../record/history.ts';
+import type { CallRecord } from '../record/facts.ts';
 
 /** A silence lasts so long at most. That is less than the kit's timeout, so a hook without a timeout of its own still ends within its call. */
 const SILENT_MS = 8_000;

@@ -1,33 +1,79 @@
-/** A broken duty together with the history that shows it, and the failed check that a report makes of the two. */
+/**
+ * A *counterexample* is a violation with the trace that shows it. A *failure* adds what is known of its cause, by which the report chooses
+ * its advice. `failureOf` finds what the trace alone says. The first row that fits decides:
+ *
+ * | The trace has | `after` | Why no control run is needed |
+ * | --- | --- | --- |
+ * | a transaction that a call has left open | open transaction | the relay has seen the cause |
+ * | many orders, or a wait | many orders, wait | the books were found right just before |
+ * | a fault in the order's job | that fault | the same job has run three times without a fault |
+ * | no interruption | such as plain call, or repeat | nothing could be left out |
+ * | any other interruption | unknown | a control run (`../causes/`) must show whether the interruption matters |
+ */
+
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Check } from '../../harness/trial.ts';
-import type { History, Order } from './history.ts';
+import { hasInterruption, hasWaited, interruptedJobOf, isKillOfService, withoutInterruption } from './circumstances.ts';
+import type { Order } from './facts.ts';
+import type { Trace } from './trace.ts';
+import { type TransactionRecord, transactionLeftOpen } from './transactions.ts';
 import { RULE_OF, reasonFor, type Violation } from './violation.ts';
 
 export interface Counterexample {
   readonly violation: Violation;
   readonly order: Order | undefined;
-  /** The history as it was then, and the indexes of its events that show the violation. */
-  readonly history: History;
+  readonly trace: Trace;
+  /** The indexes of the few events of the trace that the report shows. */
   readonly events: readonly number[];
 }
 
+export interface Failure extends Counterexample {
+  readonly circumstances: Circumstances;
+  /** The SQL transactions up to the violation. */
+  readonly transactions: readonly TransactionRecord[];
+  /** The hooks may only have been slow, so the runner plays the case again with more time. */
+  readonly mayBeLate: boolean;
+}
+
 /** A call that has not done its work, although nothing has interrupted it. */
-export interface FailedCall extends Pick<Counterexample, 'order' | 'history'> {
+export interface FailedCall extends Pick<Counterexample, 'order' | 'trace'> {
   /** A whole sentence. */
   readonly saw: string;
 }
 
-export const snapshotOf = (live: History): History => ({ ...live, calls: [...live.calls], events: [...live.events] });
+function circumstancesInTrace({ violation, trace, order }: Counterexample): Circumstances {
+  if (trace.state.hasManyOrders) return { after: 'many orders' };
+  const ofJob = interruptedJobOf(trace, order);
+  if (ofJob !== undefined) return ofJob;
+  if (hasWaited(trace)) return { after: 'wait', ...(isKillOfService(trace.events.at(-1)) && { killed: 'service' }) };
+  return hasInterruption(trace) ? { after: 'unknown' } : withoutInterruption(trace, violation.hook, order);
+}
 
-/** Begins the sentence with the place at which a call of the order was held. */
-export const withPauseText = (violation: Violation, order: Order | undefined): Violation =>
-  order?.pauseText === undefined ? violation : { ...violation, saw: `${order.pauseText}. ${violation.saw}` };
+/** Call this at the moment of the violation, which is `now`, since the transactions go on. */
+export function failureOf(found: Omit<Failure, 'circumstances'>, now: number): Failure {
+  const { violation, order, trace, transactions } = found;
+  const leftOpen = transactionLeftOpen(violation, order, trace, transactions, now);
+  if (leftOpen === undefined) return { ...found, circumstances: circumstancesInTrace(found) };
+  const foundAs = `${violation.hook} ${violation.code}`;
+  return { ...found, violation: leftOpen, circumstances: { after: 'open transaction', foundAs } };
+}
 
-export const checkOf = ({ violation, events }: Counterexample, circumstances: Circumstances): Check => ({
+/** Returns the failure with the counterexample of a control run that has needed no interruption. */
+export function withSimplerRun(failure: Failure, simpler: Counterexample): Failure {
+  const { hook, code } = failure.violation;
+  const isSameBug = simpler.violation.hook === hook && simpler.violation.code === code;
+  /** The user may have listed the original hook and code as a known failure. */
+  const original = !isSameBug && { foundAs: `${hook} ${code}` };
+  const circumstances = withoutInterruption(simpler.trace, simpler.violation.hook, simpler.order);
+  return { ...failure, ...simpler, circumstances: { ...circumstances, ...original } };
+}
+
+/** Returns the failed check of the report. */
+export const checkOf = ({ violation, events, circumstances, mayBeLate }: Failure): Check => ({
   clause: RULE_OF[violation.hook],
   ok: false,
   saw: violation.saw,
   reason: reasonFor(violation, circumstances, events),
   after: events.at(-1),
+  mayBeLate,
 });

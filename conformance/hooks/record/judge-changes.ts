@@ -4,9 +4,9 @@
  *
  * A change moves an entry to one of the states `held` (a hold), `applied` (a payment or a refund) and `reverted` (a hold that has ended).
  */
-import { asText } from '../../io/values.ts';
-import type { CallRecord, Change } from './history.ts';
 
+import { asText } from '../../io/values.ts';
+import type { CallRecord, Change } from './facts.ts';
 import type { Entry } from './provider-books.ts';
 import { callText, type Violation } from './violation.ts';
 

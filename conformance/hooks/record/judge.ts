@@ -12,19 +12,11 @@
 
 import { thrownText } from '../../io/thrown.ts';
 import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
-import {
-  type CallRecord,
-  type CompletedCall,
-  type Count,
-  type History,
-  hasMetStaleReply,
-  isDefinite,
-  type Order,
-} from './history.ts';
+import { hasMetStaleReply, isDefinite, PHASE_AFTER } from './calls.ts';
+import type { Count } from './count.ts';
+import type { CallRecord, CompletedCall, Order, OrderState } from './facts.ts';
+import type { History } from './history.ts';
 import { type Code, callText, type Violation } from './violation.ts';
-
-/** The phase of an order after this hook has returned "done". */
-export const PHASE_AFTER = { reserve: 'held', post: 'posted', release: 'released', lookUp: 'posted' } as const;
 
 /** Returns a clause such as "the books have no hold and 2 effects for that key". */
 function countText({ held, posted }: Count): string {
@@ -198,18 +190,25 @@ function codeOfFalseDefiniteResponse(
     return hadFault ? 'hooks/unclear-as-done' : 'hooks/done-without-effect';
   }
   /** The response is "refused". That is true only if something allows a refusal, and the call has made nothing. */
-  const hasNoFundsYet = order.phase === (hook === 'reserve' ? 'new' : 'posting');
-  const mayBeRefused =
-    order.isDeclined ?? order.hasFailedAtProvider ?? (hook === order.mayBeRefusedAt && hasNoFundsYet);
-  if (mayBeRefused === true && (made ?? 0) === 0) return undefined;
+  if (mayRefuse(hook, order) && (made ?? 0) === 0) return undefined;
   return hadFault ? 'hooks/unclear-as-refusal' : 'hooks/refused-without-reason';
+}
+
+/** A hook may refuse an order that the provider has turned down, or that asks for funds which another order may have taken. */
+function mayRefuse(hook: HookName, { phase, isDeclined, hasFailedAtProvider, mayBeRefusedAt }: OrderState): boolean {
+  const isAskingForFunds = phase === (hook === 'reserve' ? 'new' : 'posting');
+  return isDeclined === true || hasFailedAtProvider === true || (hook === mayBeRefusedAt && isAskingForFunds);
 }
 
 /**
  * A post that fails after a kill or a wait may be wrong, or may be right because `reserve` has lost the hold. This changes such a violation
  * to one that names both hooks. Books can show that a hold has survived a kill, but none show whether it has expired.
  */
-export function withPossiblyLostHold(violation: Violation, { outlived, phase }: Order, { held }: Count): Violation {
+export function withPossiblyLostHold(
+  violation: Violation,
+  { outlived, phase }: OrderState,
+  { held }: Count,
+): Violation {
   const hasFailed = violation.code === 'hooks/refused-without-reason' || violation.code === 'hooks/never-clear';
   const mayBeLost = outlived === 'a wait' || (outlived === 'a kill' && held === undefined);
   return violation.hook === 'post' && phase === 'posting' && hasFailed && mayBeLost

@@ -6,7 +6,7 @@
  * the lines under `Not tested` from it.
  */
 import * as z from 'zod';
-import { RECORDS, type Records } from './history.ts';
+import { RECORDS, type Records } from './count.ts';
 import { migratedLearnt } from './migration.ts';
 
 export interface Learnt {

@@ -1,5 +1,5 @@
 /**
- * Turns a history into the steps of a report, and chooses the few steps that show a violation. The events of a post whose reply was lost
+ * Turns a trace into the steps of a report, and chooses the few steps that show a violation. The events of a post whose reply was lost
  * become:
  *
  *     kit calls post for key-1
@@ -12,16 +12,9 @@ import type { Timeline, TimelineEvent } from '../../../properties/results/timeli
 import { thrownText } from '../../io/thrown.ts';
 import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { keyOf } from '../../kit/sink/provider-key.ts';
-import {
-  type CallRecord,
-  type CompletedCall,
-  type History,
-  type HistoryEvent,
-  isDefinite,
-  isProbe,
-  nameOf,
-  type Order,
-} from './history.ts';
+import { isDefinite, isProbe, nameOf } from './calls.ts';
+import type { CallRecord, CompletedCall, Order } from './facts.ts';
+import { orderOfEvent, type Trace, type TraceEvent } from './trace.ts';
 
 /** The columns of the diagram in a report. */
 const PARTIES: readonly string[] = ['kit', 'reserve', 'post', 'release', 'lookup', 'provider', 'reverse'];
@@ -44,7 +37,7 @@ function responseText({ order, outcome, thrown, response, why = response }: Comp
   return `answers ${outcome} for ${order.name}${why ? ` (${why})` : ''}`;
 }
 
-function lineOf(event: HistoryEvent): Line {
+function lineOf(event: TraceEvent): Line {
   if (event.type === 'note') return { from: 'kit', to: null, kind: event.kind, text: event.text };
   const hook = nameOf(event.called);
   if (event.type === 'request') {
@@ -58,41 +51,40 @@ function lineOf(event: HistoryEvent): Line {
 }
 
 /** Keys differ from run to run, so they are replaced by the names of their orders. */
-export function withNames({ orders }: History, text: string): string {
+export function withNames({ orders }: Pick<Trace, 'orders'>, text: string): string {
   return text.replace(/[0-9a-f]{32}/g, (key) => orders.find(({ call }) => keyOf(call) === key)?.name ?? key);
 }
 
-const linesOf = (history: History): readonly Line[] =>
-  history.events.map(lineOf).map((line) => ({ ...line, text: withNames(history, line.text) }));
+const linesOf = (trace: Trace): readonly Line[] =>
+  trace.events.map(lineOf).map((line) => ({ ...line, text: withNames(trace, line.text) }));
 
 /** Returns the trace as lines of text. */
-export const scheduleOf = (history: History): readonly ScheduleStep[] =>
-  linesOf(history).map(({ from, to, text }) => ({ text: to === null ? text : `${from} ${text}`, from, to }));
+export const scheduleOf = (trace: Trace): readonly ScheduleStep[] =>
+  linesOf(trace).map(({ from, to, text }) => ({ text: to === null ? text : `${from} ${text}`, from, to }));
 
 /** Returns the trace as the data of a diagram. `witnesses` are the indexes of the events that complete a violation. */
-export function timelineOf(history: History, witnesses: readonly number[], canReverse: boolean): Timeline {
+export function timelineOf(trace: Trace, witnesses: readonly number[], canReverse: boolean): Timeline {
   const parties = PARTIES.filter((name) => name !== 'reverse' || canReverse).map((name) => ({
     name,
     role: name === 'kit' || name === 'provider' ? name : 'hook',
   }));
-  const events = linesOf(history).map(({ from, to, kind, text }, seq): TimelineEvent => {
+  const events = linesOf(trace).map(({ from, to, kind, text }, seq): TimelineEvent => {
     const other = to === null ? { isOfAll: true as const } : { with: PARTIES.indexOf(to) };
     return { seq, at: seq, party: PARTIES.indexOf(from), kind, text, ...other };
   });
   return { clock: 'steps', parties, properties: [], events, omitted: 0, witnesses, charts: [] };
 }
 
-const callOf = (event: HistoryEvent): CallRecord | undefined => (event.type === 'note' ? undefined : event.called);
-const orderOf = (event: HistoryEvent): Order | undefined => (event.type === 'note' ? event.order : event.called.order);
+const callOf = (event: TraceEvent): CallRecord | undefined => (event.type === 'note' ? undefined : event.called);
 
 /** True if another call for the same order begins or ends while this call is open. */
-function overlapsAnother(called: CallRecord, events: readonly HistoryEvent[]): boolean {
+function overlapsAnother(called: CallRecord, events: readonly TraceEvent[]): boolean {
   const ofKey = events.filter((event) => event.type !== 'request' && callOf(event)?.order === called.order).map(callOf);
   return ofKey.lastIndexOf(called) !== ofKey.indexOf(called) + 1;
 }
 
 /** True for a lookup or an unclear call that has changed nothing, if a later try has the same response. */
-function isRedundantTry(called: CallRecord, { calls }: History): boolean {
+function isRedundantTry(called: CallRecord, { calls }: Trace): boolean {
   const isSame = ({ hook, order, outcome }: CallRecord): boolean =>
     hook === called.hook && order === called.order && outcome === called.outcome;
   const hasShownNothing = called.hook === 'lookUp' || !isDefinite(called.outcome ?? 'unknown');
@@ -109,29 +101,29 @@ function isRedundantTry(called: CallRecord, { calls }: History): boolean {
  * to the latest other events that matter for the order, such as a fault, a kill or the response to an earlier call.
  */
 export function eventsShowing(
-  history: History,
+  trace: Trace,
   hook: keyof Hooks,
   seenAt: CallRecord | Order | undefined,
 ): readonly number[] {
   const [seenInCall, order] = seenAt !== undefined && 'order' in seenAt ? [seenAt, seenAt.order] : [undefined, seenAt];
-  const callsOfHook = history.calls.filter((each) => hookFor(each.hook, each.order.call) === hook);
+  const callsOfHook = trace.calls.filter((each) => hookFor(each.hook, each.order.call) === hook);
   const blamedCall =
     callsOfHook.find((each) => each === seenInCall) ??
     callsOfHook.findLast((each) => each.order === order) ??
     callsOfHook.at(-1);
 
-  const isOfFailure = (event: HistoryEvent): boolean =>
-    seenAt === undefined || callOf(event) === seenAt || orderOf(event) === seenAt;
+  const isOfFailure = (event: TraceEvent): boolean =>
+    seenAt === undefined || callOf(event) === seenAt || orderOfEvent(event) === seenAt;
   /** If the books of an order are found wrong between calls, a later kill, wait or call for another order may have done that. */
-  const mayHaveChangedBooks = (event: HistoryEvent): boolean =>
-    seenInCall === undefined && (orderOf(event) === undefined || callOf(event) === blamedCall);
-  const lastIndex = history.events.findLastIndex((event) => isOfFailure(event) || mayHaveChangedBooks(event));
-  const events = history.events.slice(0, lastIndex + 1);
+  const mayHaveChangedBooks = (event: TraceEvent): boolean =>
+    seenInCall === undefined && (orderOfEvent(event) === undefined || callOf(event) === blamedCall);
+  const lastIndex = trace.events.findLastIndex((event) => isOfFailure(event) || mayHaveChangedBooks(event));
+  const events = trace.events.slice(0, lastIndex + 1);
 
-  const isCentral = (event: HistoryEvent): boolean =>
+  const isCentral = (event: TraceEvent): boolean =>
     event.type !== 'note' && [blamedCall, seenInCall].includes(event.called);
   const central = events.filter((event, index) => isCentral(event) || index === lastIndex).slice(-MAX_SHOWN);
-  const others = eventsThatMatter(events, order, history).filter((event) => !central.includes(event));
+  const others = eventsThatMatter(events, order, trace).filter((event) => !central.includes(event));
   const faults = faultsMetBy(order, events);
   const rest = [...others, ...central].filter((event) => !faults.includes(event));
   const shown = new Set([...faults, ...rest.slice(faults.length - MAX_SHOWN)]);
@@ -139,12 +131,12 @@ export function eventsShowing(
 }
 
 /** Returns the first fault and the latest ones that the order has met. Without an order, all orders count. */
-function faultsMetBy(order: Order | undefined, events: readonly HistoryEvent[]): readonly HistoryEvent[] {
-  const isOfOrder = (event: HistoryEvent): boolean => order === undefined || orderOf(event) === order;
+function faultsMetBy(order: Order | undefined, events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const isOfOrder = (event: TraceEvent): boolean => order === undefined || orderOfEvent(event) === order;
   const firstOfOrder = events.findIndex(isOfOrder);
   const faults = events.filter((event, index) => {
     if (event.type === 'request') return event.hasFault && isOfOrder(event);
-    const concernsOrder = isOfOrder(event) || (orderOf(event) === undefined && index > firstOfOrder);
+    const concernsOrder = isOfOrder(event) || (orderOfEvent(event) === undefined && index > firstOfOrder);
     return event.type === 'note' && event.kind === 'fault' && concernsOrder;
   });
   return faults.filter((_, index) => index === 0 || index > faults.length - MAX_FAULTS_SHOWN);
@@ -152,16 +144,16 @@ function faultsMetBy(order: Order | undefined, events: readonly HistoryEvent[]):
 
 /** Returns those events that help to understand what has happened to the order. Without an order, all orders count. */
 function eventsThatMatter(
-  events: readonly HistoryEvent[],
+  events: readonly TraceEvent[],
   order: Order | undefined,
-  history: History,
-): readonly HistoryEvent[] {
-  const isOfOrder = (event: HistoryEvent): boolean => order === undefined || orderOf(event) === order;
+  trace: Trace,
+): readonly TraceEvent[] {
+  const isOfOrder = (event: TraceEvent): boolean => order === undefined || orderOfEvent(event) === order;
   const firstOfOrder = events.findIndex(isOfOrder);
   return events.filter((event, index) => {
     /** A note without an order, such as a kill, matters once the order exists. */
     if (event.type === 'note') return isOfOrder(event) || (event.order === undefined && index > firstOfOrder);
-    if (!isOfOrder(event) || isRedundantTry(event.called, history)) return false;
+    if (!isOfOrder(event) || isRedundantTry(event.called, trace)) return false;
     /** The response implies the call, so the start of a call matters only if calls overlap. */
     if (event.type === 'call') return overlapsAnother(event.called, events);
     /** A request of the kind `message` has met no fault, and has changed nothing. */

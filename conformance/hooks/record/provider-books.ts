@@ -9,7 +9,7 @@ import type { Quirk } from '../../harness/search/faults.ts';
 /** A hold, a payment or a refund. */
 export interface Entry {
   /** `held` is a hold, `applied` a payment or refund, and `reverted` a hold that has ended. A `created` entry has moved no money. */
-  state: 'created' | 'held' | 'applied' | 'reverted';
+  readonly state: 'created' | 'held' | 'applied' | 'reverted';
   readonly fields: Readonly<Record<string, unknown>>;
   /** Absent if the provider never lets a hold expire. */
   readonly lastsMs?: number;

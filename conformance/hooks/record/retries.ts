@@ -1,5 +1,7 @@
 /** How long the suite waits for a definite response, as functions of the history. */
-import { type CallRecord, type History, isDefinite } from './history.ts';
+import { isDefinite } from './calls.ts';
+import type { CallRecord } from './facts.ts';
+import type { History } from './history.ts';
 
 /** The timeout of one call, which is the same as in the kit. */
 export const TIMEOUT_MS = 10_000;
@@ -18,20 +20,20 @@ const SILENT_CALLS = 3;
 const isUnclear = ({ outcome }: CallRecord): boolean => outcome !== undefined && !isDefinite(outcome);
 
 /** Whether a circuit breaker may still be open: after an outage, or once it was seen to turn a call away after several faults. */
-export function mayBeRecovering({ calls, outageEndedAt }: History, now: number): boolean {
+export function mayBeRecovering({ calls, state }: History, now: number): boolean {
   const lastTurnedAway = calls.findLastIndex((each) => isUnclear(each) && each.sent.length === 0);
   const failed = calls
     .slice(0, lastTurnedAway + 1)
     .filter((each) => isUnclear(each) && each.sent.some(({ fault }) => fault !== undefined));
   const openedAt = failed.length >= BREAKER_FAILURES ? failed.at(-1)?.endedAt : undefined;
-  return [openedAt, outageEndedAt].some((since) => since !== undefined && now <= since + RECOVERY_MS);
+  return [openedAt, state.outageEndedAt].some((since) => since !== undefined && now <= since + RECOVERY_MS);
 }
 
 /** MongoDB keeps the transaction of a lost connection for a minute, and looks for such transactions every 30 seconds. */
 const LEASE_MS = 100_000;
 
 /** Whether a store may still keep a lock for a client that is gone. */
-export const mayBeLockedOut = ({ connectionLostAt = -Infinity }: History, now: number): boolean =>
+export const mayBeLockedOut = ({ state: { connectionLostAt = -Infinity } }: History, now: number): boolean =>
   now <= connectionLostAt + LEASE_MS;
 
 /** True if the first calls have all timed out without a request, as happens if a command does not speak stdio. */

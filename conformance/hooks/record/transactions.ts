@@ -4,27 +4,29 @@
  * For example, `reserve` returns "refused", and gives its connection back to the pool without ROLLBACK. A later `release` gets that
  * connection, and its write is never committed. The balance is then wrong after `release`, but `reserve` is the hook to repair.
  */
+
 import { hookFor } from '../../kit/sink/hooks.ts';
-import type { CallRecord, History, Order } from './history.ts';
+import type { CallRecord, Order } from './facts.ts';
+import type { Trace } from './trace.ts';
 import { callText, type Violation } from './violation.ts';
 
 /** All times are in ms of real time. */
 export interface StatementRecord {
   readonly beganAt: number;
-  endedAt?: number;
+  readonly endedAt?: number;
   /** `lock` is a locking read, or the call of a function such as `pg_advisory_xact_lock`. */
   readonly kind: 'begin' | 'read' | 'lock' | 'update' | 'write' | 'other';
   /** The tables that the statement names. */
   readonly tables: readonly string[];
-  hasFailed?: boolean;
+  readonly hasFailed?: boolean;
 }
 
 export interface TransactionRecord {
   readonly beganAt: number;
   /** The statements, without the COMMIT or ROLLBACK. */
-  readonly statements: StatementRecord[];
+  readonly statements: readonly StatementRecord[];
   /** When its COMMIT or ROLLBACK has arrived, or its connection has closed. */
-  endedAt?: number;
+  readonly endedAt?: number;
 }
 
 /** A transaction that is open so long after a response does not merely wait for a COMMIT that the hook has not awaited. */
@@ -69,7 +71,7 @@ function canExplain({ statements, endedAt }: TransactionRecord, responseAt: numb
 export function transactionLeftOpen(
   found: Violation,
   order: Order | undefined,
-  { calls }: History,
+  { calls }: Trace,
   transactions: readonly TransactionRecord[],
   now: number,
 ): Violation | undefined {
@@ -102,7 +104,7 @@ function locksWhatItUpdates({ statements }: TransactionRecord): boolean {
 
 /** True if the calls for this order have met concurrent calls, and all transactions of those moments have locked what they update. */
 export function haveRivalsLocked(
-  { calls }: History,
+  { calls }: Trace,
   order: Order | undefined,
   transactions: readonly TransactionRecord[],
 ): boolean {

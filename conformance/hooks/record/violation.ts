@@ -5,11 +5,13 @@
  *
  * `judge.ts` and `judge-changes.ts` find violations. The report looks its cause and its fix up by the code.
  */
+
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
 import type { Reason, ReasonCode } from '../../../properties/results/reasons/index.ts';
 import { type Thrown, thrownText } from '../../io/thrown.ts';
 import type { Hooks } from '../../kit/sink/hooks.ts';
-import { type CallRecord, nameOf, type Order } from './history.ts';
+import { nameOf } from './calls.ts';
+import type { CallRecord, Order } from './facts.ts';
 
 /** The kinds of bugs. `properties/results/reasons/hooks.ts` lists and explains them. */
 export type Code = Extract<ReasonCode, `hooks/${string}`>;
@@ -77,6 +79,10 @@ export function withBlame(violation: Violation, order: Order | undefined, suspec
     ? { ...violation, hook }
     : { ...violation, ...suspect };
 }
+
+/** Begins the sentence with the place at which a call of the order was paused. */
+export const withPauseText = (violation: Violation, order: Order | undefined): Violation =>
+  order?.pauseText === undefined ? violation : { ...violation, saw: `${order.pauseText}. ${violation.saw}` };
 
 /** Returns the violation as a result stores it. `events` are the indexes of the events that the report shows. */
 export function reasonFor(violation: Violation, circumstances: Circumstances, events: readonly number[]): Reason {

@@ -9,7 +9,7 @@
 import type { Injector } from '../../harness/search/injector.ts';
 import { clockOrWhyNot } from '../cases/time.ts';
 import { almostExpire } from '../cases/time-skips.ts';
-import type { Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 

@@ -11,7 +11,7 @@ import type { Injector } from '../../harness/search/injector.ts';
 import type { HookResponse } from '../../kit/hooks/wire.ts';
 import { endOtherOrders, interrupt, type PausePlace } from '../interruptions/interrupt.ts';
 import { applicable, canHappenAt, type Interruption, SCHEDULED_IN_STORES } from '../interruptions/table.ts';
-import type { Call } from '../record/history.ts';
+import type { Call } from '../record/facts.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** A step of the schedule, in the terms of `../interruptions/`. */

@@ -22,7 +22,7 @@ import type { HooksFile, Source } from '../file/file.ts';
 import { Mocks } from '../provider/mocks.ts';
 import { TestProvider } from '../provider/test-provider.ts';
 import { Webhooks } from '../provider/webhooks.ts';
-import type { Records } from '../record/history.ts';
+import type { Records } from '../record/count.ts';
 import { invariantsOfFile, ledgerOfFile, listingOfFile } from './file-books.ts';
 import { canHaveLanes, ONLY_LANE } from './lanes.ts';
 import { type CheckedOptions, checkOptions } from './options.ts';

@@ -3,6 +3,7 @@
  * option `database: { kind: 'postgres' }` of a test and a service with `"kind": "postgres"` in an effects file both become an entry of
  * `stores`. `resolve.ts` builds the value once for each run, so no code above this folder asks where a setting came from.
  */
+
 import type { Parsed } from '../../../model/input.ts';
 import type { HooksOptions, Ledger } from '../../harness/hooks-options.ts';
 import type { TargetBase } from '../../harness/process/targets/target.ts';
@@ -14,7 +15,7 @@ import type { Setting, Source } from '../../kit/hooks/source.ts';
 import type { HookCall } from '../../kit/sink/hooks.ts';
 import type { ServiceSource } from '../provider/vendor-service.ts';
 import type { Webhooks } from '../provider/webhooks.ts';
-import type { Count, Records } from '../record/history.ts';
+import type { Count, Records } from '../record/count.ts';
 import type { Books } from '../record/provider-books.ts';
 import type { Store, StoreSource } from '../stores/store.ts';
 

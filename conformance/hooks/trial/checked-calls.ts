@@ -5,19 +5,14 @@
  *
  * For example, if `post` returns "refused" and the count afterwards is `{ held: 0, posted: 1 }`, the case fails.
  */
+
 import { preciseTime, sleep } from '../../io/clock.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
 import { type HookName, hookFor, type Outcome } from '../../kit/sink/hooks.ts';
-import { hasKilledService } from '../record/circumstances.ts';
-import {
-  applyResponse,
-  type CompletedCall,
-  type Count,
-  type FaultPlan,
-  isDefinite,
-  nameOf,
-  type Order,
-} from '../record/history.ts';
+import { isDefinite, nameOf } from '../record/calls.ts';
+import type { Count } from '../record/count.ts';
+import type { CompletedCall, Order } from '../record/facts.ts';
+import type { FaultPlan } from '../record/fault.ts';
 import {
   asksAboutOpenPost,
   judgeBooks,
@@ -27,9 +22,8 @@ import {
   judgeResponse,
 } from '../record/judge.ts';
 import { judgeChanges } from '../record/judge-changes.ts';
-import { MAX_TRYING_MS, mayBeLockedOut, mayBeRecovering, RETRY_DELAYS_MS } from '../record/retries.ts';
+import { MAX_TRYING_MS, RETRY_DELAYS_MS } from '../record/retries.ts';
 import { RULE_OF, type Violation } from '../record/violation.ts';
-import type { BackgroundJobs } from './background-jobs.ts';
 import type { HooksDriver } from './driver.ts';
 import { isRefusalOfNewOrder, lackOfFundsBehind } from './lack-of-funds.ts';
 import type { MoneyComparison } from './money-comparison.ts';
@@ -41,23 +35,22 @@ type PlannedCall = readonly [hook: HookName, order: Order, plan?: FaultPlan | un
 /** The delay between two tries once `RETRY_DELAYS_MS` is used up. */
 const LONG_DELAY_MS = 1_000;
 
-/** How the time is skipped in which the lease of a killed service expires. */
-const LEASE_SKIPS = { count: 3, minutes: 16 } as const;
-
 const SERVICE_MAY_NOT_RECONNECT =
   'Earlier, the test has disturbed a connection of your service to its store. Check that the service connects again, or exits, after such a fault.';
 
-export class CheckedCalls {
-  private readonly driver: HooksDriver;
-  private readonly money: MoneyComparison;
-  private readonly verdict: Verdict;
-  private readonly jobs: BackgroundJobs;
+interface Parts {
+  readonly driver: HooksDriver;
+  readonly money: MoneyComparison;
+  readonly verdict: Verdict;
+  /** Is asked after the usual tries, and returns whether the call gets a further one (`recovery.ts`). */
+  readonly recovery?: (tries: number) => Promise<boolean>;
+}
 
-  constructor(driver: HooksDriver, money: MoneyComparison, verdict: Verdict, jobs: BackgroundJobs) {
-    this.jobs = jobs;
-    this.driver = driver;
-    this.money = money;
-    this.verdict = verdict;
+export class CheckedCalls {
+  private readonly parts: Parts;
+
+  constructor(parts: Parts) {
+    this.parts = parts;
   }
 
   /** Makes one call. Its response may be "unknown" or "not now", but it must not be false. */
@@ -74,7 +67,7 @@ export class CheckedCalls {
       const called = await this.once(hook, order);
       if (isDefinite(called.outcome)) return called.outcome;
       const isLastTry = tries >= RETRY_DELAYS_MS.length || preciseTime() > deadline;
-      if (isLastTry && !(await this.allowsFurtherTry(tries))) await this.failLastTry(called);
+      if (isLastTry && (await this.parts.recovery?.(tries)) !== true) await this.failLastTry(called);
       await sleep(RETRY_DELAYS_MS[tries] ?? LONG_DELAY_MS);
     }
   }
@@ -87,7 +80,7 @@ export class CheckedCalls {
     calls: readonly PlannedCall[],
     send?: () => Promise<readonly CompletedCall[]>,
   ): Promise<readonly CompletedCall[]> {
-    const { driver } = this;
+    const { driver } = this.parts;
     const before = await Promise.all(calls.map((call) => this.countBefore(call)));
     const withCount = async (called: CompletedCall) => ({ called, after: await driver.count(called.order) });
     const results = await Promise.all(
@@ -103,26 +96,26 @@ export class CheckedCalls {
       const sharesOrder = completed.some((other) => other !== called && other.order === called.order);
       if (!sharesOrder || called.outcome !== 'not now') this.checkResponse(called, before[index] as Count, after);
     }
-    await this.money.afterCalls();
+    await this.parts.money.afterCalls();
     return completed;
   }
 
   /** Checks what the books hold for an order between calls, and returns that count. */
   async checkBooks(order: Order): Promise<Count> {
-    await this.driver.letProviderCatchUp();
-    const count = await this.driver.count(order);
-    this.verdict.report(judgeBooks(order, count), order);
+    await this.parts.driver.letProviderCatchUp();
+    const count = await this.parts.driver.count(order);
+    this.parts.verdict.report(judgeBooks(order, count), order);
     return count;
   }
 
   /** Applies the duties to one response. */
   private checkResponse(called: CompletedCall, before: Count, after: Count): void {
-    const { verdict } = this;
-    const { history, provider, setup } = this.driver;
+    const { driver, verdict } = this.parts;
+    const { history, provider, setup } = driver;
     verdict.report(judgeChanges(called, provider.books.compared), called);
     verdict.report(judgeResponse(called, before, after, setup.books.mayLookUpLag), called);
     verdict.pass(RULE_OF[hookFor(called.hook, called.order.call)], `${nameOf(called)} answers ${called.outcome}`);
-    applyResponse(called);
+    driver.takeResponse(called);
     if (after.isInferred === true) verdict.report(judgeReference(called, history), called);
   }
 
@@ -132,56 +125,37 @@ export class CheckedCalls {
     if (hook !== 'lookUp') return count;
     /** Only `post` has said that the effect exists. If the lookup misses it, the ledger tells which of the two hooks is wrong. */
     if (count.isInferred === true && count.posted === 1)
-      return { ...count, isMissingInLedger: await this.money.lacksPayment(order) };
+      return { ...count, isMissingInLedger: await this.parts.money.lacksPayment(order) };
     /** Behind a service, or with several stores, a lookup may read another place than the money is in. It must find what was paid. */
-    const { service, stores } = this.driver.fixture;
+    const { service, stores } = this.parts.driver.fixture;
     const mayReadElsewhere = service !== undefined || stores.length > 1;
-    const isPaid = count.posted === undefined && mayReadElsewhere && (await this.money.showsPayment(order));
+    const isPaid = count.posted === undefined && mayReadElsewhere && (await this.parts.money.showsPayment(order));
     return isPaid ? { ...count, posted: 1 } : count;
-  }
-
-  /** A service that was killed may have left a lease of some minutes in its store. Those minutes are skipped, if all clocks can be moved. */
-  private async allowsFurtherTry(tries: number): Promise<boolean> {
-    const { jobs } = this;
-    if (this.verdict.isInControlRun || !hasKilledService(this.driver.history)) return this.deservesMoreTime();
-    jobs.demandClock();
-    if (!jobs.movesAllClocks) return this.deservesMoreTime();
-    if (tries >= RETRY_DELAYS_MS.length + LEASE_SKIPS.count) return false;
-    this.driver.note('fault', `${LEASE_SKIPS.minutes} minutes pass`);
-    await jobs.skip(LEASE_SKIPS.minutes * 60_000);
-    return true;
-  }
-
-  /** Right hooks may be unavailable for a minute or more, behind an open circuit breaker or a stale lock. A control run does not wait for that. */
-  private deservesMoreTime(): boolean {
-    const { history } = this.driver;
-    if (this.verdict.isInControlRun) return false;
-    return mayBeRecovering(history, preciseTime()) || mayBeLockedOut(history, preciseTime());
   }
 
   /** A lookup that stays unclear is right if its post is still under way. The lookup of a new key on the same account tells which hook is wrong. */
   private async violationOfOpenPost(called: CompletedCall, count: Count): Promise<Violation | undefined> {
-    const { driver, money } = this;
+    const { driver, money } = this.parts;
     if (!asksAboutOpenPost(called, count) || (await money.showsPayment(called.order))) return undefined;
-    const other = driver.furtherOrder({ act: called.order.call.act });
-    return judgeOpenPost(called, (await driver.offRecord(() => driver.call('lookUp', other))).outcome);
+    const other = driver.helperOrder({ act: called.order.call.act });
+    return judgeOpenPost(called, (await driver.call('lookUp', other)).outcome);
   }
 
   private async failLastTry(called: CompletedCall): Promise<void> {
-    const { fixture, history } = this.driver;
-    const count = await this.driver.count(called.order);
+    const { fixture, history } = this.parts.driver;
+    const count = await this.parts.driver.count(called.order);
     const violation = (await this.violationOfOpenPost(called, count)) ?? judgeLastTry(called, count);
     /** The hooks may only be passing on that their service has stopped working. */
-    const mayHaveLostStore = fixture.storesOfService.length > 0 && history.connectionLostAt !== undefined;
+    const mayHaveLostStore = fixture.storesOfService.length > 0 && history.state.connectionLostAt !== undefined;
     const saw = mayHaveLostStore ? `${violation.saw} ${SERVICE_MAY_NOT_RECONNECT}` : violation.saw;
-    this.verdict.report({ ...violation, saw }, called);
+    this.parts.verdict.report({ ...violation, saw }, called);
   }
 
   /** Ends the case without a verdict if the hooks refuse every new order, as they rightly do once their funds or stock are used up. */
   private async endIfFundsAreUsedUp(refused: CompletedCall): Promise<void> {
-    const lackOfFunds = await lackOfFundsBehind(refused, this.driver);
+    const lackOfFunds = await lackOfFundsBehind(refused, this.parts.driver);
     if (lackOfFunds === undefined) return;
-    this.verdict.noteNotDone(refused.hook, refused.order, 'refused');
+    this.parts.verdict.noteNotDone(refused.hook, refused.order, 'refused');
     throw lackOfFunds;
   }
 }

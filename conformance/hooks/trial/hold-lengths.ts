@@ -3,12 +3,11 @@
  * So no response to such a reserve is checked, and only a hold that the hooks have accepted binds them.
  */
 import { MINUTE, SECOND } from '../../harness/effects-file/lengths.ts';
-import { sleep } from '../../io/clock.ts';
-import { applyResponse, type Order } from '../record/history.ts';
+import type { CompletedCall, Order } from '../record/facts.ts';
 import { judgeChanges } from '../record/judge-changes.ts';
 import { RETRY_DELAYS_MS } from '../record/retries.ts';
 import { USUAL_HOLD_MS } from './driver.ts';
-import { callUnchecked } from './steps.ts';
+import { retried } from './retried.ts';
 import type { HooksTrial } from './trial.ts';
 
 /** Hooks may decline by an exception, so a reserve gets only these delays before its further tries, and not those of three seconds. */
@@ -18,19 +17,14 @@ const DELAYS_MS = RETRY_DELAYS_MS.slice(0, 3);
 export async function holdIfAccepted(trial: HooksTrial, holdMs: number): Promise<Order | undefined> {
   const { driver, money, verdict } = trial;
   const order = driver.furtherOrder({ holdMs });
-  let called = await driver.call('reserve', order);
-  let mayHaveHold = called.outcome === 'unknown';
-  for (const delayMs of DELAYS_MS) {
-    if (called.outcome === 'done' || called.outcome === 'refused') break;
-    await sleep(delayMs);
-    called = await driver.call('reserve', order);
-    mayHaveHold ||= called.outcome === 'unknown';
-  }
-  applyResponse(called);
+  const isAnswered = ({ outcome }: CompletedCall): boolean => outcome === 'done' || outcome === 'refused';
+  const called = await retried(() => driver.call('reserve', order), isAnswered, DELAYS_MS);
+  const mayHaveHold = driver.history.calls.some((each) => each.order === order && each.outcome === 'unknown');
+  driver.takeResponse(called);
   const isAccepted = called.outcome === 'done';
   /** The test provider shows the length of a hold at once. */
   if (isAccepted) verdict.report(judgeChanges(called, driver.provider.books.compared), called);
-  else if (mayHaveHold) await callUnchecked(trial, 'release', order);
+  else if (mayHaveHold) await trial.driver.untilDone('release', order);
   money.forget(order);
   return isAccepted ? order : undefined;
 }
@@ -38,7 +32,7 @@ export async function holdIfAccepted(trial: HooksTrial, holdMs: number): Promise
 async function acceptsHold(trial: HooksTrial, holdMs: number): Promise<boolean> {
   const order = await holdIfAccepted(trial, holdMs);
   if (order === undefined) return false;
-  await callUnchecked(trial, 'release', order);
+  await trial.driver.untilDone('release', order);
   trial.money.forget(order);
   return true;
 }

@@ -22,14 +22,11 @@ export class JobRetries {
   private readonly driver: HooksDriver;
   private readonly jobs: BackgroundJobs;
   private readonly balances: BalanceReader;
-  /** A control run neither waits for a retry nor asks for a clock. */
-  private readonly isInControlRun: () => boolean;
 
-  constructor(driver: HooksDriver, jobs: BackgroundJobs, balances: BalanceReader, isInControlRun: () => boolean) {
+  constructor(driver: HooksDriver, jobs: BackgroundJobs, balances: BalanceReader) {
     this.driver = driver;
     this.jobs = jobs;
     this.balances = balances;
-    this.isInControlRun = isInControlRun;
   }
 
   /**
@@ -39,9 +36,14 @@ export class JobRetries {
   get mayJobRetry(): boolean {
     const { history } = this.driver;
     const hasJobs = this.jobs.areKnown || history.orders.some(({ interruptedJob }) => interruptedJob !== undefined);
-    if (this.isInControlRun() || !hasJobs) return false;
-    const mayHaveHitJob = history.kills > 0 || history.connectionLostAt !== undefined;
+    if (!hasJobs) return false;
+    const mayHaveHitJob = history.state.kills > 0 || history.state.connectionLostAt !== undefined;
     return mayHaveHitJob || (this.jobs.movesAllClocks && hasInterruption(history));
+  }
+
+  /** Gives a job its time to repair what an invariant has found. Returns whether the invariant holds by then. */
+  async isRepairedByJob(holds: () => Promise<boolean>): Promise<boolean> {
+    return this.mayJobRetry && (await this.jobs.awaitRetry(holds)) && holds();
   }
 
   /**
@@ -54,7 +56,7 @@ export class JobRetries {
     const hasMetFault =
       driver.fixture.stores.length > 0 &&
       driver.history.calls.some(({ order, storeFault }) => storeFault && account.orders.has(order));
-    if (jobs.areKnown || this.isInControlRun() || !hasMetFault || !jobs.couldMoveAllClocks) return;
+    if (jobs.areKnown || !hasMetFault || !jobs.couldMoveAllClocks) return;
     if (!(await this.balances.isUnderWay(account))) return;
     jobs.demandClockToExplain(difference);
     const hasMoved = async (): Promise<boolean> => !(await this.balances.isUnderWay(account));
@@ -63,8 +65,7 @@ export class JobRetries {
 
   /** A job may stand still only because the clock has jumped back. The case is then played again from the latest time that the stores have seen. */
   async catchUpWithStores(account: TestAccount): Promise<void> {
-    if (!this.isInControlRun() && this.jobs.isBehindStores && (await this.balances.isUnderWay(account)))
-      this.jobs.demandClock();
+    if (this.jobs.isBehindStores && (await this.balances.isUnderWay(account))) this.jobs.demandClock();
   }
 
   /** Returns what is wrong with the account once its job has had its time. It returns undefined if nothing is, or if that is still open. */

@@ -13,28 +13,41 @@
 import { preciseTime, sleep, waitUntil } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { TestAccount } from '../money/accounts.ts';
-import { type EarlierTrace, hasInterruption, isOvertaken, traceOfLostJob } from '../record/circumstances.ts';
-import { type CallRecord, type CompletedCall, isProbe, type Order } from '../record/history.ts';
+import { isProbe } from '../record/calls.ts';
+import { hasInterruption, isOvertaken, traceOfLostJob } from '../record/circumstances.ts';
+import type { CallRecord, CompletedCall, Order } from '../record/facts.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
-import type { Violation } from '../record/violation.ts';
-import { callText } from '../record/violation.ts';
+import { startOfExperiment, traceOf } from '../record/trace.ts';
+import { callText, type Violation } from '../record/violation.ts';
 import type { Audit } from '../setup/setup.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
-import { BalanceReader } from './balance-reader.ts';
+import type { BalanceReader } from './balance-reader.ts';
 import type { HooksDriver } from './driver.ts';
-import { JobRetries } from './job-retries.ts';
-
-/** The line under `Not tested` if `wasBrokenBefore` is set. */
-export const BROKEN_BEFORE =
-  '`always` in the cases before whose first call it failed already: begin with books in which `always` holds';
+import type { Invariants } from './invariants.ts';
+import type { JobRetries } from './job-retries.ts';
+import type { Verdict } from './verdict.ts';
 
 /** The wait for a lagging balance is so many times the longest lag that was seen. */
 const LAG_MARGIN = 1.5;
 
-/** A call that may have moved money, with the trace that led to it. */
-interface Move extends EarlierTrace {
+/** A call that may have moved money. A report on that call shows the first `factCount` facts of the history. */
+interface Move {
   readonly called: CompletedCall;
+  readonly factCount: number;
 }
+
+interface Parts {
+  readonly driver: HooksDriver;
+  readonly jobs: BackgroundJobs;
+  readonly balances: BalanceReader;
+  readonly verdict: Verdict;
+  /** Without this part, money that has not moved after its lag is lost. */
+  readonly retries?: JobRetries;
+  readonly invariants?: Invariants;
+}
+
+/** What replaces the hook and the code that a wrong balance would get. */
+type Blame = Omit<Violation, 'saw'>;
 
 /** Repeats the check for as long as a balance may lag. Returns what it finds at the end, or undefined as soon as it finds nothing. */
 async function ifItLasts(check: Audit): Promise<string | undefined> {
@@ -47,97 +60,82 @@ async function ifItLasts(check: Audit): Promise<string | undefined> {
 }
 
 export class MoneyComparison {
-  /** The invariant of the test failed before the first call, so it says nothing about this case. */
-  wasBrokenBefore = false;
-  private readonly driver: HooksDriver;
-  private readonly fail: (violation: Violation, order: Order) => void;
-  private readonly balances: BalanceReader;
-  private readonly retries: JobRetries;
-  /** The last move on each account, and below it the accounts that have not been compared since their last move. */
+  /** While this is true, neither a balance nor an invariant fails the run. */
+  isStopped = false;
+  private readonly parts: Parts;
+  /** The last move on each account that is still compared. */
   private readonly lastMoves = new Map<TestAccount, Move>();
+  /** The accounts that have not been compared since their last move. */
   private readonly uncompared = new Set<TestAccount>();
   /** The last move on any account. */
   private lastMove: Move | undefined;
   private isInvariantUnchecked = false;
-  private isInControlRun = false;
-  private isStopped = false;
-  /** The longest lag that was seen. It is undefined while every balance has been right at once. */
-  private lagMs: number | undefined;
-  private readonly jobs: BackgroundJobs;
-  private readonly gaps: Set<string>;
 
-  /** `gaps` has the lines under `Not tested`. `fail` reports a violation, and throws. */
-  constructor(
-    driver: HooksDriver,
-    jobs: BackgroundJobs,
-    gaps: Set<string>,
-    fail: (violation: Violation, order: Order) => void,
-  ) {
-    this.driver = driver;
-    this.jobs = jobs;
-    this.gaps = gaps;
-    this.fail = fail;
-    this.balances = new BalanceReader(driver);
-    this.retries = new JobRetries(driver, jobs, this.balances, () => this.isInControlRun);
-    driver.onResponse = (called) => this.noteResponse(called);
+  constructor(parts: Parts) {
+    this.parts = parts;
   }
 
-  /**
-   * The option `always`, unless it cannot tell anything now. It is also left out for hooks that call the simulated provider, since those
-   * get odd acts that an invariant need not expect.
-   */
-  private get invariant(): Audit | undefined {
-    return this.wasBrokenBefore || this.isInControlRun || this.driver.hasProviderRecords
-      ? undefined
-      : this.driver.fixture.books.invariant;
+  private get lagMs(): number | undefined {
+    return this.parts.driver.history.state.lagMs;
   }
 
-  /** Checks the invariant before the first call of the case. */
-  async begin(): Promise<void> {
-    if (this.lastMove === undefined) this.wasBrokenBefore ||= (await this.invariant?.()) !== undefined;
+  /** Notes the account of a call that may have moved money, so that the next comparison covers that account. */
+  noteResponse(called: CompletedCall): void {
+    if (called.hook === 'lookUp' || isProbe(called)) return;
+    const account = this.accountOf(called.order);
+    this.lastMove = this.moveUpToNow(called);
+    this.isInvariantUnchecked = true;
+    if (account === undefined) return;
+    this.lastMoves.set(account, this.lastMove);
+    this.uncompared.add(account);
+  }
+
+  /** A request of this call has arrived only now, so its account is compared again. */
+  noteLateRequest({ hook, order }: CallRecord): void {
+    const account = this.accountOf(order);
+    if (account === undefined) return;
+    this.uncompared.add(account);
+    this.parts.driver.accounts?.suspect(hook, order);
   }
 
   /** Compares the accounts that have had a call since the last comparison, and checks `always`. */
   async afterCalls(): Promise<void> {
     for (const account of this.uncompared) {
       /** The responses alone show an overdraft, and a release would undo it before the end of the case. */
-      const isOverdrawn = this.balances.expectedBalanceOf(account).free < 0;
+      const isOverdrawn = this.parts.balances.expectedBalanceOf(account).free < 0;
       if (this.lagMs === undefined || isOverdrawn) await this.compare(account);
     }
-    if (this.isInvariantUnchecked && this.lagMs === undefined) await this.checkInvariants(this.invariant);
+    if (this.isInvariantUnchecked && this.lagMs === undefined) await this.checkInvariants(this.parts.invariants?.cheap);
   }
 
-  /** Does what `afterCalls` does, and also checks the invariants that are commands or queries, which are too slow for every call. */
+  /** Does what `afterCalls` does, and also checks the slow invariants. */
   async audit(): Promise<void> {
     await this.afterCalls();
-    if (!this.wasBrokenBefore && this.lagMs === undefined) await this.checkInvariants(this.driver.fixture.books.audit);
+    if (this.lagMs === undefined) await this.checkInvariants(this.parts.invariants?.all);
   }
 
-  /**
-   * Compares every account, since a call or a timer may have changed that of another order. `blame` replaces the hook and the code that a
-   * wrong balance would get, and `when` the beginning of its message.
-   */
-  async compareAll(blame?: Omit<Violation, 'saw'>, when?: string): Promise<void> {
+  /** Compares every account, since a call or a timer may have changed that of another order. `when` begins the message of a wrong balance. */
+  async compareAll(blame?: Blame, when?: string): Promise<void> {
+    const { invariants } = this.parts;
     /** A lagging balance may be right only because it is old, so this first waits for the lag. */
     if (this.lagMs !== undefined) await sleep(Math.min(MAX_LAG_MS, LAG_MARGIN * this.lagMs));
     for (const account of this.lastMoves.keys()) await this.compare(account, blame, when);
-    const hasSkippedAudits = this.lagMs !== undefined && !this.wasBrokenBefore && !this.isInControlRun;
-    if (hasSkippedAudits || this.isInvariantUnchecked)
-      await this.checkInvariants(hasSkippedAudits ? this.driver.fixture.books.audit : this.invariant);
+    if (this.lagMs !== undefined) await this.checkInvariants(invariants?.all);
+    else if (this.isInvariantUnchecked) await this.checkInvariants(invariants?.cheap);
   }
 
-  /** Compares every account at the end of a case. If a job may have been interrupted, a day passes first. */
-  async compareAtEnd(): Promise<void> {
-    const hasAnythingToCompare = this.lastMoves.size > 0 || this.driver.fixture.books.audit !== undefined;
-    if (!this.isStopped && hasAnythingToCompare) await this.retries.passLastDay();
+  /** Compares every account at the end of a case, after a day if a job may have been interrupted. Returns the gap if no day could pass. */
+  async compareAtEnd(): Promise<string | undefined> {
+    const { retries, invariants } = this.parts;
+    const hasAnythingToCompare = this.lastMoves.size > 0 || invariants?.all !== undefined;
+    if (!this.isStopped && hasAnythingToCompare) await retries?.passLastDay();
     await this.compareAll();
-    const { gap } = this.retries;
-    if (gap !== undefined) this.gaps.add(gap);
+    return retries?.gap;
   }
 
   /** Compares the account of this order now, although balances lag. A later report on that account shows the trace up to here. */
   async compareAccountOf(order: Order): Promise<void> {
-    const account = this.driver.accounts?.of(order)?.account;
+    const account = this.accountOf(order);
     const move = account && this.lastMoves.get(account);
     if (account === undefined || move === undefined) return;
     this.lastMoves.set(account, this.moveUpToNow(move.called));
@@ -146,62 +144,64 @@ export class MoneyComparison {
 
   /** From now on, balances are compared only on request, since a job moves the money. */
   expectLag(): void {
-    this.lagMs ??= 0;
+    this.parts.driver.history.add({ type: 'lag', ms: 0 });
   }
 
   /** Returns whether the account of this order differs from the responses only by money that has not moved yet. */
   async awaitsJob(order: Order): Promise<boolean> {
-    const account = this.driver.accounts?.of(order)?.account;
-    return account !== undefined && (await this.balances.isUnderWay(account));
+    const account = this.accountOf(order);
+    return account !== undefined && (await this.parts.balances.isUnderWay(account));
   }
 
   /**
-   * Returns what is wrong with the account of this order even after its lag, in words that continue "the account". It never fails the case,
+   * Returns what is wrong with the account of this order even after its lag, in words that continue "the account". It never fails the run,
    * and the account is not compared afterwards.
    */
   async lastingDifference(order: Order): Promise<string | undefined> {
-    const account = this.driver.accounts?.of(order)?.account;
+    const account = this.accountOf(order);
     this.forget(order);
-    return account && ifItLasts(() => this.balances.differenceIn(account));
+    return account && ifItLasts(() => this.parts.balances.differenceIn(account));
+  }
+
+  /**
+   * Returns what is wrong with this account or with the invariant, as a clause, without failing the run. It returns undefined if nothing
+   * is, or if a call is still uncertain.
+   */
+  async findingIn(account: TestAccount): Promise<string | undefined> {
+    const { balances, invariants } = this.parts;
+    if (!balances.isCertain(account.orders.keys())) return undefined;
+    const difference = await ifItLasts(() => balances.differenceIn(account));
+    return difference === undefined ? invariants?.cheap && ifItLasts(invariants.cheap) : `the account ${difference}`;
   }
 
   /** Returns whether `paid` shows that an unclear post of this order has taken effect. */
   async showsPayment(order: Order): Promise<boolean> {
-    return !this.isStopped && this.balances.showsPayment(order);
+    return !this.isStopped && this.parts.balances.showsPayment(order);
   }
 
   /** Returns whether the ledger still has the balance from before the post of this order, although that post was done. */
   async lacksPayment(order: Order): Promise<boolean> {
-    const account = this.driver.accounts?.of(order)?.account;
+    const account = this.accountOf(order);
     if (this.isStopped || account === undefined || !this.uncompared.has(account)) return false;
-    return this.balances.lacksPayment(order);
+    return this.parts.balances.lacksPayment(order);
   }
 
   /** The account of this order is not compared, unless it gets a further call. */
   forget(order: Order): void {
-    const account = this.driver.accounts?.of(order)?.account;
+    const account = this.accountOf(order);
     if (account === undefined) return;
     this.lastMoves.delete(account);
-    this.balances.undecided.delete(account);
+    this.parts.balances.undecided.delete(account);
     this.uncompared.delete(account);
   }
 
   /** Like `forget`, for an account whose balance the responses do not tell. Its unclear calls keep no invariant from being checked. */
   giveUpAccountOf(order: Order): void {
     this.forget(order);
-    for (const each of this.driver.accounts?.of(order)?.account.orders.keys() ?? []) this.balances.forget(each);
+    for (const each of this.accountOf(order)?.orders.keys() ?? [])
+      this.parts.driver.history.add({ type: 'money unknown', order: each });
   }
 
-  /** A request of this call has arrived only now, so its account is compared again. */
-  noteLateRequest({ hook, order }: CallRecord): void {
-    const { accounts } = this.driver;
-    const account = accounts?.of(order)?.account;
-    if (account === undefined) return;
-    this.uncompared.add(account);
-    accounts?.suspect(hook, order);
-  }
-
-  /** From now on, neither a balance nor an invariant fails the case. */
   stopComparing(): void {
     this.isStopped = true;
   }
@@ -214,101 +214,74 @@ export class MoneyComparison {
     this.isStopped = wasStopped;
   }
 
-  /**
-   * Returns what is wrong with this account or with the invariant, as a clause, without failing the case. It returns undefined if nothing
-   * is, or if a call is still uncertain.
-   */
-  async findingIn(account: TestAccount): Promise<string | undefined> {
-    if (!this.balances.isCertain(account.orders.keys())) return undefined;
-    const difference = await ifItLasts(() => this.balances.differenceIn(account));
-    return difference === undefined ? this.invariant && ifItLasts(this.invariant) : `the account ${difference}`;
-  }
-
-  /** Forgets all accounts before a control run. Those accounts, and the invariants, may be wrong for good. */
-  startOver(): void {
-    this.isInControlRun = true;
-    this.lastMoves.clear();
-    this.uncompared.clear();
-  }
-
-  /** Notes the account of a call that may have moved money, so that the next comparison covers it. */
-  private noteResponse(called: CompletedCall): void {
-    const { order, hook } = called;
-    const account = this.driver.accounts?.of(order)?.account;
-    this.balances.noteResponse(called);
-    this.jobs.noteResponse(called);
-    if (hook === 'lookUp' || isProbe(called)) return;
-    this.lastMove = this.moveUpToNow(called);
-    this.isInvariantUnchecked = true;
-    if (account === undefined) return;
-    this.lastMoves.set(account, this.lastMove);
-    this.uncompared.add(account);
+  private accountOf(order: Order): TestAccount | undefined {
+    return this.parts.driver.accounts?.of(order)?.account;
   }
 
   private moveUpToNow(called: CompletedCall): Move {
-    const { events, kills } = this.driver.history;
-    return { called, trace: [...events], kills };
+    return { called, factCount: this.parts.driver.history.facts.length };
   }
 
   /** Returns what the check finds, if that lasts and no other call has begun meanwhile. If the finding goes away, it records the lag. */
   private async confirmedFinding(check: Audit): Promise<string | undefined> {
+    const { driver, jobs } = this.parts;
     const [move, began] = [this.lastMove, preciseTime()];
     if ((await check()) === undefined) return undefined;
     const wrong = await ifItLasts(check);
-    if (wrong === undefined) this.lagMs = Math.max(this.lagMs ?? 0, preciseTime() - began);
-    this.jobs.areKnown ||= wrong === undefined && !hasInterruption(this.driver.history);
-    return move === this.lastMove && this.driver.openCalls === 0 ? wrong : undefined;
+    if (wrong === undefined) driver.history.add({ type: 'lag', ms: preciseTime() - began });
+    jobs.areKnown ||= wrong === undefined && !hasInterruption(driver.history);
+    return move === this.lastMove && driver.openCalls === 0 ? wrong : undefined;
   }
 
-  /** Fails the case if the balance of the account stays wrong. `blame` and `when` are those of `compareAll`. */
-  private async compare(account: TestAccount, blame?: Omit<Violation, 'saw'>, when?: string): Promise<void> {
+  /** Fails the run if the balance of the account stays wrong. With `blame`, no job can excuse a wrong balance. */
+  private async compare(account: TestAccount, blame?: Blame, when?: string): Promise<void> {
+    const { balances, retries } = this.parts;
     const move = this.lastMoves.get(account);
-    if (this.isStopped || move === undefined || !this.balances.isCertain(account.orders.keys())) return;
+    if (this.isStopped || move === undefined || !balances.isCertain(account.orders.keys())) return;
     const wasRightAfterMove = !this.uncompared.delete(account);
-    const check: Audit = () => this.balances.differenceIn(account);
-    const found = await (this.balances.undecided.has(account) ? check() : this.confirmedFinding(check));
-    if (found !== undefined) await this.retries.catchUpWithStores(account);
-    if (found !== undefined && blame === undefined) await this.retries.lookForUnknownJob(account, found);
-    const isLeftToJob = found !== undefined && blame === undefined && this.retries.mayJobRetry;
-    const difference = isLeftToJob ? await this.retries.differenceAfterRetries(account) : found;
-    if (this.balances.undecided.has(account)) this.expectLag();
-    /** An interrupted job stays the suspect, since its queue may deliver it again much later. */
-    const { suspect } = account;
-    if (!this.balances.undecided.has(account) && suspect?.order.interruptedJob === undefined)
-      account.suspect = undefined;
-    if (difference === undefined) return;
+    const check: Audit = () => balances.differenceIn(account);
+    const found = await (balances.undecided.has(account) ? check() : this.confirmedFinding(check));
+    if (found !== undefined) await retries?.catchUpWithStores(account);
+    if (found !== undefined && blame === undefined) await retries?.lookForUnknownJob(account, found);
+    const isLeftToJob = found !== undefined && blame === undefined && retries?.mayJobRetry === true;
+    const difference = isLeftToJob ? await retries.differenceAfterRetries(account) : found;
     /** An interrupted call is more likely to be wrong than the plain call that has finished its order. */
-    const { hook: suspectedHook, order } = suspect ?? move.called;
-    /** A job that ends an expired hold does the work of `release`. */
-    const hook = order.interruptedJob?.job === 'timed' ? 'release' : suspectedHook;
-    const usualBlame: Omit<Violation, 'saw'> = isOvertaken(this.driver.history, order)
-      ? { hook: 'release', code: 'hooks/overtaken' }
-      : { hook: hookFor(hook, order.call), code: 'hooks/wrong-balance' };
-    const moved = this.balances.howMuchMoved(
-      account,
-      order,
-      usualBlame.hook,
-      isLeftToJob || (!wasRightAfterMove && this.lagMs === undefined),
-    );
-    /** After the end of its time, a hold may have been given back by a sweep, and not by the job of the post. */
-    const isHoldGivenBack = this.balances.showsHoldGivenBack(account, order) && !this.jobs.mayHaveExpired(order);
+    const suspect = account.suspect ?? move.called;
+    /** An interrupted job stays the suspect, since its queue may deliver it again much later. */
+    if (balances.undecided.has(account)) this.expectLag();
+    else if (account.suspect?.order.interruptedJob === undefined) account.suspect = undefined;
+    if (difference === undefined) return;
     const moment = when ?? `${wasRightAfterMove ? 'Some time after' : 'After'} ${callText(move.called)}`;
-    this.report(
-      { ...(blame ?? usualBlame), moved, isLeftToJob, isHoldGivenBack, saw: `${moment}, the account ${difference}.` },
-      move,
-      order,
-    );
+    const isDoingOfCalls = isLeftToJob || (!wasRightAfterMove && this.lagMs === undefined);
+    const violation = { ...this.blameFor(account, suspect, isDoingOfCalls), ...blame, isLeftToJob };
+    this.report({ ...violation, saw: `${moment}, the account ${difference}.` }, move, suspect.order);
+  }
+
+  /** Says which hook has left the wrong balance that was read last, and how. */
+  private blameFor(account: TestAccount, suspect: Pick<CallRecord, 'hook' | 'order'>, isDoingOfCalls: boolean): Blame {
+    const { driver, jobs, balances } = this.parts;
+    const { order } = suspect;
+    const wasOvertaken = isOvertaken(driver.history, order);
+    /** A job that ends an expired hold does the work of `release`. */
+    const hook = wasOvertaken || order.interruptedJob?.job === 'timed' ? 'release' : hookFor(suspect.hook, order.call);
+    return {
+      hook,
+      code: wasOvertaken ? 'hooks/overtaken' : 'hooks/wrong-balance',
+      moved: balances.howMuchMoved(account, order, hook, isDoingOfCalls),
+      /** After the end of its time, a hold may have been given back by a sweep, and not by the job of the post. */
+      isHoldGivenBack: balances.showsHoldGivenBack(account, order) && !jobs.mayHaveExpired(order),
+    };
   }
 
   private async checkInvariants(audit: Audit | undefined): Promise<void> {
+    const { balances, retries } = this.parts;
     const move = this.lastMove;
-    if (this.isStopped || audit === undefined || move === undefined || !this.balances.isCertain()) return;
+    if (this.isStopped || audit === undefined || move === undefined || !balances.isCertain()) return;
     this.isInvariantUnchecked = false;
     const wrong = await this.confirmedFinding(audit);
     /** An invariant may rightly wait for the same job as a balance does. */
-    if (wrong === undefined || this.balances.undecided.size > 0) return;
-    const holds = async (): Promise<boolean> => (await audit()) === undefined;
-    if (this.retries.mayJobRetry && (await this.jobs.awaitRetry(holds)) && (await holds())) return;
+    if (wrong === undefined || balances.undecided.size > 0) return;
+    if ((await retries?.isRepairedByJob(async () => (await audit()) === undefined)) === true) return;
     const { hook, order } = move.called;
     const saw = `After ${callText(move.called)}, ${wrong}`;
     this.report(
@@ -318,16 +291,16 @@ export class MoneyComparison {
     );
   }
 
-  /**
-   * Fails the case. If the case has begun a new trace since the move, this first restores the trace of the move, which the report must
-   * show.
-   */
-  private report(violation: Violation, move: Move, order: Order): void {
-    const { history } = this.driver;
+  /** Fails the run. If the case has begun another experiment since the move, the report shows the experiment of the move. */
+  private report(violation: Violation, { factCount }: Move, order: Order): void {
+    const { driver, verdict } = this.parts;
+    const { history } = driver;
+    if (factCount > startOfExperiment(history)) verdict.reportBalance(violation, order);
     const isJobLost = violation.isLeftToJob === true && violation.moved === 'too little';
-    const trace = isJobLost ? traceOfLostJob(history, move, order) : move.trace;
-    const isMoveInTrace = history.events.some((event) => event === move.trace.at(-1));
-    if (!isMoveInTrace) history.events.splice(0, history.events.length, ...trace);
-    this.fail(violation, order);
+    verdict.reportBalance(
+      violation,
+      order,
+      isJobLost ? traceOfLostJob(history, order, factCount) : traceOf(history, order, factCount),
+    );
   }
 }

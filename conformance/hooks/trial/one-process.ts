@@ -6,18 +6,18 @@
 import { PlayAgain, type Trial } from '../../harness/trial.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
 import type { Play } from '../fixture/play.ts';
+import type { Failure } from '../record/counterexample.ts';
 import type { HooksSetup } from '../setup/setup.ts';
 import type { HooksDriver } from './driver.ts';
 import type { Findings } from './findings.ts';
-import type { Verdict } from './verdict.ts';
 
 /** The parts of a trial that this file uses. */
-interface TrialOnReplicas extends Pick<Trial, 'failures' | 'timeoutFactor' | 'remark'> {
+interface TrialOnReplicas extends Pick<Trial, 'timeoutFactor' | 'remark'> {
   readonly caseId: string;
   readonly setup: HooksSetup;
   readonly play: Play;
   readonly driver: HooksDriver;
-  readonly verdict: Verdict;
+  readonly failure: Failure | undefined;
   readonly findings: Findings;
   playAgain(why: string, changes: Partial<Play>): never;
 }
@@ -28,20 +28,22 @@ function hasDefaultReplicas({ driver, setup }: TrialOnReplicas): boolean {
 }
 
 /** A broken invariant stays broken, so another play would ignore it. Without concurrent calls, nothing speaks for the replicas as its cause. */
-function hasBrokenInvariantAlone({ verdict: { shown } }: TrialOnReplicas): boolean {
-  return shown?.violation.isOfInvariant === true && shown.history.calls.every(({ overlaps }) => overlaps.length === 0);
+function hasBrokenInvariantAlone({ failure }: TrialOnReplicas): boolean {
+  return (
+    failure?.violation.isOfInvariant === true && failure.trace.calls.every(({ overlaps }) => overlaps.length === 0)
+  );
 }
 
 /** Call this with the error that has ended a trial. It returns if the replicas cannot be the reason. */
 export function playAgainOnOneProcess(trial: TrialOnReplicas, error: unknown, { isOfStart = false } = {}): void {
-  const [failure] = trial.failures;
+  const { failure } = trial;
   const isPlannedEnd = failure === undefined && (error instanceof PlayAgain || error instanceof NotApplicable);
   if (isPlannedEnd || !hasDefaultReplicas(trial) || hasBrokenInvariantAlone(trial)) return;
   /** What a busy machine may have caused gets its retry on the replicas first. */
-  const mayBeLate = failure === undefined ? error instanceof NotReached : failure.mayBeLate === true;
+  const mayBeLate = failure === undefined ? error instanceof NotReached : failure.mayBeLate;
   if (mayBeLate && trial.timeoutFactor === 1) return;
   const message = error instanceof Error ? error.message : String(error);
-  const saw = failure?.saw ?? trial.driver.fixture.withoutSecrets(message);
+  const saw = failure?.violation.saw ?? trial.driver.fixture.withoutSecrets(message);
   trial.findings.troubleOnReplicas = { saw, isOfStart };
   trial.playAgain(saw, { isOneProcess: true });
 }

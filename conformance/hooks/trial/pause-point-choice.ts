@@ -16,7 +16,8 @@ import { fileWrites } from '../pause-points/file-writes.ts';
 import { MOMENTS } from '../pause-points/moments.ts';
 import type { PausePoints, PointKind } from '../pause-points/pause-points.ts';
 import { requestPoints } from '../provider/request-points.ts';
-import { applyResponse, type InterruptionKind, isDefinite } from '../record/history.ts';
+import { isDefinite } from '../record/calls.ts';
+import type { InterruptionKind } from '../record/fault.ts';
 import type { HooksDriver } from './driver.ts';
 import { lookUpInEmptyFolder } from './empty-folder.ts';
 
@@ -128,7 +129,7 @@ export class PausePointChoice {
     if (driver.fixture.hasFiles) return true;
     const order = driver.newOrder();
     for (const hook of driver.fixture.canReserve ? (['reserve', 'release'] as const) : (['post'] as const))
-      applyResponse(await driver.call(hook, order));
+      driver.takeResponse(await driver.call(hook, order));
     return driver.fixture.hasFiles;
   }
 

@@ -1,26 +1,28 @@
 /** Starts the hooks for one case, and tells a failure of that case from one that would end every case in the same way. */
+
 import { CouldNotRun, Unanswered } from '../../io/could-not-run.ts';
-import type { Order } from '../record/history.ts';
+import type { Order } from '../record/facts.ts';
 import type { HooksDriver } from './driver.ts';
 import { startWithEitherHost } from './either-host.ts';
 import { findRecords } from './find-records.ts';
+import type { Invariants } from './invariants.ts';
 import type { MoneyComparison } from './money-comparison.ts';
 
 /** Starts the hooks. In the first case of a run, it also finds out what shows their holds and effects. */
-export async function startHooks(driver: HooksDriver, money: MoneyComparison): Promise<void> {
+export async function startHooks(driver: HooksDriver, money: MoneyComparison, invariants: Invariants): Promise<void> {
   await startWithEitherHost(driver);
-  await money.begin();
-  driver.records ??= await findRecords(driver, (order) => checkInvariantAfter(order, money));
+  await invariants.begin();
+  driver.records ??= await findRecords(driver, (order) => checkInvariantAfter(order, money, invariants));
 }
 
 /**
  * Follows each call of the order by which `findRecords` looks for the books. The balance of that order is not compared, since the
  * case repeats such calls on its own accounts. But an invariant breaks only once, so its failure is recorded now, and fails the case.
  */
-async function checkInvariantAfter(order: Order, money: MoneyComparison): Promise<void> {
+async function checkInvariantAfter(order: Order, money: MoneyComparison, invariants: Invariants): Promise<void> {
   money.forget(order);
   await money.afterCalls().catch(() => {
-    money.wasBrokenBefore = true;
+    invariants.wasBrokenBefore = true;
   });
 }
 

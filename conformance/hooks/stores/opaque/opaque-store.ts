@@ -5,9 +5,10 @@
  */
 import type { Followers } from '../../../harness/clock/followers.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
+import { hasWaitingWorker } from '../../cases/job-faults.ts';
 import { type JobWait, POLL_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
 import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
-import type { Fault } from '../../record/history.ts';
+import type { Fault } from '../../record/fault.ts';
 import type { Store, StoreUser } from '../store.ts';
 import { RetryWatch } from './retry-watch.ts';
 import type { WriteRelay } from './write-relay.ts';

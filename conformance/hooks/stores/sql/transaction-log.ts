@@ -21,10 +21,15 @@ function describe(shape: string): Pick<StatementRecord, 'kind' | 'tables'> {
   return { kind: /^update\b/i.test(shape) ? 'update' : 'write', tables };
 }
 
+interface GrowingTransaction extends TransactionRecord {
+  readonly statements: StatementRecord[];
+  endedAt?: number;
+}
+
 export class TransactionLog {
   private readonly ended: TransactionRecord[] = [];
   /** The open transaction of each connection. */
-  private readonly open = new Map<object, TransactionRecord>();
+  private readonly open = new Map<object, GrowingTransaction>();
 
   /** The oldest transaction comes first. */
   get all(): readonly TransactionRecord[] {

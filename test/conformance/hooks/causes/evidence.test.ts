@@ -1,7 +1,7 @@
 /** A report names a start-up routine, or a job that gives a hold back, only if the run has seen that. */
 import { expect, test } from 'vitest';
 import { startUpEvidenceOf } from '../../../../conformance/hooks/record/circumstances.ts';
-import type { StartOfService } from '../../../../conformance/hooks/record/history.ts';
+import type { StartOfService } from '../../../../conformance/hooks/record/facts.ts';
 import { reasonFor, type Violation } from '../../../../conformance/hooks/record/violation.ts';
 import type { Circumstances } from '../../../../properties/results/reasons/hooks.ts';
 import { explain } from '../../../../reports/explanation/index.ts';

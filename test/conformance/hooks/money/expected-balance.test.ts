@@ -6,32 +6,8 @@ import {
   expectedBalance,
   mayBeUnderWay,
   movedBy,
-  movesSince,
-  type Position,
-  positionAfter,
+  openMovesOf,
 } from '../../../../conformance/hooks/money/expected-balance.ts';
-
-const after = (responses: string): Position =>
-  responses.split(', ').reduce<Position>(
-    (position, response) => {
-      const [hook, ...words] = response.split(' ');
-      return positionAfter(position, Object({ hook, outcome: words.join(' ') }));
-    },
-    { amount: 30, state: 'none' },
-  );
-
-test.each([
-  ['reserve done, reserve unknown', 'held'],
-  ['reserve not now', 'none'],
-  ['reserve unknown, reserve not now', 'in doubt'],
-  ['reserve unknown, release done, reserve done', 'released'],
-  ['release unknown, reserve done', 'in doubt'],
-  ['reserve done, post unknown, lookUp absent', 'in doubt'],
-  ['reserve done, post unknown, lookUp done, reserve done', 'paid'],
-])('after %s the money is %s', (responses, expected) => {
-  const { state, uncertainCall } = after(responses);
-  expect(uncertainCall === undefined ? state : 'in doubt').toBe(expected);
-});
 
 test('what is due adds up to the funds, and is read back in every form that a driver returns', () => {
   const position = fc.record({ amount: fc.nat(1_000), state: fc.constantFrom('none', 'held', 'paid', 'released') });
@@ -84,8 +60,8 @@ test('money is under way only if the open moves can explain the balance', () => 
 });
 
 test('a reserve that the ledger has shown is no open move any more', () => {
-  const released = { amount: 100, state: 'released' } as const;
-  expect(movesSince('none', released, true)).toEqual(['reserve', 'release']);
-  expect(movesSince('held', released, true)).toEqual(['release']);
-  expect(movesSince('none', released, false)).toEqual([]);
+  const released = { money: { state: 'released' }, mayHaveHeld: true } as const;
+  expect(openMovesOf(released)).toEqual(['reserve', 'release']);
+  expect(openMovesOf({ ...released, booked: 'held' })).toEqual(['release']);
+  expect(openMovesOf({ ...released, mayHaveHeld: false })).toEqual([]);
 });

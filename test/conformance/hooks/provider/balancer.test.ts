@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Balancer, type Sender } from '../../../../conformance/hooks/provider/balancer.ts';
-import type { Order } from '../../../../conformance/hooks/record/history.ts';
+import type { Order } from '../../../../conformance/hooks/record/facts.ts';
 
 const newBalancer = (): Balancer => new Balancer(() => ['http://127.0.0.1:1', 'http://127.0.0.1:2']);
 const newOrder = (): Order => ({ name: 'key', phase: 'new' }) as Order;

@@ -2,13 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { CALL_FAULTS, type CallFaultName } from '../../../../conformance/harness/search/faults.ts';
-import {
-  applyResponse,
-  type CompletedCall,
-  type Count,
-  type History,
-  type Order,
-} from '../../../../conformance/hooks/record/history.ts';
+import type { Count } from '../../../../conformance/hooks/record/count.ts';
+import type { CompletedCall, Order } from '../../../../conformance/hooks/record/facts.ts';
+import { History } from '../../../../conformance/hooks/record/history.ts';
 import { judgeBooks, judgeReference, judgeResponse } from '../../../../conformance/hooks/record/judge.ts';
 import type { HookName, Outcome } from '../../../../conformance/kit/sink/hooks.ts';
 import { CALL } from '../opened.ts';
@@ -16,7 +12,7 @@ import { CALL } from '../opened.ts';
 const CALL_STEP = /^(\w+) (?:meets (\S+) and )?returns (.+?)(?: with the reference (\S+))?$/;
 
 class Replay {
-  private readonly history: History = { orders: [], calls: [], events: [], kills: 0 };
+  private readonly history = new History();
   private order!: Order;
   private books!: Count;
 
@@ -32,11 +28,16 @@ class Replay {
   }
 
   private setUp(action: string): void {
-    if (action === 'the provider declines the order') this.order.isDeclined = true;
+    if (action === 'the provider declines the order') this.history.add({ type: 'declined', order: this.order });
     else {
       expect(action).toBe('new order');
-      this.order = { name: `key-${this.history.orders.length + 1}`, call: CALL, phase: 'new' };
-      this.history.orders.push(this.order);
+      this.order = {
+        name: `key-${this.history.orders.length + 1}`,
+        call: CALL,
+        phase: 'new',
+        money: { state: 'none' },
+      };
+      this.history.add({ type: 'new order', order: this.order });
       this.books = { held: 0, posted: 0 };
     }
   }
@@ -54,18 +55,15 @@ class Replay {
       order,
       phaseBefore: order.phase,
       wasDeclined: order.isDeclined === true,
-      plan: undefined,
       overlaps: [],
       beganAt: 0,
       sent: [{ path: '/', fault, isWrite: hook !== 'lookUp', changes: [], isShared: false, otherSenders: [] }],
       ended: Promise.resolve(),
     };
-    if (hook === 'post' && order.phase !== 'posted') order.phase = 'posting';
-    if (hook === 'release' && order.phase !== 'released') order.phase = 'releasing';
-    this.history.calls.push(called);
+    this.history.add({ type: 'call', called });
     const violation = judgeResponse(called, before, this.books, false);
     if (violation !== undefined) return violation;
-    applyResponse(called);
+    this.history.add({ type: 'response taken', called });
     return this.books.isInferred ? judgeReference(called, this.history) : undefined;
   }
 }

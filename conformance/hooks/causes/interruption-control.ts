@@ -1,0 +1,43 @@
+/**
+ * Before a report blames an interruption, a control run repeats the same calls without it, in hooks that have just started.
+ *
+ * For example, a case finds two payments after a concurrent copy of `post`. If the control run, which sends the two posts in a row, finds one
+ * payment, the report blames the race. If it finds two as well, the hooks are not idempotent at all, and the report shows that simpler run.
+ * If the control run cannot be made, the report has no `Cause`.
+ */
+
+import { interruptedBy } from '../record/circumstances.ts';
+import { type Failure, withSimplerRun } from '../record/counterexample.ts';
+import { haveRivalsLocked } from '../record/transactions.ts';
+import { hasDefiniteOutcome, retried } from '../trial/retried.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { callsToRepeat, Twins } from './twins.ts';
+
+/** Restarts the hooks, and waits until they respond. It throws if they do not, as when the interruption has left a lock on all their books. */
+async function startAnew({ driver, canKill, freeFunds }: HooksTrial): Promise<void> {
+  if (canKill) await driver.kill();
+  const order = driver.newOrder();
+  const called = await retried(() => driver.call('lookUp', order), hasDefiniteOutcome);
+  if (!hasDefiniteOutcome(called)) throw new Error('the hooks give no definite response');
+  await freeFunds?.startOver();
+}
+
+function withInterruptionBlamed(failure: Failure): Failure {
+  const { trace, violation, order, transactions } = failure;
+  const locks = haveRivalsLocked(trace, order, transactions) && ({ locks: 'taken' } as const);
+  return { ...failure, circumstances: { ...interruptedBy(trace, violation.hook, order), ...locks } };
+}
+
+export async function explainByInterruption(trial: HooksTrial, failure: Failure): Promise<Failure> {
+  const twins = new Twins(trial);
+  const { hasPassed, counterexamples } = await trial.controlRun(async () => {
+    await startAnew(trial);
+    trial.driver.beginTrace();
+    await twins.repeat(callsToRepeat(failure));
+    await trial.money.compareAll();
+  });
+  await twins.releaseHolds();
+  if (hasPassed) return withInterruptionBlamed(failure);
+  const simpler = counterexamples.find(({ order }) => twins.all.some((twin) => twin === order));
+  return simpler === undefined ? failure : withSimplerRun(failure, simpler);
+}

@@ -1,0 +1,31 @@
+/**
+ * Right hooks may give no definite response for a minute or more. This file says whether a call gets further tries after its usual ones:
+ *
+ * | Before the call | Why the hooks may be unavailable | Further tries |
+ * | --- | --- | --- |
+ * | the service was killed, and all clocks can move | its lease is still in the store | three, each after 16 skipped minutes |
+ * | many requests have failed | a circuit breaker is open | for 65 s of real time |
+ * | a connection to a store was lost | the store keeps the locks of that connection | for 100 s of real time |
+ */
+
+import { preciseTime } from '../../io/clock.ts';
+import { hasKilledService } from '../record/circumstances.ts';
+import { mayBeLockedOut, mayBeRecovering, RETRY_DELAYS_MS } from '../record/retries.ts';
+import { traceOf } from '../record/trace.ts';
+import type { BackgroundJobs } from './background-jobs.ts';
+import type { HooksDriver } from './driver.ts';
+
+const LEASE_SKIPS = { count: 3, minutes: 16 } as const;
+
+/** `tries` counts the tries so far. If the case has no clock yet and needs one, this ends the trial, and the case is played again. */
+export async function waitsForRecovery(driver: HooksDriver, jobs: BackgroundJobs, tries: number): Promise<boolean> {
+  const { history } = driver;
+  const wasServiceKilled = hasKilledService(traceOf(history));
+  if (wasServiceKilled) jobs.demandClock();
+  if (!wasServiceKilled || !jobs.movesAllClocks)
+    return mayBeRecovering(history, preciseTime()) || mayBeLockedOut(history, preciseTime());
+  if (tries >= RETRY_DELAYS_MS.length + LEASE_SKIPS.count) return false;
+  driver.note('fault', `${LEASE_SKIPS.minutes} minutes pass`);
+  await jobs.skip(LEASE_SKIPS.minutes * 60_000);
+  return true;
+}

@@ -1,0 +1,23 @@
+/** The one loop for tries that are not checked. */
+
+import { sleep } from '../../io/clock.ts';
+import type { HookResponse } from '../../kit/hooks/wire.ts';
+import { isDefinite } from '../record/calls.ts';
+import { RETRY_DELAYS_MS } from '../record/retries.ts';
+
+/** Repeats the attempt after each delay, until its result is good. Returns the last result. */
+export async function retried<Result>(
+  attempt: () => Promise<Result>,
+  isGood: (result: Result) => boolean,
+  delaysMs = RETRY_DELAYS_MS,
+): Promise<Result> {
+  let result = await attempt();
+  for (const delayMs of delaysMs) {
+    if (isGood(result)) break;
+    await sleep(delayMs);
+    result = await attempt();
+  }
+  return result;
+}
+
+export const hasDefiniteOutcome = ({ outcome }: HookResponse): boolean => isDefinite(outcome);

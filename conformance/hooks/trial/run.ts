@@ -1,0 +1,48 @@
+/**
+ * A *run* is a series of checked calls with one verdict. A trial has the run of its case, and after a violation also some *control runs*,
+ * which look for the cause (`../causes/`). All runs of a trial share the driver and its history, but each has its own parts that judge.
+ *
+ * A control run lacks three parts. It must end soon, so it waits neither for the recovery of the hooks nor for the retry of a job. And it
+ * checks no invariant, since a broken invariant stays broken.
+ */
+import type { Counterexample } from '../record/counterexample.ts';
+import type { BackgroundJobs } from './background-jobs.ts';
+import { BalanceReader } from './balance-reader.ts';
+import { CheckedCalls } from './checked-calls.ts';
+import type { HooksDriver } from './driver.ts';
+import type { Invariants } from './invariants.ts';
+import { JobRetries } from './job-retries.ts';
+import { MoneyComparison } from './money-comparison.ts';
+import { waitsForRecovery } from './recovery.ts';
+import { Verdict } from './verdict.ts';
+
+export interface Run {
+  /** Makes calls through the driver, retries them, and checks each response. */
+  readonly calls: CheckedCalls;
+  /** Compares balances, and checks invariants. */
+  readonly money: MoneyComparison;
+  readonly verdict: Verdict;
+}
+
+export interface ControlResult {
+  /** The control run has ended without a violation or an error. */
+  readonly hasPassed: boolean;
+  readonly counterexamples: readonly Counterexample[];
+}
+
+export function runOfCase(driver: HooksDriver, jobs: BackgroundJobs, invariants: Invariants): Run {
+  const verdict = new Verdict(driver);
+  const balances = new BalanceReader(driver);
+  const retries = new JobRetries(driver, jobs, balances);
+  const money = new MoneyComparison({ driver, jobs, balances, verdict, retries, invariants });
+  const recovery = (tries: number): Promise<boolean> => waitsForRecovery(driver, jobs, tries);
+  return { verdict, money, calls: new CheckedCalls({ driver, money, verdict, recovery }) };
+}
+
+/** If the run of the case has stopped comparing balances, they would tell nothing in the control run either. */
+export function controlRunAfter(ofCase: Run, driver: HooksDriver, jobs: BackgroundJobs): Run {
+  const verdict = new Verdict(driver);
+  const money = new MoneyComparison({ driver, jobs, balances: new BalanceReader(driver), verdict });
+  if (ofCase.money.isStopped) money.stopComparing();
+  return { verdict, money, calls: new CheckedCalls({ driver, money, verdict }) };
+}
