@@ -30,6 +30,10 @@ const NEEDS_BEFORE_START = {
     const { stores, vendorService } = setup.backends;
     return stores.size > 0 || vendorService !== undefined ? null : 'only for hooks with a `provider` or a `database`';
   },
+  reverse({ driver }) {
+    if (!driver.canReverse) return 'only for hooks with reverse';
+    return driver.records === 'mock' ? 'reverse is not tested at a mock' : null;
+  },
   ledger: ({ setup }) => (setup.books.hasLedger ? null : 'only for hooks with a `ledger`'),
 } as const satisfies Record<string, Need>;
 
@@ -41,10 +45,6 @@ const NEEDS = {
     driver.records === 'answers'
       ? 'only for hooks that call the test provider or a mock, or whose effects file has "list"'
       : null,
-  reverse({ driver }) {
-    if (!driver.canReverse) return 'only for hooks with reverse';
-    return driver.records === 'mock' ? 'reverse is not tested at a mock' : null;
-  },
   /** The user has not left out the fault by which the provider declines a request. */
   refusals: (trial) =>
     applicable([atRequest('refused')], trial, 'post').length > 0 ? null : 'the file leaves out "refused"',
