@@ -1,7 +1,6 @@
 /**
- * The part `service` of `npm run bench -- ledger`: the suite on a right service that the suite starts, with its database. Each round runs
- * the whole pass of the release and of the working tree, which take turns to go first, then the pass with `ALL_OPTIONS`, each of
- * `OTHER_PASSES`, and the floor.
+ * The parts `service` and `queue` of `npm run bench -- ledger`: the suite on a right service that the suite starts, with its stores. Each
+ * round runs the whole pass of the release and of the working tree, which take turns to go first, and then the short run and the floor.
  */
 import { readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
@@ -9,23 +8,10 @@ import { join, resolve } from 'node:path';
 import type { ConformanceOptions } from '../../runs/library/conformance-plan.ts';
 import { medianOf, ratioOf, ratioText, type Seconds, secondsOfNode, secondsText } from './seconds.ts';
 
-/** The options as `service-pass.mjs` takes them. */
-interface PassOptions extends Pick<ConformanceOptions, 'cases'> {
-  readonly provider?: { readonly kills: boolean; readonly replicas: number };
-  readonly hasDeposit?: boolean;
-}
-
-/** The time of this pass is compared with that of the release, which has none of these options. */
-const ALL_OPTIONS: PassOptions = { provider: { kills: true, replicas: 2 }, hasDeposit: true };
-
-/** Further passes of the working tree, each with its options. Their times are compared with those of its whole pass. */
-const OTHER_PASSES: Readonly<Record<string, PassOptions>> = {
-  'the short run': { cases: ['short'] },
-};
-
 /** What `service-pass.mjs` writes down. */
 interface Recorded {
   readonly verdicts: readonly string[];
+  readonly gaps: readonly string[];
   readonly pausePoints: readonly string[];
   readonly requests: readonly unknown[];
 }
@@ -50,8 +36,8 @@ function printRow({ name, seconds, beside }: Row): void {
   print(`  ${name}: ${secondsText(seconds)}${ratio}`);
 }
 
-function runPass(root: string, options: PassOptions, file: string): Pass {
-  const seconds = secondsOfNode(['bench/support/service-pass.mjs', root, JSON.stringify(options), file]);
+function runPass(root: string, service: string, options: ConformanceOptions, file: string): Pass {
+  const seconds = secondsOfNode(['bench/support/service-pass.mjs', root, service, JSON.stringify(options), file]);
   const recorded: Recorded = JSON.parse(readFileSync(file, 'utf8'));
   return { ...recorded, seconds };
 }
@@ -76,43 +62,42 @@ function printDifference(what: string, released: readonly string[], current: rea
   for (const line of gained) print(`    only in the working tree: ${line}`);
 }
 
-function runRound(round: number, release: string, work: string): readonly Row[] {
+function runRound(round: number, service: string, release: string, work: string): readonly Row[] {
   const recording = join(work, 'whole-pass.json');
-  const runRelease = (): Pass => runPass(release, {}, join(work, 'release.json'));
+  const runRelease = (): Pass => runPass(release, service, {}, join(work, 'release.json'));
   const releasedIfFirst = round % 2 === 1 ? runRelease() : undefined;
-  const whole = runPass(resolve(), {}, recording);
+  const whole = runPass(resolve(), service, {}, recording);
   const released = releasedIfFirst ?? runRelease();
   const besideWhole = (name: string, seconds: Seconds): Row => ({
     name,
     seconds,
     beside: { base: WHOLE_PASS, ratio: ratioOf(seconds, whole.seconds) },
   });
-  const besideRelease = (name: string, seconds: Seconds): Row => ({
-    name,
-    seconds,
-    beside: { base: RELEASE, ratio: ratioOf(seconds, released.seconds) },
-  });
-  const withOptions = runPass(resolve(), ALL_OPTIONS, join(work, 'other-pass.json'));
   const rows: readonly Row[] = [
     { name: RELEASE, seconds: released.seconds },
-    besideRelease(WHOLE_PASS, whole.seconds),
-    besideRelease('the whole pass with kills, two replicas and top-ups', withOptions.seconds),
-    ...Object.entries(OTHER_PASSES).map(([name, options]) =>
-      besideWhole(name, runPass(resolve(), options, join(work, 'other-pass.json')).seconds),
+    {
+      name: WHOLE_PASS,
+      seconds: whole.seconds,
+      beside: { base: RELEASE, ratio: ratioOf(whole.seconds, released.seconds) },
+    },
+    besideWhole('the short run', runPass(resolve(), service, { cases: ['short'] }, join(work, 'short.json')).seconds),
+    besideWhole(
+      'the floor',
+      secondsOfNode(['--import', 'tsx', 'bench/support/service-replay.mjs', service, recording]),
     ),
-    besideWhole('the floor', secondsOfNode(['--import', 'tsx', 'bench/support/service-replay.mjs', recording])),
   ];
-  print(`round ${round}, load ${loadavg()[0]?.toFixed(1)}`);
+  print(`${service}, round ${round}, load ${loadavg()[0]?.toFixed(1)}`);
   for (const row of rows) printRow(row);
   print(`  requests: ${whole.requests.length} beside ${released.requests.length} of ${RELEASE}`);
   printDifference('verdicts', released.verdicts, whole.verdicts);
+  printDifference('gaps', released.gaps, whole.gaps);
   printDifference('pause points, each with its interruption', released.pausePoints, whole.pausePoints);
   return rows;
 }
 
-/** `release` is the root of a built release, and `work` a folder for the recordings. */
-export function measureStartedService(runs: number, release: string, work: string): void {
-  const rounds = Array.from({ length: runs }, (_, index) => runRound(index + 1, release, work));
+/** `service` is a name of `services.mjs`, `release` the root of a built release, and `work` a folder for the recordings. */
+export function measureStartedService(service: string, runs: number, release: string, work: string): void {
+  const rounds = Array.from({ length: runs }, (_, index) => runRound(index + 1, service, release, work));
   print(`the medians of ${runs} rounds`);
   for (const { name, beside } of rounds[0] ?? []) {
     const alike = rounds.flat().filter((row) => row.name === name);
