@@ -12,7 +12,7 @@ import { endOrder, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 /** The service of an effects file may keep its own files in the data folder, so it loses its power too. */
-const sharesFolderWithService = ({ setup }: HooksTrial): boolean => setup.backends.namedService !== undefined;
+const sharesFolderWithService = ({ setup }: HooksTrial): boolean => setup.backends.vendorService?.isShared === false;
 
 /** Ends all processes that use the data folder. `whileDead` runs before any of them starts again. */
 function stopAll(trial: HooksTrial, whileDead: () => Promise<unknown>): Promise<unknown> {

@@ -17,7 +17,7 @@ export const OBEYED_FIELDS = {
   file: ['$schema', 'format', 'version', 'guessed', 'oneHost', 'setup', 'cwd', 'env', 'passEnv', 'services', 'effects', 'always', 'without', 'ledger', 'longSkips', 'failOnWarnings', 'acceptWarnings'],
   program: ['run', 'port', 'url', 'env', 'cwd', 'replicas', 'kills'],
   database: ['kind', 'env', 'setup', 'server', 'ignore'],
-  redis: ['kind', 'env', 'password'],
+  redis: ['kind', 'env', 'password', 'server'],
   mock: ['env', 'key', 'preset', 'routes', 'replies', 'webhook', 'has'],
   /** This row is also for a provider at which no effect is counted. */
   upstream: ['env', 'upstream'],
@@ -45,7 +45,7 @@ function ignoredInService(file: HooksFile, name: string, written: object): reado
   const place = `/services/${name}`;
   if (isInstalled(written))
     return fieldsBeyond(OBEYED_FIELDS[written.kind === 'redis' ? 'redis' : 'database'], place, written);
-  if (name === file.service?.name) return fieldsBeyond(OBEYED_FIELDS.program, place, written);
+  if (name === file.spec.ownServices[1]?.name) return fieldsBeyond(OBEYED_FIELDS.program, place, written);
   if (isOwn(written))
     return fieldsBeyond(withBinding(file, OBEYED_FIELDS.program, 'headers', 'expires'), place, written);
   if (file.provided === undefined) return fieldsBeyond(OBEYED_FIELDS.upstream, place, written);

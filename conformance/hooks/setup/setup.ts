@@ -1,7 +1,9 @@
 /**
- * The *set-up* is all that a user has said about the hooks under test, as one value. A user can say the same thing in two places: the
- * option `database: { kind: 'postgres' }` of a test and a service with `"kind": "postgres"` in an effects file both become an entry of
- * `stores`. `resolve.ts` builds the value once for each run, so no code above this folder asks where a setting came from.
+ * The *set-up* answers all that a case asks about the hooks under test, such as "can they be killed?" or "is there a ledger?". It is the
+ * user's description (`description.ts`) with all defaults, and with functions that start its parts. For example,
+ * `database: { kind: 'postgres' }` becomes an entry of `backends.stores`, which each case opens.
+ *
+ * `resolve.ts` builds the value once for each run, and nothing changes it afterwards.
  */
 
 import type { Parsed } from '../../../model/input.ts';
@@ -9,15 +11,16 @@ import type { HooksOptions, Ledger } from '../../harness/hooks-options.ts';
 import type { TargetBase } from '../../harness/process/targets/target.ts';
 import type { CallFaultName, Quirk } from '../../harness/search/faults.ts';
 import type { Binding } from '../../kit/hooks/binding.ts';
+import type { Setting } from '../../kit/hooks/environment.ts';
 import type { CreateHooks } from '../../kit/hooks/instance.ts';
 import type { Connection } from '../../kit/hooks/open.ts';
-import type { Setting, Source } from '../../kit/hooks/source.ts';
-import type { HookCall } from '../../kit/sink/hooks.ts';
+import type { Source } from '../../kit/hooks/source.ts';
 import type { ServiceSource } from '../provider/vendor-service.ts';
 import type { Webhooks } from '../provider/webhooks.ts';
-import type { Count, Records } from '../record/count.ts';
+import type { Records } from '../record/count.ts';
 import type { Books } from '../record/provider-books.ts';
-import type { Store, StoreSource } from '../stores/store.ts';
+import type { StoreDescription, StoreSource } from '../stores/store.ts';
+import type { LedgerOfQueries, ListQuery, SlowInvariant } from './queries.ts';
 
 /** The hooks under test, as the runner hands them to each trial. */
 export interface HooksTarget extends TargetBase {
@@ -50,15 +53,15 @@ export interface Replicas {
 }
 
 /** How the hooks themselves are started and called. */
-export interface ProgramSetup extends Pick<Source, 'where' | 'isPostOnly' | 'isReversible'> {
+export interface ProgramSetup extends Source {
   /** The function `createHooks`, if the test has passed one. Otherwise `where` names a module, a command, a URL or a file. */
-  readonly create: CreateHooks | undefined;
+  readonly create?: CreateHooks;
+  /** The command that prepares the data folder before the hooks start. */
+  readonly setup?: string | undefined;
   /** Returns a connection to the hooks, which starts their process at the first call. */
   connect(setting: Setting): Connection;
   /** Returns the variables with the secrets by which the hooks check the signature of a webhook. */
   webhookSecrets(): Readonly<Record<string, string>>;
-  /** The command that prepares the data folder before the hooks start. */
-  readonly setupCommand: string | undefined;
   /** False for post-only hooks. A function may still turn out to lack `reserve` when it starts. */
   readonly mayReserve: boolean;
   /** The hooks are a command that takes its calls on stdin. */
@@ -76,46 +79,31 @@ export interface BackendsSetup {
   /** The index of the lane to which the stores and the service belong. */
   readonly lane: number;
   /** The stores by their names, in the order in which they start. */
-  readonly stores: ReadonlyMap<string, StoreSource>;
-  /** True if a process gets the URLs of the stores in variables such as DATABASE_URL. Otherwise it gets them by placeholders. */
-  readonly areStoresInVariables: boolean;
-  /** The commands that create the tables, by the name of their store. */
-  readonly storeSetupCommands: ReadonlyMap<string, string | undefined>;
+  readonly stores: ReadonlyMap<string, DescribedStore>;
   /** The vendor's own service, if the hooks call one. */
   readonly vendorService: ServiceSource | undefined;
-  /** Present if the command of that service has placeholders: its name in `{NAME.url}`, and how its command is filled in. */
-  readonly namedService: { readonly name: string; connect(setting: Setting): Connection } | undefined;
-  /** The URL that the `setupCommand` gets as its provider, in place of the simulated provider's. */
+  /** The URL of that service, if it runs already. The `setup` command of the hooks gets this URL as its provider. */
   readonly upstreamUrl: string | undefined;
   /** Creates the simulated provider of one fixture. `nonce` makes its ids unique to the run. */
   createProvider(nonce: string): { readonly books: Books; readonly webhooks: Webhooks | undefined };
 }
 
+export type DescribedStore = StoreSource & Pick<StoreDescription, 'setup' | 'variables'>;
+
 /** How the suite sees the reservations, payments and balances of the hooks. */
 export interface BooksSetup extends Pick<HooksOptions, 'always'> {
   /** What shows the holds and effects of each key. It is undefined if only a first order can tell (`trial/find-records.ts`). */
   readonly records: Records | undefined;
+  readonly ledger: Ledger | LedgerOfQueries | undefined;
   readonly hasLedger: boolean;
+  /** The invariants that are commands or queries. Those are too slow to follow every call. */
+  readonly slowInvariants: readonly SlowInvariant[];
+  readonly list: ListQuery | undefined;
   /** The act that every order uses, if the routes of the hooks have an example of one. */
   readonly sampleAct: Readonly<Record<string, unknown>> | undefined;
   /** The hooks are the routes of a service, whose `lookup` is not blamed for what the service's own provider has not told it yet. */
   readonly mayLookUpLag: boolean;
-  /** Returns the functions that read the books of one fixture. */
-  readers(connection: Connection, stores: ReadonlyMap<string, Store>): BookReaders;
 }
-
-export interface BookReaders {
-  readonly ledger: Ledger | undefined;
-  readonly list: Listing | undefined;
-  /** Checks the invariants that are commands or queries. Those are too slow to follow every call. */
-  readonly slowInvariants: Audit | undefined;
-}
-
-/** Counts the holds and effects that exist for the key of a call. */
-export type Listing = (call: HookCall) => Promise<Count>;
-
-/** Checks invariants. Resolves with what the first broken one has found, or with undefined if all hold. */
-export type Audit = () => Promise<string | undefined>;
 
 /** What a run may and may not do. */
 export interface RunLimits {

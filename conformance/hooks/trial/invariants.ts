@@ -1,5 +1,5 @@
 /** The user's invariants on the whole books, as far as they can tell anything in one case. */
-import type { Audit } from '../setup/setup.ts';
+import type { Audit } from '../setup/queries.ts';
 import type { HooksDriver } from './driver.ts';
 
 /** The line under `Not tested` if `wasBrokenBefore` is set. */

@@ -19,7 +19,7 @@ import type { CallRecord, CompletedCall, Order } from '../record/facts.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import { startOfExperiment, traceOf } from '../record/trace.ts';
 import { callText, type Violation } from '../record/violation.ts';
-import type { Audit } from '../setup/setup.ts';
+import type { Audit } from '../setup/queries.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 import type { BalanceReader } from './balance-reader.ts';
 import type { HooksDriver } from './driver.ts';

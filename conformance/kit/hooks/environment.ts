@@ -1,80 +1,114 @@
-/** The command line, folder and environment with which a vendor's program is started. */
-import { dirname, resolve } from 'node:path';
+/**
+ * A vendor's commands must all find the same stores and provider: the hooks, their service, a migration, a query of the ledger. So one
+ * function, `launchOf`, makes the command line, the folder and the variables of each, in a test and in the sidecar.
+ *
+ * For example, an effects file has `run: ./hooks --port {port}` and `env: { DB: "{books.url}" }`. The command becomes
+ * `./hooks --port 40123`, runs in the folder of the file, and gets the URL of the store `books` in DB.
+ *
+ * Of two variables with the same name, the later row wins:
+ *
+ * | Variables | Come from |
+ * | --- | --- |
+ * | those of this process: all of them, or only those in `inherits` | the environment |
+ * | those of the test, such as DATABASE_URL and the clock's, and then FINALITY_PROVIDER_URL | the setting |
+ * | `env`, and then the variable of each provider | the environment |
+ * | PORT, or `portVariable` | the port of this start |
+ */
+import { resolve } from 'node:path';
 import { decoded } from '../../../model/lenient.ts';
 import { CannotStart } from '../../io/could-not-run.ts';
 import { filledCommand } from '../../io/launch/filled-command.ts';
 import type { Launch } from '../../io/launch/process.ts';
 import { filledText, PLACEHOLDER } from '../../io/values.ts';
-import type { Described, Setting, Source } from './source.ts';
 
-/** A command that is given as the target inherits the whole environment. One of an effects file does not (`launchOfFile`). */
-export function launchOf({ where, file }: Source, setting: Setting, command: string, port: number): Launch {
-  if (file !== undefined) return launchOfFile(file.spec, resolve(dirname(where)), setting, command, port);
-  const ownVariables = { PORT: String(port), FINALITY_PROVIDER_URL: setting.providerUrl };
-  return { kind: 'program', ...setting, command, env: { ...process.env, ...setting.variables, ...ownVariables } };
+export type Variables = Readonly<Record<string, string>>;
+
+/** A provider or a store that an effects file names. `env` is the variable in which a program gets its URL. */
+interface NamedServer {
+  readonly name: string;
+  readonly env?: string | undefined;
 }
 
-/** Fills placeholders such as `{port}` and `{bank.url}`. `{here}` is `folder`, in which the effects file lies. */
-function launchOfFile(
-  spec: Described['spec'],
-  folder: string,
-  setting: Setting,
-  command: string,
-  port: number,
-): Launch {
-  const { providerUrl, dataDir = process.env.FINALITY_DATA_DIR ?? resolve() } = setting;
-  const { programName, database, server, env, passEnv = [], cwd = '' } = spec;
-  /** The services that the program calls. Under test, the harness's provider stands in for each of them. */
-  const services = spec.services.map(({ name, env: variable = '' }) => ({
-    name,
-    variable,
-    url: providerUrl ?? process.env[variable],
-  }));
-  const ofServices = Object.fromEntries(services.map(({ name, url }) => [`${name}.url`, url]));
-  const ofStores = setting.placeholders ?? (database && databaseValues(database));
-  const ofProgram = programName === undefined ? {} : placeholdersOfStore(programName, `http://127.0.0.1:${port}`);
-  const values = { dir: dataDir, here: folder, port, ...ofProgram, ...ofServices, ...ofStores };
-  const placeholderValue = (name: string) => Reflect.get(values, name);
-  const fill = (text: string): string => filledText(text, placeholderValue);
-  /** Under test, the program inherits only what the file names, so that it finds no key of a real provider. */
-  const isUnderTest = providerUrl !== undefined;
-  const inherited = isUnderTest ? ['PATH', 'HOME', 'LANG', ...passEnv] : Object.keys(process.env);
-  const portVariable = typeof server?.port === 'string' ? server.port.slice('env:'.length) : 'PORT';
-  /** A later entry replaces an earlier one of the same name. */
+/** What the user has said about the surroundings of a command. With no field at all, the command runs as it would in the user's shell. */
+export interface Environment {
+  /** The folder of the effects file, which is `{here}`. Only the commands of a file have placeholders, since a test computes its own. */
+  readonly here?: string | undefined;
+  /** The folder in which the command runs, relative to `here`. */
+  readonly cwd?: string | undefined;
+  /** The names of the variables that the command inherits. By default, it inherits all. */
+  readonly inherits?: readonly string[] | undefined;
+  readonly env?: Variables;
+  /** The variable with the port, if that is not PORT. */
+  readonly portVariable?: string | undefined;
+  /** The name of the program itself, as in `{NAME.url}`. */
+  readonly name?: string;
+  /** The providers that the program calls. Under test, `providerUrl` stands in for each of them. */
+  readonly providers?: readonly NamedServer[];
+  /** Only for the sidecar, which starts no store: the database whose variable has the values of placeholders such as `{NAME.host}`. */
+  readonly database?: NamedServer | undefined;
+}
+
+/** What the caller provides to a command: the harness under test, or else the sidecar. */
+export interface Setting {
+  /** Only under test: the URL of the provider. */
+  readonly providerUrl?: string;
+  /** Only under test: the URL of the first store. */
+  readonly databaseUrl?: string;
+  /** Only under test: further variables, such as those of the stores and the clock. */
+  readonly variables?: Variables;
+  /** Only under test: the values of placeholders such as `{db.url}`, for all that the harness has started. */
+  readonly placeholders?: Variables;
+  readonly dataDir?: string;
+  /** Is told of what the command prints. */
+  readonly printed?: (text: string) => void;
+}
+
+/** Returns how `command` is started. `port` is the port at which it must listen, if it is a server. */
+export function launchOf(environment: Environment, setting: Setting, command: string, port = 0): Launch {
+  const { here, cwd = '', inherits = Object.keys(process.env), env = {}, providers = [] } = environment;
+  const placeholders = placeholdersFor(environment, setting, port);
+  const valueOfPlaceholder = (name: string): unknown => placeholders.get(name);
+  const fill = (text: string): string => filledText(text, valueOfPlaceholder);
   const variables = [
-    ...inherited.map((name) => [name, process.env[name]]),
+    ...inherits.map((name) => [name, process.env[name]]),
     ...Object.entries(setting.variables ?? {}),
-    ...Object.entries({ ...env, ...server?.env }).map(([name, value]) => [name, fill(value)]),
-    ...services.filter(({ variable }) => variable !== '').map(({ variable, url }) => [variable, url]),
-    [portVariable, String(port)],
+    ...(setting.providerUrl === undefined ? [] : [['FINALITY_PROVIDER_URL', setting.providerUrl]]),
+    ...Object.entries(env).map(([name, value]) => [name, fill(value)]),
+    ...providers.flatMap((provider) => (provider.env ? [[provider.env, urlOfProvider(provider, setting)]] : [])),
+    [environment.portVariable ?? 'PORT', String(port)],
   ];
-  return {
-    kind: 'program',
-    ...setting,
-    command: filledCommand(command, PLACEHOLDER, placeholderValue),
-    cwd: resolve(folder, fill(cwd)),
-    env: Object.fromEntries(variables),
-  };
+  const launch: Launch = { kind: 'program', ...setting, command, env: Object.fromEntries(variables) };
+  if (here === undefined) return launch;
+  return { ...launch, command: filledCommand(command, PLACEHOLDER, valueOfPlaceholder), cwd: resolve(here, fill(cwd)) };
+}
+
+const urlOfProvider = ({ env = '' }: NamedServer, { providerUrl }: Setting): string | undefined =>
+  providerUrl ?? process.env[env];
+
+function placeholdersFor(environment: Environment, setting: Setting, port: number): ReadonlyMap<string, unknown> {
+  const { here, name, providers = [], database } = environment;
+  const dir = setting.dataDir ?? process.env.FINALITY_DATA_DIR ?? resolve();
+  const ofProgram = name === undefined ? {} : placeholdersOfStore(name, `http://127.0.0.1:${port}`);
+  const ofProviders = Object.fromEntries(providers.map((each) => [`${each.name}.url`, urlOfProvider(each, setting)]));
+  const ofStores = database === undefined ? setting.placeholders : placeholdersInProduction(database);
+  return new Map(Object.entries({ dir, here, port, ...ofProgram, ...ofProviders, ...ofStores }));
 }
 
 /** In production, the URL of the database is that of the variable which the file names. */
-function databaseValues({
-  name: service = 'database',
-  env: variable,
-}: NonNullable<Described['spec']['database']>): Readonly<Record<string, string>> {
+function placeholdersInProduction({ name, env: variable }: NamedServer): Variables {
   const url = process.env[variable ?? ''];
   if (url === undefined || !URL.canParse(url)) {
     const remedy =
       variable === undefined ? 'give it "env", and put the URL into that variable' : `set ${variable} to it`;
     throw new CannotStart(`only a test starts the "database" of the file, so its URL is needed: ${remedy}`);
   }
-  return placeholdersOfStore(service, url);
+  return placeholdersOfStore(name, url);
 }
 
 const USUAL_PORTS = { postgres: '5432', mysql: '3306', redis: '6379', mongodb: '27017' } as const;
 
 /** The values of `{SERVICE.url}` and its parts. A URL of a socket has no parts. */
-export function placeholdersOfStore(service: string, url: string): Readonly<Record<string, string>> {
+export function placeholdersOfStore(service: string, url: string): Variables {
   if (!URL.canParse(url)) return { [`${service}.url`]: url };
   const { protocol, hostname: host, port, pathname, username, password } = new URL(url);
   const usualPort =

@@ -5,10 +5,10 @@ import type { Launch } from '../../io/launch/process.ts';
 import { moduleAt } from '../../io/module.ts';
 import { kitHooks } from '../sink/hook-names.ts';
 import { type HookCall, type HookName, type Hooks, hookFor } from '../sink/hooks.ts';
-import { launchOf } from './environment.ts';
+import { launchOf, type Setting } from './environment.ts';
 import { Program, QUOTE_PORT } from './program.ts';
 import { byRoutes } from './route-hooks.ts';
-import { canReserve, type Described, isFile, type Setting, type Source, sourceOf, urlOf } from './source.ts';
+import { canReserve, type Described, isFile, type Source, sourceOf, withFile } from './source.ts';
 import { withWatchdog } from './watchdog.ts';
 import { callWithTimeout, overHttp, SECRET_VARIABLE, type Transport } from './wire.ts';
 
@@ -22,10 +22,7 @@ export interface Connection {
   canReverse(): Promise<boolean>;
   /** As SIGKILL. The next call starts them again. */
   kill(): Promise<void>;
-  /**
-   * How to start another command of the effects file in the hooks' environment. `instead` replaces parts of the
-   * setting.
-   */
+  /** Says how to start another command in the environment of the hooks. `instead` replaces parts of the setting. */
   launchOf(command: string, instead?: Setting): Launch;
 }
 
@@ -37,25 +34,25 @@ const STDIO = 'stdio:';
 
 /** Starts nothing yet. It throws `CannotStart` for a target that cannot work. */
 export function connect(source: Source, setting: Setting): Connection {
-  const { where, file, isReversible = false } = source;
-  if (isReversible && file?.binding)
+  const { where, run, binding, isReversible = false } = source;
+  if (isReversible && binding)
     throw new CannotStart('routes have no hook reverse: leave out "reversible:", or write hooks');
-  const isServerCommand = file === undefined && !/^(stdio|module|https?):/.test(where);
-  if (isServerCommand && LOST_PORT.test(where))
+  const isServerOnCommandLine = run === where && !run.startsWith(STDIO);
+  if (isServerOnCommandLine && LOST_PORT.test(where))
     throw new CannotStart(`the command has no port where one belongs: ${QUOTE_PORT}`);
   return where.startsWith(MODULE) ? connectToModule(source, setting) : connectToProcess(source, setting);
 }
 
 /** The hooks run in another process: a server that runs already, or else a program that the first call starts. */
 function connectToProcess(source: Source, setting: Setting): Connection {
-  const { file, isReversible = false } = source;
+  const { run = '', environment = {}, binding, isReversible = false } = source;
   const program = programOf(source, setting);
   const runningUrl = runningUrlOf(source, setting);
   const baseUrl = async () => runningUrl ?? program.url();
   const secret = () => (runningUrl === undefined ? program.secret : process.env[SECRET_VARIABLE]);
   const transport = (): Transport => {
-    if (file?.binding) return byRoutes(file.binding, baseUrl);
-    return commandOf(source).startsWith(STDIO) ? program.overStdio : overHttp(baseUrl, secret);
+    if (binding) return byRoutes(binding, baseUrl);
+    return run.startsWith(STDIO) ? program.overStdio : overHttp(baseUrl, secret);
   };
   return {
     send: transport(),
@@ -63,31 +60,26 @@ function connectToProcess(source: Source, setting: Setting): Connection {
     start: baseUrl,
     canReverse: async () => isReversible,
     kill: () => program.kill(),
-    launchOf: (command, instead) => launchOf(source, { ...setting, ...instead }, command, program.port),
+    launchOf: (command, instead) => launchOf(environment, { ...setting, ...instead }, command, program.port),
   };
 }
 
-const commandOf = ({ where, file }: Source): string => file?.spec.server?.run ?? file?.spec.run ?? where;
-
 /** Undefined if no server runs yet. Under test, the harness's provider stands in for the API that `urlIn` names. */
-function runningUrlOf(source: Source, { providerUrl }: Setting): string | undefined {
-  const variable = source.file?.urlIn;
-  const url = variable === undefined ? urlOf(source) : (providerUrl ?? process.env[variable] ?? '');
-  if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${variable ?? 'the target'} holds no URL`);
+function runningUrlOf({ url: givenUrl, urlIn }: Source, { providerUrl }: Setting): string | undefined {
+  const url = urlIn === undefined ? givenUrl : (providerUrl ?? process.env[urlIn] ?? '');
+  if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${urlIn ?? 'the target'} holds no URL`);
   return url;
 }
 
 /** Only hooks over HTTP get the secret. A pipe needs none, and an existing API would not check it. */
-function programOf(source: Source, setting: Setting): Program {
-  const command = commandOf(source);
+function programOf({ run = '', port: fixedPort, environment = {}, binding }: Source, setting: Setting): Program {
   const launchAt = (port: number, secret: string): Launch => {
-    if (command.startsWith(STDIO))
-      return { ...launchOf(source, setting, command.slice(STDIO.length), port), kind: 'peer' };
-    const launch = launchOf(source, setting, command, port);
-    return source.file?.binding ? launch : withSecret(launch, secret);
+    if (run.startsWith(STDIO))
+      return { ...launchOf(environment, setting, run.slice(STDIO.length), port), kind: 'peer' };
+    const launch = launchOf(environment, setting, run, port);
+    return binding ? launch : withSecret(launch, secret);
   };
-  const port = source.file?.spec.server?.port;
-  return new Program(launchAt, typeof port === 'number' ? port : undefined);
+  return new Program(launchAt, fixedPort);
 }
 
 /** Gives the program the secret, and hides it in what the program prints. */
@@ -122,13 +114,12 @@ function connectToModule(source: Source, setting: Setting): Connection {
     made = undefined;
   };
   const canReverse = async (): Promise<boolean> => typeof (await start()).reverse === 'function';
-  const noPort = 0;
   return {
     send,
     start: () => start().then(() => ''),
     canReverse,
     kill,
-    launchOf: (command, instead) => launchOf(source, { ...setting, ...instead }, command, noPort),
+    launchOf: (command, instead) => launchOf({}, { ...setting, ...instead }, command),
   };
 }
 
@@ -151,8 +142,10 @@ export interface OpenOptions extends Setting {
 export async function openHooks(target: string, options: OpenOptions): Promise<Hooks & { close(): Promise<void> }> {
   const { timeoutMs, readFile, wedged, ...setting } = options;
   const named = sourceOf(target);
-  const source = isFile(named) ? { ...named, file: await readFile(named.where) } : named;
-  const { send, start, canReverse, kill, isCommand } = connect(source, setting);
+  const source = isFile(named) ? withFile(named, await readFile(named.where)) : named;
+  /** Only a test keeps the keys of real providers from the program. In production, the program inherits all variables. */
+  const environment = { ...source.environment, ...(setting.providerUrl === undefined && { inherits: undefined }) };
+  const { send, start, canReverse, kill, isCommand } = connect({ ...source, environment }, setting);
   await start();
   const restart = (why: string): Promise<void> => {
     wedged?.(why);

@@ -2,74 +2,60 @@
  * Says where a vendor's hooks are. The user names them by a *target*, which may begin with `hooks:`, and then with
  * `post-only:` or `reversible:`. The rest is one of these:
  *
- * | Example | The hooks are |
- * | --- | --- |
- * | `module:./hooks.ts` | functions in this process |
- * | `http://localhost:8080` | a server that runs already |
- * | `stdio:python hooks.py` | a command that reads calls from stdin |
- * | `python server.py` | a command that serves HTTP at `$PORT` |
- * | `pay.effects.json` | described by an effects file, whose content the caller puts into `Source.file` |
+ * | Example | The hooks are | The `Source` has |
+ * | --- | --- | --- |
+ * | `module:./hooks.ts` | functions in this process | only `where` |
+ * | `http://localhost:8080` | a server that runs already | `url` |
+ * | `stdio:python hooks.py` | a command that reads calls from stdin | `run` |
+ * | `python server.py` | a command that serves HTTP at `$PORT` | `run` |
+ * | `pay.effects.json` | described by an effects file | what the caller adds by `withFile` |
  */
 import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import type { Binding } from './binding.ts';
+import type { Environment } from './environment.ts';
 
-type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
-type Command = { run: string; env: Readonly<Record<string, string>> };
-
-/** What an effects file says about hooks. */
+/** How hooks are started or reached. An effects file may give any of these fields. */
 export interface Described {
-  /** How their program is started. */
-  readonly spec: Optional<Command & { cwd: string; passEnv: readonly string[] }> & {
-    /** The name of the program in `{NAME.url}`, if the file gives it one. */
-    readonly programName?: string | undefined;
-    readonly server: Optional<Command & { url: string; port: string | number }> | undefined;
-    readonly services: readonly { readonly name: string; readonly env?: string | undefined }[];
-    readonly database?: { readonly name?: string; readonly env?: string | undefined } | undefined;
-  };
-  /** The routes that are the hooks. Absent if `run` serves hooks itself. */
+  /** The command that starts the hooks. It begins with `stdio:` if they read their calls from stdin. */
+  readonly run?: string | undefined;
+  /** The port at which that command listens. By default, each start gets a free one. */
+  readonly port?: number | undefined;
+  /** The folder and the variables of that command. */
+  readonly environment?: Environment;
+  /** The URL of hooks that run already. */
+  readonly url?: string | undefined;
+  /** The routes of an existing API that are used as the hooks. Absent if the program serves hooks itself. */
   readonly binding?: Binding | undefined;
-  /** The variable with the URL of the API, if the file has no program. */
+  /** The variable with the URL of that API, if the API is a provider's, so that there is no program. */
   readonly urlIn?: string | undefined;
 }
 
-export interface Source<File extends Described = Described> {
+export interface Source extends Described {
   /** What follows `hooks:`, `post-only:` and `reversible:`. */
   readonly where: string;
   readonly isPostOnly: boolean;
-  /**
-   * The user declares it. It is never probed, since hooks without `reverse` may take an unknown name for another hook.
-   */
+  /** The user declares this. It is never probed, since hooks without `reverse` may take an unknown name for another hook. */
   readonly isReversible?: boolean;
-  readonly file?: File;
 }
 
-/** What the caller provides to the hooks: the harness under test, or else the sidecar. */
-export interface Setting {
-  /** Only under test: where the harness simulates the provider. */
-  readonly providerUrl?: string;
-  /** Only under test: the URL of their first store. */
-  readonly databaseUrl?: string;
-  /** Only under test: further variables for a command, such as those of its clock. */
-  readonly variables?: Readonly<Record<string, string>>;
-  /** Only under test: the values of placeholders such as `{db.url}`, for all that the harness has started. */
-  readonly placeholders?: Readonly<Record<string, string>>;
-  readonly dataDir?: string;
-  /** Told of what a command prints. */
-  readonly printed?: (text: string) => void;
-}
-
-export function sourceOf(target: string): Source<never> {
+export function sourceOf(target: string): Source {
   const [, kinds = '', where = ''] = /^(?:hooks:)?((?:post-only:|reversible:)*)\s*(.*)$/s.exec(target) ?? [];
-  return { where, isPostOnly: kinds.includes('post-only:'), isReversible: kinds.includes('reversible:') };
+  const named = { where, isPostOnly: kinds.includes('post-only:'), isReversible: kinds.includes('reversible:') };
+  if (where.startsWith('module:') || isFile(named)) return named;
+  return /^https?:/.test(where) ? { ...named, url: where } : { ...named, run: where };
 }
 
 /** A command may end in the name of a document too, so a name with a space or a colon must be that of a file that exists. */
 export const isFile = ({ where }: Source): boolean =>
   /\.(jsonc?|ya?ml|gz)$/i.test(where) && (!/[\s:]/.test(where) || existsSync(where));
 
-/** The URL of hooks that run already. */
-export const urlOf = ({ where, file }: Source): string | undefined =>
-  /^https?:/.test(where) ? where : file?.spec.server?.url;
+/** Adds what the effects file at `where` says. The paths in a file are relative to that file. */
+export const withFile = (named: Source, file: Described): Source => ({
+  ...named,
+  ...file,
+  environment: { ...file.environment, here: resolve(dirname(named.where)) },
+});
 
-export const canReserve = ({ isPostOnly, file }: Source): boolean =>
-  file?.binding?.routes.some(({ verb }) => verb === 'prepare') ?? !isPostOnly;
+export const canReserve = ({ isPostOnly, binding }: Source): boolean =>
+  binding?.routes.some(({ verb }) => verb === 'prepare') ?? !isPostOnly;

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import * as z from 'zod';
 import { isLoopback } from '../../../conformance/io/address.ts';
 import { within } from '../../../conformance/io/clock.ts';
-import { type OpenOptions, openHooks } from '../../../conformance/kit/hooks/open.ts';
+import { openHooks } from '../../../conformance/kit/hooks/open.ts';
 import { type Callers, callersIn } from '../../../extras/production/callers.ts';
 import * as kit from '../../../extras/production/sink/index.ts';
 import { keysSchema } from '../../../extras/production/sink/keys.ts';
@@ -57,10 +57,11 @@ const messageOf = (error: unknown): string => (error instanceof Error ? error.me
 const bytesOf = (path: string): Buffer => Buffer.from(orThrow(path, readBytes(path)));
 
 /** Most hooks have no file, and start sooner without its reader. */
-const readFile: OpenOptions['readFile'] = async (path) => {
+async function readFile(path: string) {
   const { SIDECAR_FILE, withoutSamples } = await import('../../../conformance/hooks/file/file.ts');
-  return withoutSamples(await (await import('../../inputs/document-file.ts')).fileFrom(path, SIDECAR_FILE));
-};
+  const file = await (await import('../../inputs/document-file.ts')).fileFrom(path, SIDECAR_FILE);
+  return { hooks: withoutSamples(file), written: file.spec.source.file };
+}
 
 /** Neither file is ever quoted: both hold secrets. */
 function fileOf<T>(path: string, schema: z.ZodType<T>): T {
@@ -165,8 +166,8 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
       wedged,
       readFile: async (path) => {
         const file = await readFile(path);
-        conceal = concealingRun({ ...given, described: file.spec });
-        return file;
+        conceal = concealingRun({ ...given, described: file.written });
+        return file.hooks;
       },
       ...(providerUrl && { providerUrl }),
     });

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Setting } from '../../../conformance/kit/hooks/source.ts';
+import type { Setting } from '../../../conformance/kit/hooks/environment.ts';
 import type { HookCall } from '../../../conformance/kit/sink/hooks.ts';
 import { keyOf } from '../../../conformance/kit/sink/provider-key.ts';
 

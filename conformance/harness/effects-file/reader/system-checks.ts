@@ -47,7 +47,7 @@ export function checkSystem(spec: Spec, file: EffectsFile, problem: Problem, isO
     }
   for (const { name } of spec.ownServices.filter((each) => names.includes(each.name)))
     checkOwnService(name, file.services[name] ?? {}, spec, problem, isOfHooks);
-  for (const service of spec.installed) checkInstalled(service, problem);
+  for (const service of spec.installed) checkInstalled(service, problem, isOfHooks);
   if (spec.oneHost === true) checkOneHost(spec, problem);
   for (const part of [...spec.effects, ...flowPartsOf(spec)])
     for (const route of part.routes) checkAddressee(route, part, spec, problem);
@@ -115,7 +115,7 @@ function checkOneHost(spec: Spec, problem: Problem): void {
     );
 }
 
-function checkInstalled(service: InstalledService, problem: Problem): void {
+function checkInstalled(service: InstalledService, problem: Problem, isOfHooks: boolean): void {
   const refuseUnless = (field: keyof InstalledService, isFitting: boolean, owner: string) =>
     problem(
       service[field] !== undefined && !isFitting,
@@ -124,7 +124,7 @@ function checkInstalled(service: InstalledService, problem: Problem): void {
       'Remove it.',
     );
   refuseUnless('setup', isDatabase(service), 'a database');
-  refuseUnless('server', isDatabase(service), 'a database');
+  refuseUnless('server', isDatabase(service) || isOfHooks, 'a database');
   refuseUnless('useServerLogin', service.server !== undefined, 'a database with "server"');
   refuseUnless('ignore', !isBroker(service), 'a database or Redis');
   refuseUnless('has', isBroker(service), 'a broker');

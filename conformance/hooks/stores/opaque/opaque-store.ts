@@ -5,7 +5,6 @@
  */
 import type { Followers } from '../../../harness/clock/followers.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
-import { hasWaitingWorker } from '../../cases/job-faults.ts';
 import { type JobWait, POLL_MS, quietTimeFor, untilJobEnds, untilQuiet } from '../../pause-points/idle.ts';
 import type { Pause, Point, Step } from '../../pause-points/pause-points.ts';
 import type { Fault } from '../../record/fault.ts';

@@ -2,7 +2,7 @@
  * The three places that a store other than an SQL database can come from:
  *
  * - `onVendorsStore`, for a URL such as `mongodb://localhost:27017/shop`. All cases share that server.
- * - `redisForEachCase`, for a Redis in an effects file. Each case starts its own.
+ * - `redisForEachCase`, for a Redis with `isFreshForEachCase`. Each case starts its own.
  * - `onStartedRedis`, for `database: { kind: 'redis' }`. The harness starts one for this process.
  *
  * The first and the last keep their relays for as long as this process lives, so that a client which outlives a case stays usable.
@@ -15,8 +15,8 @@ import { freePort } from '../../../io/free-port.ts';
 import type { Process } from '../../../io/launch/process.ts';
 import { realProcess } from '../../../io/real-process.ts';
 import { ServerSite } from '../server-site.ts';
-import { runSetup, StartedStores } from '../setup.ts';
-import { remembered, type StoreSource } from '../store.ts';
+import { StartedStores } from '../started-stores.ts';
+import { remembered, type StoreRequest, type StoreSource } from '../store.ts';
 import { OpaqueStore, type RelayedStore, unreachable } from './opaque-store.ts';
 import { WriteRelay } from './write-relay.ts';
 
@@ -80,12 +80,12 @@ export function redisForEachCase(password: string | undefined): StoreSource {
 const startedRedis = new StartedStores<RelayedStore>();
 
 /** Starts a Redis, and runs the user's `setup` on it. The server does not keep this process alive, and is killed when the process exits. */
-async function startRedisOfTests(setup: StartedDatabase['setup']): Promise<RelayedStore> {
+async function startRedisOfTests(setUp: StoreRequest['setUp']): Promise<RelayedStore> {
   const site = new ServerSite({ hasClock: true });
   const processes: Process[] = [];
   try {
     const redis = await redisAt(site, processes);
-    await runSetup(setup, redis.directUrl);
+    await setUp(redis.directUrl);
     for (const each of processes) {
       each.detach();
       realProcess.once('exit', () => each.exit ?? each.signal('SIGKILL'));
@@ -102,6 +102,6 @@ export const onStartedRedis = (setup: StartedDatabase['setup'], name: string, la
   isShared: true,
   isOfThisProcess: true,
   lockName: `the Redis in lane ${lane} of process ${process.pid}`,
-  open: async ({ user }) =>
-    new OpaqueStore(await startedRedis.of(setup, `${name} ${lane}`, () => startRedisOfTests(setup)), user),
+  open: async ({ user, setUp }) =>
+    new OpaqueStore(await startedRedis.of(setup, `${name} ${lane}`, () => startRedisOfTests(setUp)), user),
 });

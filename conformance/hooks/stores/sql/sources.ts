@@ -1,7 +1,7 @@
 /**
  * The three places that an SQL database of hooks can come from:
  *
- * - `copyForEachCase`, for a database in an effects file. The harness starts a server, runs the migrations once on a template, and gives
+ * - `copyForEachCase`, for a store with `isFreshForEachCase`. The harness starts a server, runs the migrations once on a template, and gives
  *   each case a copy.
  * - `onVendorsServer`, for a URL such as `postgres://localhost/shop`. All cases share that database.
  * - `onStartedServer`, for `database: { kind, setup }`. The harness starts one server for this process, with one database for each `setup`.
@@ -20,56 +20,64 @@ import { within } from '../../../io/clock.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { thrownOf } from '../../../io/thrown.ts';
 import { ServerSite } from '../server-site.ts';
-import { runSetup, StartedStores } from '../setup.ts';
-import { remembered, type StoreSource } from '../store.ts';
+import { StartedStores } from '../started-stores.ts';
+import { remembered, type StoreRequest, type StoreSource } from '../store.ts';
 import { type RelayedDatabase, SqlStore } from './database.ts';
-import { DatabaseRelay } from './relay.ts';
+import { DatabaseRelay, type Destination } from './relay.ts';
 import { StartedServer } from './started-server.ts';
 import { StatementWatch } from './statement-watch.ts';
 import { queryForDriver, withPostgresDefaults } from './vendor-url.ts';
 
-/**
- * Opens three relays to this database of a started server: a watched one for the hooks, a watched one for their service, and a direct one
- * for the ledger.
- */
-async function behindRelays(
-  { server, followers }: StartedServer,
-  name: string,
-): Promise<RelayedDatabase & { close(): Promise<void> }> {
-  const { engine, written } = server;
-  const account = await server.account();
-  const destination = { engine, account, enter: () => name };
+type ClosableDatabase = Omit<RelayedDatabase, 'connect'> & { close(): Promise<void> };
+
+/** Opens three relays to a database: a watched one for the hooks, a watched one for their service, and a direct one for the ledger. */
+async function openRelays(
+  destination: Destination,
+  written: WrittenDatabase,
+  urlAt: (relay: DatabaseRelay) => string,
+): Promise<ClosableDatabase> {
   const [statements, statementsOfService] = [new StatementWatch(written), new StatementWatch(written)];
   const watched = await DatabaseRelay.open(destination, statements);
   const ofService = await DatabaseRelay.open(destination, statementsOfService);
   const direct = await DatabaseRelay.open(destination);
   return {
-    engine,
+    engine: destination.engine,
     statements,
-    followers,
-    url: watched.urlOf(name),
-    directUrl: direct.urlOf(name),
-    ofService: { url: ofService.urlOf(name), statements: statementsOfService },
-    connect: () => engine.connect(account, name),
+    url: urlAt(watched),
+    directUrl: urlAt(direct),
+    ofService: { url: urlAt(ofService), statements: statementsOfService },
     async close() {
       for (const relay of [watched, ofService, direct]) relay.close();
     },
   };
 }
 
+async function behindRelays(
+  { server, followers }: StartedServer,
+  name: string,
+): Promise<ClosableDatabase & RelayedDatabase> {
+  const { engine, written } = server;
+  const account = await server.account();
+  const relays = await openRelays({ engine, account, enter: () => name }, written, (relay) => relay.urlOf(name));
+  return { ...relays, followers, connect: () => engine.connect(account, name) };
+}
+
 /**
- * `written` is the database as the file describes it. The cases share one server. But a case that skips time gets a server of its own,
+ * `written` has the kind of the database, and the statements to ignore. The cases share one server. But a case that skips time gets a server of its own,
  * since it moves the server's clock while the others run.
  */
 export function copyForEachCase(written: WrittenDatabase): StoreSource {
   const running = new Set<StartedServer>();
   let common: StartedServer | undefined;
+  const commonServer = (): StartedServer => {
+    common ??= new StartedServer(written);
+    return common;
+  };
   return {
     isShared: false,
     async open({ user, setUp, siteWithClock }) {
       const skipsTime = siteWithClock !== undefined;
-      const started = skipsTime || common === undefined ? new StartedServer(written, siteWithClock?.()) : common;
-      if (!skipsTime) common = started;
+      const started = skipsTime ? new StartedServer(written, siteWithClock()) : commonServer();
       running.add(started);
       const name = await started.server.copyOfFirst(async (template) => {
         const { directUrl, close } = await behindRelays(started, template);
@@ -78,7 +86,8 @@ export function copyForEachCase(written: WrittenDatabase): StoreSource {
       const copy = await behindRelays(started, name);
       const close = async (): Promise<void> => {
         await copy.close();
-        await (skipsTime && running.delete(started) ? started.end() : started.server.drop(name));
+        const isServerOfThisCase = skipsTime && running.delete(started);
+        await (isServerOfThisCase ? started.end() : started.server.drop(name));
       };
       return new SqlStore({ ...copy, close }, user);
     },
@@ -124,23 +133,13 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
   const lock = JSON.stringify([hostAndPort, server.database]);
   const open = async (): Promise<RelayedDatabase> => {
     const account = await workingAccount(engine, server);
-    const [statements, statementsOfService] = [new StatementWatch(written), new StatementWatch(written)];
-    const destination = { engine, account, enter: (asked: string) => asked };
     const scheme = url.slice(0, url.indexOf(':'));
-    const urlAt = (port: DatabaseRelay): string =>
-      `${port.urlOf(server.database ?? '', scheme)}${queryForDriver(wholeUrl, server.unused)}`;
-    return {
-      engine,
-      statements,
-      url: urlAt(await DatabaseRelay.open(destination, statements)),
-      commandUrl: urlAt(await DatabaseRelay.open(destination)),
-      directUrl: url,
-      ofService: {
-        url: urlAt(await DatabaseRelay.open(destination, statementsOfService)),
-        statements: statementsOfService,
-      },
-      connect: () => engine.connect(account, server.database),
-    };
+    const urlAt = (relay: DatabaseRelay): string =>
+      `${relay.urlOf(server.database ?? '', scheme)}${queryForDriver(wholeUrl, server.unused)}`;
+    const { close: _, ...relays } = await openRelays({ engine, account, enter: (asked) => asked }, written, urlAt);
+    /** The user's functions get the URL as the user has written it. */
+    const urls = { directUrl: url, commandUrl: relays.directUrl };
+    return { ...relays, ...urls, connect: () => engine.connect(account, server.database) };
   };
   return {
     isShared: true,
@@ -172,12 +171,12 @@ async function startServerOfTests(kind: DatabaseKind): Promise<ServerOfTests> {
 }
 
 /** Creates an empty database on the server, and runs the user's `setup` on it. */
-async function migrated({ started }: ServerOfTests, setup: StartedDatabase['setup']): Promise<RelayedDatabase> {
+async function migrated({ started }: ServerOfTests, setUp: StoreRequest['setUp']): Promise<RelayedDatabase> {
   const { server } = started;
   const name = await within(server.emptyDatabase(), START_MS);
   if (name === undefined) throw new CouldNotRun('harness', 'the server has not made the database in time');
   const { close: _, ...database } = await behindRelays(started, name);
-  await runSetup(setup, database.directUrl);
+  await setUp(database.directUrl);
   /**
    * All databases of the server have one clock, so all their cases need one lock. The harness's connection takes it outside those
    * databases.
@@ -193,9 +192,9 @@ export const onStartedServer = (
 ): StoreSource => ({
   isShared: true,
   isOfThisProcess: true,
-  async open({ user, locks }) {
+  async open({ user, locks, setUp }) {
     const server = await remembered(serversOfTests, `${kind} ${lane}`, () => startServerOfTests(kind));
-    const database = await server.databases.of(setup, name, () => migrated(server, setup));
+    const database = await server.databases.of(setup, name, () => migrated(server, setUp));
     return new SqlStore(database, user).acquireLock(`the started ${kind}`, locks);
   },
 });

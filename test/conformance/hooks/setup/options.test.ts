@@ -2,8 +2,10 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { HOOKS_FILE } from '../../../../conformance/hooks/file/file.ts';
 import { HOOKS } from '../../../../conformance/hooks/role.ts';
-import { checkOptions } from '../../../../conformance/hooks/setup/options.ts';
+import { resolveSetup } from '../../../../conformance/hooks/setup/resolve.ts';
+import { fileOfHooks, hooksNamed, type NamedHooks } from '../../../../conformance/hooks/setup/target.ts';
 import { describeConformance, runConformance } from '../../../../index.ts';
+import { trusted } from '../../../../model/input.ts';
 import { weaknesses } from '../../../../reports/policy/effort.ts';
 import { ledger, wallet } from '../file-wallet.ts';
 
@@ -18,8 +20,15 @@ test.each<[object, string]>([
   [{ database: 'sqlite:///books.db' }, 'belongs in `dataDir`'],
   [{ provider: 'localhost:3000' }, 'no URL that begins with http://'],
   [{ provider: { command: './service' } }, 'no field "command"'],
-  [{ provider: { run: './service', kill: true } }, 'no field "kill"'],
-  [{ provider: { kills: true } }, '`provider.kills` needs a service that the test starts'],
+  [{ provider: { run: './service', kill: true } }, 'nearest known name is "kills"'],
+  [{ provider: { kills: true } }, '`provider.run` is no command'],
+  [{ provider: { run: ' ' } }, '`provider.run` is no command'],
+  [{ provider: null }, '`provider` is neither a URL nor an object'],
+  [{ longSkips: 'yes' }, '`longSkips` is no boolean'],
+  [{ ledger: 5 }, '`ledger` is no object'],
+  [{ ledger: { open: ledger.open, balanse: ledger.balance } }, 'nearest known name is "balance"'],
+  [{ database: { kind: 'redis', setup: 5 } }, '`database.setup` is neither a function nor a command'],
+  [{ database: null }, '`database` is neither a URL nor an object'],
   [{ provider: { run: './service', kills: 'yes' } }, '`provider.kills` is no boolean'],
   [{ provider: { run: './service', replicas: 1.5 } }, '`provider.replicas` is no whole number from 1'],
   [{ provider: { run: './service', replicas: 2 }, ledger }, '`provider.replicas` needs the store of the service'],
@@ -31,7 +40,7 @@ test.each<[object, string]>([
   [{ ledger: { ...ledger, maxFunds: 19 } }, '`ledger.maxFunds` is no whole number of at least 20'],
   [{ ledger: { ...ledger, pastOrders: '5' } }, '`ledger.pastOrders` is no whole number'],
   [{ database: { cache: { kind: 'oracle' } } }, '`database.cache.kind`'],
-  [{ database: { books: { kind: 'redis' }, cache: undefined } }, '`database.cache.kind`'],
+  [{ database: { books: { kind: 'redis' }, cache: undefined } }, '`database.cache` is neither a URL nor an object'],
   [{ database: { 'my books': { kind: 'redis' } } }, 'needs a name of letters'],
   [{ database: { books: { kind: 'redis' }, BOOKS: { kind: 'redis' } } }, 'the variable BOOKS_URL'],
   [{ database: { kind: 'oracle' } }, '`database.kind`'],
@@ -48,7 +57,9 @@ test('an option that resembles none is named', () => {
   expect(warning.mock.calls).toEqual([[expect.stringContaining('no option "invariant"')]]);
 });
 
-/** `checkOptions` only reads the URL. */
+const COMMAND = trusted(hooksNamed('hooks:./hooks'));
+
+/** `resolveSetup` only reads the URL. */
 test.each([
   'postgres://db.invalid/shop',
   'postgres://localhost/shop?host=db.invalid',
@@ -56,7 +67,7 @@ test.each([
   'redis://cache.invalid:6379',
   { books: 'redis://localhost', cache: 'redis://cache.invalid:6379' },
 ])('%j needs yesSandbox', (database) => {
-  const verdicts = [false, true].map((yesSandbox) => checkOptions(Object({ source: {} }), { database, yesSandbox }).ok);
+  const verdicts = [false, true].map((yesSandbox) => resolveSetup(COMMAND, { database, yesSandbox }).ok);
   expect(verdicts).toEqual([false, true]);
 });
 
@@ -65,19 +76,14 @@ test.each([
   ['https://api-m.paypal.com', [false, false]],
   ['http://[::1]:3000', [true, true]],
 ])('the provider %s is accepted without and with yesSandbox: %j', (provider, verdicts) => {
-  expect([false, true].map((yesSandbox) => checkOptions(Object({ source: {} }), { provider, yesSandbox }).ok)).toEqual(
-    verdicts,
-  );
+  expect([false, true].map((yesSandbox) => resolveSetup(COMMAND, { provider, yesSandbox }).ok)).toEqual(verdicts);
 });
 
 const [hooks, open, balance] = [{ run: './hooks' }, { run: 'open' }, { run: 'balance' }];
 
 test.each<[object, string]>([
   [{ services: { hooks, worker: { run: './worker' } } }, '/services/worker'],
-  [{ services: { hooks, cache: { kind: 'redis' } } }, '/services/cache'],
-  [{ services: { hooks, db: { kind: 'postgres' } } }, '/services/db'],
   [{ services: { hooks, bus: { kind: 'nats', env: 'BUS' } } }, '/services/bus'],
-  [{ services: { hooks, pay: { run: './pay', port: 'env:PORT' } } }, '/services/pay'],
   [
     { services: { hooks, pay: { env: 'PAY', upstream: 'http://localhost:1' }, bank: { env: 'BANK' } } },
     '/services/pay',
@@ -89,6 +95,51 @@ test.each<[object, string]>([
 ])('a file with %j is refused at %s', (fields, pointer) => {
   const file = { format: 'composite-finality/effects', version: 3, services: { hooks }, ...fields };
   expect(HOOKS_FILE.read(file)).toMatchObject({ problems: [{ pointer }] });
+});
+
+const namedByFile = (fields: object) => {
+  const file = { format: 'composite-finality/effects', version: 3, services: { hooks }, ...fields };
+  return trusted(Object(fileOfHooks('hooks:hooks.json')).kind.read(file)) as NamedHooks;
+};
+
+test.each<[object, object, string]>([
+  [{ ledger: { open, balance } }, { ledger }, 'a ledger'],
+  [{ services: { hooks, cache: { kind: 'redis' } } }, { database: { kind: 'redis' } }, 'a database'],
+  [{ services: { hooks, bank: { env: 'BANK' } } }, { provider: { run: './pay' } }, 'a provider'],
+  [{ services: { hooks: { run: 'stdio:./hooks', replicas: 2 } } }, { replicas: 3 }, '"replicas"'],
+])('a file with %j refuses the options %j', (fields, options, title) => {
+  expect(resolveSetup(namedByFile(fields), options)).toMatchObject({
+    problems: [{ reason: `the file has ${title} already` }],
+  });
+});
+
+test('a ledger may be an instance of a class, with data of its own', () => {
+  class Books {
+    deposits = [];
+    open() {}
+    balance = () => ({ free: 0 });
+  }
+  const books = new Books();
+  expect(trusted(resolveSetup(COMMAND, { ledger: books })).setup.books.ledger).toBe(books);
+});
+
+test('the stores of a file get the variables of the option, except those that the file passes on', () => {
+  const services = { hooks, cache: { kind: 'redis' }, books: { kind: 'postgres' } };
+  const variablesOf = (named: NamedHooks, options = {}) => {
+    const { stores } = trusted(resolveSetup(named, options)).setup.backends;
+    return Object.fromEntries([...stores].map(([name, { variables }]) => [name, variables]));
+  };
+  const expected = { books: ['BOOKS_URL', 'DATABASE_URL'], cache: ['CACHE_URL'] };
+  expect(variablesOf(COMMAND, { database: { books: services.books, cache: services.cache } })).toEqual(expected);
+  expect(variablesOf(namedByFile({ services }))).toEqual(expected);
+  expect(variablesOf(namedByFile({ services, passEnv: ['DATABASE_URL'] })).books).toEqual(['BOOKS_URL']);
+});
+
+test('a file may name a Redis that runs already', () => {
+  vi.stubEnv('CACHE', 'redis://cache.invalid:6379');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const named = namedByFile({ services: { hooks, cache: { kind: 'redis', server: 'env:CACHE' } } });
+  expect([false, true].map((yesSandbox) => resolveSetup(named, { yesSandbox }).ok)).toEqual([false, true]);
 });
 
 test('a policy notices a file that has lost one of its stores', () => {

@@ -1,0 +1,157 @@
+/**
+ * A user without JavaScript reads the books by *queries*, each of which is a command or a statement in SQL. This file turns queries into
+ * the functions that a test would pass. For example, this becomes `ledger.balance({ account })`, which returns the first row:
+ *
+ *     balance: { sql: "SELECT free, held, paid FROM accounts WHERE id = '{account}'" }
+ *
+ * | The query of | has the placeholders                          | and its result is                                    |
+ * | ------------ | --------------------------------------------- | ---------------------------------------------------- |
+ * | a ledger     | {account}, {amount}, {currency} and {funds}   | the first row, or the JSON that the command prints   |
+ * | an invariant | none                                          | what is wrong, so it must be empty                   |
+ * | `list`       | {order}, which is the key of the call         | the holds and effects of that key                    |
+ */
+
+import { excerpt } from '../../../model/excerpt.ts';
+import { itemsOfOrder } from '../../harness/effects-file/items.ts';
+import type { Route, Spec } from '../../harness/effects-file/spec.ts';
+import { isNothing, oneLine } from '../../harness/events/records.ts';
+import type { Ledger, LedgerBalance } from '../../harness/hooks-options.ts';
+import { timeoutSignal, within } from '../../io/clock.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import { filledCommand } from '../../io/launch/filled-command.ts';
+import { type Launch, MAX_OUTPUT, Process } from '../../io/launch/process.ts';
+import { stateIn } from '../../io/listing.ts';
+import { Disk } from '../../io/power/disk.ts';
+import { asText, filled, jsonIn, PLACEHOLDER, type Values } from '../../io/values.ts';
+import type { Binding } from '../../kit/hooks/binding.ts';
+import type { Connection } from '../../kit/hooks/open.ts';
+import { Routes } from '../../kit/hooks/routes.ts';
+import type { HookCall } from '../../kit/sink/hooks.ts';
+import { keyOf } from '../../kit/sink/provider-key.ts';
+import type { Count } from '../record/count.ts';
+import type { Store } from '../stores/store.ts';
+
+/** A command (`run`), or a statement (`sql`) for the store that `at` names. By default, that is the first SQL database. */
+type Query = Partial<Pick<Route, 'run' | 'sql' | 'at'>>;
+
+export type LedgerOfQueries = NonNullable<Spec['ledger']>;
+export type SlowInvariant = Query & { readonly name: string };
+
+export interface ListQuery {
+  /** The query, with the states that mean `held` (a hold), `stands` (a payment) and `gone` (a hold that has ended). */
+  readonly route: Route;
+  /** Present if the route is a request to the API that serves as the hooks, and so no query. */
+  readonly binding: Binding | undefined;
+  /** The route needs an id that only a response has, so a hold whose response was lost could never be found. */
+  readonly missesLostHolds: boolean;
+}
+
+/** Where the queries of one fixture run: in the environment of its hooks, and on its stores. */
+export interface QuerySite {
+  readonly connection: Connection;
+  readonly stores: ReadonlyMap<string, Store>;
+}
+
+/** Counts the holds and effects that exist for the key of a call. */
+export type Listing = (call: HookCall) => Promise<Count>;
+
+/** Checks invariants. Resolves with what the first broken one has found, or with undefined if all hold. */
+export type Audit = () => Promise<string | undefined>;
+
+const LIMIT_MS = 30_000;
+const LEDGER_PLACEHOLDERS = ['account', 'amount', 'currency', 'funds'];
+
+/** Runs a command, and returns what it has printed. It throws if the command fails or hangs. `isQuery` says that the command only reads. */
+export async function outputOf(
+  command: string,
+  launchOf: (command: string) => Launch,
+  { isQuery = true, limitMs = LIMIT_MS } = {},
+): Promise<string> {
+  const launch = launchOf(command);
+  /** An observer's writes to files are not recorded. Only a simulated loss of power, which has a `Disk`, must know what a command writes. */
+  const isObserver = Disk.at(launch.dataDir ?? '') === undefined;
+  const process = new Process({ ...launch, answers: true, isQuery, isObserver });
+  const exit = await within(process.exited, limitMs);
+  await process.kill();
+  const { stdout, stderr } = process.output;
+  if (stdout.length >= MAX_OUTPUT) throw new CouldNotRun('target', `"${command}" printed 64 MiB or more`);
+  if (exit?.code === 0) return stdout;
+  const lastWords = (stderr.trim() || stdout.trim()).slice(-200);
+  throw new CouldNotRun('target', `"${command}" must exit with 0, and ${exit?.text ?? 'hangs'}: ${lastWords}`);
+}
+
+/** Runs a query with these values in its placeholders. Returns what the command has printed, or the rows of the statement as JSON. */
+async function responseTo(
+  { run = '', sql, at }: Query,
+  values: Values,
+  site: QuerySite,
+  isQuery = true,
+): Promise<string> {
+  if (sql !== undefined) return JSON.stringify((await databaseAt(site, at)?.rows?.(sql, values)) ?? []);
+  return outputOf(filledCommand(run, PLACEHOLDER, values), site.connection.launchOf, { isQuery });
+}
+
+const databaseAt = ({ stores }: QuerySite, name?: string): Store | undefined =>
+  name === undefined ? [...stores.values()].find(({ rows }) => rows !== undefined) : stores.get(name);
+
+export const auditBy =
+  (invariants: readonly SlowInvariant[], site: QuerySite): Audit =>
+  async () => {
+    await site.connection.start();
+    for (const invariant of invariants) {
+      const text = await responseTo(invariant, () => undefined, site);
+      const json = jsonIn(text);
+      const found = json === undefined ? text.trim() : json;
+      if (!isNothing(found)) return `"${invariant.name}" finds: ${excerpt(oneLine(found))}`;
+    }
+    return undefined;
+  };
+
+/** `sampleAct` has the further fields that each act needs. */
+export function ledgerBy(queries: LedgerOfQueries, sampleAct: object | undefined, site: QuerySite): Ledger {
+  const { open, balance, deposit, act, ...sizes } = queries;
+  const valuesOf =
+    (fields: object): Values =>
+    (name) =>
+      LEDGER_PLACEHOLDERS.includes(name) ? Reflect.get(fields, name) : undefined;
+  /** Returns the first row of a statement, or the JSON that a command has printed. Of a JSON list it returns the first item. */
+  const resultOf = async (query: Query, fields: object): Promise<unknown> => {
+    const result = jsonIn(await responseTo(query, valuesOf(fields), site, query === balance));
+    return Array.isArray(result) ? result[0] : result;
+  };
+  return {
+    ...sizes,
+    async open(fields) {
+      const { id } = Object(await resultOf(open, fields));
+      return typeof id === 'number' ? id : asText(id);
+    },
+    balance: (fields) => resultOf(balance, fields) as Promise<LedgerBalance>,
+    ...(deposit && { deposit: (fields) => resultOf(deposit, fields) }),
+    ...(act && { act: (fields) => ({ ...sampleAct, ...Object(filled(act, valuesOf(fields))) }) }),
+  };
+}
+
+const LIST_BY_ID = '"list" needs the id from a response, which may be lost: let it find the holds of {order}';
+
+export function listingBy({ route, binding, missesLostHolds }: ListQuery, site: QuerySite): Listing {
+  if (missesLostHolds) return () => Promise.reject(new CouldNotRun('adapter', LIST_BY_ID));
+  const itemsOf = async (call: HookCall): Promise<readonly unknown[]> => {
+    const baseUrl = await site.connection.start();
+    if (binding !== undefined) return new Routes(binding, baseUrl, call, timeoutSignal(LIMIT_MS)).items();
+    const values = (name: string) => (name === 'order' ? keyOf(call) : undefined);
+    const text = await responseTo(route, values, site);
+    return itemsOfOrder(route, { text, json: jsonIn(text) }, values);
+  };
+  return async (call) => {
+    const items = await itemsOf(call).catch((error: Error) => {
+      throw new CouldNotRun('target', `"list" failed: ${error.message}`);
+    });
+    const count = (state: string): number => items.filter((item) => stateIn(route, item) === state).length;
+    return {
+      held: route.held === undefined ? undefined : count('held'),
+      posted: count('stands'),
+      endedHolds: count('gone'),
+      items: items.filter((item) => stateIn(route, item) !== 'gone'),
+    };
+  };
+}

@@ -1,0 +1,23 @@
+/** Migrations may take minutes. So two suites of one process share a started store if it has the same name and the same `setup`. */
+
+import type { StartedDatabase } from '../../harness/hooks-options.ts';
+import { CouldNotRun } from '../../io/could-not-run.ts';
+import { remembered } from './store.ts';
+
+/** No test file has so many migrations, but a `setup` that is written inside a property is a new one in each run. */
+const MOST_SETUPS = 50;
+
+export class StartedStores<Started> {
+  private readonly bySetup = new Map<StartedDatabase['setup'], Map<string, Promise<Started>>>();
+
+  async of(setup: StartedDatabase['setup'], name: string, start: () => Promise<Started>): Promise<Started> {
+    if (!this.bySetup.has(setup) && this.bySetup.size >= MOST_SETUPS)
+      throw new CouldNotRun(
+        'adapter',
+        'each `database.setup` gets a new database: define it once, outside the property',
+      );
+    const byName = this.bySetup.get(setup) ?? new Map<string, Promise<Started>>();
+    this.bySetup.set(setup, byName);
+    return remembered(byName, name, start);
+  }
+}
