@@ -36,7 +36,7 @@ import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { type Check, type Findings, interruptibly, type Progression, type Question } from '../judge/plan.ts';
 import { type ProofFindings, proofCheck, type ShownFailure, shown } from '../judge/proof-checks.ts';
-import { type MainSearch, mainSearch, type Setting, withMonitors } from './main-search.ts';
+import { type MainSearch, mainSearch, type OutcomeOfRuns, type Setting, withMonitors } from './main-search.ts';
 
 export type CompositeCheck<More = object> = Check<Draft, ShownFailure, Findings<ShownFailure> & More>;
 
@@ -75,6 +75,10 @@ export function boundedChecks(verified: Draft, setting: Setting): BoundedChecks 
   const isClaimed = (question: Question): boolean => isRequired(property(question.property), verified);
   const failsInRuns = (soFar: Progression<ShownFailure>): boolean =>
     (soFar.findingsOf(seededRuns)?.counterexamples ?? []).length > 0;
+  function outcomeOfRuns(soFar: Progression<ShownFailure>): OutcomeOfRuns {
+    if (options.runs === 0) return 'not run';
+    return failsInRuns(soFar) ? 'failed' : 'passed';
+  }
 
   const seededRuns: BoundedChecks['seededRuns'] = {
     role: 'extra search',
@@ -109,8 +113,7 @@ export function boundedChecks(verified: Draft, setting: Setting): BoundedChecks 
     async run(draft, properties, control, soFar) {
       const proved = provedIn(soFar.findingsOf(proofOfMonitors));
       const monitors = STEP_PROPERTIES.filter(({ id }) => !proved.includes(id));
-      const isLikelyRight = options.runs > 0 && !failsInRuns(soFar);
-      const found = await interruptibly(mainSearch(draft, setting, monitors, isLikelyRight), control);
+      const found = await interruptibly(mainSearch(draft, setting, monitors, outcomeOfRuns(soFar)), control);
       const { ended, unjudged, exercised } = found.search;
       const unsettled = ended === 'complete' ? unjudged : properties;
       const why = boundedBecause(found.search, options) ?? 'some run allows both verdicts';

@@ -38,6 +38,12 @@ export interface MainSearch {
 /** Once a draft is known to be wrong, a search stops at so many states. Such a draft may have endlessly many. */
 const MAX_STATES_OF_WRONG_DRAFT = 300_000;
 
+/** If only seeded runs have shown that, the search gets several times the states of `reference` to judge the other properties. */
+const MAX_STATES_AFTER_FAILED_RUNS = 2_000_000;
+
+/** How the draft has fared in the seeded runs before the search. */
+export type OutcomeOfRuns = 'passed' | 'failed' | 'not run';
+
 /** The draft, with the monitors that explain its failures. */
 export const withMonitors = (draft: Draft) => ({
   ...draft,
@@ -45,12 +51,11 @@ export const withMonitors = (draft: Draft) => ({
   judgement: judgementFor(draft.switches),
 });
 
-/** `isLikelyRight`: the draft has passed seeded runs, so the search will probably run to its end. */
 export function* mainSearch(
   draft: Draft,
   { act, bounds, options }: Setting,
   monitors: readonly Property[],
-  isLikelyRight: boolean,
+  runs: OutcomeOfRuns,
 ): Slices<MainSearch> {
   const searchable = searchableComposite(draft, act, bounds);
   const space = new StateSpace(searchable.assembly(monitors), options);
@@ -63,8 +68,9 @@ export function* mainSearch(
     // A search that cannot fit stops after its first state, and the report gives the estimate as the reason.
     mostStates: estimate === undefined ? options.mostStates : 0,
     stopIfViolated: { afterStates: MAX_STATES_OF_WRONG_DRAFT, properties: claimed },
-    // A large level of the search is expanded faster in groups that share their global state.
-    groupedFrom: isLikelyRight ? LARGE_LEVEL : undefined,
+    statesIfViolatedElsewhere: runs === 'failed' ? MAX_STATES_AFTER_FAILED_RUNS : undefined,
+    // A search that will probably run to its end expands a large level faster in groups that share their global state.
+    groupedFrom: runs === 'passed' ? LARGE_LEVEL : undefined,
   });
   const search = {
     ...explored,

@@ -34,6 +34,8 @@ export interface SearchOptions {
    * draft can have many more states than a correct one, and its verdict is settled anyway.
    */
   readonly stopIfViolated?: { readonly afterStates: number; readonly properties: readonly string[] };
+  /** Another engine has found a violation, so the search stops beyond so many states, even without a violation of its own. */
+  readonly statesIfViolatedElsewhere?: number | undefined;
   /**
    * In a breadth-first search, a level with at least so many states is expanded in groups that share their global state,
    * which is faster. That changes only the choice among equally short paths, and which states an incomplete search sees.

@@ -29,7 +29,7 @@ export interface SearchResult {
  * Why a search has ended.
  * - `complete`: it has expanded every reachable state.
  * - `found`: it has met the option `until`.
- * - `violated`: it has met the option `stopIfViolated`.
+ * - `violated`: it has met the option `stopIfViolated` or `statesIfViolatedElsewhere`.
  * - `states`, `memory`: it has reached that limit.
  * - `interrupted`: its caller has stopped it.
  */

@@ -26,7 +26,7 @@ export const explore = (space: StateSpace, options: SearchOptions): SearchResult
 
 export function* exploring(space: StateSpace, asked: SearchOptions): Slices<SearchResult> {
   const options = { ...asked, symmetry: usesSymmetry(space.assembly, asked.symmetry) };
-  const { symmetry, until, stopIfViolated } = options;
+  const { symmetry, until, stopIfViolated, statesIfViolatedElsewhere = Infinity } = options;
   const properties = space.assembly.observer?.properties ?? [];
   const invariants = invariantsOf(space, options);
   const frontier = frontierFor(options.order);
@@ -72,7 +72,7 @@ export function* exploring(space: StateSpace, asked: SearchOptions): Slices<Sear
     else if (expanded % STATES_BETWEEN_REPORTS === 0) {
       const progress = { states: visited.size, waiting: frontier.waiting, depth: frontier.depth, bytes: bytes() };
       if (progress.bytes > options.mostBytes) ended = 'memory';
-      else if (hasSeenEnough()) ended = 'violated';
+      else if (hasSeenEnough() || visited.size > statesIfViolatedElsewhere) ended = 'violated';
       else if ((yield progress) === true) ended = 'interrupted';
     }
   }

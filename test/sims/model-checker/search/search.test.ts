@@ -41,3 +41,9 @@ law.prop([settings], { numRuns: 6 })('a complete search has the same result if i
   });
   expect(grouped).toEqual(plain);
 });
+
+test('a search is left early if another engine has found a violation', () => {
+  const assembly = compositeAssembly(REFERENCE, plainAct(3), { ...FAULT_FREE, childCrashes: 1 }, PROPERTIES);
+  const { ended, violated } = explore(new StateSpace(assembly), { ...PLAIN_SEARCH, statesIfViolatedElsewhere: 1_000 });
+  expect([ended, violated]).toEqual(['violated', []]);
+});
