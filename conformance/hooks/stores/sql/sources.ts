@@ -13,7 +13,7 @@ import type { DatabaseKind, WrittenDatabase } from '../../../harness/effects-fil
 import type { StartedDatabase } from '../../../harness/hooks-options.ts';
 import type { Account, Engine } from '../../../harness/stores/engine.ts';
 import { START_MS } from '../../../harness/stores/premises.ts';
-import { ENGINES } from '../../../harness/stores/server.ts';
+import { DatabaseServer, ENGINES } from '../../../harness/stores/server.ts';
 import { type ServerUrl, serverAt } from '../../../harness/stores/server-url.ts';
 import { remoteHostOf } from '../../../io/address.ts';
 import { within } from '../../../io/clock.ts';
@@ -24,9 +24,11 @@ import { StartedStores } from '../started-stores.ts';
 import { remembered, type StoreRequest, type StoreSource } from '../store.ts';
 import { type RelayedDatabase, SqlStore } from './database.ts';
 import { DatabaseRelay, type Destination } from './relay.ts';
-import { StartedServer } from './started-server.ts';
 import { StatementWatch } from './statement-watch.ts';
 import { queryForDriver, withPostgresDefaults } from './vendor-url.ts';
+
+const serverIn = (site: ServerSite, written: WrittenDatabase): DatabaseServer =>
+  new DatabaseServer(written, site.folder, site.clockVariables);
 
 type ClosableDatabase = Omit<RelayedDatabase, 'connect'> & { close(): Promise<void> };
 
@@ -52,14 +54,11 @@ async function openRelays(
   };
 }
 
-async function behindRelays(
-  { server, followers }: StartedServer,
-  name: string,
-): Promise<ClosableDatabase & RelayedDatabase> {
+async function behindRelays(server: DatabaseServer, name: string): Promise<ClosableDatabase & RelayedDatabase> {
   const { engine, written } = server;
   const account = await server.account();
   const relays = await openRelays({ engine, account, enter: () => name }, written, (relay) => relay.urlOf(name));
-  return { ...relays, followers, connect: () => engine.connect(account, name) };
+  return { ...relays, connect: () => engine.connect(account, name) };
 }
 
 /**
@@ -67,32 +66,34 @@ async function behindRelays(
  * since it moves the server's clock while the others run.
  */
 export function copyForEachCase(written: WrittenDatabase): StoreSource {
-  const running = new Set<StartedServer>();
-  let common: StartedServer | undefined;
-  const commonServer = (): StartedServer => {
-    common ??= new StartedServer(written);
-    return common;
+  const running = new Set<DatabaseServer>();
+  let common: { readonly site: ServerSite; readonly server: DatabaseServer } | undefined;
+  const commonServer = (): DatabaseServer => {
+    const site = common?.site ?? new ServerSite({ hasClock: false });
+    common ??= { site, server: serverIn(site, written) };
+    return common.server;
   };
   return {
     isShared: false,
     async open({ user, setUp, siteWithClock }) {
-      const skipsTime = siteWithClock !== undefined;
-      const started = skipsTime ? new StartedServer(written, siteWithClock()) : commonServer();
-      running.add(started);
-      const name = await started.server.copyOfFirst(async (template) => {
-        const { directUrl, close } = await behindRelays(started, template);
+      const ownSite = siteWithClock?.();
+      const server = ownSite === undefined ? commonServer() : serverIn(ownSite, written);
+      running.add(server);
+      const name = await server.copyOfFirst(async (template) => {
+        const { directUrl, close } = await behindRelays(server, template);
         await setUp(directUrl).finally(close);
       });
-      const copy = await behindRelays(started, name);
+      const copy = await behindRelays(server, name);
       const close = async (): Promise<void> => {
         await copy.close();
-        const isServerOfThisCase = skipsTime && running.delete(started);
-        await (isServerOfThisCase ? started.end() : started.server.drop(name));
+        const isServerOfThisCase = ownSite !== undefined && running.delete(server);
+        await (isServerOfThisCase ? server.close() : server.drop(name));
       };
-      return new SqlStore({ ...copy, close }, user);
+      return new SqlStore({ ...copy, followers: ownSite?.followers, close }, user);
     },
     async end() {
-      for (const started of running) await started.end();
+      for (const server of running) await server.close();
+      common?.site.end();
     },
   };
 }
@@ -152,7 +153,8 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
 }
 
 interface ServerOfTests {
-  readonly started: StartedServer;
+  readonly site: ServerSite;
+  readonly server: DatabaseServer;
   readonly databases: StartedStores<RelayedDatabase>;
 }
 
@@ -161,27 +163,27 @@ const serversOfTests = new Map<string, Promise<ServerOfTests>>();
 
 async function startServerOfTests(kind: DatabaseKind): Promise<ServerOfTests> {
   const site = new ServerSite({ hasClock: true });
-  const started = new StartedServer({ kind }, site);
-  await started.server.endWithProcess().catch(async (error: unknown) => {
-    await started.end();
+  const server = serverIn(site, { kind });
+  await server.endWithProcess().catch(async (error: unknown) => {
+    await server.close();
     site.end();
     throw error;
   });
-  return { started, databases: new StartedStores() };
+  return { site, server, databases: new StartedStores() };
 }
 
 /** Creates an empty database on the server, and runs the user's `setup` on it. */
-async function migrated({ started }: ServerOfTests, setUp: StoreRequest['setUp']): Promise<RelayedDatabase> {
-  const { server } = started;
+async function migrated({ site, server }: ServerOfTests, setUp: StoreRequest['setUp']): Promise<RelayedDatabase> {
   const name = await within(server.emptyDatabase(), START_MS);
   if (name === undefined) throw new CouldNotRun('harness', 'the server has not made the database in time');
-  const { close: _, ...database } = await behindRelays(started, name);
+  const { close: _, ...database } = await behindRelays(server, name);
   await setUp(database.directUrl);
   /**
    * All databases of the server have one clock, so all their cases need one lock. The harness's connection takes it outside those
    * databases.
    */
-  return { ...database, connect: async () => server.engine.connect(await server.account(), undefined) };
+  const connect = async () => server.engine.connect(await server.account(), undefined);
+  return { ...database, followers: site.followers, connect };
 }
 
 export const onStartedServer = (

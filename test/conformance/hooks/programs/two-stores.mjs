@@ -1,4 +1,4 @@
-/** The wallet on PostgreSQL, which also needs a key in Redis for each reservation. TTL is the lifetime of that key, in seconds. */
+/** The wallet on PostgreSQL, which also needs a key in Redis for each reservation. TTL replaces `seconds` as the lifetime of that key. */
 import Redis from 'ioredis';
 import * as wallet from './postgres-wallet.mjs';
 
@@ -7,7 +7,7 @@ export function createHooks() {
   const redis = new Redis(process.env.REDIS_URL).on('error', () => {});
   return {
     ...hooks,
-    reserve: (fields) => redis.set(fields.key, '', 'EX', process.env.TTL).then(() => hooks.reserve(fields)),
+    reserve: (fields) => redis.set(fields.key, '', 'EX', process.env.TTL || fields.seconds).then(() => hooks.reserve(fields)),
     post: async (fields) => ((await redis.exists(fields.key)) ? hooks.post(fields) : 'refused'),
   };
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { blamedIn, testFile } from '../run.ts';
 
-const fileWith = (TTL: string) => ({
+const fileWith = (TTL = '') => ({
   version: 3,
   services: {
     hooks: { run: 'stdio:node over-stdio.mjs ./two-stores.mjs', env: { TTL } },
@@ -16,7 +16,7 @@ const fileWith = (TTL: string) => ({
 });
 
 test('right hooks pass', async () => {
-  const { text, result } = await testFile(fileWith('4000'), { cases: ['hooks-post-statements', 'hooks-time'] });
+  const { text, result } = await testFile(fileWith(), { cases: ['hooks-post-statements', 'hooks-time'] });
   expect(text).toContain('held: 2 passed');
   expect(result.unseen.join()).not.toMatch(/stood still|not moved|option `database`/);
 });
@@ -28,7 +28,7 @@ test('a TTL of 15 minutes fails', async () => {
 });
 
 test('the ledger of a file states its scale', async () => {
-  const file = fileWith('4000');
+  const file = fileWith();
   const open = { sql: "insert into accounts values ('{account}', least({funds}, 50))" };
   const withLedger = (scale: object) => ({ ...file, ledger: { ...file.ledger, open, ...scale } });
   const cases = ['hooks-plain'];

@@ -5,11 +5,11 @@ import pg from 'pg';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { nextBytes } from '../../../../conformance/harness/stores/relay.ts';
 import { DatabaseRelay } from '../../../../conformance/hooks/stores/sql/relay.ts';
-import { StartedServer } from '../../../../conformance/hooks/stores/sql/started-server.ts';
+import { ownServer } from './own-server.ts';
 
 const ASKS_FOR_TLS = Buffer.from('0000000804d2162f', 'hex');
 
-const started = new StartedServer({ kind: 'postgres' });
+const started = ownServer('postgres');
 let relay: DatabaseRelay;
 let database: string;
 
