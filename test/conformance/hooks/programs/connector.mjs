@@ -3,12 +3,12 @@
  * and `notified` waits for its signed webhook. Both are right. `hasty` takes "pending" for captured, and `gloomy` for declined.
  */
 import { createHmac } from 'node:crypto';
-import { existsSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, openSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 
 const [, , style] = process.argv;
-const { BANK_URL, FINALITY_DATA_DIR, PORT, SECRET } = process.env;
+const { BANK_URL, FINALITY_DATA_DIR, FINALITY_HOOKS_SECRET, PORT, SECRET } = process.env;
 const [DONE, REFUSED, ABSENT, UNKNOWN] = [200, 402, 410, 500];
 
 async function bank(path, key, body = {}) {
@@ -42,9 +42,13 @@ const HOOKS = {
 
 async function statusFor(request) {
   const body = await text(request);
+  if (request.url !== '/events' && request.headers['finality-secret'] !== FINALITY_HOOKS_SECRET) return 401;
   if (request.url !== '/events') return HOOKS[request.url](new URLSearchParams(body).get('key'));
   if (request.headers.signature !== createHmac('sha256', SECRET).update(body).digest('hex')) return 401;
-  writeFileSync(noteOf(JSON.parse(body).data.order), '');
+  writeFileSync(noteOf(JSON.parse(body).data.order), '', { flush: true });
+  const folder = openSync(FINALITY_DATA_DIR);
+  fsyncSync(folder);
+  closeSync(folder);
   return 200;
 }
 

@@ -7,7 +7,8 @@ export function createHooks() {
   const redis = new Redis(process.env.REDIS_URL).on('error', () => {});
   return {
     ...hooks,
-    reserve: (fields) => redis.set(fields.key, '', 'EX', process.env.TTL || fields.seconds).then(() => hooks.reserve(fields)),
+    reserve: (fields) =>
+      redis.set(fields.key, '', 'EX', process.env.TTL || fields.seconds).then(() => hooks.reserve(fields)),
     post: async (fields) => ((await redis.exists(fields.key)) ? hooks.post(fields) : 'refused'),
   };
 }

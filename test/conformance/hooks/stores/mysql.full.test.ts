@@ -2,11 +2,11 @@
 import { join } from 'node:path';
 import mysql from 'mysql2/promise';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { ownServer } from './own-server.ts';
 import { type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
 import { expectCaught, MYSQL_BUGS } from '../ledger-bugs.ts';
 import { PROGRAMS } from '../run.ts';
+import { ownServer } from './own-server.ts';
 
 const { createHooks, SCHEMA } = await import(join(PROGRAMS, 'mysql-wallet.mjs'));
 const vendors = ownServer('mysql');
