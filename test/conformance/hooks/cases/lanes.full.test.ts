@@ -19,10 +19,14 @@ const ledgerBy = (clientOf: (setting: Setting) => ReturnType<typeof connect>): L
 });
 
 /** Returns the verdicts, and how many databases the cases have used. The experiment comes before the second case. */
-async function tested(options: ConformanceOptions = {}, run = `node ${SERVICE}`) {
+async function tested(
+  options: ConformanceOptions = {},
+  run = `node ${SERVICE}`,
+  clientOf = async (setting: Setting) => connect(setting),
+) {
   const databases = new Set<string>();
-  const createHooks: CreateHooks = (setting) => {
-    const { hooks } = connect(setting);
+  const createHooks: CreateHooks = async (setting) => {
+    const { hooks } = await clientOf(setting);
     const reserve: typeof hooks.reserve = (call: { compositeId: string }) => {
       if (!call.compositeId.includes('.lane-')) databases.add(String(setting.databaseUrl));
       return hooks.reserve(call);
@@ -55,6 +59,35 @@ test('a ledger that keeps its first client gets one lane', async () => {
   let client: ReturnType<typeof connect>;
   const { verdicts, lanes, text } = await tested({ ledger: ledgerBy((setting) => (client ??= connect(setting))) });
   expect([verdicts, lanes], text).toEqual([PASSES, 1]);
+});
+
+/** These are enough cases for lanes, and take little time. */
+const SHORT = ['plain', 'repeats', 'alike', 'at-once', 'overtaking', 'reverse', 'reverse-statements'];
+const IN_SHORT = { cases: SHORT.map((id) => `hooks-${id}`) };
+const SHORT_PASSES = new Set(
+  SHORT.map((id) => `hooks-${id}: ${id.startsWith('reverse') ? 'not applicable' : 'passed'}`),
+);
+
+test('a ledger that reads all balances by its first client gets one lane', async () => {
+  let reader: ReturnType<typeof connect>;
+  const { balance } = ledgerBy((setting) => (reader ??= connect(setting)));
+  const { verdicts, lanes, text } = await tested({ ...IN_SHORT, ledger: { ...ledgerBy(connect), balance } });
+  expect([new Set(verdicts), lanes], text).toEqual([SHORT_PASSES, 1]);
+});
+
+test('hooks that pass their URL through a global while they start get one lane', async () => {
+  let providerUrl: string;
+  const { verdicts, lanes, text } = await tested(IN_SHORT, undefined, async (setting) => {
+    ({ providerUrl } = setting);
+    await new Promise((resolve) => setTimeout(resolve, 5));
+    return connect({ providerUrl });
+  });
+  expect([new Set(verdicts), lanes], text).toEqual([SHORT_PASSES, 1]);
+});
+
+test('hooks that keep their own URL get both lanes', async () => {
+  const { verdicts, lanes, text } = await tested(IN_SHORT);
+  expect([new Set(verdicts), lanes], text).toEqual([SHORT_PASSES, BOTH_LANES]);
 });
 
 test('a `setup` that is a function runs once', async () => {
