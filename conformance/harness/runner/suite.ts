@@ -112,8 +112,9 @@ async function lanesFor(
   options: SuiteOptions,
 ): Promise<readonly TargetBase[]> {
   const { role, facts } = state;
+  const casesToRun = cases.filter(({ id }) => options.journal?.recalled(caseKey(id)) === undefined);
   const isWorthStarts =
-    cases.length >= LEAST_CASES_FOR_LANES && skipReason === null && options.signal?.aborted !== true;
+    casesToRun.length >= LEAST_CASES_FOR_LANES && skipReason === null && options.signal?.aborted !== true;
   if (role.lanesOf === undefined || !isWorthStarts || options.powerLoss !== undefined) return [];
   return role.lanesOf({ ...options, name: 'lanes' }, facts.learnt, options.jobs ?? 1);
 }

@@ -1,5 +1,6 @@
-/** The smallest trial there can be, for toy roles. */
+/** The smallest trial there can be, and the members that every toy role has. */
 import { Trial } from '../../../conformance/harness/trial.ts';
+import { refused } from '../../../model/input.ts';
 
 export class EmptyTrial extends Trial {
   readonly identity = { name: 'a target', version: '1' };
@@ -18,3 +19,17 @@ export class EmptyTrial extends Trial {
   });
   end = async () => {};
 }
+
+export const TOY = {
+  name: 'toy',
+  suite: '1',
+  cases: [],
+  requirements: { id: 'none' },
+  rules: {},
+  published: { methods: {} },
+  factory: 'createToy',
+  builtin: () => refused('', 'there is none', 'name another target'),
+  starters: {},
+  notApplicable: () => null,
+  doctor: async () => {},
+} as const;

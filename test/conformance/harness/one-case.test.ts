@@ -7,27 +7,12 @@ import { runCase } from '../../../conformance/harness/runner/one-case.ts';
 import { RunState } from '../../../conformance/harness/runner/run-state.ts';
 import { type Check, PlayAgain } from '../../../conformance/harness/trial.ts';
 import { CouldNotRun, NotApplicable, NotJudged, NotReached } from '../../../conformance/io/could-not-run.ts';
-import { refused } from '../../../model/input.ts';
-import { EmptyTrial } from './empty-trial.ts';
+import { EmptyTrial, TOY } from './empty-trial.ts';
 
 /** What a trial sees: a check that may be late and holds or not, other checks, or why it ends before a check. */
 type Seen = boolean | readonly Check[] | Error;
 
 const LATE: Check = { clause: 'RULE', ok: false, saw: 'two effects', mayBeLate: true };
-
-const TOY = {
-  name: 'toy',
-  suite: '1',
-  cases: [],
-  requirements: { id: 'none' },
-  rules: {},
-  published: { methods: {} },
-  factory: 'createToy',
-  builtin: () => refused('', 'there is none', 'name another target'),
-  starters: {},
-  notApplicable: () => null,
-  doctor: async () => {},
-} as const;
 
 const SETTINGS = {
   target: inProcessTarget('a target', async () => ({ handle: async () => ({}) })),
