@@ -3,11 +3,10 @@
  * invariant. If there is neither, `funds.ts` measures the balance by the largest amount that `reserve` accepts.
  */
 
-import { sleep } from '../../io/clock.ts';
 import { NotReached } from '../../io/could-not-run.ts';
 import type { Order } from '../record/facts.ts';
-import { MAX_LAG_MS } from '../record/retries.ts';
 import { RULE_OF, type Violation } from '../record/violation.ts';
+import { confirmedAfterLag } from '../trial/retried.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { Account, WritingHook } from './account.ts';
 import { Funds } from './funds.ts';
@@ -27,16 +26,9 @@ export interface Experiment {
   readonly order: Order;
 }
 
-/** Returns what the check finds, but only if it still finds something after the time that a balance may lag. */
-async function ifItLasts<Wrong>(check: () => Promise<Wrong | undefined>): Promise<Wrong | undefined> {
-  if ((await check()) === undefined) return undefined;
-  await sleep(MAX_LAG_MS);
-  return check();
-}
-
 async function brokenInvariant({ driver }: HooksTrial): Promise<string | undefined> {
   const { audit } = driver.fixture.books;
-  return audit && ifItLasts(audit);
+  return audit && confirmedAfterLag(audit);
 }
 
 export class BalanceCheck {
@@ -109,6 +101,6 @@ export class BalanceCheck {
     const { measuredFunds } = this;
     const broken = await brokenInvariant(this.trial);
     if (broken !== undefined) return { saw: broken, isOfInvariant: true };
-    return measuredFunds && ifItLasts(() => measuredFunds.mismatch(blamed));
+    return measuredFunds && confirmedAfterLag(() => measuredFunds.mismatch(blamed));
   }
 }

@@ -8,13 +8,12 @@
  * The calls come one after the other, without any fault, and each is checked.
  */
 
-import { sleep } from '../../io/clock.ts';
 import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
 import { newAccount, type TestAccount } from '../money/accounts.ts';
 import { isProbe } from '../record/calls.ts';
 import type { Counterexample } from '../record/counterexample.ts';
 import type { CallRecord, Order } from '../record/facts.ts';
-import { MAX_LAG_MS } from '../record/retries.ts';
+import { confirmedAfterLag } from '../trial/retried.ts';
 import { expectReleased, reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
@@ -32,12 +31,11 @@ export function callsToRepeat({ trace, order }: Pick<Counterexample, 'trace' | '
   });
 }
 
-/** Checks the measured funds after a call, if the case measures them. A difference counts only if it outlasts the time that a balance may lag. */
+/** Checks the measured funds after a call, if the case measures them. */
 async function expectFreeFunds(trial: HooksTrial, hook: HookName, twin: Order): Promise<void> {
   const name = hookFor(hook, twin.call);
-  if (name === 'lookUp' || (await trial.freeFunds?.mismatch(name)) === undefined) return;
-  await sleep(MAX_LAG_MS);
-  const wrong = await trial.freeFunds?.mismatch(name);
+  if (name === 'lookUp') return;
+  const wrong = await confirmedAfterLag(async () => trial.freeFunds?.mismatch(name));
   if (wrong === undefined) return;
   const saw = `after ${name}(${twin.name}), ${wrong.saw}`;
   trial.verdict.reportBalance({ ...wrong, hook: name, code: 'hooks/wrong-balance', saw }, twin);

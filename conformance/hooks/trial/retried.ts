@@ -3,7 +3,7 @@
 import { sleep } from '../../io/clock.ts';
 import type { HookResponse } from '../../kit/hooks/wire.ts';
 import { isDefinite } from '../record/calls.ts';
-import { RETRY_DELAYS_MS } from '../record/retries.ts';
+import { MAX_LAG_MS, RETRY_DELAYS_MS } from '../record/retries.ts';
 
 /** Repeats the attempt after each delay, until its result is good. Returns the last result. */
 export async function retried<Result>(
@@ -19,5 +19,9 @@ export async function retried<Result>(
   }
   return result;
 }
+
+/** Returns what the check finds, but only if a second check still finds something after the time that a balance may lag. */
+export const confirmedAfterLag = <Wrong>(check: () => Promise<Wrong | undefined>): Promise<Wrong | undefined> =>
+  retried(check, (wrong) => wrong === undefined, [MAX_LAG_MS]);
 
 export const hasDefiniteOutcome = ({ outcome }: HookResponse): boolean => isDefinite(outcome);
