@@ -8,14 +8,12 @@ import type { Slices } from '../../../sims/model-checker/slices.ts';
 import { type Verifiable, verifyingAssembly } from '../../../sims/model-checker/verification.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { type Limits, NO_CLOSURE } from '../../../sims/model-checker/verification-result.ts';
-import { type CrossChecked, crossCheckOf } from '../../../sims/prover/cross-check.ts';
 import type { SagaDraft } from '../model/draft.ts';
 import type { SagaPlan } from '../model/plan.ts';
 import { sagaAssembly } from './assembly.ts';
 import { NO_MISHAPS, type SagaBounds } from './bounds.ts';
 import { CompiledSaga } from './compiled-saga.ts';
 import { busyStepsBound } from './happenings.ts';
-import { SAGA_SCENARIOS } from './scenario.ts';
 import { SagaSystem } from './system.ts';
 
 /** That every saga comes to an end is a matter of cycles, not of single steps. */
@@ -90,15 +88,6 @@ export function verifyingSaga(
     remarks: busy === 'all' ? [] : [busyStepsRemark(busy)],
   });
   return verifyingAssembly(verifiableWithin(busySteps), { ...limits, skipsSpentFaults: true });
-}
-
-/** Every mutation of the saga fails within half as many runs. */
-const SEEDED_RUNS = 4_000;
-
-/** The runs have no bound on busy steps, meet the errors of providers, and check closure under faults. The search does none of that. */
-export function samplingSaga(system: SagaSystem, plan: SagaPlan, closure: boolean): Slices<CrossChecked> {
-  const unclaimed = closure ? [] : CLOSE.map(({ id }) => id);
-  return crossCheckOf(system, [{ act: plan, scenarios: SAGA_SCENARIOS, unclaimed }], system.draft)(SEEDED_RUNS);
 }
 
 const busyStepsRemark = (most: number): Remark =>

@@ -4,12 +4,15 @@ import { SAGA_FAMILY, type SagaDraft } from '../../../extras/sagas/model/draft.t
 import type { SagaPlan } from '../../../extras/sagas/model/plan.ts';
 import { letsHoldsExpire, type SagaBounds } from '../../../extras/sagas/system/bounds.ts';
 import { sagaExplorable, sagaSettingSchema } from '../../../extras/sagas/system/explorable.ts';
+import { SAGA_SCENARIOS } from '../../../extras/sagas/system/scenario.ts';
 import { SagaSystem } from '../../../extras/sagas/system/system.ts';
-import { samplingSaga, usualBusySteps, verifyingSaga } from '../../../extras/sagas/system/verification.ts';
+import { CLOSE, usualBusySteps, verifyingSaga } from '../../../extras/sagas/system/verification.ts';
 import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import { SAGA_THEOREMS } from '../../../properties/theorems.ts';
 import { classified } from '../../../reports/policy/plan-members.ts';
+import type { Slices } from '../../../sims/model-checker/slices.ts';
 import type { Limits } from '../../../sims/model-checker/verification-result.ts';
+import { type CrossChecked, crossCheckOf } from '../../../sims/prover/cross-check.ts';
 import type { FamilyComparison } from '../../authors/comparison/family-stages.ts';
 import { verificationBy } from '../../authors/verification/one-engine.ts';
 import { formOfDraft } from '../../fingerprints/system-form.ts';
@@ -69,6 +72,15 @@ function sagaSearch(options: VerifySettings, limits: Limits, hasChosenFaults: bo
     file: withRemarks(FILE_DETAILS.get(draft), remarks),
     verify: (control) => verificationBy(draft, checks, control),
   };
+}
+
+/** Every mutation of the saga fails within half as many runs. */
+const SEEDED_RUNS = 4_000;
+
+/** The runs have no bound on busy steps, meet the errors of providers, and check closure under faults. The search does none of that. */
+function samplingSaga(system: SagaSystem, plan: SagaPlan, closure: boolean): Slices<CrossChecked> {
+  const unclaimed = closure ? [] : CLOSE.map(({ id }) => id);
+  return crossCheckOf(system, [{ act: plan, scenarios: SAGA_SCENARIOS, unclaimed }], system.draft)(SEEDED_RUNS);
 }
 
 /** The usual faults let the hold of every tentative step expire. A list of faults does so only if it has `lapses`. */
