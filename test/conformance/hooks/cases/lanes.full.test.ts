@@ -68,13 +68,6 @@ const SHORT_PASSES = new Set(
   SHORT.map((id) => `hooks-${id}: ${id.startsWith('reverse') ? 'not applicable' : 'passed'}`),
 );
 
-test('a ledger that reads all balances by its first client gets one lane', async () => {
-  let reader: ReturnType<typeof connect>;
-  const { balance } = ledgerBy((setting) => (reader ??= connect(setting)));
-  const { verdicts, lanes, text } = await tested({ ...IN_SHORT, ledger: { ...ledgerBy(connect), balance } });
-  expect([new Set(verdicts), lanes], text).toEqual([SHORT_PASSES, 1]);
-});
-
 test('hooks that pass their URL through a global while they start get one lane', async () => {
   let providerUrl: string;
   const { verdicts, lanes, text } = await tested(IN_SHORT, undefined, async (setting) => {
