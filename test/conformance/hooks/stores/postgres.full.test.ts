@@ -202,7 +202,7 @@ test('the record and the regression line name the options, and have no password'
   const post = () => Promise.reject(new Error(`${PASSWORD} is wrong in ${database}`));
   const outcome = await suite({ cases: ['hooks-plain'] }, (setting) => ({ ...createHooks(setting), post }));
   expect(outcome.text).toContain("{ describe, it, ledger, database, cases: ['hooks-plain'] }");
-  expect(outcome.record?.header.plan).toMatchObject({ effort: { with: ['ledger', 'database'] } });
+  expect(outcome.record?.header.plan).toMatchObject({ effort: { with: ['a loss of power', 'ledger', 'database'] } });
   expect(JSON.stringify(outcome)).not.toContain('s3cret');
 });
 
