@@ -14,6 +14,8 @@ import { restartServiceBetweenCalls } from './service-restart.ts';
 
 /** How long `hooks-hold-lasts` waits. */
 const WAIT_MS = 4_000;
+/** A skip in place of that wait. The harness notices a timer that ignores the clock only after five seconds. */
+const SKIP_MS = 6_000;
 
 /** `hooks-plain`: one order is posted, and another is released. Lookup must be "absent" before the post, and "done" after it. */
 export async function plainOrders(trial: HooksTrial): Promise<void> {
@@ -30,8 +32,10 @@ export async function plainOrders(trial: HooksTrial): Promise<void> {
 export async function holdLasts(trial: HooksTrial): Promise<void> {
   const { clock } = trial.driver.fixture;
   const order = await heldOrder(trial);
-  trial.driver.note('timer', `${WAIT_MS / 1000} s pass`);
-  await (clock !== undefined && trial.jobs.movesAllClocks ? clock.skipTo(clock.now + WAIT_MS) : sleep(WAIT_MS));
+  trial.driver.note('timer', `${(trial.jobs.movesAllClocks ? SKIP_MS : WAIT_MS) / 1000} s pass`);
+  if (trial.jobs.movesAllClocks) await clock?.skipTo(clock.now + SKIP_MS);
+  /** The skip may have shown such a timer. */
+  if (!trial.jobs.movesAllClocks) await sleep(WAIT_MS);
   trial.driver.history.add({ type: 'outlived a wait', order });
   await endOrder(trial, order, 'post');
 }
