@@ -30,6 +30,7 @@ export interface HookWithPoints {
   readonly interrupter: Interrupter;
 }
 
+/** A second hold lets the balance show a hold that is given back or paid twice. */
 async function prepareOrder(account: Account, write: WritingHook): Promise<Order> {
   const order = await account.beginExperiment(write);
   if (write === 'post' || write === 'release') await account.addSecondHold();
@@ -66,6 +67,7 @@ export async function findPausePoints(
 ): Promise<HookWithPoints> {
   const interrupter = await Interrupter.of(trial, {
     hook: write,
+    /** An account may have limits of any kind, so a refusal proves nothing here. */
     checks: 'no call',
     ready: () => prepareOrder(account, write),
     /** To the kit, a reverse is a post. So if a reverse is held, a rival `post` stands for another reverse. */

@@ -33,7 +33,7 @@ export async function holdsThatWillExpire(trial: HooksTrial): Promise<readonly E
   if (driver.accounts === undefined) return [];
   const { scale, hasFree } = driver.accounts;
   const amount = Math.max(2, scale.amountFor(USUAL_AMOUNT));
-  /** Half of the amount is room for a fee. */
+  /** Half of the amount is room for a fee, so the amount is at least 2. Accounts without free funds cover any orders. */
   const funds = hasFree === true ? Math.floor(1.5 * amount) : scale.funds;
   const holds: ExpiringHold[] = [];
   for (const hook of NEXT_CALLS.reserve.done) {
@@ -94,6 +94,7 @@ async function endExpiredHold(trial: HooksTrial, { order, charge, hook }: Expiri
 export async function endExpiredHolds(trial: HooksTrial, holds: readonly ExpiringHold[]): Promise<void> {
   for (const hold of holds) {
     await endExpiredHold(trial, hold);
+    /** The calls have put the account back among the usual comparisons. */
     trial.money.giveUpAccountOf(hold.order);
   }
 }

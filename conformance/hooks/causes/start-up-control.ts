@@ -28,7 +28,7 @@ async function repeatBehindRelays(trial: HooksTrial, failure: Failure): Promise<
   const twins = new Twins(trial);
   const calls = callsToRepeat(failure).filter((called) => [order, order?.parent].includes(called.order));
   const after = callsAfterKill(trace).filter((called) => calls.includes(called));
-  await driver.fixture.serviceControl.restart(true);
+  await driver.fixture.serviceControl.restart({ isRelayed: true });
   driver.beginTrace();
   await twins.repeat(calls.filter((called) => !after.includes(called)));
   await driver.killService();
@@ -45,6 +45,7 @@ async function evidenceOfControl(trial: HooksTrial, failure: Failure): Promise<S
   if (!hasSqlStore || findings.whyServiceIsDirect !== null || failure.violation.isOfInvariant === true)
     return undefined;
   const [again] = (await trial.controlRun(() => repeatBehindRelays(trial, failure))).counterexamples;
+  /** The repeated calls may show the same bug by another code, so only the kind of the violation must be equal. */
   const isSameSymptom = again !== undefined && isFailureOfCall(again.violation) === isFailureOfCall(failure.violation);
   return isSameSymptom ? startUpEvidenceOf(again.trace) : undefined;
 }

@@ -25,11 +25,11 @@ export interface Position extends Pick<Money, 'state'> {
 
 /** Adds up the positions of an account's orders. Books may count `paid` before or after refunds, so it is left out once there is a refund. */
 export function expectedBalance(funds: number, positions: readonly Position[]): ExpectedBalance {
-  const sumOf = (wanted: Position['state'], ofRefunds = false): number =>
+  const sumOf = (wanted: Position['state'], { ofRefunds = false } = {}): number =>
     positions
       .filter(({ state, isRefund = false }) => state === wanted && isRefund === ofRefunds)
       .reduce((sum, { amount }) => sum + amount, 0);
-  const [held, paid, refunded] = [sumOf('held'), sumOf('paid'), sumOf('paid', true)];
+  const [held, paid, refunded] = [sumOf('held'), sumOf('paid'), sumOf('paid', { ofRefunds: true })];
   return { free: funds - held - paid + refunded, held, ...(refunded === 0 && { paid }) };
 }
 

@@ -46,8 +46,8 @@ export interface OrderState {
   readonly hasFailedAtProvider?: true;
   /** This hook may refuse the order, as when another order competes for its funds. */
   readonly mayBeRefusedAt?: HookName;
-  /** Where a call for this order was paused and what happened there, as the first sentence of a report. */
-  readonly pauseText?: string;
+  /** The first sentence of a report on this order, such as where its call was paused and what happened there. */
+  readonly preface?: string;
   readonly interruptedJob?: InterruptedJob;
   /** What has come between the reserve and the post, and may have ended the hold. */
   readonly outlived?: 'a kill' | 'a wait';
@@ -151,12 +151,12 @@ export type OrderFact = Readonly<
     /** The hold has rightly expired at the provider. */
     | { type: 'hold expired' }
     | { type: 'outlived a wait' }
-    | { type: 'paused'; text: string }
+    | { type: 'preface'; text: string }
     | { type: 'job interrupted'; job: InterruptedJob }
     /** The ledger has shown the right balance for the order's account. */
     | { type: 'balance right' }
     /** The responses do not tell where the money is, as for a hold that may have expired. */
-    | { type: 'money unknown' }
+    | { type: 'left out of the balance' }
     /** A probe has found no hold, so the order is still released. */
     | { type: 'probe refused' }
   )

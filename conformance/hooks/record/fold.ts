@@ -7,11 +7,11 @@
  * | the response "done" of `reserve` | new | held |
  * | the kit takes that response | held | held |
  * | the call of `post` | posting | held |
- * | the response "unknown" | posting | uncertain |
+ * | the response "unknown" | posting | held, and `post` is uncertain |
  * | the response "done" of `lookUp` | posting | paid |
  * | the kit takes that response | posted | paid |
  *
- * So the phase changes only after the duties have judged the response.
+ * So the phase changes only after the duties have judged the response. `facts.ts` says what each fact and each field means.
  */
 
 import type { HookName, Outcome } from '../../kit/sink/hooks.ts';
@@ -27,6 +27,7 @@ export function moneyAfter(before: Money, hook: HookName, outcome: Outcome): Mon
   if (state === 'paid' || state === 'released') return before;
   switch (hook) {
     case 'reserve':
+      /** Only of `reserve` does "not now" promise that nothing was done. */
       if (state === 'held' || isOtherHookUncertain || outcome === 'not now') return before;
       if (outcome === 'unknown') return { state, uncertainCall: hook };
       return { state: outcome === 'done' ? 'held' : state };
@@ -77,6 +78,7 @@ export function changesOfOrder(order: OrderState, fact: Fact): Partial<OrderStat
     case 'may lack funds':
       return { mayBeRefusedAt: fact.at };
     case 'hold expired':
+      /** Only the simulated provider's books show an expiry, so the money in a ledger stays as it was. */
       return { phase: 'new' };
     case 'probe refused':
       return { phase: 'released' };
@@ -84,14 +86,15 @@ export function changesOfOrder(order: OrderState, fact: Fact): Partial<OrderStat
       return { outlived: 'a wait' };
     case 'kill':
       return order.phase === 'held' ? { outlived: 'a kill' } : {};
-    case 'paused':
-      return { pauseText: fact.text };
+    case 'preface':
+      return { preface: fact.text };
     case 'job interrupted':
       return { interruptedJob: fact.job };
     case 'balance right':
       /** A released order looks the same as one whose reserve and release are both still to be booked. */
       return state === 'held' || state === 'paid' ? { booked: state } : {};
-    case 'money unknown':
+    case 'left out of the balance':
+      /** The order counts as one without money and without an uncertain call. */
       return { money: { state: 'none' } };
     default:
       return {};

@@ -80,9 +80,9 @@ export function withBlame(violation: Violation, order: Order | undefined, suspec
     : { ...violation, ...suspect };
 }
 
-/** Begins the sentence with the place at which a call of the order was paused. */
-export const withPauseText = (violation: Violation, order: Order | undefined): Violation =>
-  order?.pauseText === undefined ? violation : { ...violation, saw: `${order.pauseText}. ${violation.saw}` };
+/** Begins the message with the preface of the order. */
+export const withPreface = (violation: Violation, order: Order | undefined): Violation =>
+  order?.preface === undefined ? violation : { ...violation, saw: `${order.preface}. ${violation.saw}` };
 
 /** Returns the violation as a result stores it. `events` are the indexes of the events that the report shows. */
 export function reasonFor(violation: Violation, circumstances: Circumstances, events: readonly number[]): Reason {

@@ -108,7 +108,7 @@ export class CheckedCalls {
     return count;
   }
 
-  /** Applies the duties to one response. */
+  /** Applies the duties to one response. They must see the order's phase from before the response, so the response is taken afterwards. */
   private checkResponse(called: CompletedCall, before: Count, after: Count): void {
     const { driver, verdict } = this.parts;
     const { history, provider, setup } = driver;
@@ -116,6 +116,7 @@ export class CheckedCalls {
     verdict.report(judgeResponse(called, before, after, setup.books.mayLookUpLag), called);
     verdict.pass(RULE_OF[hookFor(called.hook, called.order.call)], `${nameOf(called)} answers ${called.outcome}`);
     driver.takeResponse(called);
+    /** Books would show a second effect themselves. */
     if (after.isInferred === true) verdict.report(judgeReference(called, history), called);
   }
 

@@ -13,7 +13,7 @@ export interface StartDemands {
   readonly skipsTime?: boolean;
   /** The case moves the clock of the hooks through its silences. */
   readonly skipsSilences?: boolean;
-  /** The case skips a short wait if the other cases could not run meanwhile. */
+  /** The case only waits. If that would keep the other cases waiting too, it gets the clock of `clockForJobs`, and skips the wait. */
   readonly skipsWait?: boolean;
   /** The case also holds calls at the SQL statements of the vendor's service. */
   readonly holdsService?: boolean;
@@ -30,7 +30,10 @@ export const mayHaveClockForJobs = (
   { clockForJobs }: StartDemands,
 ): boolean => clockForJobs !== undefined && whyNoClockIn(options) === undefined && !learnt.isClockUnusable;
 
-/** A sweep lets no balance lag, so a store may hold the due time of a job although no job is known. */
+/**
+ * True if the clocks must begin where an earlier case has left them, since a store may hold a job that is due only then. A sweep lets no
+ * balance lag, so that can be so after any skip that has moved all clocks, although no job is known.
+ */
 export const resumesTimeAfter = ({ hasJobs, hasMovedAllClocks, hasSeenSkew }: Learnt): boolean =>
   hasJobs || (hasMovedAllClocks && !hasSeenSkew);
 
@@ -71,6 +74,8 @@ export function firstPlayOf(options: TrialOptions<HooksTarget>, learnt: Learnt, 
   const skipsTime = isClockForJobs || (demands.skipsTime === true && mayHaveClock);
   const skipsSilences = demands.skipsSilences === true && mayHaveClock && !learnt.isClockUnusable;
   const clockWithoutSkips = skipsSilences ? 'hooks' : 'real';
+  /** Only a case is played again if its replicas fail. And the default power cut would blame such a failure on lost data. */
+  const cannotFallBackToOneProcess = demands.id === undefined || options.powerLoss?.isDefault === true;
   return {
     clock: skipsTime ? 'all' : clockWithoutSkips,
     isClockForJobs,
@@ -78,7 +83,8 @@ export function firstPlayOf(options: TrialOptions<HooksTarget>, learnt: Learnt, 
     relaysService: relaysServiceIn(setup, learnt, demands),
     killsService: killsServiceIn(setup, learnt, demands),
     ownHost: setup.backends.vendorService?.host.needsOwnHost === true,
-    isOneProcess: learnt.needsOneProcess || demands.id === undefined || options.powerLoss?.isDefault === true,
+    isOneProcess: learnt.needsOneProcess || cannotFallBackToOneProcess,
+    /** The first case reports the connections that bypass the relays, and `hooks-time` must know them before weeks pass. */
     watchesSockets: learnt.records === null || demands.id === 'hooks-time',
   };
 }

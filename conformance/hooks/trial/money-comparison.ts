@@ -199,7 +199,7 @@ export class MoneyComparison {
   giveUpAccountOf(order: Order): void {
     this.forget(order);
     for (const each of this.accountOf(order)?.orders.keys() ?? [])
-      this.parts.driver.history.add({ type: 'money unknown', order: each });
+      this.parts.driver.history.add({ type: 'left out of the balance', order: each });
   }
 
   stopComparing(): void {
