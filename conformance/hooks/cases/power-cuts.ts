@@ -11,7 +11,7 @@ import type { Order } from '../record/facts.ts';
 import { endOrder, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
-/** The service of an effects file may keep its own files in the data folder, so it loses its power too. */
+/** A service that the cases do not share is started for this case, and may keep its files in the data folder. So it loses its power too. */
 const sharesFolderWithService = ({ setup }: HooksTrial): boolean => setup.backends.vendorService?.isShared === false;
 
 /** Ends all processes that use the data folder. `whileDead` runs before any of them starts again. */

@@ -38,7 +38,7 @@ export async function ordersBeforeRestart(trial: HooksTrial): Promise<readonly [
   return orders;
 }
 
-/** Makes the experiment for a case that needs none of its earlier orders any more. The service and the hooks run again afterwards. */
+/** Makes the experiment for a case that needs none of its earlier orders any more. The service runs again afterwards, and the next call starts the hooks. */
 export async function losesBooksInRestart(trial: HooksTrial): Promise<boolean> {
   const { driver } = trial;
   const [paid, reserved] = await ordersBeforeRestart(trial);

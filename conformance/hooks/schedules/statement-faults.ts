@@ -24,7 +24,7 @@ export interface StatementFault {
   markAsInjected(): void;
 }
 
-/** Returns the first step that the schedule has for this call, and that can happen with these hooks. It changes nothing. */
+/** Call this only for the first call of a hook for an order, which `#1` stands for. Returns the first step that the schedule has for this call, and that can happen with these hooks. It changes nothing. */
 export function statementFaultOf(
   trial: HooksTrial,
   injector: Injector<string>,

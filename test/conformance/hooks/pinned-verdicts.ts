@@ -30,6 +30,6 @@ export function expectPinnedVerdict(
   const verdicts: Verdicts = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
   const pinned = verdicts[fault] ?? [];
   const seen = verdictOf(result);
-  if (process.env.PIN_VERDICTS === undefined) expect(pinned, text).toContain(seen);
+  if (process.env.PIN_VERDICTS === undefined) expect(pinned, `The verdict is "${seen}".\n${text}`).toContain(seen);
   else writeFileSync(file, `${JSON.stringify({ ...verdicts, [fault]: [...new Set([...pinned, seen])] }, null, 2)}\n`);
 }
