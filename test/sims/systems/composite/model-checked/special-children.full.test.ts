@@ -19,6 +19,13 @@ const stuckInHold: Edit = ({ redraw }) =>
     delete PREPARED.states.HOLD.states.casing.on['CAS.won'];
   });
 
+/** A safe change. An edit without an effect would be refused. */
+const writesAtOnce: Edit = ({ redraw }) =>
+  redraw(({ PREPARED }) => {
+    PREPARED.states.waiting.on['TIMER.reservation'] = { target: 'casing', actions: 'note expiry' };
+  });
+const WRITE_AT_ONCE: Machines = { firstChild: writesAtOnce, lastChild: writesAtOnce };
+
 async function closureOf(machines: Machines, children: number, further: Partial<DraftDefinition> = {}) {
   const draft: DraftDefinition = { extends: 'reference', machines, ...further };
   const { result } = await verify(STRICT_EXAMPLE, { draft, children, allow: 'none', runs: 0 });
@@ -29,8 +36,8 @@ async function closureOf(machines: Machines, children: number, further: Partial<
 test.each<[string, Machines, number, string]>([
   ['an outage strikes the other children too', { child: stuckInHold, lastChild: correct }, 2, 'violated'],
   ['a lone last child proves nothing of the others', { child: stuckInHold, lastChild: correct }, 1, 'held'],
-  ['a first and a last child are searched together', { firstChild: correct, lastChild: correct }, 2, 'held'],
-  ['with a child between them, closure is proved', { firstChild: correct, lastChild: correct }, 3, 'proved'],
+  ['a first and a last child are searched together', WRITE_AT_ONCE, 2, 'held'],
+  ['with a child between them, closure is proved', WRITE_AT_ONCE, 3, 'proved'],
 ])('%s', async (_, machines, children, expected) => {
   expect(await closureOf(machines, children)).toBe(expected);
 });
@@ -42,7 +49,7 @@ test('a stuck child between the first and the last does not pass, even if its se
 
 test.each<[string, Machines, string]>([
   ['a stuck child beside a last child is found', { child: stuckInHold, lastChild: correct }, 'violated'],
-  ['a first and a last child are searched together', { firstChild: correct, lastChild: correct }, 'held'],
+  ['a first and a last child are searched together', WRITE_AT_ONCE, 'held'],
 ])('on the generic engine, %s', async (_, machines, expected) => {
   const roles = { auditor: { machine: createMachine({ initial: 'idle', states: { idle: {} } }) } };
   expect(await closureOf(machines, 2, { roles })).toBe(expected);
