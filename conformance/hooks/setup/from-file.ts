@@ -64,6 +64,10 @@ function serviceIn(spec: Spec, here: string | undefined): ServiceDescription | u
   return { run, port, kills, replicas: writtenReplicas(spec, name), environment, isFreshForEachCase: true };
 }
 
+/** True if the file itself leads its programs to the store, as by `{NAME.url}`. The store's field `env` is short for such a placeholder. */
+const hasPlaceholderOf = (store: string, { env, ownServices }: Spec): boolean =>
+  JSON.stringify([env, ownServices]).includes(`{${store}.`);
+
 /** With `"server": "env:NAME"`, that variable has the URL of the vendor's own server. */
 function storesIn(spec: Spec): readonly StoreDescription[] {
   const mainStore = databasesOf(spec)[0] ?? spec.installed[0];
@@ -71,8 +75,9 @@ function storesIn(spec: Spec): readonly StoreDescription[] {
     const { name, setup, ignore, password } = service;
     /** The reader has refused all brokers. */
     const kind = service.kind === 'postgres' || service.kind === 'mysql' ? service.kind : 'redis';
-    /** A variable that the file passes on keeps its value. */
-    const variables = variablesOfStore(name, service === mainStore).filter((each) => !spec.passEnv?.includes(each));
+    /** A variable that the file passes on keeps its value, unless the programs would then find the user's real store in place of this one. */
+    const keptVariables = hasPlaceholderOf(name, spec) ? (spec.passEnv ?? []) : [];
+    const variables = variablesOfStore(name, service === mainStore).filter((each) => !keptVariables.includes(each));
     const store = { name, kind, variables, setup, ignore, password, title: name, isFreshForEachCase: true } as const;
     const variableWithUrl = service.server?.slice('env:'.length);
     if (variableWithUrl === undefined) return store;

@@ -64,9 +64,9 @@ export interface Setting {
 }
 
 /** Returns how `command` is started. `port` is the port at which it must listen, if it is a server. */
-export function launchOf(environment: Environment, setting: Setting, command: string, port = 0): Launch {
+export function launchOf(environment: Environment, setting: Setting, command: string, port?: number): Launch {
   const { here, cwd = '', inherits = Object.keys(process.env), env = {}, providers = [] } = environment;
-  const placeholders = placeholdersFor(environment, setting, port);
+  const placeholders = placeholdersFor(environment, setting, port ?? 0);
   const valueOfPlaceholder = (name: string): unknown => placeholders.get(name);
   const fill = (text: string): string => filledText(text, valueOfPlaceholder);
   const variables = [
@@ -75,7 +75,7 @@ export function launchOf(environment: Environment, setting: Setting, command: st
     ...(setting.providerUrl === undefined ? [] : [['FINALITY_PROVIDER_URL', setting.providerUrl]]),
     ...Object.entries(env).map(([name, value]) => [name, fill(value)]),
     ...providers.flatMap((provider) => (provider.env ? [[provider.env, urlOfProvider(provider, setting)]] : [])),
-    [environment.portVariable ?? 'PORT', String(port)],
+    ...(port === undefined ? [] : [[environment.portVariable ?? 'PORT', String(port)]]),
   ];
   const launch: Launch = { kind: 'program', ...setting, command, env: Object.fromEntries(variables) };
   if (here === undefined) return launch;

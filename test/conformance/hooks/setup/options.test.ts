@@ -123,7 +123,7 @@ test('a ledger may be an instance of a class, with data of its own', () => {
   expect(trusted(resolveSetup(COMMAND, { ledger: books })).setup.books.ledger).toBe(books);
 });
 
-test('the stores of a file get the variables of the option, except those that the file passes on', () => {
+test('the stores of a file get the variables of the option, except those that it passes on beside a variable of its own', () => {
   const services = { hooks, cache: { kind: 'redis' }, books: { kind: 'postgres' } };
   const variablesOf = (named: NamedHooks, options = {}) => {
     const { stores } = trusted(resolveSetup(named, options)).setup.backends;
@@ -132,7 +132,10 @@ test('the stores of a file get the variables of the option, except those that th
   const expected = { books: ['BOOKS_URL', 'DATABASE_URL'], cache: ['CACHE_URL'] };
   expect(variablesOf(COMMAND, { database: { books: services.books, cache: services.cache } })).toEqual(expected);
   expect(variablesOf(namedByFile({ services }))).toEqual(expected);
-  expect(variablesOf(namedByFile({ services, passEnv: ['DATABASE_URL'] })).books).toEqual(['BOOKS_URL']);
+  const passEnv = ['DATABASE_URL'];
+  expect(variablesOf(namedByFile({ services, passEnv }))).toEqual(expected);
+  const withOwnVariable = { ...services, books: { ...services.books, env: 'LEDGER' } };
+  expect(variablesOf(namedByFile({ services: withOwnVariable, passEnv })).books).toEqual(['BOOKS_URL']);
 });
 
 test('a file may name a Redis that runs already', () => {
