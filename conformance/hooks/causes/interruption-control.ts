@@ -36,8 +36,9 @@ export async function explainByInterruption(trial: HooksTrial, failure: Failure)
     await twins.repeat(callsToRepeat(failure));
     await trial.money.compareAll();
   });
-  await twins.releaseHolds();
-  if (hasPassed) return withInterruptionBlamed(failure);
   const simpler = counterexamples.find(({ order }) => twins.all.some((twin) => twin === order));
-  return simpler === undefined ? failure : withSimplerRun(failure, simpler);
+  const ofFailedControl = simpler === undefined ? failure : withSimplerRun(failure, simpler);
+  /** The releases come last, since the cause depends on the phases of the twins. */
+  await twins.releaseHolds();
+  return hasPassed ? withInterruptionBlamed(failure) : ofFailedControl;
 }

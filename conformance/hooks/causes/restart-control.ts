@@ -36,7 +36,8 @@ export async function explainByRestart(trial: HooksTrial, failure: Failure): Pro
     await driver.prepare();
     await trial.money.compareAll(ENDS_EARLY, 'After a restart');
   });
-  await twins.releaseHolds();
   const lostHold = counterexamples.find(({ violation }) => violation.code === ENDS_EARLY.code);
-  return lostHold === undefined ? failure : withSimplerRun(failure, lostHold);
+  const explained = lostHold === undefined ? failure : withSimplerRun(failure, lostHold);
+  await twins.releaseHolds();
+  return explained;
 }
