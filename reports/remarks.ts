@@ -88,7 +88,7 @@ export function howToAccept(ids: readonly string[]): string {
   const field = `acceptWarnings: [${ids.map((id) => JSON.stringify(id)).join(', ')}]`;
   const flags = `--accept-warnings ${ids.map(quoted).join(' ')}`;
   const meant = ids.length === 1 ? 'this warning' : 'these warnings';
-  return `Warnings fail this run. If you mean ${meant}, write ${field} into the test's options or its file, or give ${flags}`;
+  return `Warnings fail this run, and "finality explain ID" says how to repair each. If you mean ${meant}, write ${field} into the test's options or its file, or give ${flags}`;
 }
 
 /** Returns the ids of the warnings that have a check among these. */

@@ -180,7 +180,7 @@ export function checkObservation(role: Role, observation: Readonly<Record<string
     // The source's error codes differ by one digit, so an unknown one is not taken for a typo.
     if (!/^EF-\d{3}$/.test(value) && misspeltName(value, known) !== undefined)
       requireOneOf(`${member} of the observation "${type}"`, value, known);
-    return [`the ${member} "${value}" of "${type}" is played, but no property knows it; ${nearestText(value, known)}`];
+    return [`the ${member} "${value}" of "${type}" is allowed, but no property knows it; ${nearestText(value, known)}`];
   });
 }
 
