@@ -9,6 +9,8 @@ interface Access {
   readonly request: 'read' | Value;
   /** There is no reply before the first step of the access. */
   readonly reply: string | null;
+  /** The head has opened the access in its reaction to a `ROGUE.` event. */
+  readonly isLie: boolean;
 }
 
 export interface Party {
@@ -63,15 +65,17 @@ function logEvents(caller: Party, request: Access['request']): string[] {
   return caller.machine === 'child' ? ['CAS.COMMIT.participant'] : ['CAS.COMMIT', 'CAS.COMMIT.unproven'];
 }
 
-function learnedValue({ request, reply }: Access): Value | null {
+function learnedValue({ request, reply }: Pick<Access, 'request' | 'reply'>): Value | null {
   if (reply === 'READ.COMMIT' || reply === 'CAS.refused.COMMIT') return 'COMMIT';
   if (reply === 'READ.ABORT' || reply === 'CAS.refused.ABORT') return 'ABORT';
   return reply === 'CAS.won' && request !== 'read' ? request : null;
 }
 
+const isRogue = ({ type }: Typed): boolean => type.startsWith('ROGUE.');
+
 function rogueEvents(model: Model, machine: 'head' | 'leg'): Typed[] {
   if (!model.features.includes('dishonest coordinator')) return [];
-  return model.machines[machine].events.filter((event) => event.type.startsWith('ROGUE.'));
+  return model.machines[machine].events.filter(isRogue);
 }
 
 /** Copies a step, so that the copy can be continued in a way of its own. */
@@ -81,14 +85,14 @@ function copy(step: Step, changes: Partial<Party> = {}): Step {
   return { ...step, party, store: { ...step.store }, ...lists };
 }
 
-function perform(model: Model, step: Step, output: Output): void {
+function perform(model: Model, step: Step, output: Output, isLie = false): void {
   const { party, store } = step;
   switch (output.type) {
     case 'send':
       step.sends |= model.bits.get(output) ?? 0n;
       break;
     case 'call':
-      party.access = { request: output.request, reply: null };
+      party.access = { request: output.request, reply: null, isLie };
       if (output.request !== 'read') store.writes = union(store.writes, logEvents(party, output.request));
       // The cautious reading of fairness owes no step to an access that is replaced again and again.
       step.settles.push(duty(party, 'access'));
@@ -117,7 +121,7 @@ function react(model: Model, begun: Step, events: readonly Typed[]): Step[] {
   return events.map((event) => {
     const transition = state.on.get(event) ?? { to: state.index, outputs: [] };
     const step = copy(begun, { state: transition.to });
-    for (const output of transition.outputs) perform(model, step, output);
+    for (const output of transition.outputs) perform(model, step, output, isRogue(event));
     return step;
   });
 }
@@ -150,19 +154,23 @@ function askLog(model: Model, begun: Step, type: string): { step: Step; reply: s
   });
 }
 
-function accessSteps(model: Model, idle: Step, { request, reply }: Access): Step[] {
+function accessSteps(model: Model, idle: Step, { request, reply, isLie }: Access): Step[] {
   const begun = { ...idle, settles: [duty(idle.party, 'access')] };
   const close = (finalReply: string, isFault: boolean): Step[] => {
     const step = copy({ ...begun, isFault }, { access: null });
     const value = learnedValue({ request, reply: finalReply });
     if (value) noteLearning(step, value);
-    return reactToType(model, step, finalReply);
+    const isWonLie = isLie && finalReply === 'CAS.won';
+    return reactToType(model, step, isWonLie ? `CAS.refused.${request}` : finalReply);
   };
   const silenceIsFair = idle.party.machine === 'child' && model.features.includes('no A6 for children');
   const noAnswer = close(request === 'read' ? 'READ.unknown' : 'CAS.unknown', !silenceIsFair);
   if (reply === null) {
     const answers = logEvents(idle.party, request).flatMap((type) => askLog(model, begun, type));
-    return [...noAnswer, ...answers.map((answer) => copy(answer.step, { access: { request, reply: answer.reply } }))];
+    return [
+      ...noAnswer,
+      ...answers.map((answer) => copy(answer.step, { access: { request, reply: answer.reply, isLie } })),
+    ];
   }
   const mayLackValue = request !== 'read' && reply !== 'CAS.won';
   return [...noAnswer, ...close(reply, false), ...(mayLackValue ? close('CAS.refused_no_value', false) : [])];

@@ -289,7 +289,7 @@ answered: skip;
       d_step {
         row = (access - 1) * REPLIES + reply;
         if
-        :: side == HEAD -> say(k, answered_with[row]); event = head_reply[reply]
+        :: side == HEAD -> say(k, answered_with[row]); event = head_reply[heard_as[row]]
         :: side == CHILD -> hear_of(i, 0, answered_with[row]); event = child_reply[reply]
         :: side == OPERATOR -> say(k, answered_with[row]); event = operator_reply[reply]
         fi;

@@ -2,6 +2,7 @@
  * An assembly as tables of numbers, for a checker that shares no code with ours: machines with the events that can
  * reach them, messages, and accesses to the log.
  */
+import { openedOn } from '../../model/composite/rogue-writes.ts';
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
 import { LOG_REPLIES, type LogAccess, type LogReply, type Message, type Output } from '../../model/outputs.ts';
@@ -139,7 +140,10 @@ function small(table: MachineTable, hears: readonly EventObject[], starts = [tab
       const after = table.next[row] as number;
       if (table.ignored[row] === 0 && !reached.includes(after)) reached.push(after);
       next.push(table.ignored[row] === 1 ? undefined : reached.indexOf(after));
-      outputs.push(table.outputs[row] ?? []);
+      const cause = table.events[event] as EventObject;
+      const asOpened = (output: Output): Output =>
+        output.type === 'call' ? { ...output, access: openedOn(cause, output.access) } : output;
+      outputs.push((table.outputs[row] ?? []).map(asOpened));
     }
   }
   const keys = events.map(eventKey);

@@ -3,6 +3,7 @@
  * Spin then checks the same draft without sharing code with our explorer. One property is judged, by its monitor's
  * table.
  */
+import { replyAsHeard } from '../../model/composite/rogue-writes.ts';
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import { MachineRefused } from '../../model/machine/table.ts';
 import { canLoseItsValue, LOG_REPLIES, type LogReply, type Output } from '../../model/outputs.ts';
@@ -302,6 +303,11 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
       'per access and reply: what is said when it is answered',
     ),
     array('is_refusal', [...LOG_REPLIES.map((reply: LogReply) => Number(canLoseItsValue(reply))), 0], 'per reply'),
+    array(
+      'heard_as',
+      accesses.flatMap(({ access }) => LOG_REPLIES.map((reply) => LOG_REPLIES.indexOf(replyAsHeard(access, reply)))),
+      'per access and reply: the reply that a head hears',
+    ),
     array('head_reply', replyTo(tables.head), 'a reply of the log as an event'),
     array('child_reply', replyTo(tables.child), 'the same'),
     array('operator_reply', replyTo(tables.operator), 'the same'),

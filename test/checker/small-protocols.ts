@@ -118,8 +118,14 @@ const ABORTS: Parts = {
   },
 };
 
+const givesUpAfterLieOn = (reply: string): Parts => ({
+  features: ['dishonest coordinator'],
+  head: { started: { 'ROGUE.x': ['lied', write('ABORT')] }, lied: { [reply]: GIVES_UP } },
+});
+
 export const RIGHT_PROTOCOLS = [
   { claim: 'T1', file: fileOf(POSTS) },
+  { claim: 'T1', file: fileOf(POSTS, givesUpAfterLieOn('CAS.won')) },
   { claim: 'T2', file: fileOf(ABORTS) },
   { claim: 'NO-TIMEOUT-RELEASE', file: fileOf(ABORTS) },
 ] as const;
@@ -143,6 +149,7 @@ export const WRONG_PROTOCOLS = {
     features: ['dishonest coordinator'],
     head: { started: { 'ROGUE.x': GIVES_UP } },
   }),
+  'a dishonest head gives up when it hears what its lie has written': unsafe(givesUpAfterLieOn('CAS.refused.ABORT')),
   'a child obeys the abort of a sweeper': unsafe(dropsOn('READ.ABORT', READ), {
     features: ['sweeper'],
     operator: { idle: { INTERVENE: ['idle', write('ABORT')] } },

@@ -9,6 +9,7 @@ import { effectiveOutputs } from '../../../model/composite/crash.ts';
 import { ROLE_OF } from '../../../model/composite/own-outputs.ts';
 import { promiseStatusAfter } from '../../../model/composite/promise-status.ts';
 import { areAlike, retryOf } from '../../../model/composite/retries.ts';
+import { abandoned, openedOn, replyAsHeard } from '../../../model/composite/rogue-writes.ts';
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
@@ -164,7 +165,7 @@ export class CompositeParty implements Behaviour<State> {
       throw new SystemRefused(`${id}: two accesses to the log in one reaction to ${event.type}`);
     if (access !== undefined) {
       outputs.push(...this.abandons(after));
-      after = { ...after, pending: { access, stage: 'request' } };
+      after = { ...after, pending: { access: openedOn(event, access), stage: 'request' } };
       const isAtOnce = this.wiring.isAtOnce(access) && !/^(READ|CAS)\./.test(event.type);
       const asked = isAtOnce ? this.asks(after, 'answered', 0) : undefined;
       after = asked?.state ?? after;
@@ -318,9 +319,15 @@ export class CompositeParty implements Behaviour<State> {
   }
 
   private hears(state: State, reply: LogReply): Reaction<State> {
-    const said = this.says(answerBody(reply, accessIndex((state.pending as Pending).access)));
+    const { access } = state.pending as Pending;
+    const said = this.says(answerBody(reply, accessIndex(access)));
     const idle = { ...state, pending: null };
-    return this.takes(idle, { type: reply }, [said]) ?? { state: { ...idle, about: null }, outputs: [said] };
+    return (
+      this.takes(idle, { type: replyAsHeard(access, reply) }, [said]) ?? {
+        state: { ...idle, about: null },
+        outputs: [said],
+      }
+    );
   }
 
   /** A write may still take effect when its caller has stopped waiting. */
@@ -330,7 +337,7 @@ export class CompositeParty implements Behaviour<State> {
     const { access, stage } = pending;
     if (client !== undefined) return stage === 'sent' ? [call(client, { type: ABANDONED })] : [];
     const strays = access.operation === 'cas' && (stage === 'write' || (stage === 'request' && isSplit));
-    return strays ? [call(LOG, { type: '$stray', stray: { access, stage, kind } })] : [];
+    return strays ? [call(LOG, { type: '$stray', stray: { access: abandoned(access), stage, kind } })] : [];
   }
 
   // ---- faults ----------------------------------------------------------------------------------------------------------

@@ -2,7 +2,8 @@
  * This file simulates a call to the decision log, from the request to the reply, with the faults of both. A caller always gets a reply. If its
  * request or the log's response is lost, that reply is "unknown", as after a timeout, and the caller cannot tell which of the two has happened.
  */
-import { LOG_REPLIES } from '../../../../model/outputs.ts';
+import { replyAsHeard } from '../../../../model/composite/rogue-writes.ts';
+import { LOG_REPLIES, type LogReply } from '../../../../model/outputs.ts';
 import { CAS_ABORT, CAS_COMMIT_GUARDED, READ } from '../../../composite/log-accesses.ts';
 import type { MachineEvent } from '../../../simulator/parties.ts';
 import { observe, observeAt } from './observations.ts';
@@ -31,7 +32,7 @@ export function callLog(run: Run, caller: Instance, access: number): void {
   if (due?.fault === 'log down') beginOutageForAll(run, due.forMs);
   if (due?.fault === 'log gone') cutOffForGood(run, party);
   const latency = due?.fault === 'log request delayed' ? due.delayMs : run.timing.latency;
-  const call: LogCall = { caller, access, fault: due?.fault };
+  const call: LogCall = { caller, access, fault: due?.fault, isLie: false };
   caller.awaitedCall = call;
   world.schedule(world.now + latency, { kind: 'log request arrives', call });
 }
@@ -135,6 +136,13 @@ function replyAsReceived({ access, fault }: LogCall, outcome: Outcome): Reply {
   if (!hasReplied || fault === 'log reply lost') return access === READ ? READ_UNKNOWN : WRITE_UNKNOWN;
   const isRefusedWrite = access !== READ && outcome !== WRITE_WON;
   return isRefusedWrite && fault === 'log refuses without value' ? WRITE_REFUSED_WITHOUT_VALUE : outcome;
+}
+
+/** The reply that the caller's machine gets, which differs from the observed one only after a lie. */
+export function replyToMachine({ access, isLie }: LogCall, reply: Reply): Reply {
+  if (!isLie) return reply;
+  const write = { operation: 'cas', value: access === CAS_ABORT ? 'ABORT' : 'COMMIT', isLie } as const;
+  return LOG_REPLIES.indexOf(replyAsHeard(write, LOG_REPLIES[reply] as LogReply));
 }
 
 const latencyOfReply = ({ world, timing }: Run, { caller }: LogCall): number =>

@@ -78,9 +78,17 @@ function carryOut(run: Run, due: OutsideFault): boolean {
     default: {
       const head = composite.at(run.coordinator);
       const actor = due.child === undefined ? head : (head.legs[child.child] as Instance);
-      return run.rules.coordinator === 'rogue' && stepIfUp(run, actor, events.rogue[due.fault]);
+      return run.rules.coordinator === 'rogue' && lie(run, actor, events.rogue[due.fault]);
     }
   }
+}
+
+/** Takes the step of a lie, and marks the call to the log that the step has opened, if any. */
+function lie(run: Run, liar: Instance, event: MachineEvent): boolean {
+  const earlierCall = liar.awaitedCall;
+  const hasLied = stepIfUp(run, liar, event);
+  if (liar.awaitedCall !== undefined && liar.awaitedCall !== earlierCall) liar.awaitedCall.isLie = true;
+  return hasLied;
 }
 
 function stepIfUp(run: Run, instance: Instance, event: MachineEvent): boolean {

@@ -79,6 +79,8 @@ export interface LogCall {
   /** This is a read or one of the writes, as `log-accesses.ts` numbers them. */
   readonly access: number;
   readonly fault: LogFault['fault'] | undefined;
+  /** A dishonest coordinator makes this write outside its rules. */
+  isLie: boolean;
 }
 
 type InstanceOptions = Pick<Instance, 'machine' | 'program' | 'party' | 'composite' | 'child' | 'firstState'>;

@@ -14,7 +14,15 @@ import type { Link, MachineEvent, Timer } from '../../../simulator/parties.ts';
 import type { FinishedRun, PlannableSimulation } from '../../../simulator/plan-language.ts';
 import { NO_CAUSE, type Protocol, type VisibleFault } from '../../../simulator/world.ts';
 import type { RunOutcome, Simulation } from '../../../system.ts';
-import { endOutage, ownerOfRegister, type Reply, replyArrives, requestArrives, writeLate } from './decision-log.ts';
+import {
+  endOutage,
+  ownerOfRegister,
+  type Reply,
+  replyArrives,
+  replyToMachine,
+  requestArrives,
+  writeLate,
+} from './decision-log.ts';
 import { DrawnCompositeFaults } from './drawn-faults.ts';
 import { deliverToChild, deliverToLeg } from './messages.ts';
 import { observe, observeAt } from './observations.ts';
@@ -152,14 +160,15 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   }
 
   /** The caller's machine gets the reply as an event. That includes "unknown", after which the draft decides whether it asks again. */
-  private deliverReply({ caller, access }: LogCall, reply: Reply | undefined): void {
+  private deliverReply(call: LogCall, reply: Reply | undefined): void {
     if (reply === undefined) return;
+    const { caller, access } = call;
     const run = this.current;
     const { party } = caller;
     caller.awaitedCall = undefined;
     party.lastExcuseAt = run.world.now;
     observe(run, run.letters.logAnswered(party.side, access, reply), caller.composite, caller.child);
-    react(run, caller, run.events.logReplies[party.role][reply]);
+    react(run, caller, run.events.logReplies[party.role][replyToMachine(call, reply)]);
     this.crashIfDue(party);
   }
 
