@@ -96,7 +96,8 @@ function ifOutdated(run: GivenRun, { isOfThisJob }: { readonly isOfThisJob: bool
   const changedInRepository = (repository?.changed ?? []).filter((file) => !tolerated.has(file));
   const changed = [...new Set([...run.changed, ...changedInRepository])];
   if (changed.length === 0) return undefined;
-  const advice = run.changed.length > 0 ? '' : '. If a build or a test writes such a file, untrack it and let git ignore it';
+  const advice =
+    run.changed.length > 0 ? '' : '. If a build or a test writes such a file, untrack it and let git ignore it';
   return { kind: 'outdated', why: `${haveChanged(changed)} ${path}: run it again${advice}` };
 }
 
