@@ -14,6 +14,8 @@ export interface CaseRow {
   readonly hasDefaultPowerCut?: true;
   /** The case moves the clocks of real processes ahead. Its kills stay plain ones under `--power-loss`. */
   readonly skipsTime?: boolean;
+  /** The case may take much of the suite's time. With lanes it begins early, so that the other lanes do not wait for it at the end. */
+  readonly isLong?: true;
 }
 
 /** Whether a run has this case. `named` has the ids that the user chose, if any. */

@@ -96,14 +96,20 @@ async function runNamedCases(progress: SuiteProgress, options: SuiteOptions): Pr
   const ofThisShard = others.filter((_, index) => belongsToShard(index, options.part));
   const lanes = await lanesFor(ofThisShard, progress, options);
   const jobs = Math.max(lanes.length, jobsFor(options, state, REAL_TIME_JOBS));
+  const inOrderOfStart = lanes.length === 0 ? ofThisShard : longFirst(ofThisShard);
   try {
-    await pooled([...ofThisShard.entries()], jobs, ([index, each], worker) =>
+    await pooled([...inOrderOfStart.entries()], jobs, ([index, each], worker) =>
       runOrSkip(each, ofThisShard.length - index, lanes[worker % lanes.length]),
     );
   } finally {
     for (const lane of lanes) await lane.end?.();
   }
 }
+
+const longFirst = (cases: readonly CaseRow[]): readonly CaseRow[] => [
+  ...cases.filter(({ isLong }) => isLong),
+  ...cases.filter(({ isLong }) => !isLong),
+];
 
 /** Returns the copies of the target over which the cases are spread, or an empty list if all cases get the target itself. */
 async function lanesFor(
