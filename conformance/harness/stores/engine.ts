@@ -78,7 +78,7 @@ export interface Premises {
   /** Finds the program among those that are installed, and starts it. */
   start(program: string, words: readonly string[]): Process;
   /** Like `start`, but waits until the program has ended, and throws if it has failed. */
-  run(program: string, words: readonly string[]): Promise<void>;
+  run(program: string, words: readonly string[], variables?: object): Promise<void>;
 }
 
 /** Starts a server, and connects to it. */
@@ -93,6 +93,8 @@ interface ServerControl {
     premises: Premises,
     acceptsAnyLogin?: boolean,
   ): Promise<{ readonly server: Process; readonly account: Account }>;
+  /** Starts a server with all the data, logins and settings that a running server of the harness has. `original` administers that server. */
+  startCopy?(premises: Premises, original: Account): ReturnType<ServerControl['start']>;
   /** The signal that ends the server at once, but still lets it give back shared memory and the like. */
   readonly stopSignal: NodeJS.Signals;
   connect(account: Account, database: string | undefined): Promise<Link>;

@@ -4,7 +4,7 @@ import { Socket } from 'node:net';
 import { dirname, extname, join } from 'node:path';
 import { attempt } from '../../io/launch/tree.ts';
 import { jsonIn } from '../../io/values.ts';
-import type { Engine, Link } from './engine.ts';
+import type { Engine, Link, Premises } from './engine.ts';
 import { askForTls, passPostgresUnread } from './postgres-startup.ts';
 import { passPostgres } from './postgres-wire.ts';
 import { START_MS } from './premises.ts';
@@ -103,6 +103,15 @@ async function runEach(admin: Link, query: string): Promise<void> {
   for (const { sql } of await admin.rows(query)) if (sql !== null) await admin.rows(String(sql));
 }
 
+const dataIn = ({ folder }: Premises): string => join(folder, 'data');
+
+/** Starts the server on the data that the premises have by now. */
+function serve(premises: Premises, password: string): Awaited<ReturnType<Engine['start']>> {
+  const { folder, start } = premises;
+  const server = start('postgres', ['-D', dataIn(premises), '-k', folder, ...SETTINGS.flatMap((each) => ['-c', each])]);
+  return { server, account: { address: { path: POSTGRES.socketAt(folder, PORT) }, user: 'postgres', password } };
+}
+
 export const POSTGRES: Engine = {
   scheme: 'postgresql',
   port: PORT,
@@ -110,17 +119,23 @@ export const POSTGRES: Engine = {
     (attempt(() => readdirSync(DEBIAN)) ?? [])
       .sort((a, b) => Number(b) - Number(a))
       .map((version) => join(DEBIAN, version, 'bin')),
-  async start({ folder, password, start, run }, acceptsAnyLogin) {
-    const [data, secret] = [join(folder, 'data'), join(folder, 'password')];
+  async start(premises, acceptsAnyLogin) {
+    const { folder, password, run } = premises;
+    const secret = join(folder, 'password');
     writeFileSync(secret, password);
     const access = [
       '--username=postgres',
       `--auth=${acceptsAnyLogin ? 'trust' : 'scram-sha-256'}`,
       `--pwfile=${secret}`,
     ];
-    await run('initdb', ['-D', data, ...access, '--no-sync', '--encoding=UTF8', '--locale=C']);
-    const server = start('postgres', ['-D', data, '-k', folder, ...SETTINGS.flatMap((each) => ['-c', each])]);
-    return { server, account: { address: { path: POSTGRES.socketAt(folder, PORT) }, user: 'postgres', password } };
+    await run('initdb', ['-D', dataIn(premises), ...access, '--no-sync', '--encoding=UTF8', '--locale=C']);
+    return serve(premises, password);
+  },
+  async startCopy(premises, { address, user, password }) {
+    const host = 'path' in address ? dirname(address.path) : address.host;
+    const words = ['-D', dataIn(premises), '--checkpoint=fast', '--no-sync', '--no-manifest'];
+    await premises.run('pg_basebackup', words, { PGHOST: host, PGUSER: user, PGPASSWORD: password });
+    return serve(premises, password);
   },
   stopSignal: 'SIGQUIT',
   async connect({ address, user, password, tls }, database = 'postgres') {

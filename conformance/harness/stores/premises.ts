@@ -79,8 +79,8 @@ export function premisesIn(
     processes.push(started);
     return started;
   };
-  const run: Premises['run'] = async (program, words) => {
-    const started = start(program, words, {});
+  const run: Premises['run'] = async (program, words, variables = {}) => {
+    const started = start(program, words, variables);
     if ((await within(started.exited, START_MS))?.code !== 0)
       throw new CouldNotRun('harness', `${program} failed: ${lastWords(started)}`);
   };

@@ -57,6 +57,7 @@ export class DatabaseServer {
   private readonly processes: Process[] = [];
   private readonly clock: object | undefined;
   private readonly acceptsAnyLogin: boolean;
+  private original: DatabaseServer | undefined;
   private copies = 0;
   private opened: Promise<Connection> | undefined;
   /** Resolves with the name of the template, once the setup has filled it. */
@@ -122,6 +123,11 @@ export class DatabaseServer {
   /** Returns its name. */
   emptyDatabase(): Promise<string> {
     return this.make((admin, name) => admin.rows(this.engine.creation(name, this.tenancy?.login?.user)));
+  }
+
+  /** Call this before the first use. The server then starts with all that the other has, if its engine can do that. */
+  startAsCopyOf(original: DatabaseServer): void {
+    this.original = original;
   }
 
   /** Starts a server that nobody closes. It does not keep this process alive, and stops when that exits. */
@@ -259,7 +265,8 @@ export class DatabaseServer {
   private async startOwnServer(): Promise<Connection> {
     const { engine } = this;
     this.premises = premisesIn(this.parent, engine.folders(), this.processes, this.clock);
-    const { server, account } = await engine.start(this.premises, this.acceptsAnyLogin);
+    const copy = this.original && engine.startCopy?.(this.premises, await this.original.account());
+    const { server, account } = await (copy ?? engine.start(this.premises, this.acceptsAnyLogin));
     if (this.acceptsAnyLogin) this.userForEveryLogin = account.user;
     let admin: Link | undefined;
     await server.ready(async () => {

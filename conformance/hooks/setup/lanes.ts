@@ -15,10 +15,12 @@ export function canHaveLanes({ program, backends: { vendorService, stores: byNam
   /** Hooks that are a function do their own work in the harness's thread, which a second lane would only have to share. */
   const hasWorkForLanes =
     vendorService === undefined ? sharesStore && program.create === undefined : vendorService.isStarted;
-  /** A `setup` that is a function runs once in each process, so that it can open a pool which the ledger uses. */
-  const hasSetupFunction = stores.some(({ setup }) => typeof setup === 'function');
+  /** A `setup` that is a function runs only once, so its store must be copied. A copy has records that another, new store would lack. */
+  const withFunction = stores.filter(({ setup }) => typeof setup === 'function');
+  const areAllCopied = withFunction.length === stores.length && stores.every(({ canBeCopied }) => canBeCopied);
+  const canMakeTables = withFunction.length === 0 || areAllCopied;
   /** The experiment does not show which books an invariant reads. */
   const hasInvariant = books.always !== undefined || books.slowInvariants.length > 0;
   const hasFixedPort = vendorService?.port !== undefined;
-  return stores.length > 0 && startsAllStores && hasWorkForLanes && !hasSetupFunction && !hasInvariant && !hasFixedPort;
+  return stores.length > 0 && startsAllStores && hasWorkForLanes && canMakeTables && !hasInvariant && !hasFixedPort;
 }

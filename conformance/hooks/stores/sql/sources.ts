@@ -152,51 +152,73 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
   };
 }
 
+type NamedDatabase = RelayedDatabase & { readonly name: string };
+
 interface ServerOfTests {
   readonly site: ServerSite;
   readonly server: DatabaseServer;
-  readonly databases: StartedStores<RelayedDatabase>;
+  readonly databases: StartedStores<NamedDatabase>;
+  /** How many setups have ended on this server. */
+  setups: number;
 }
 
-/** The servers that were started for the option `database`, one of each kind in each lane. They end with this process. */
+/** The servers that were started for the option `database`, by their kind and lane. They end with this process. */
 const serversOfTests = new Map<string, Promise<ServerOfTests>>();
 
-async function startServerOfTests(kind: DatabaseKind): Promise<ServerOfTests> {
+async function startServerOfTests(kind: DatabaseKind, original?: ServerOfTests): Promise<ServerOfTests> {
   const site = new ServerSite({ hasClock: true });
   const server = serverIn(site, { kind });
+  if (original !== undefined) server.startAsCopyOf(original.server);
   await server.endWithProcess().catch(async (error: unknown) => {
     await server.close();
     site.end();
     throw error;
   });
-  return { site, server, databases: new StartedStores() };
+  return { site, server, databases: new StartedStores(), setups: 0 };
 }
 
-/** Creates an empty database on the server, and runs the user's `setup` on it. */
-async function migrated({ site, server }: ServerOfTests, setUp: StoreRequest['setUp']): Promise<RelayedDatabase> {
-  const name = await within(server.emptyDatabase(), START_MS);
-  if (name === undefined) throw new CouldNotRun('harness', 'the server has not made the database in time');
+async function relayedOn({ site, server }: ServerOfTests, name: string): Promise<NamedDatabase> {
   const { close: _, ...database } = await behindRelays(server, name);
-  await setUp(database.directUrl);
   /**
    * All databases of the server have one clock, so all their cases need one lock. The harness's connection takes it outside those
    * databases.
    */
   const connect = async () => server.engine.connect(await server.account(), undefined);
-  return { ...database, followers: site.followers, connect };
+  return { ...database, name, followers: site.followers, connect };
 }
 
-export const onStartedServer = (
+/** Creates an empty database on the server, and runs the user's `setup` on it. */
+async function migrated(ofTests: ServerOfTests, setUp: StoreRequest['setUp']): Promise<NamedDatabase> {
+  const name = await within(ofTests.server.emptyDatabase(), START_MS);
+  if (name === undefined) throw new CouldNotRun('harness', 'the server has not made the database in time');
+  const database = await relayedOn(ofTests, name);
+  await setUp(database.directUrl);
+  ofTests.setups++;
+  return database;
+}
+
+/** A `setup` that is a function runs only in the first lane, since it may keep a pool. Each further lane gets a copy of that lane's server. */
+export function onStartedServer(
   kind: DatabaseKind,
   setup: StartedDatabase['setup'],
   name: string,
   lane = 0,
-): StoreSource => ({
-  isShared: true,
-  isOfThisProcess: true,
-  async open({ user, locks, setUp }) {
-    const server = await remembered(serversOfTests, `${kind} ${lane}`, () => startServerOfTests(kind));
-    const database = await server.databases.of(setup, name, () => migrated(server, setUp));
-    return new SqlStore(database, user).acquireLock(`the started ${kind}`, locks);
-  },
-});
+): StoreSource {
+  const isCopied = lane > 0 && typeof setup === 'function';
+  async function database(setUp: StoreRequest['setUp']): Promise<RelayedDatabase> {
+    const server = await remembered(serversOfTests, `${kind} ${isCopied ? 0 : lane}`, () => startServerOfTests(kind));
+    const original = await server.databases.of(setup, name, () => migrated(server, setUp));
+    if (!isCopied) return original;
+    /** A copy from before a later setup lacks that setup's database. */
+    const nameOfCopy = `${kind} ${lane} after ${server.setups} setups`;
+    const copy = await remembered(serversOfTests, nameOfCopy, () => startServerOfTests(kind, server));
+    return copy.databases.of(setup, name, () => relayedOn(copy, original.name));
+  }
+  return {
+    isShared: true,
+    isOfThisProcess: true,
+    canBeCopied: ENGINES[kind].startCopy !== undefined,
+    open: async ({ user, locks, setUp }) =>
+      new SqlStore(await database(setUp), user).acquireLock(`the started ${kind}`, locks),
+  };
+}

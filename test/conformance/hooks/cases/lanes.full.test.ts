@@ -1,5 +1,6 @@
 /** Cases run in several lanes only if the lanes share no data, and then get the same verdicts. */
 import { availableParallelism } from 'node:os';
+import pg from 'pg';
 import { expect, test } from 'vitest';
 import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import { foreignRedis } from '../../harness/clock/foreign-redis.ts';
@@ -42,7 +43,7 @@ async function tested(
     ...options,
   });
   const verdicts = result.cases.map(({ id, verdict }) => `${id}: ${verdict.verdict}`);
-  return { verdicts, gaps: result.unseen, lanes: databases.size, text };
+  return { verdicts, gaps: result.unseen, lanes: databases.size, databases: [...databases], text };
 }
 
 const PASSES = CASES.map((id) => `hooks-${id}: passed`);
@@ -83,10 +84,44 @@ test('hooks that keep their own URL get both lanes', async () => {
   expect([new Set(verdicts), lanes], text).toEqual([SHORT_PASSES, BOTH_LANES]);
 });
 
-test('a `setup` that is a function runs once', async () => {
-  let setups = 0;
-  const { verdicts, lanes } = await tested({ database: { kind: 'postgres', setup: () => setups++ } });
-  expect([verdicts, lanes, setups]).toEqual([PASSES, 1, 1]);
+async function query(connectionString: string, text: string) {
+  const client = new pg.Client({ connectionString });
+  await client.connect();
+  return (await client.query(text).finally(() => client.end())).rows;
+}
+
+test.each(['8MB', '9MB'])(
+  'a `setup` that is a function runs once, and each lane gets its work_mem of %s',
+  async (size) => {
+    let setups = 0;
+    async function setup({ databaseUrl }: { databaseUrl: string }) {
+      setups++;
+      await query(databaseUrl, `alter database ${new URL(databaseUrl).pathname.slice(1)} set work_mem = '${size}'`);
+    }
+    const { verdicts, databases, text } = await tested({ database: { kind: 'postgres', setup } });
+    const sizes = await Promise.all(databases.map(async (url) => (await query(url, 'show work_mem'))[0].work_mem));
+    expect([verdicts, setups, sizes], text).toEqual([PASSES, 1, new Array(BOTH_LANES).fill(size)]);
+  },
+);
+
+test('a ledger that reads at the URL which its `setup` has kept gets one lane', async () => {
+  let keptUrl = '';
+  const setup = ({ databaseUrl }: { databaseUrl: string }) => {
+    keptUrl = databaseUrl;
+  };
+  const ledger: Ledger = {
+    ...ledgerBy(connect),
+    balance: async ({ account }) =>
+      (await query(keptUrl, `select free, held, paid from accounts where name = '${account}'`))[0],
+  };
+  const { verdicts, lanes, text } = await tested({ ledger, database: { kind: 'postgres', setup } });
+  expect([verdicts, lanes], text).toEqual([PASSES, 1]);
+});
+
+test('a `setup` that is a function beside a store that cannot be copied gets one lane', async () => {
+  const database = { books: { kind: 'postgres', setup: () => {} }, cache: { kind: 'redis' } } as const;
+  const { verdicts, lanes, text } = await tested({ ...IN_SHORT, database });
+  expect([new Set(verdicts), lanes], text).toEqual([SHORT_PASSES, 1]);
 });
 
 test('a service that uses a server outside the test gets one lane', async () => {
