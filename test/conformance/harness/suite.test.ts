@@ -27,3 +27,28 @@ test('a resumed run starts no lanes for the cases that are in its journal', asyn
   const { cases } = await run();
   expect([experiments, cases.filter(({ verdict }) => verdict.verdict === 'passed').length]).toEqual([1, 8]);
 });
+
+test.each([
+  ['with lanes', 2, 'case-6'],
+  ['without lanes', 0, 'case-1'],
+])('a long case begins first only in lanes, and the results keep their order (%s)', async (_, laneCount, second) => {
+  const target = inProcessTarget('a target', async () => ({ handle: async () => ({}) }));
+  const ids = Array.from({ length: 8 }, (_, index) => `case-${index}`);
+  const role = defineRole({
+    ...TOY,
+    cases: ids.map((id) => ({
+      id,
+      title: '',
+      clauses: ['RULE'],
+      hint: '',
+      ...(id === 'case-6' && { isLong: true as const }),
+    })),
+    open: (options) => new EmptyTrial(options),
+    run: async (_, trial) => trial.check({ clause: 'RULE', ok: true, saw: 'one effect' }),
+    lanesOf: async () => new Array(laneCount).fill(target),
+  });
+  const begun: string[] = [];
+  const options = { target, version: 'test', responseTimeoutMs: 1_000, dataDir: () => '', level: 'MUST' } as const;
+  const { cases } = await runSuite(role, { ...options, onCaseStart: ({ id }) => begun.push(id) });
+  expect([begun[1], cases.map(({ id }) => id)]).toEqual([second, ids]);
+});
