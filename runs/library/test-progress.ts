@@ -1,4 +1,7 @@
-/** The progress line of `finality test`: how far it is, what has failed, and the time left at the pace so far. */
+/**
+ * The progress line of `finality test`: how far it is, and what has failed. Only schedules get an estimate of the time left, since one named
+ * case may take a hundred times as long as another.
+ */
 
 /** A pace over a shorter time is mostly that of starting up. */
 const MIN_MS = 1_000;
@@ -10,9 +13,7 @@ export class TestProgress {
   private total: number | null = null;
   /** The ids of the cases that have begun and not ended, the oldest first. */
   private readonly running = new Set<string>();
-  private done = 0;
   private failed = 0;
-  private casesBegan: number | undefined;
   private searchBegan: { readonly at: number; readonly played: number } | undefined;
 
   constructor(now: () => number = () => performance.now()) {
@@ -21,7 +22,6 @@ export class TestProgress {
 
   /** `left`: the cases that have not begun, this one included; null if that is not known yet. */
   started(id: string, left: number | null): string {
-    this.casesBegan ??= this.now();
     this.cases++;
     this.total = left === null ? null : this.cases + left - 1;
     this.running.add(id);
@@ -31,7 +31,6 @@ export class TestProgress {
   /** Returns the new line if other cases are still running. */
   judged(id: string, hasFailed: boolean): string | undefined {
     this.running.delete(id);
-    this.done++;
     if (hasFailed) this.failed++;
     return this.running.size === 0 ? undefined : this.lineOfCases();
   }
@@ -47,11 +46,11 @@ export class TestProgress {
 
   /** Names the case that has been running longest, since that is the one which may hang. */
   private lineOfCases(): string {
-    const { cases, total, done, failed, casesBegan = this.now() } = this;
+    const { cases, total, failed } = this;
     const [oldest] = this.running;
     const running = this.running.size === 1 ? oldest : `${oldest} and ${this.running.size - 1} more`;
     if (total === null) return `case ${cases}, ${running}`;
-    return `case ${cases} of ${total}, ${failed} failed${this.timeLeft(casesBegan, done, total - done)}: ${running}`;
+    return `case ${cases} of ${total}, ${failed} failed: ${running}`;
   }
 
   private timeLeft(began: number, done: number, left: number): string {

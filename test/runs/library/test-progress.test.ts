@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { TestProgress } from '../../../runs/library/test-progress.ts';
 
-test('progress has the total, the failures so far, and the time left at the pace so far', () => {
+test('progress has the total, the failures so far, and for schedules the time left at the pace so far', () => {
   let now = 0;
   const progress = new TestProgress(() => now);
   expect(progress.started('first', null)).toBe('case 1, first');
@@ -9,7 +9,7 @@ test('progress has the total, the failures so far, and the time left at the pace
   expect(progress.started('second', 9)).toBe('case 2 of 10, 1 failed: second');
   now = 4_000;
   progress.judged('second', false);
-  expect(progress.started('third', 8)).toBe('case 3 of 10, 1 failed, about 16 s left: third');
+  expect(progress.started('third', 8)).toBe('case 3 of 10, 1 failed: third');
   expect(progress.schedule(10, 110, 0)).toBe('schedule 10 of 110, 0 kinds of failure');
   now += 2_000;
   expect(progress.schedule(30, 110, 1)).toBe('schedule 30 of 110, 1 kind of failure, about 8 s left');
