@@ -59,7 +59,7 @@ export class TopUps {
   }
 
   /** Makes a first top-up with no call open, so that a mistake in `ledger.deposit` is not blamed on a hook. */
-  private async calibrate(): Promise<void> {
+  async calibrate(): Promise<void> {
     if (this.usual !== undefined) return;
     const { accounts, amount } = this;
     const account = newAccount(accounts.scale.funds - amount);

@@ -152,14 +152,12 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
   };
 }
 
-type NamedDatabase = RelayedDatabase & { readonly name: string };
+type NamedDatabase = Omit<RelayedDatabase, 'close'> & { readonly name: string; closeRelays(): Promise<void> };
 
 interface ServerOfTests {
   readonly site: ServerSite;
   readonly server: DatabaseServer;
   readonly databases: StartedStores<NamedDatabase>;
-  /** How many setups have ended on this server. */
-  setups: number;
 }
 
 /** The servers that were started for the option `database`, by their kind and lane. They end with this process. */
@@ -174,17 +172,17 @@ async function startServerOfTests(kind: DatabaseKind, original?: ServerOfTests):
     site.end();
     throw error;
   });
-  return { site, server, databases: new StartedStores(), setups: 0 };
+  return { site, server, databases: new StartedStores() };
 }
 
 async function relayedOn({ site, server }: ServerOfTests, name: string): Promise<NamedDatabase> {
-  const { close: _, ...database } = await behindRelays(server, name);
+  const { close: closeRelays, ...database } = await behindRelays(server, name);
   /**
    * All databases of the server have one clock, so all their cases need one lock. The harness's connection takes it outside those
    * databases.
    */
   const connect = async () => server.engine.connect(await server.account(), undefined);
-  return { ...database, name, followers: site.followers, connect };
+  return { ...database, name, closeRelays, followers: site.followers, connect };
 }
 
 /** Creates an empty database on the server, and runs the user's `setup` on it. */
@@ -193,11 +191,30 @@ async function migrated(ofTests: ServerOfTests, setUp: StoreRequest['setUp']): P
   if (name === undefined) throw new CouldNotRun('harness', 'the server has not made the database in time');
   const database = await relayedOn(ofTests, name);
   await setUp(database.directUrl);
-  ofTests.setups++;
   return database;
 }
 
-/** A `setup` that is a function runs only in the first lane, since it may keep a pool. Each further lane gets a copy of that lane's server. */
+/** The database of a further lane, on a copy of the first lane's server. */
+interface Copy {
+  readonly database: RelayedDatabase;
+  close(): Promise<void>;
+}
+
+async function copyOf(original: ServerOfTests, { name }: NamedDatabase): Promise<Copy> {
+  const copy = await startServerOfTests(original.server.written.kind, original);
+  const database = await relayedOn(copy, name);
+  async function close(): Promise<void> {
+    await database.closeRelays();
+    await copy.server.close();
+    copy.site.end();
+  }
+  return { database, close };
+}
+
+/**
+ * A `setup` that is a function runs only in the first lane, since it may keep a pool. Each further lane gets a copy of that lane's server.
+ * The copy ends with its suite, since the test may change the original through that pool before the next suite.
+ */
 export function onStartedServer(
   kind: DatabaseKind,
   setup: StartedDatabase['setup'],
@@ -205,14 +222,13 @@ export function onStartedServer(
   lane = 0,
 ): StoreSource {
   const isCopied = lane > 0 && typeof setup === 'function';
+  let copy: Promise<Copy> | undefined;
   async function database(setUp: StoreRequest['setUp']): Promise<RelayedDatabase> {
     const server = await remembered(serversOfTests, `${kind} ${isCopied ? 0 : lane}`, () => startServerOfTests(kind));
     const original = await server.databases.of(setup, name, () => migrated(server, setUp));
     if (!isCopied) return original;
-    /** A copy from before a later setup lacks that setup's database. */
-    const nameOfCopy = `${kind} ${lane} after ${server.setups} setups`;
-    const copy = await remembered(serversOfTests, nameOfCopy, () => startServerOfTests(kind, server));
-    return copy.databases.of(setup, name, () => relayedOn(copy, original.name));
+    copy ??= copyOf(server, original);
+    return (await copy).database;
   }
   return {
     isShared: true,
@@ -220,5 +236,8 @@ export function onStartedServer(
     canBeCopied: ENGINES[kind].startCopy !== undefined,
     open: async ({ user, locks, setUp }) =>
       new SqlStore(await database(setUp), user).acquireLock(`the started ${kind}`, locks),
+    async end() {
+      await (await copy?.catch(() => undefined))?.close();
+    },
   };
 }

@@ -38,6 +38,14 @@ test('a capture in two commits fails, and the report names the statement', KNOWN
   expect(flat(run)).toMatch(/is stopped before "UPDATE accounts [^"]*" inside the service/);
 });
 
+test.each([
+  ['takes an error for a refusal', 'post hooks/unclear-as-refusal'],
+  ['shares a variable between routes', 'hooks/wrong-balance'],
+])('a service that %s fails at the attempts within one replica', KNOWN, async (trait, blame) => {
+  const run = await tested(trait, ['post-statements']);
+  expect(blamedIn(run.result), run.text).toEqual([expect.stringContaining(blame)]);
+});
+
 test('a service that never connects again fails, and the report points at the service', async () => {
   const run = await tested('never reconnects', ['lookup-statements']);
   expect(run.exitCode, run.text).toBe(1);

@@ -12,7 +12,7 @@ const SERVICE = `'${PROGRAMS}/wallet-service.mjs'`;
 const CASES = ['plain', 'post-statements', 'lookup-statements', 'repeats', 'restarts', 'alike', 'overtaking'];
 const BOTH_LANES = Math.min(2, availableParallelism());
 
-type Setting = { readonly providerUrl: string };
+type Setting = { readonly providerUrl: string; readonly databaseUrl?: string };
 
 const ledgerBy = (clientOf: (setting: Setting) => ReturnType<typeof connect>): Ledger => ({
   open: (setting) => clientOf(setting).open(setting.account, setting.funds),
@@ -90,33 +90,46 @@ async function query(connectionString: string, text: string) {
   return (await client.query(text).finally(() => client.end())).rows;
 }
 
-test.each(['8MB', '9MB'])(
-  'a `setup` that is a function runs once, and each lane gets its work_mem of %s',
-  async (size) => {
-    let setups = 0;
-    async function setup({ databaseUrl }: { databaseUrl: string }) {
-      setups++;
-      await query(databaseUrl, `alter database ${new URL(databaseUrl).pathname.slice(1)} set work_mem = '${size}'`);
-    }
-    const { verdicts, databases, text } = await tested({ database: { kind: 'postgres', setup } });
-    const sizes = await Promise.all(databases.map(async (url) => (await query(url, 'show work_mem'))[0].work_mem));
-    expect([verdicts, setups, sizes], text).toEqual([PASSES, 1, new Array(BOTH_LANES).fill(size)]);
+test('a `setup` that is a function runs once, and the lanes of each suite get the database as it is then', async () => {
+  const urls: string[] = [];
+  const database = {
+    kind: 'postgres',
+    setup: ({ databaseUrl }: { databaseUrl: string }) => urls.push(databaseUrl),
+  } as const;
+  await tested({ database, cases: ['hooks-plain'] });
+  const [original = ''] = urls;
+  for (const size of ['8MB', '9MB']) {
+    await query(original, `alter database ${new URL(original).pathname.slice(1)} set work_mem = '${size}'`);
+    const sizes = new Set<string>();
+    const { verdicts, databases, text } = await tested({ ...IN_SHORT, database }, undefined, async (setting) => {
+      sizes.add((await query(String(setting.databaseUrl), 'show work_mem'))[0].work_mem);
+      return connect(setting);
+    });
+    expect([new Set(verdicts), databases.length, [...sizes]], text).toEqual([SHORT_PASSES, BOTH_LANES, [size]]);
+    const stillRunning = await Promise.allSettled(databases.map((url) => query(url, 'select 1')));
+    expect(stillRunning.filter(({ status }) => status === 'fulfilled')).toHaveLength(1);
+  }
+  expect(urls).toHaveLength(1);
+});
+
+test.each(['balance', 'deposit'] as const)(
+  'a ledger whose %s uses the URL that its `setup` has kept gets one lane',
+  async (name) => {
+    let keptUrl = '';
+    const setup = ({ databaseUrl }: { databaseUrl: string }) => {
+      keptUrl = databaseUrl;
+    };
+    const atKeptUrl: Pick<Ledger, typeof name> = {
+      balance: async ({ account }) =>
+        (await query(keptUrl, `select free, held, paid from accounts where name = '${account}'`))[0],
+      deposit: ({ account, amount }) =>
+        query(keptUrl, `update accounts set free = free + ${amount} where name = '${account}'`),
+    };
+    const ledger = { ...ledgerBy(connect), [name]: atKeptUrl[name] };
+    const { verdicts, lanes, text } = await tested({ ...IN_SHORT, ledger, database: { kind: 'postgres', setup } });
+    expect([new Set(verdicts), lanes], text).toEqual([SHORT_PASSES, 1]);
   },
 );
-
-test('a ledger that reads at the URL which its `setup` has kept gets one lane', async () => {
-  let keptUrl = '';
-  const setup = ({ databaseUrl }: { databaseUrl: string }) => {
-    keptUrl = databaseUrl;
-  };
-  const ledger: Ledger = {
-    ...ledgerBy(connect),
-    balance: async ({ account }) =>
-      (await query(keptUrl, `select free, held, paid from accounts where name = '${account}'`))[0],
-  };
-  const { verdicts, lanes, text } = await tested({ ledger, database: { kind: 'postgres', setup } });
-  expect([verdicts, lanes], text).toEqual([PASSES, 1]);
-});
 
 test('a `setup` that is a function beside a store that cannot be copied gets one lane', async () => {
   const database = { books: { kind: 'postgres', setup: () => {} }, cache: { kind: 'redis' } } as const;

@@ -64,6 +64,29 @@ const ROUTES = {
   lookup: async (row, { key }) => ((await stateOf(row, key)) === 'paid' && !hasJobFailed ? 'done' : 'absent'),
 };
 
+if (has('takes an error for a refusal')) {
+  const { post } = ROUTES;
+  ROUTES.post = (...call) => post(...call).catch(() => 'refused');
+}
+
+/** Calls of one route take turns, which hides this shared variable from a rival of the same hook. */
+let amountAtWork;
+const turns = new Map();
+if (has('shares a variable between routes'))
+  for (const name of ['reserve', 'post']) {
+    const route = ROUTES[name];
+    ROUTES[name] = (row, body) => {
+      const withSharedAmount = (sql, ...values) =>
+        sql.startsWith('UPDATE accounts') ? row(sql, values[0], amountAtWork) : row(sql, ...values);
+      const turn = Promise.allSettled([turns.get(name)]).then(() => {
+        amountAtWork = body.act.amount;
+        return route(withSharedAmount, body);
+      });
+      turns.set(name, turn);
+      return turn;
+    };
+  }
+
 createServer(async (request, response) => {
   const name = request.url.slice(1);
   const isAtomic = !['lookup', 'balance', has('two commits') && 'post'].includes(name);

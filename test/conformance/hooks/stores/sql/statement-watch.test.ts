@@ -4,7 +4,7 @@ import { StatementWatch } from '../../../../../conformance/hooks/stores/sql/stat
 
 test.each([
   ['BEGIN ISOLATION LEVEL SERIALIZABLE', false, 'begins it'],
-  ['BEGIN; UPDATE accounts SET free = 1', false, 'continues it'],
+  ['CALL pay_and_commit(1)', true, undefined],
   ['SELECT free FROM accounts', true, 'continues it'],
   ['UPDATE accounts SET free = 1', true, 'continues it'],
   ['UPDATE accounts SET free = 1', false, undefined],
