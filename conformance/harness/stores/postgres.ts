@@ -146,9 +146,15 @@ export const POSTGRES: Engine = {
     const client = new pg.Client({ ...where, ...login, connectionTimeoutMillis: START_MS });
     for (const type of [pg.types.builtins.JSON, pg.types.builtins.JSONB]) client.setTypeParser(type, jsonIn);
     await client.on('error', () => {}).connect();
-    /** Several statements in one text give several results. */
+    /** The client takes one query at a time. */
+    let latest: Promise<unknown> = Promise.resolve();
     return {
-      rows: async (sql) => [await client.query(sql)].flat().at(-1)?.rows ?? [],
+      async rows(sql) {
+        const query = latest.then(() => client.query(sql));
+        latest = query.catch(() => {});
+        /** Several statements in one text give several results. */
+        return [await query].flat().at(-1)?.rows ?? [];
+      },
       close: () => client.end(),
       unref: () => client.connection.stream instanceof Socket && client.connection.stream.unref(),
     };

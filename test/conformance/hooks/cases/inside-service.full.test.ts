@@ -40,7 +40,7 @@ test('a capture in two commits fails, and the report names the statement', KNOWN
 
 test.each([
   ['takes an error for a refusal', 'post hooks/unclear-as-refusal'],
-  ['shares a variable between routes', 'hooks/wrong-balance'],
+  ['shares a variable between routes', 'post hooks/'],
 ])('a service that %s fails at the attempts within one replica', KNOWN, async (trait, blame) => {
   const run = await tested(trait, ['post-statements']);
   expect(blamedIn(run.result), run.text).toEqual([expect.stringContaining(blame)]);
@@ -57,7 +57,7 @@ test('a right service passes while minutes pass at its statements', async () => 
   expect([verdictsOf(run), run.text.includes('minutes')], run.text).toEqual([['passed'], false]);
 });
 
-function testedFile(traits: string, id: string) {
+function testedFile(traits: string, id: string, options: ConformanceOptions = {}) {
   const ask = (route: string, body: string) => ({ run: `curl -sf {wallet.url}/${route} -d '${body}'` });
   return testFile(
     {
@@ -76,7 +76,7 @@ function testedFile(traits: string, id: string) {
         balance: ask('balance', '{"account": "{account}"}'),
       },
     },
-    { cases: [`hooks-${id}`] },
+    { cases: [`hooks-${id}`], ...options },
   );
 }
 
@@ -86,7 +86,7 @@ test('the same holds for the service and the store of an effects file', KNOWN, a
 });
 
 test('a service that starts only on empty tables passes, and the gap is named', async () => {
-  const run = await testedFile('migrates once', 'last-funds');
+  const run = await testedFile('migrates once', 'last-funds', { acceptWarnings: ['needs-one-replica'] });
   expect([run.exitCode, ...verdictsOf(run)], run.text).toEqual([0, 'passed']);
   expect(run.result.unseen.join()).toContain('does not work after a restart');
 });
@@ -117,15 +117,15 @@ test.each([
 });
 
 test.each([
-  ['insists on TLS', 'does not work after a restart'],
-  ['books in memory', 'does not work after a restart'],
-  ['has its own URL', 'sends nothing through the relay'],
-])('a service with the trait "%s" gets the direct URL, and the gap is named', async (trait, why) => {
+  ['insists on TLS', 'does not work after a restart', []],
+  ['books in memory', 'does not work after a restart', ['needs-one-replica']],
+  ['has its own URL', 'sends nothing through the relay', []],
+])('a service with the trait "%s" gets the direct URL, and the gap is named', async (trait, why, acceptWarnings) => {
   if (directUrl === '') await tested('', ['plain']);
   /** A variable whose whole value is the direct URL would be led through the relay. */
   vi.stubEnv('OWN_URL_OF_BOOKS', `${directUrl} `);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const run = await tested(trait, ['post-statements', 'lookup-statements', 'last-funds']);
+  const run = await tested(trait, ['post-statements', 'lookup-statements', 'last-funds'], { acceptWarnings });
   expect([run.exitCode, ...verdictsOf(run)], run.text).toEqual([0, 'not applicable', 'not applicable', 'passed']);
   expect(run.result.unseen.filter((line) => /inside of your|in the database/.test(line))).toEqual([
     expect.stringContaining(why),

@@ -70,17 +70,17 @@ if (has('takes an error for a refusal')) {
 }
 
 /** Calls of one route take turns, which hides this shared variable from a rival of the same hook. */
-let amountAtWork;
+let keyAtWork;
 const turns = new Map();
 if (has('shares a variable between routes'))
   for (const name of ['reserve', 'post']) {
     const route = ROUTES[name];
     ROUTES[name] = (row, body) => {
-      const withSharedAmount = (sql, ...values) =>
-        sql.startsWith('UPDATE accounts') ? row(sql, values[0], amountAtWork) : row(sql, ...values);
+      const withSharedKey = (sql, ...values) =>
+        sql.startsWith('SELECT state') ? row(sql, keyAtWork) : row(sql, ...values);
       const turn = Promise.allSettled([turns.get(name)]).then(() => {
-        amountAtWork = body.act.amount;
-        return route(withSharedAmount, body);
+        keyAtWork = body.key;
+        return route(withSharedKey, body);
       });
       turns.set(name, turn);
       return turn;
