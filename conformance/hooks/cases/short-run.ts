@@ -3,7 +3,7 @@
  * each case catches, and by how long the case takes.
  *
  * The selection depends on where the money is. Hooks that send requests meet faults in those requests, and hooks with a store meet faults
- * in their statements. Hooks with both get fewer cases of each kind, so that their short run stays below a third of the whole suite's time.
+ * in their statements. Hooks with both get fewer cases of each kind, so that their run stays short.
  */
 import type { CaseRow, Omissions } from '../../harness/role.ts';
 import type { Learnt } from '../record/learnt.ts';
