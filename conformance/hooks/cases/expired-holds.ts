@@ -8,17 +8,23 @@
  */
 import { MINUTE } from '../../harness/effects-file/lengths.ts';
 import { waitUntil } from '../../io/clock.ts';
-import { type Charge, newAccount } from '../money/accounts.ts';
+import { type Accounts, type Charge, newAccount } from '../money/accounts.ts';
 import { differenceAfterExpiry, type ExpiredAccount } from '../money/expired-balance.ts';
 import type { Order } from '../record/facts.ts';
 import { NEXT_CALLS } from '../record/next-calls.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
+import { hasInvariant } from '../setup/setup.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { untilBooked } from './job-faults.ts';
 
 const USUAL_AMOUNT = 2_000;
 /** A job has so long to move the money of a call. */
 const JOB_MS = 10 * MINUTE;
+
+interface Size {
+  readonly funds: number;
+  readonly amount: number;
+}
 
 export interface ExpiringHold {
   readonly order: Order;
@@ -27,22 +33,42 @@ export interface ExpiringHold {
   readonly hook: 'post' | 'release';
 }
 
-/** Makes one hold for each call that the kit can make after a promise. Let their time pass, and then call `endExpiredHolds`. */
-export async function holdsThatWillExpire(trial: HooksTrial): Promise<readonly ExpiringHold[]> {
-  const { driver, money } = trial;
-  if (driver.accounts === undefined) return [];
-  const { scale, hasFree } = driver.accounts;
+/** Returns the sizes of an account and its order, in the order in which they are tried. A third of the funds is room for a fee. */
+function sizesToTry({ setup: { books } }: HooksTrial, { scale, hasFree }: Accounts): readonly Size[] {
   const amount = Math.max(2, scale.amountFor(USUAL_AMOUNT));
-  /** Half of the amount is room for a fee, so the amount is at least 2. Accounts without free funds cover any orders. */
-  const funds = hasFree === true ? Math.floor(1.5 * amount) : scale.funds;
-  const holds: ExpiringHold[] = [];
-  for (const hook of NEXT_CALLS.reserve.done) {
+  /** Accounts without free funds cover any orders. */
+  if (hasFree !== true) return [{ funds: scale.funds, amount }];
+  const small = { funds: Math.floor(1.5 * amount), amount };
+  /** An invariant may rely on the usual funds of a new account. Without one, a small order is safer, since hooks may limit their payments. */
+  return hasInvariant(books) ? [{ funds: scale.funds, amount: Math.ceil((2 * scale.funds) / 3) }, small] : [small];
+}
+
+/** Returns undefined if the hooks accept no order of these sizes. */
+async function abandonedHold(
+  trial: HooksTrial,
+  sizes: readonly Size[],
+): Promise<Omit<ExpiringHold, 'hook'> | undefined> {
+  const { driver, money, jobs } = trial;
+  for (const { funds, amount } of sizes) {
     const charge = { account: newAccount(funds), amount };
     const order = driver.furtherOrder({}, charge);
-    if ((await trial.driver.untilDone('reserve', order)) === 'done') holds.push({ order, charge, hook });
+    const outcome = await driver.untilDone('reserve', order);
     await untilBooked(trial, order);
     money.giveUpAccountOf(order);
-    trial.jobs.abandon(order);
+    jobs.abandon(order);
+    if (outcome === 'done') return { order, charge };
+  }
+  return undefined;
+}
+
+/** Makes one hold for each call that the kit can make after a promise. Let their time pass, and then call `endExpiredHolds`. */
+export async function holdsThatWillExpire(trial: HooksTrial): Promise<readonly ExpiringHold[]> {
+  const { accounts } = trial.driver;
+  if (accounts === undefined) return [];
+  const holds: ExpiringHold[] = [];
+  for (const hook of NEXT_CALLS.reserve.done) {
+    const hold = await abandonedHold(trial, sizesToTry(trial, accounts));
+    if (hold !== undefined) holds.push({ ...hold, hook });
   }
   return holds;
 }

@@ -4,7 +4,7 @@
  *
  * This file says which set-ups allow that. `../cases/lanes.ts` then makes an experiment, which must show that the lanes share no data.
  */
-import type { HooksSetup, Lane } from './setup.ts';
+import { type HooksSetup, hasInvariant, type Lane } from './setup.ts';
 
 export const ONLY_LANE: Lane = { index: 0, count: 1 };
 
@@ -20,7 +20,9 @@ export function canHaveLanes({ program, backends: { vendorService, stores: byNam
   const areAllCopied = withFunction.length === stores.length && stores.every(({ canBeCopied }) => canBeCopied);
   const canMakeTables = withFunction.length === 0 || areAllCopied;
   /** The experiment does not show which books an invariant reads. */
-  const hasInvariant = books.always !== undefined || books.slowInvariants.length > 0;
+  const readsUnknownBooks = hasInvariant(books);
   const hasFixedPort = vendorService?.port !== undefined;
-  return stores.length > 0 && startsAllStores && hasWorkForLanes && canMakeTables && !hasInvariant && !hasFixedPort;
+  return (
+    stores.length > 0 && startsAllStores && hasWorkForLanes && canMakeTables && !readsUnknownBooks && !hasFixedPort
+  );
 }

@@ -138,3 +138,6 @@ export interface Advice {
   /** Says how to ask for this number of replicas, where the user has given none. */
   howToSetReplicas(count: number): string;
 }
+
+export const hasInvariant = ({ always, slowInvariants }: BooksSetup): boolean =>
+  always !== undefined || slowInvariants.length > 0;

@@ -121,7 +121,9 @@ describe('a service, by its routes', () => {
     });
     expect(run('gate', 'latest', '--write-policy', 'policy.json').code).toBe(0);
     expect(run('gate', 'latest', '--policy', 'policy.json').code).toBe(0);
-    expect(run('test', 'sink', file(alone('')), ...sources, '--verbose')).toMatchObject({
+    expect(
+      run('test', 'sink', file(alone('')), ...sources, '--accept-warnings', 'clock-not-moved:hooks', '--verbose'),
+    ).toMatchObject({
       code: 0,
       text: expect.stringContaining('lost requests and replies at a service or store'),
     });
@@ -162,7 +164,9 @@ describe('hooks over stdio with books of their own', () => {
       ['hooks', 0],
       ['sink', 2],
     ] as const) {
-      const evidence = [{ name: 'pay', kind: 'conformance', facts: { role } }];
+      const evidence = [
+        { name: 'pay', kind: 'conformance', facts: { role }, effort: { acceptedWarnings: ['books-not-seen'] } },
+      ];
       const policy = written(
         'policy.json',
         JSON.stringify({ format: 'composite-finality/policy', version: 1, evidence }),

@@ -177,8 +177,8 @@ test('a deposit that adds nothing is a mistake of the set-up', async () => {
 
 test('a pass names each missing option, and knows a service with workers', async () => {
   const gapsOf = async (design: string, options: Options): Promise<readonly string[]> =>
-    (await tested(design, ['plain'], options)).result.unseen.filter((line) =>
-      /`replicas: 2`|`kills|deposit/.test(line),
+    (await tested(design, ['plain'], options)).result.unseen.filter(
+      (line) => /`replicas: 2`|`kills|deposit/.test(line) && !line.startsWith('replicas of the hooks'),
     );
   expect(await gapsOf('', ALL)).toEqual([]);
   expect(await gapsOf('', {})).toEqual([

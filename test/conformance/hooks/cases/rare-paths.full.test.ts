@@ -125,7 +125,7 @@ test('a started service gets the URL of `database`, and not that of the shell', 
   const database = `redis://127.0.0.1:${await portOfSilentStore()}`;
   vi.stubEnv('DATABASE_URL', `${database}/9`);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const provider = { run: `test "$DATABASE_URL" = ${database} && ${SERVICE}` };
+  const provider = { run: `test "$DATABASE_URL" = ${database} && ${SERVICE}`, replicas: 1 };
   const { ok, text } = await tested(createHooks, 'plain', { provider, database, ledger });
   expect(ok, text).toBe(true);
 });

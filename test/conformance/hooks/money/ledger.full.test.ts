@@ -19,6 +19,23 @@ test.concurrent.each(Object.entries(WALLET_BUGS))('%s', (name, bug) =>
   expectCaught(bug, (cases) => runConformance('hooks', wallet(name), { ledger, cases })),
 );
 
+test.each([
+  [['posts an expired hold'], ['post hooks/uses-expired-hold'], [1_000_000]],
+  [['releases an expired hold again'], ['release hooks/uses-expired-hold'], [1_000_000]],
+  [['posts an expired hold', 'limit'], ['post hooks/uses-expired-hold'], [1_000_000, 3_000]],
+])(
+  'with an invariant, the wallet %j gets smaller funds only if it refuses a large order',
+  async (traits, blamed, funds) => {
+    const opened = new Set<number>();
+    const open: Ledger['open'] = (fields) => {
+      opened.add(fields.funds);
+      return ledger.open(fields);
+    };
+    const run = await tested(wallet(...traits), 'time', { ledger: { ...ledger, open }, always: () => true });
+    expect([run.blamed, [...opened]], run.text).toEqual([blamed, funds]);
+  },
+);
+
 test('a right wallet with a fee, a limit, an expiry and acts of its own passes', async () => {
   const own: Ledger = {
     ...ledger,
