@@ -71,9 +71,10 @@ describe('the command that repeats a failure has the flags that it depends on', 
     expect(replayOf(['lint', example('mail'), '--draft', 'published'])).toMatch(/ --draft published$/);
   });
 
-  test('of compare', () => {
-    const line = 'compare reference reference+M-17 --children 1 --max-states 2000';
-    expect(replayOf([...line.split(' '), '--workers', '1']).replaceAll("'", '')).toBe(`finality ${line}`);
+  test('of compare, whose saved failure has the draft and the bounds', () => {
+    const line = 'compare reference reference+M-17 --children 1 --max-states 2000 --workers 1';
+    const [, ...words] = replayOf(line.split(' ')).split(' ');
+    expect([words[0], finality(words)]).toMatchObject(['replay', { code: 1, out: expect.stringContaining('T1') }]);
   });
 
   test('of test', () => {

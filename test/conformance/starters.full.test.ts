@@ -32,7 +32,7 @@ describe('the Python starter', () => {
   test('is written once, and never over a file', () => {
     const written = finality('init', 'python');
     expect(written.code).toBe(0);
-    expect(written.out).toContain('finality test sink stdio:"python3 sink.py" --fail-on-warnings');
+    expect(written.out).toContain('finality test sink stdio:"python3 sink.py"\n');
     const again = finality('init', 'python');
     expect(again.code).toBe(65);
     expect(finality('init', 'cobol').code).toBe(64);

@@ -26,7 +26,7 @@ const desk = createMachine({
   on: { BUY: { guard: ({ context }) => !context.sold, actions: [assign({ sold: true }), reply('YOURS')] } },
 });
 export default defineSystem({
-  roles: { buyer: { machine: buyer, count: 2 }, desk: { machine: desk, durable: ['sold'] } },
+  roles: { buyer: { machine: buyer, count: 2, ends: ['asking', 'seated'] }, desk: { machine: desk, durable: ['sold'] } },
   network: { repeats: true },
   faults: { crash: { desk: 1 } },
   properties: {
@@ -121,7 +121,7 @@ describe.each([
     ['desk: 1', 'desk: 2'],
     ['count: 2', 'count: 2, symmetric: true'],
     ['repeats: true', "repeats: true, loses: true, order: 'none', capacity: 2"],
-    ['sells:', 'more: always(() => true), sells:'],
+    ['sells:', 'more: always(({ buyer }) => buyer.filter(isSeated).length < 2), sells:'],
     ['one buyer at most', 'no second buyer'],
     ["party.matches('seated')", '/* SEATS */ party\n.matches( "seated" )'],
     ['!context.sold', 'context.sold === false'],

@@ -80,7 +80,7 @@ ${program.replace('afterRefund : 75', 'afterRefund : resumed ? 1 : 75')}`;
     expect(gate(full, fewer)).toBe('no: it is weaker: it leaves out faults that the policy asks for: down, reply-lost');
     expect(gate(fewer, full)).toMatch(/^yes/);
     expect(gate(full, fewer, (key, value) => (key === 'effort' ? undefined : value))).toMatch(
-      /^yes: .* leaves open: depth, the share of planned schedules played, the limits, the faults left out/,
+      /^yes: .* leaves open: depth, the share of planned schedules played, the limits, clock in seconds, the faults left out/,
     );
   });
 

@@ -83,8 +83,8 @@ test('a server that the test starts moves with the hooks, and is back in real ti
   const { ok, text } = await runConformance('hooks', createHooks, options);
   expect(ok, text).toBe(true);
   const steps = aheadHours.filter((hours, at) => hours !== aheadHours[at - 1]);
-  // Two more days pass after the case's own day, while the writes of the wallet's sweep meet their faults.
-  expect(steps).toEqual([0, 1, 2, 27, 78, 0]);
+  // Two more days pass after the case's own day, while the writes of the wallet's sweep meet their faults. The long holds follow.
+  expect(steps).toEqual([0, 1, 26, 76, 148, 268, 869, 0]);
 });
 
 test('money that is missing only in the first play of a case gets a warning', KNOWN, async () => {

@@ -212,8 +212,13 @@ describe.skipIf(server === undefined)(title, () => {
   it('a draft file travels as tables, and a server that is restarted costs nothing but the time', async () => {
     const database = await postgres.create('restarted');
     const draft = join(cwd, 'mine.ts');
-    writeFileSync(draft, `export default { extends: 'reference', machines: { child: (given) => given.machine } };`);
-    expect(await here(() => enqueue(strict, { ...PLAN, draft, runs: 8000, database }))).toMatchObject({ code: 0 });
+    const skipsRead = `({ PREPARED }) => { PREPARED.states.waiting.on['TIMER.reservation'] = { target: 'casing', actions: 'note expiry' }; }`;
+    writeFileSync(
+      draft,
+      `export default { extends: 'reference', machines: { child: ({ redraw }) => redraw(${skipsRead}) } };`,
+    );
+    const enqueued = await here(() => enqueue(strict, { ...PLAN, draft, runs: 8000, database }));
+    expect(enqueued, JSON.stringify(enqueued)).toMatchObject({ code: 0 });
     rmSync(draft);
     const [campaign] = await postgres.query('select name from finality.campaigns', 'restarted');
     const worker = work(database);
@@ -241,8 +246,10 @@ describe.skipIf(server === undefined)(title, () => {
     try {
       cpSync(dirname(dirname(COMMAND[0])), other, { recursive: true });
       /** The version is a text in one of the bundles. */
-      for (const name of readdirSync(join(other, 'bin')).filter((each) => each.endsWith('.js'))) {
-        const path = join(other, 'bin', name);
+      for (const name of readdirSync(other, { recursive: true, encoding: 'utf8' }).filter((each) =>
+        each.endsWith('.js'),
+      )) {
+        const path = join(other, name);
         writeFileSync(path, readFileSync(path, 'utf8').replaceAll(`"${VERSION}"`, '"0.0.9"'));
       }
       const worker = begin([join(other, 'bin', 'finality.js'), 'campaign', 'work'], database);
