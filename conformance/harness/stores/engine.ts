@@ -95,6 +95,8 @@ interface ServerControl {
   ): Promise<{ readonly server: Process; readonly account: Account }>;
   /** Starts a server with all the data, logins and settings that a running server of the harness has. `original` administers that server. */
   startCopy?(premises: Premises, original: Account): ReturnType<ServerControl['start']>;
+  /** A query that has a row if a copy would lack something of the connection's database: some of its rows, or a client such as a worker. */
+  readonly lostInCopy?: string;
   /** The signal that ends the server at once, but still lets it give back shared memory and the like. */
   readonly stopSignal: NodeJS.Signals;
   connect(account: Account, database: string | undefined): Promise<Link>;

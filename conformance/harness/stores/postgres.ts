@@ -137,6 +137,8 @@ export const POSTGRES: Engine = {
     await premises.run('pg_basebackup', words, { PGHOST: host, PGUSER: user, PGPASSWORD: password });
     return serve(premises, password);
   },
+  lostInCopy: `select 1 from pg_class where relpersistence = 'u' and relkind = 'r' and pg_relation_size(oid) > 0
+    union select 1 from pg_stat_activity where datname = current_database() and backend_type = 'client backend' and pid <> pg_backend_pid()`,
   stopSignal: 'SIGQUIT',
   async connect({ address, user, password, tls }, database = 'postgres') {
     const { default: pg } = await import('pg');

@@ -16,7 +16,7 @@ import { START_MS } from '../../../harness/stores/premises.ts';
 import { DatabaseServer, ENGINES } from '../../../harness/stores/server.ts';
 import { type ServerUrl, serverAt } from '../../../harness/stores/server-url.ts';
 import { remoteHostOf } from '../../../io/address.ts';
-import { within } from '../../../io/clock.ts';
+import { waitUntil, within } from '../../../io/clock.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { thrownOf } from '../../../io/thrown.ts';
 import { ServerSite } from '../server-site.ts';
@@ -154,10 +154,12 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
 
 type NamedDatabase = Omit<RelayedDatabase, 'close'> & { readonly name: string; closeRelays(): Promise<void> };
 
+type MigratedDatabase = NamedDatabase & { readonly isWholeInCopy: boolean };
+
 interface ServerOfTests {
   readonly site: ServerSite;
   readonly server: DatabaseServer;
-  readonly databases: StartedStores<NamedDatabase>;
+  readonly databases: StartedStores<MigratedDatabase>;
 }
 
 /** The servers that were started for the option `database`, by their kind and lane. They end with this process. */
@@ -185,13 +187,28 @@ async function relayedOn({ site, server }: ServerOfTests, name: string): Promise
   return { ...database, name, closeRelays, followers: site.followers, connect };
 }
 
+/** The server may take so long to notice that `setup` has closed its connections. */
+const CLOSING_MS = 300;
+
+/**
+ * Says whether a copy would have all that `setup` has left. For example, a connection that is still open may be that of a job which ends
+ * old holds. No such job would run on a copy, so a wrong job would pass there.
+ */
+async function isWholeInCopy({ server }: ServerOfTests, { name }: NamedDatabase): Promise<boolean> {
+  const { lostInCopy } = server.engine;
+  if (lostInCopy === undefined) return false;
+  const link = await server.engine.connect(await server.account(), name);
+  const losesNothing = async (): Promise<boolean> => (await link.rows(lostInCopy)).length === 0;
+  return waitUntil(losesNothing, CLOSING_MS).finally(() => link.close());
+}
+
 /** Creates an empty database on the server, and runs the user's `setup` on it. */
-async function migrated(ofTests: ServerOfTests, setUp: StoreRequest['setUp']): Promise<NamedDatabase> {
+async function migrated(ofTests: ServerOfTests, setUp: StoreRequest['setUp']): Promise<MigratedDatabase> {
   const name = await within(ofTests.server.emptyDatabase(), START_MS);
   if (name === undefined) throw new CouldNotRun('harness', 'the server has not made the database in time');
   const database = await relayedOn(ofTests, name);
   await setUp(database.directUrl);
-  return database;
+  return { ...database, isWholeInCopy: await isWholeInCopy(ofTests, database) };
 }
 
 /** The database of a further lane, on a copy of the first lane's server. */
@@ -227,6 +244,8 @@ export function onStartedServer(
     const server = await remembered(serversOfTests, `${kind} ${isCopied ? 0 : lane}`, () => startServerOfTests(kind));
     const original = await server.databases.of(setup, name, () => migrated(server, setUp));
     if (!isCopied) return original;
+    /** The experiment of `../../cases/lanes.ts` fails with this error, and the cases then stay in the first lane. */
+    if (!original.isWholeInCopy) throw new CouldNotRun('harness', 'a copy would lack a part of what `setup` has left');
     copy ??= copyOf(server, original);
     return (await copy).database;
   }

@@ -131,6 +131,27 @@ test.each(['balance', 'deposit'] as const)(
   },
 );
 
+test('a `setup` that keeps a connection, as a job does, gets one lane', async () => {
+  let job: pg.Client | undefined;
+  const setup = ({ databaseUrl }: { databaseUrl: string }) => {
+    job = new pg.Client({ connectionString: databaseUrl });
+    return job.connect();
+  };
+  const { verdicts, lanes, text } = await tested({ ...IN_SHORT, database: { kind: 'postgres', setup } });
+  await job?.end();
+  expect([new Set(verdicts), lanes], text).toEqual([SHORT_PASSES, 1]);
+});
+
+test.each([
+  ['unlogged', 1],
+  ['', BOTH_LANES],
+])('a `setup` that fills a table with "create %s table" gets %i lanes', async (kind, expected) => {
+  const setup = ({ databaseUrl }: { databaseUrl: string }) =>
+    query(databaseUrl, `create ${kind} table fees as select 30 as cents`);
+  const { verdicts, lanes, text } = await tested({ ...IN_SHORT, database: { kind: 'postgres', setup } });
+  expect([new Set(verdicts), lanes], text).toEqual([SHORT_PASSES, expected]);
+});
+
 test('a `setup` that is a function beside a store that cannot be copied gets one lane', async () => {
   const database = { books: { kind: 'postgres', setup: () => {} }, cache: { kind: 'redis' } } as const;
   const { verdicts, lanes, text } = await tested({ ...IN_SHORT, database });
