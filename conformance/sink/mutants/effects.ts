@@ -24,10 +24,11 @@ export const EFFECTS = {
       return response;
     }),
   ),
-  reservesAFee: mutant('Beside each reservation, makes a second one for a handle that nobody has issued.', (sink) =>
+  reservesAFee: mutant('After each reservation, makes a second one for a handle that nobody has issued.', (sink) =>
     onCall(sink, 'world.reserve', async (send, params) => {
+      const response = await send(params);
       await send({ ...params, handleId: 'fee', reservationId: 'fee' });
-      return send(params);
+      return response;
     }),
   ),
   keysPaymentsByTheAct: mutant('Gives two equal acts one idempotency key.', ({ effects }) =>

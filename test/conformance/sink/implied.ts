@@ -174,6 +174,7 @@ export const IMPLIED: Readonly<Record<string, readonly string[]>> = {
     'CEF-BND-01',
   ],
   'CONTRACT-STAGING': ['CEF-PRE-08', 'CEF-PRE-07', 'CEF-TIM-03'],
-  'CONTRACT-FOLDER': ['CONTRACT-REPORTS'],
+  /** A journal that all cases share has the children of earlier cases, which the sink then lists and posts. */
+  'CONTRACT-FOLDER': ['CONTRACT-REPORTS', 'CONTRACT-ISSUED'],
   'CEF-HLD-05': ['CEF-PRE-10', 'CEF-HLD-06', 'CEF-TIM-04', 'CEF-TIM-06', 'CEF-TIM-07', 'CEF-TIM-09'],
 };
