@@ -22,6 +22,8 @@ const LOST_TO_LIES = /^broken +Theorem 1, dishonest coordinator/m;
 
 describe('children that trust the coordinator', () => {
   const relay = 'reference+decision_trust=relay';
+  const departures =
+    '--accept-warnings violated-unclaimed:I1 violated-unclaimed:I2 violated-unclaimed:NO-TIMEOUT-RELEASE';
 
   test('lose Theorem 1 as the source states it', () => {
     const { code, out } = compare(relay);
@@ -37,8 +39,14 @@ describe('children that trust the coordinator', () => {
   });
 
   test.each([
-    ['the author accepts that', relay, '--allow rogue --accept dishonest-coordinator', 'reference', 'you accept that'],
-    ['--allow excludes lies', relay, '--allow none', 'reference', 'does not name the fault "rogue"'],
+    [
+      'the author accepts that',
+      relay,
+      `--allow rogue --accept dishonest-coordinator ${departures}`,
+      'reference',
+      'you accept that',
+    ],
+    ['--allow excludes lies', relay, `--allow none ${departures}`, 'reference', 'does not name the fault "rogue"'],
     [
       'the first draft has lost it',
       `${relay}+drive_all=false`,
@@ -149,9 +157,9 @@ describe('a change of the log', () => {
   });
 
   test('with epochs survives a second coordinator', () => {
-    expect(verdictsIn(compare(example('log-with-epochs'), '--allow second-coordinator').out).slice(0, 4)).toEqual(
-      Array(4).fill('passed'),
-    );
+    const { out } = compare(example('log-with-epochs'), '--allow second-coordinator');
+    expect(out).toMatch(/^undecided +Theorem 1, dishonest coordinator .* does not name the fault "rogue"$/m);
+    expect(verdictsIn(out)).toEqual(['undecided', ...Array(4).fill('passed')]);
   });
 });
 
@@ -188,13 +196,12 @@ test('a draft that builds alternatives with one function is refused for the one 
   expect([code, err]).toEqual([65, expect.stringContaining('is not returned')]);
 });
 
-test('a protocol with a harmless further argument passes with a warning', () => {
+test('a protocol with a harmless further argument passes only once its warning is accepted', () => {
   const trip = readFileSync(packaged('examples/protocols/trip.ts'), 'utf8').replace(
     "some('booked')",
     "some('booked', 'a supplier has booked')",
   );
-  expect(finality(['verify', written('trip.ts', trip)])).toMatchObject({
-    code: 0,
-    err: expect.stringContaining('takes 1 argument'),
-  });
+  const verify = (...more: string[]) => finality(['verify', written('trip.ts', trip), ...more]);
+  expect(verify()).toMatchObject({ code: 2, err: expect.stringContaining('takes 1 argument') });
+  expect(verify('--accept-warnings', 'surplus-argument').code).toBe(0);
 });
