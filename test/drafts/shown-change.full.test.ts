@@ -37,7 +37,7 @@ describe('the line on repairs', () => {
     expect(stepsIn(out).join('\n')).toMatch(
       /writes COMMIT: won +child \d writes COMMIT: refused, because the log takes no COMMIT from a child/,
     );
-    expect(out).toMatch(/dishonest coordinator.*\nnot taken {2}child in PREPARED\.casing, on CAS\.won, to POST_DUE\./);
+    expect(out).toMatch(/what never ran: .*\nnot taken {2}child in PREPARED\.casing, on CAS\.won, to POST_DUE\./);
   });
 
   test('leaves a switch as the author has set it, even to its usual value', () => {
@@ -64,7 +64,10 @@ describe('the line on repairs', () => {
   test('is undecided if the file cannot be applied to the other reading', () => {
     const file = editingChild(
       'picky.ts',
-      `({ machine }, rules) => { if (rules.latePrepare === 'accept') throw new Error('no read first'); return machine; }`,
+      `({ redraw }, rules) => {
+        if (rules.latePrepare === 'accept') throw new Error('no read first');
+        return redraw(({ PREPARED }) => { PREPARED.states.waiting.on['TIMER.reservation'].target = 'casing'; });
+      }`,
     );
     expect(repairsOf(file)).toMatchObject({
       verdict: 'undecided',
@@ -74,8 +77,13 @@ describe('the line on repairs', () => {
 });
 
 describe('a pasted chart', () => {
+  /** The one edit lets the timer write ABORT without a read, since a chart without any edit is refused. */
   const pasted = (): string => {
-    const chart = finality(['draft', 'show', 'reference', '--editable', 'child']).out;
+    const printed = finality(['draft', 'show', 'reference', '--editable', 'child']).out;
+    const chart = printed.replace(
+      "'TIMER.reservation': { target: 'reading'",
+      "'TIMER.reservation': { target: 'casing'",
+    );
     return editingChild('pasted.ts', `({ machine }) => createMachine(\n${chart}, machine.implementations)`);
   };
   const verify = (draft: string) =>

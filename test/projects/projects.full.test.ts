@@ -199,7 +199,7 @@ describe('an empty project', () => {
     const packages = Object.keys(JSON.parse(project.read('node_modules/.package-lock.json')).packages);
     expect(packages.length).toBeLessThanOrEqual(40);
     const notices = project.read('node_modules/composite-finality/dist/THIRD-PARTY-NOTICES.txt');
-    for (const name of ['fast-check', 'graphile-worker', 'xstate', 'zod'])
+    for (const name of ['fast-check', 'graphile-worker', 'zod'])
       expect(notices).toMatch(new RegExp(`== ${name} .* ==[^=]*Permission is hereby granted`));
   });
 

@@ -253,7 +253,7 @@ const FLOW_FAULTS = {
    * The second request is sent while one call or SQL statement of the first is paused. The paused one goes on when the
    * second has been answered, or is blocked: a store says so, or it takes `limits.rivalMs` longer than it does alone.
    */
-  rival: { isConcurrent: true, text: 'this call is held while a second request runs' },
+  rival: { isConcurrent: true, text: 'this call is paused while a second request runs' },
   /** The second request is sent at the same moment as the first. */
   together: { isConcurrent: true, text: 'a second request is sent at the same moment' },
 } as const satisfies Readonly<Record<string, ClientFault>>;

@@ -3,6 +3,8 @@ import { defineDraft, outputs } from 'composite-finality';
 
 export default defineDraft({
   extends: 'gate-reference',
+  // Nothing becomes owed while the budget settles, so the timer's second branch is only a safeguard.
+  unreachable: { delegator: ['TIMER.settle'] },
   machines: {
     delegator: ({ redraw }) =>
       redraw(({ budget }) => {

@@ -17,7 +17,7 @@ import { sampleOf } from '../../../search.ts';
 import { COMPOSITE_MUTANTS } from '../../../sims/mutants.ts';
 import { UNINTERRUPTED } from '../control.ts';
 
-const PROVABLE = ['T2', 'I3', 'I4', 'A1', 'A3', 'DURA', 'LIFE', 'HOLD'];
+const PROVABLE = ['T2', 'I3', 'I4', 'A1', 'A3', 'LIFE', 'DURA', 'HOLD'];
 const OPTIONS = {
   ...PLAIN_SEARCH,
   symmetry: true,
