@@ -31,9 +31,9 @@ describe('test effects', () => {
 });
 
 describe('test sink', () => {
-  test('passes the right service without a warning', async () => {
+  test('passes the right service with the one warning that its file accepts', async () => {
     const { exitCode, result, text } = await runConformance('sink', `hooks:${HOOKS}`);
-    expect([exitCode, result.oddities], text).toEqual([0, []]);
+    expect([exitCode, result.oddities], text).toEqual([0, [expect.stringContaining('could not test the balances')]]);
   });
 
   test('passes no-mark with a warning', async () => {

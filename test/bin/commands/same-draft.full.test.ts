@@ -33,15 +33,15 @@ describe.each([
 });
 
 test.each([
-  ['--allow coordinator-crash --liveness --without A7', 'Theorem 2 (closure)'],
-  ['--draft reference+decision_trust=relay --allow none', 'I1'],
-  ['--draft reference+coordinator=rogue --allow rogue', 'NoSplit'],
-  ['--draft reference+ehc_check=before_cas --allow revocation --log-access split', 'CUR'],
-])('verify %s shows the run of what it excuses, and exits with 0', (options, property) => {
+  ['--allow coordinator-crash --liveness --without A7', 'Theorem 2 (closure)', 0],
+  ['--draft reference+decision_trust=relay --allow none', 'I1', 2],
+  ['--draft reference+coordinator=rogue --allow rogue', 'NoSplit', 2],
+  ['--draft reference+ehc_check=before_cas --allow revocation --log-access split', 'CUR', 2],
+])('verify %s shows the run of %s, which it excuses, and exits with %i', (options, property, exitCode) => {
   const { code, out } = run(`verify --children 2 --runs 0 ${options}`);
   expect(out.split(`Note     ${property} fails in this run`)[1]).toMatch(/^.*\n(.*\n)?[ >] +1 {2}\w/);
   expect(out).toMatch(/^Model +the built-in example, with the children pay and book/m);
-  expect(code).toBe(0);
+  expect([code, out.includes(`[violated-unclaimed:${property}]`)]).toEqual([exitCode, exitCode === 2]);
 });
 
 describe('compare --allow', () => {

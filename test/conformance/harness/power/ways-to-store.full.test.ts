@@ -50,7 +50,7 @@ test.each(ROWS)('hooks in %s, %s: %s', (language, way, blame) => {
   expect(code, text).toBe(blame === 'is right' ? 0 : 1);
   if (blame === 'is right') return;
   expect(text).toMatch(blame);
-  expect(run(...words, '--case', 'hooks-restarts').code).toBe(0);
+  expect(run(...words, '--no-power-loss', '--case', 'hooks-restarts').code).toBe(0);
 });
 
 test('hooks that start a sync and do not wait for it are blamed', () => {

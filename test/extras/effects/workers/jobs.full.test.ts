@@ -46,7 +46,7 @@ describe('two consumers', () => {
 
   test('are not tried otherwise, and the report says so', async () => {
     expect(await expectPass(shopOnRedis('checks-then-charges'), 'rival')).toContain(
-      'a race between two consumers, which was not tried',
+      'a race between two instances of program, worker: if several are deployed',
     );
   });
 });
