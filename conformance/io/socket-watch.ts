@@ -1,5 +1,5 @@
 /**
- * Sees which addresses a user's JavaScript talks to. It wraps two methods of `net.Socket`, so it misses native drivers, worker threads
+ * Sees which addresses a user's JavaScript talks to. It wraps three methods of `net.Socket`, so it misses native drivers, worker threads
  * and child processes. A report may name what was seen, and must never claim that there was nothing else.
  */
 
@@ -27,7 +27,10 @@ const watches = new Set<SocketWatch>();
 let unwrappers: readonly (() => void)[] = [];
 
 /** Calls `before` ahead of a method of all sockets. Returns the function that takes the wrapper away. */
-function wrap(name: 'connect' | 'write', before: (socket: Socket, values: readonly unknown[]) => void): () => void {
+function wrap(
+  name: 'connect' | 'write' | 'end',
+  before: (socket: Socket, values: readonly unknown[]) => void,
+): () => void {
   const wasOwn = Object.hasOwn(Socket.prototype, name);
   const method = Socket.prototype[name] as Method;
   const wrapper: Method = function (...values) {
@@ -41,6 +44,8 @@ function wrap(name: 'connect' | 'write', before: (socket: Socket, values: readon
     else Reflect.deleteProperty(Socket.prototype, name);
   };
 }
+
+const isData = (value: unknown): boolean => typeof value === 'string' || ArrayBuffer.isView(value);
 
 /** `connect` takes options, a port with a host, or a path. `net.connect` hands those on in a list. */
 function noteDestination(socket: Socket, values: readonly unknown[]): void {
@@ -83,6 +88,8 @@ export class SocketWatch {
       unwrappers = [
         wrap('connect', noteDestination),
         wrap('write', (socket, [data]) => current.getStore()?.noteWrite(socket, data)),
+        /** `end` may send last data, which does not pass through `write`. */
+        wrap('end', (socket, [data]) => isData(data) && current.getStore()?.noteWrite(socket, data)),
       ];
     watches.add(this);
   }
