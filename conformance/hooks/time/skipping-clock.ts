@@ -9,6 +9,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { machineTime, preciseTime } from '../../io/clock.ts';
 import { onClock, type RoutedClock, routeClocks } from '../../io/clock-routing.ts';
+import { hasEnded } from '../../io/timer-watch.ts';
 import * as real from '../../io/timers.ts';
 
 type Callback = (...values: unknown[]) => unknown;
@@ -22,9 +23,6 @@ interface Timer {
 /** Node takes a longer delay for 1 ms, and so does this clock. */
 const LONGEST_DELAY_MS = 2 ** 31 - 1;
 const NANOSECONDS = 1_000_000_000n;
-
-/** True if the timer was cleared. There are four ways to do that, also from outside the clock, and Node sets this private field in each. */
-const isCleared = (handle: NodeJS.Timeout): boolean => Reflect.get(handle, '_destroyed') === true;
 
 export class SkippingClock {
   private skippedMs = 0;
@@ -57,7 +55,7 @@ export class SkippingClock {
     const now = this.elapsed;
     for (const [handle, timer] of this.pending) {
       if (timer.dueAt > now || this.timers.get(handle) !== timer) continue;
-      if (isCleared(handle) || this.inRealTime.has(handle)) continue;
+      if (hasEnded(handle) || this.inRealTime.has(handle)) continue;
       try {
         yield timer.fire();
       } catch (error) {
@@ -87,7 +85,7 @@ export class SkippingClock {
 
   /** The timers that may still fire early, the earliest first. */
   private get pending(): readonly (readonly [NodeJS.Timeout, Timer])[] {
-    for (const handle of this.timers.keys()) if (isCleared(handle)) this.timers.delete(handle);
+    for (const handle of this.timers.keys()) if (hasEnded(handle)) this.timers.delete(handle);
     return [...this.timers]
       .filter(([handle]) => !this.inRealTime.has(handle))
       .sort(([, one], [, other]) => one.dueAt - other.dueAt);

@@ -19,6 +19,7 @@ import { remoteHostOf } from '../../../io/address.ts';
 import { waitUntil, within } from '../../../io/clock.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
 import { thrownOf } from '../../../io/thrown.ts';
+import { TimerWatch } from '../../../io/timer-watch.ts';
 import { ServerSite } from '../server-site.ts';
 import { StartedStores } from '../started-stores.ts';
 import { remembered, type StoreRequest, type StoreSource } from '../store.ts';
@@ -191,14 +192,15 @@ async function relayedOn({ site, server }: ServerOfTests, name: string): Promise
 const CLOSING_MS = 300;
 
 /**
- * Says whether a copy would have all that `setup` has left. For example, a connection that is still open may be that of a job which ends
- * old holds. No such job would run on a copy, so a wrong job would pass there.
+ * Says whether a copy would have all that `setup` has left. For example, an open connection or a running timer may be that of a job which
+ * ends old holds. No such job would run on a copy, so a wrong job would pass there.
  */
-async function isWholeInCopy({ server }: ServerOfTests, { name }: NamedDatabase): Promise<boolean> {
+async function isWholeInCopy({ server }: ServerOfTests, { name }: NamedDatabase, timers: TimerWatch): Promise<boolean> {
   const { lostInCopy } = server.engine;
   if (lostInCopy === undefined) return false;
   const link = await server.engine.connect(await server.account(), name);
-  const losesNothing = async (): Promise<boolean> => (await link.rows(lostInCopy)).length === 0;
+  const losesNothing = async (): Promise<boolean> =>
+    (await link.rows(lostInCopy)).length === 0 && !timers.hasRunningTimer;
   return waitUntil(losesNothing, CLOSING_MS).finally(() => link.close());
 }
 
@@ -207,8 +209,13 @@ async function migrated(ofTests: ServerOfTests, setUp: StoreRequest['setUp']): P
   const name = await within(ofTests.server.emptyDatabase(), START_MS);
   if (name === undefined) throw new CouldNotRun('harness', 'the server has not made the database in time');
   const database = await relayedOn(ofTests, name);
-  await setUp(database.directUrl);
-  return { ...database, isWholeInCopy: await isWholeInCopy(ofTests, database) };
+  const timers = new TimerWatch();
+  try {
+    await timers.inside(() => setUp(database.directUrl));
+    return { ...database, isWholeInCopy: await isWholeInCopy(ofTests, database, timers) };
+  } finally {
+    timers.close();
+  }
 }
 
 /** The database of a further lane, on a copy of the first lane's server. */

@@ -142,6 +142,16 @@ test('a `setup` that keeps a connection, as a job does, gets one lane', async ()
   expect([new Set(verdicts), lanes], text).toEqual([SHORT_PASSES, 1]);
 });
 
+test('a `setup` that starts the timer of a job gets one lane', async () => {
+  let timer: NodeJS.Timeout | undefined;
+  const setup = () => {
+    timer = setInterval(() => {}, 60_000);
+  };
+  const { verdicts, lanes, text } = await tested({ ...IN_SHORT, database: { kind: 'postgres', setup } });
+  clearInterval(timer);
+  expect([new Set(verdicts), lanes], text).toEqual([SHORT_PASSES, 1]);
+});
+
 test.each([
   ['unlogged', 1],
   ['', BOTH_LANES],

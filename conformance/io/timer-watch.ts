@@ -1,0 +1,34 @@
+/** Sees the timers that a user's JavaScript starts, however it has got hold of `setTimeout`. The timers run as they would without it. */
+import { AsyncLocalStorage, createHook } from 'node:async_hooks';
+
+/** True if the timer has fired for the last time, or was cleared. Node sets this private field in each of the ways to end a timer. */
+export const hasEnded = (timer: object): boolean => Reflect.get(timer, '_destroyed') === true;
+
+export class TimerWatch {
+  private readonly timers: object[] = [];
+  private readonly isWatched = new AsyncLocalStorage<boolean>();
+  private readonly hook = createHook({
+    init: (_id, type, _triggerId, resource) => {
+      if (type === 'Timeout' && this.isWatched.getStore() === true) this.timers.push(resource);
+    },
+  }).enable();
+
+  /** The work, and all that it starts, is watched. */
+  inside<Result>(work: () => Result): Result {
+    return this.isWatched.run(true, work);
+  }
+
+  /** For work of our own that the watched code sets off. */
+  outside<Result>(work: () => Result): Result {
+    return this.isWatched.run(false, work);
+  }
+
+  get hasRunningTimer(): boolean {
+    return !this.timers.every(hasEnded);
+  }
+
+  close(): void {
+    this.hook.disable();
+    this.isWatched.disable();
+  }
+}
