@@ -70,8 +70,8 @@ export const SINK = defineRole({
   options: { ...STARTED_BY_COMMANDS, probe: ANY_TARGET, powerLoss: ANY_TARGET },
   // The function that the user's module exports, for the target `module:FILE`.
   factory: 'createSink',
-  // A module usually runs inside the harness. For a case that kills it, it gets a process of its own.
-  isolates: ({ needs = [] }) => needs.includes('crashes'),
+  // A module usually runs inside the harness. For a case that kills it or moves its clock, it gets a process of its own.
+  isolates: ({ needs = [], movesProcessClock }) => needs.includes('crashes') || movesProcessClock === true,
   // Under a test runner, the cases that are only for some sinks are shown in groups.
   groupOf({ profile, needs = [] }) {
     if (profile !== undefined)

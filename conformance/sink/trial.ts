@@ -6,6 +6,7 @@
 import { AdapterTrial } from '../harness/adapter-trial.ts';
 import type { Incarnations } from '../harness/process/incarnations.ts';
 import { ProcessClock } from '../harness/process/process-clock.ts';
+import { RealTimeWatch } from '../harness/process/real-time-watch.ts';
 import type { Check, Identity, TrialOptions } from '../harness/trial.ts';
 import { CannotStart, Unanswered } from '../io/could-not-run.ts';
 import { SINK_CONTRACT, type SinkAnswer, type SinkMethods, type SinkResult } from '../kit/contract/sink-methods.ts';
@@ -32,6 +33,8 @@ export class Trial extends AdapterTrial<SinkMethods> {
   needsPlainActs = false;
   /** Only in a case that moves this clock, and only for a sink whose processes the harness starts. */
   readonly processClock: ProcessClock | undefined;
+  /** In such a case, a user's sink that runs in the harness's process gets this watch in place of that clock. */
+  readonly realTimeWatch: RealTimeWatch | undefined;
   /** The case has moved that clock, or has warned that it cannot. */
   hasTriedProcessClock = false;
   private readonly variant: Variant;
@@ -48,10 +51,11 @@ export class Trial extends AdapterTrial<SinkMethods> {
     });
     const { name, timeoutFactor, dataDir, recorder, monitor } = this;
     this.variant = variant;
-    /** The clock of a database server would not move with that of the sink. */
-    const { takesVariables, server } = options.target;
-    const hasProcessClock = variant.movesProcessClock === true && takesVariables === true && server === undefined;
-    this.processClock = hasProcessClock ? new ProcessClock(dataDir) : undefined;
+    const { target } = options;
+    const skipsWeeks = variant.movesProcessClock === true && target.isBuiltin !== true;
+    const hasDataOnDisk = (): boolean => (target.diskOf?.(dataDir)?.size ?? 0) > 0;
+    this.processClock = skipsWeeks && target.takesVariables ? new ProcessClock(dataDir, hasDataOnDisk) : undefined;
+    this.realTimeWatch = skipsWeeks && target.runsInHarness ? new RealTimeWatch() : undefined;
     const variables = () => this.processClock?.variables;
     this.driver = new SinkDriver({
       options,
@@ -61,7 +65,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
       dataDir,
       recorder,
       monitor,
-      connect: (surroundings) => this.connect(SINK_CONTRACT, { ...surroundings, variables }),
+      connect: (surroundings) => this.connect(SINK_CONTRACT, { ...surroundings, variables, watch: this.realTimeWatch }),
       warn: (what) => this.remark('outside-contract', what),
       reportUnissued: (what, id, seenAt) => this.judgeUnissued(what, id, seenAt),
     });
@@ -147,7 +151,10 @@ export class Trial extends AdapterTrial<SinkMethods> {
   }
 
   override async end(): Promise<void> {
-    await Promise.all([this.driver.observer.end(), super.end()]).finally(() => this.processClock?.close());
+    await Promise.all([this.driver.observer.end(), super.end()]).finally(() => {
+      this.processClock?.close();
+      this.realTimeWatch?.close();
+    });
   }
 
   // ---- time ---------------------------------------------------------------------------------------------------------

@@ -31,7 +31,7 @@ import { HARNESS_METHODS, isHarnessMethod } from '../../kit/contract/harness-met
 import { readMessage } from '../../kit/contract/read-as.ts';
 import type { PowerSupply } from '../power/supply.ts';
 import { NAMED_KEYS } from '../simulated/keys.ts';
-import type { Exception, Incarnation, Target, Variables } from './targets/target.ts';
+import type { CodeWatch, Exception, Incarnation, Target, Variables } from './targets/target.ts';
 import { Transcript } from './transcript.ts';
 import { HarnessServer } from './wire/harness-server.ts';
 import type { OutlivingServer } from './wire/outliving-server.ts';
@@ -75,6 +75,8 @@ export interface Surroundings<M extends Methods> {
   onAnomaly(what: string): void;
   /** Is called at each start, for further variables in the environment of the target's processes. */
   variables?(): Variables | undefined;
+  /** For a target that runs in the harness's process. */
+  readonly watch?: CodeWatch | undefined;
   /** Another server that the target calls over HTTP. */
   readonly server?: OutlivingServer;
 }
@@ -205,7 +207,7 @@ export class Incarnations<M extends Methods> {
     this.incarnation = undefined;
     this.peer = undefined;
     this.starting = target
-      .start(dataDir, () => this.isDown, this.surroundings.variables?.())
+      .start(dataDir, () => this.isDown, this.surroundings.variables?.(), this.surroundings.watch)
       .then(
         (incarnation) => {
           this.incarnation = incarnation;

@@ -1,6 +1,6 @@
 /** A module that speaks an adapter's contract, with a process for each start. `host.disk` stays in the harness. */
 import { within } from '../../../io/clock.ts';
-import type { Exception, Incarnation, Target } from '../targets/target.ts';
+import type { Exception, Incarnation, Target, Variables } from '../targets/target.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
 import type { FromModule } from './messages.ts';
 import { ModuleProcess } from './module-process.ts';
@@ -26,10 +26,11 @@ export function withIsolation(inProcess: Target, file: string, factory: string):
   const isolated: Target = {
     ...inProcess,
     runsInHarness: false,
-    async start(dataDir) {
+    takesVariables: true,
+    async start(dataDir, _, variables = {}) {
       const disk = disks.get(dataDir) ?? new Map<string, unknown>();
       disks.set(dataDir, disk);
-      return new ModuleIncarnation({ file, factory, dataDir, disk, isolation });
+      return new ModuleIncarnation({ file, factory, dataDir, disk, isolation, variables });
     },
     diskOf: (dataDir) => disks.get(dataDir),
     forget: (dataDir) => void disks.delete(dataDir),
@@ -47,6 +48,7 @@ interface Start {
   readonly dataDir: string;
   readonly disk: Map<string, unknown>;
   readonly isolation: Isolation;
+  readonly variables: Variables;
 }
 
 class ModuleIncarnation implements Incarnation {
@@ -58,7 +60,8 @@ class ModuleIncarnation implements Incarnation {
 
   constructor(start: Start) {
     this.start = start;
-    this.module = new ModuleProcess(start.file, { dataDir: start.dataDir }, (message) => this.receive(message));
+    const launch = { dataDir: start.dataDir, env: { ...process.env, ...start.variables } };
+    this.module = new ModuleProcess(start.file, launch, (message) => this.receive(message));
   }
 
   connect(listener: WireListener): Wire {

@@ -8,7 +8,7 @@ import { thrownOf } from '../../../io/thrown.ts';
 import { ERROR_CODES, Refusal, type RpcError } from '../../../kit/contract/errors.ts';
 import type { TargetHost } from '../../../kit/contract/target-host.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
-import type { Exception, Incarnation, Target } from './target.ts';
+import type { CodeWatch, Exception, Incarnation, Target } from './target.ts';
 
 export { Refusal, type TargetHost };
 
@@ -33,6 +33,17 @@ const PACING = { afterCalls: 50_000, callsPerPause: 1_000, pauseMs: 100 } as con
 const NO_HANDLE =
   "the factory returns no object with a method handle. If it returns hooks, test it in the role 'hooks'";
 
+/** The factory and its object are watched. What they ask of their host is the harness's own work. */
+function watched(watch: CodeWatch, create: CreateTarget): CreateTarget {
+  return async (host) => {
+    const call: TargetHost['call'] = (...request) => watch.outside(() => host.call(...request));
+    const notify: TargetHost['notify'] = (...message) => watch.outside(() => host.notify(...message));
+    const made = await watch.inside(() => create({ ...host, call, notify }));
+    if (typeof made?.handle !== 'function') return made;
+    return { handle: (method, params) => watch.inside(() => made.handle(method, params)), close: () => made.close?.() };
+  };
+}
+
 /** A user's code (`isUserCode`) may use files and call over HTTP. A built-in target only calls its host. */
 export function inProcessTarget(name: string, create: CreateTarget, isUserCode = false): Target {
   const disks = new Map<string, Map<string, unknown>>();
@@ -46,13 +57,15 @@ export function inProcessTarget(name: string, create: CreateTarget, isUserCode =
     name,
     cannotCrash: null,
     runsInHarness: true,
+    isBuiltin: !isUserCode,
     reachesUrls: isUserCode,
     needsFolder: isUserCode,
     severalAtOnce: true,
-    start: async (dataDir) => {
+    start: async (dataDir, _isGivenUp, _variables, watch) => {
       const disk = disks.get(dataDir) ?? new Map<string, unknown>();
       disks.set(dataDir, disk);
-      const incarnation = new ObjectIncarnation(create, dataDir, disk, () => incarnations.delete(incarnation));
+      const factory = watch === undefined ? create : watched(watch, create);
+      const incarnation = new ObjectIncarnation(factory, dataDir, disk, () => incarnations.delete(incarnation));
       incarnations.add(incarnation);
       return incarnation;
     },

@@ -37,6 +37,8 @@ interface DescribedInFile {
 interface LoadedAsCode {
   /** The target's code runs in the harness's own process. */
   readonly runsInHarness?: boolean;
+  /** The code belongs to the harness, and takes all its time from the trial. */
+  readonly isBuiltin?: boolean;
   /** Returns the same target with a process for each start, which is slower. Undefined once that has turned out to be impossible. */
   isolated?(): Target | undefined;
   /** Returns a caveat for the report's section "Not seen", if kills have spared state that the death of a process would destroy. */
@@ -73,15 +75,21 @@ export interface TargetBase extends DescribedInFile, LoadedAsCode {
 
 export type Variables = Readonly<Record<string, string>>;
 
+/** Watches a target's code that runs `inside` it, with all that the code starts. The harness's own work runs `outside`. */
+export interface CodeWatch {
+  inside<Result>(work: () => Result): Result;
+  outside<Result>(work: () => Result): Result;
+}
+
 /** A target that the harness starts, and calls over JSON-RPC. */
 export interface Target extends TargetBase {
   /**
    * `dataDir` is empty before the first start, and is the only thing that outlives a crash. Once `isGivenUp` returns true, the
    * incarnation will be killed as soon as it is returned, so `start` need not wait until it is ready. `variables` are for the environment of
-   * a target that `takesVariables`.
+   * a target that `takesVariables`, and `watch` is for one that `runsInHarness`.
    */
-  start(dataDir: string, isGivenUp?: () => boolean, variables?: Variables): Promise<Incarnation>;
-  /** True if `start` starts a command, and false for a server that runs already. It is absent for code that the harness loads. */
+  start(dataDir: string, isGivenUp?: () => boolean, variables?: Variables, watch?: CodeWatch): Promise<Incarnation>;
+  /** True if `start` starts a process, and false for a server that runs already. It is absent for code that runs in the harness. */
   readonly takesVariables?: boolean;
 }
 

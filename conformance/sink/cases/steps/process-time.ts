@@ -11,6 +11,14 @@ function warn(trial: Trial, why: string): void {
   trial.remark('clock-not-moved', text, { subject: 'sink' });
 }
 
+/** For a sink without a clock that the suite can move. Returns undefined if weeks could not change what the sink does. */
+function whyWeeksAreMissed({ realTimeWatch, options: { target } }: Trial): string | undefined {
+  if (target.isBuiltin === true) return undefined;
+  if (realTimeWatch === undefined) return 'the suite has not started the sink: give --start-cmd and --kill-cmd';
+  const { use } = realTimeWatch;
+  return use && `the sink ${use}, and runs in the process of the test: give it as module:FILE or stdio:COMMAND`;
+}
+
 /**
  * Runs `given`, skips the days, and runs `checks`. It warns if the clock cannot be moved, or must not be. A sink without a virtual clock
  * gets its warning from `../../unseen.ts` if this step does nothing.
@@ -23,9 +31,8 @@ export function acrossWeeks(given: Steps, checks: Steps): Step {
     const expiresByOwnClock = !hasVirtualClock && capabilities.providerExpiryMs !== undefined;
     if (expiresByOwnClock || trial.failures.length > 0) return;
     if (processClock === undefined) {
-      const runsAlready = trial.options.target.takesVariables === false;
-      if (hasVirtualClock && runsAlready)
-        warn(trial, 'the suite has not started the sink: give --start-cmd and --kill-cmd');
+      const why = hasVirtualClock ? whyWeeksAreMissed(trial) : undefined;
+      if (why !== undefined) warn(trial, why);
       return;
     }
     trial.hasTriedProcessClock = true;

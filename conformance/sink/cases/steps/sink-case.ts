@@ -13,7 +13,7 @@ export interface SinkCase extends CaseRow {
    * Turns the monitors of the properties off. It is for behaviour that the draft does not require, or that the monitors would misread.
    */
   readonly withoutMonitors?: true;
-  /** A sink that is a command starts on a clock that the case can move (`process-time.ts`). */
+  /** The user's sink starts on a clock that the case can move (`process-time.ts`). */
   readonly movesProcessClock?: true;
   /** The case does not apply to a sink that lacks one of these. */
   readonly needs?: readonly Need[];

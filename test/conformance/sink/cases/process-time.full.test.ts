@@ -1,7 +1,7 @@
-/** A sink with `virtualClock` gets weeks on the clock of its process too, or else a warning. Most are the Python starter, changed. */
+/** A sink with `virtualClock` gets weeks on the clock of its process too, or else a warning. Most are a starter, changed. */
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { isListening } from '../../../../conformance/io/address.ts';
 import { waitUntil } from '../../../../conformance/io/clock.ts';
 import { freePort } from '../../../../conformance/io/free-port.ts';
@@ -44,7 +44,7 @@ sink.Wire().serve()`,
   return resultOf(`stdio:python3 -B ${program}`);
 }
 
-async function resultOf(target: string, options = {}) {
+async function resultOf(target: Parameters<typeof runConformance>[1], options = {}) {
   const { exitCode, text } = await runConformance('sink', target, { cases: ['hold-is-no-timeout'], ...options });
   return { exitCode, text: text.replace(/\s+/g, ' ') };
 }
@@ -82,4 +82,95 @@ test('a sink that runs already gets the warning', async () => {
   onTestFinished(() => void sink.kill('SIGKILL'));
   await waitUntil(() => isListening(address), 60_000);
   expect(await resultOf(url, { yesSandbox: true })).toEqual(warned('the suite has not started the sink'));
+});
+
+type Changes = { readonly atStart?: string; readonly onReserve?: string };
+let modules = 0;
+
+/** The TypeScript starter as a module. It runs `atStart` when it is created, and `onReserve` beside each reservation. */
+const moduleWith = ({ atStart = '', onReserve = '' }: Changes): string =>
+  written(
+    `changed-${modules++}.ts`,
+    `import { connect } from 'node:net';
+import { promisify } from 'node:util';
+import { createSink as starter } from ${JSON.stringify(`${STARTERS}/sink.ts`)};
+const DAY = 86_400_000;
+const sleep = promisify(setTimeout);
+const holds = [];
+setInterval(() => holds.forEach(({ due, release }) => Date.now() > due && release()), 60_000).unref();
+const redis = (command) => connect(${port}, '127.0.0.1').end(command + '\\r\\n').resume();
+export function createSink(host) {
+  ${atStart}
+  const call = (method, params) => {
+    const release = () => host.call('world.release', { ...params, idempotencyKey: 'timer' }).catch(() => {});
+    if (method === 'world.reserve') { ${onReserve} }
+    return host.call(method, params);
+  };
+  return starter({ ...host, call });
+}`,
+  );
+
+const BY_TIMEOUT = 'setTimeout(release, DAY).unref();';
+const BY_SWEEP = 'holds.push({ due: Date.now() + 7 * DAY, release });';
+
+describe('a sink that is a module', () => {
+  const testedWith = (changes: Changes) => resultOf(`module:${moduleWith(changes)}`);
+
+  test('passes with a harmless job', async () => {
+    const result = await testedWith({ atStart: 'setInterval(() => Date.now(), 1000).unref();' });
+    expect(result).toEqual({ exitCode: 0, text: expect.not.stringContaining('does not start in a second process') });
+  });
+
+  test.each([
+    ['a timeout', BY_TIMEOUT],
+    ['a sweep that it starts at its import', BY_SWEEP],
+  ])('fails if it releases by %s', async (_, onReserve) => {
+    expect(await testedWith({ onReserve })).toEqual({ exitCode: 1, text: expect.stringContaining('CEF-HLD-03') });
+  });
+
+  test.each([
+    ['at its start', 'redis("PING");'],
+    ['only in a daily job', 'setTimeout(() => redis("PING"), DAY).unref();'],
+  ])('gets the warning if it uses a foreign server %s, and keeps its archive', async (_, contact) => {
+    const result = await testedWith({ atStart: `${contact} setTimeout(() => redis('DEL archive'), 7 * DAY).unref();` });
+    expect([result, archive()]).toEqual([warned(`the server at 127.0.0.1:${port}`), 'kept']);
+  });
+
+  test('may write a log outside the test if it has its data in host.disk', async () => {
+    const file = written(
+      'on-disk.ts',
+      `import { appendFileSync } from 'node:fs';
+import { referenceSink } from ${JSON.stringify(`${STARTERS}/../conformance/sink/builtin.ts`)};
+export function createSink(host) {
+  appendFileSync(${JSON.stringify(`${path}/sink.log`)}, 'started');
+  return referenceSink()(host);
+}`,
+    );
+    expect(await resultOf(`module:${file}`)).toMatchObject({ exitCode: 0 });
+  });
+});
+
+describe('a sink that is a function', () => {
+  const testedWith = async (changes: Changes) => resultOf((await import(moduleWith(changes))).createSink);
+
+  test('passes if its real timers have ended, and leaves the globals as they were', async () => {
+    const before = [Date, setTimeout];
+    const result = await testedWith({ onReserve: 'clearTimeout(setTimeout(release, DAY));' });
+    expect([result.exitCode, Date, setTimeout], result.text).toEqual([0, ...before]);
+  });
+
+  test.each([
+    ['a timeout', BY_TIMEOUT, 'has a real timer running'],
+    ['a sleep that it has taken at its import', 'sleep(DAY, null, { ref: false }).then(release);', 'has a real timer'],
+    ['a sweep that it starts at its import', BY_SWEEP, 'reads the real clock'],
+  ])('gets the warning if it releases by %s', async (_, onReserve, why) => {
+    expect(await testedWith({ onReserve })).toEqual(warned(`${why}.*module:FILE`));
+  });
+
+  test('is judged alike under fake timers', async () => {
+    vi.useFakeTimers({ shouldAdvanceTime: true });
+    onTestFinished(() => void vi.useRealTimers());
+    expect(await testedWith({})).toMatchObject({ exitCode: 0 });
+    expect(await testedWith({ onReserve: BY_TIMEOUT })).toEqual(warned('has a real timer running'));
+  });
 });
