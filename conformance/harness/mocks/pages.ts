@@ -33,6 +33,8 @@ interface Page extends Undecided {
   readonly triggers: readonly CallEvent[];
   /** If true, the customer waits for `payLate`. */
   isPutOff: boolean;
+  /** Set once the provider has closed the unpaid page because its time was over. It keeps the warning that the open page had. */
+  expiry?: { readonly warning: Remark | undefined };
 }
 
 /** What the pages need of the run. */
@@ -107,14 +109,21 @@ export class Pages {
     this.payWhere(({ resource }) => resource.effect === effect);
   }
 
+  /** Call this before the provider lets the resource expire. */
+  noteExpiry(resource: Resource): void {
+    const page = this.pages.find((each) => each.resource === resource && isUnpaid(each));
+    if (page !== undefined) page.expiry = { warning: this.warningAbout(page) };
+  }
+
   /** Whether a page that was put off still waits for its customer. */
   get hasUnpaid(): boolean {
     return this.pages.some((page) => page.isPutOff && isUnpaid(page));
   }
 
-  /** Whether a step has made a page for an order whose pages all still wait for the customer. */
+  /** Whether a step has made a page for an order whose pages all still wait for the customer, or have expired unpaid. */
   get isUnpaidAfterStep(): boolean {
-    return this.pages.some((page) => this.isOfStep(page) && this.pagesOfSameOrder(page).every(isUnpaid));
+    const wasNeverPaid = (page: Page): boolean => isUnpaid(page) || page.expiry !== undefined;
+    return this.pages.some((page) => this.isOfStep(page) && this.pagesOfSameOrder(page).every(wasNeverPaid));
   }
 
   /** The payments that customers have made on a page, and that are not reverted. */
@@ -123,7 +132,7 @@ export class Pages {
   }
 
   get warnings(): readonly Remark[] {
-    return this.pages.flatMap((page) => this.warningAbout(page) ?? []);
+    return this.pages.flatMap((page) => page.expiry?.warning ?? this.warningAbout(page) ?? []);
   }
 
   private warningAbout(page: Page): Remark | undefined {
