@@ -160,7 +160,9 @@ export class ScriptDriver implements Driver {
   /** The processes that a script has left running get the horizon, unless they end before. */
   private async awaitLeftovers(script: Program): Promise<void> {
     const { context } = this;
-    const { scheduler, spec, grain } = context;
+    const { scheduler, spec, grain, deployment } = context;
+    /** A new process reports to the clock only once it gets a processor. If its parent has exited before, the horizon would pass without it. */
+    for (const pid of script.leftProcesses()) deployment.followers?.add(pid);
     await settle(context);
     if (!scheduler.isVirtual) return;
     context.watchdog.stopWatching();

@@ -13,6 +13,15 @@ export interface Handlers {
   readonly killed?: (() => Promise<void>) | undefined;
 }
 
+const hasOurVariable = (pid: number): boolean => procFile(`${pid}/environ`).includes('FINALITY_DATA_DIR=');
+
+/** In the middle of an `exec`, a process shows neither an environment nor a command. The `exec` may also end between two readings. */
+function keepsOurEnvironment(pid: number): boolean {
+  if (hasOurVariable(pid)) return true;
+  const isInExec = procFile(`${pid}/cmdline`) === '';
+  return isInExec || hasOurVariable(pid);
+}
+
 export class Program {
   readonly process: Process;
   /** Resolves when nothing of it is left. */
@@ -44,7 +53,7 @@ export class Program {
           linger().then(resolve, () => resolve());
         });
       const closed = this.process.kill();
-      killFound(() => this.descendants());
+      killFound(() => this.leftProcesses());
       await closed;
       if (this.isKilled) await killed?.();
       /** Stored failures of this role have the shorter wording. */
@@ -59,7 +68,7 @@ export class Program {
 
   /** Asked once it has exited. */
   get hasLeftProcesses(): boolean {
-    return this.descendants().length > 0;
+    return this.leftProcesses().length > 0;
   }
 
   async kill(): Promise<void> {
@@ -72,8 +81,8 @@ export class Program {
   }
 
   /** A daemon that has cleared its environment, as Redis does, counts as a server of its own, and lives until the run ends. */
-  private descendants(): readonly number[] {
-    return this.process.tree().filter((pid) => procFile(`${pid}/environ`).includes('FINALITY_DATA_DIR='));
+  leftProcesses(): readonly number[] {
+    return this.process.tree().filter(keepsOurEnvironment);
   }
 
   /** The last line on stderr that names an error, as an uncaught exception does. */

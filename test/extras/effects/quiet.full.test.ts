@@ -31,6 +31,14 @@ describe('a second charge after the answer', () => {
     expect(failedIn(result)).toEqual(['SAGA-DOUBLE.charge']);
   });
 
+  /** On a busy machine, such a process is slow to report to the clock. One that comes from the bare system call never does. */
+  it.runIf(process.arch === 'x64')('by a process that the clock has not heard of yet is found', async () => {
+    const FORK = 57;
+    const inChild = `select(undef, undef, undef, 0.2); exec q(${CHARGE.replace(': k', ': other')})`;
+    const run = `${CHARGE} || exec perl -e 'exit if syscall(${FORK}); ${inChild}'`;
+    expect(failedIn((await tested(script('', { run }))).result)).toEqual(['SAGA-DOUBLE.charge']);
+  });
+
   it('by a worker is found, also if the program has only handed it the job', async () => {
     const worker = `until [ -e {dir}/job ]; do sleep 0.05; done; ${CHARGE} || { ${again}; }; sleep infinity`;
     const { result } = await tested(script('', { run: 'touch {dir}/job', worker, limits: { settleMs: 1_000 } }));
