@@ -13,7 +13,7 @@ import {
   tablesOf,
 } from '../../../conformance/harness/stores/statements.ts';
 import type { Transaction } from '../../../conformance/harness/stores/transactions.ts';
-import { parsePoint, placeOfStatement } from '../history/points.ts';
+import { parsePoint, placeOfStatement, withoutEdge } from '../history/points.ts';
 import type { Host, Named } from './host.ts';
 import { plainWritesOfSql } from './plain-writes.ts';
 import { statesIn } from './states.ts';
@@ -57,7 +57,8 @@ export class StatementNames {
     const ownFingerprint = () => `${transaction.fingerprint(scrubbedShapeOf, routines)}${whereText}`;
     const commit = { call: placeOfStatement('sql', `commit of ${label}`), label: `commit of ${label}` };
     /** A stored failure may name the commit of a `with` that only reads. */
-    const isHeld = isCompound(shape, routines) || schedule.some(({ at }) => parsePoint(at).place === commit.call);
+    const isHeld =
+      isCompound(shape, routines) || schedule.some(({ at }) => withoutEdge(parsePoint(at).place) === commit.call);
     const qualifiers = [...shape.matchAll(/([\w$-]+)`?\./g)].map(([, name]) => name);
     const reached = reachable.filter((name) => qualifiers.includes(name));
     const ownDatabases = further === undefined ? undefined : [further];

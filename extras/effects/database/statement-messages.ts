@@ -7,7 +7,7 @@ import { preciseTime } from '../../../conformance/io/clock.ts';
 import { WAITS } from '../clock/time.ts';
 import { isToRedis } from '../history/calls.ts';
 import { removesItem } from '../history/jobs.ts';
-import { onEdge, parsePoint } from '../history/points.ts';
+import { isAtStatement, onEdge } from '../history/points.ts';
 import { hasChangedRows } from '../history/statements.ts';
 import { unseen } from '../history/unseen.ts';
 import { countedEffectsOf, wordsOfQuery } from '../history/writers.ts';
@@ -98,7 +98,7 @@ function messageOf(passing: Passing, named: Named, caller: Instance, facts: Call
   const arrival: Arrival = { caller, place, label, isWrite: kind !== 'read', isGone: () => !near.readable };
   const isRoutine = isOfRoutine(host, named);
   /** A stored failure may name a statement that the search leaves out, such as `XA START`. */
-  const isLeftOut = kind === 'upkeep' && !host.schedule.some(({ at }) => parsePoint(at).place === place);
+  const isLeftOut = kind === 'upkeep' && !host.schedule.some(({ at }) => isAtStatement(at, place));
   const isPoint = !isCommitOfPoll(host, named) && !isRoutine && !isLeftOut;
   const isWatched = host.isTrying || facts.phase !== undefined;
   const waits =
@@ -178,7 +178,7 @@ function noticeRepeat({ polls }: Host, { call, commit, transaction }: Named): vo
 function isOfRoutine(host: Host, named: Named): boolean {
   const { polls, schedule, root } = host;
   const isStored = schedule.some(
-    ({ at }) => parsePoint(at).place === named.call && !root?.points.some(({ id }) => id === at),
+    ({ at }) => isAtStatement(at, named.call) && !root?.points.some(({ id }) => id === at),
   );
   return polls.isRoutine(nameInRoutine(named)) && !(isStored && schedule.length === 1);
 }
@@ -188,7 +188,7 @@ function faultsFor(passing: Passing, named: Named, isOfJob: boolean, isOfWorker:
   const kind = mayCommit(passing, named) ? 'commit' : named.kind;
   /** A stored failure may name a fault that pruning leaves out. */
   const isScheduled = (name: StatementFault) =>
-    host.schedule.some(({ at, fault }) => fault === name && parsePoint(at).place === named.call);
+    host.schedule.some(({ at, fault }) => fault === name && isAtStatement(at, named.call));
   /** In Redis, most commands of a worker are the bookkeeping of its library. */
   const isBookkeeping = isOfWorker && service.kind === 'redis' && !writesRecord(host, named);
   /** The statement that takes a job is the worker's routine, and gets no kill after it. So a worker is also killed before its writes. */

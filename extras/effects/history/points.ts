@@ -58,6 +58,18 @@ export function statementAt(place: string): { readonly isSql: boolean; readonly 
   return label === undefined ? undefined : { isSql: store === 'sql', label };
 }
 
+/** The place of a statement without its edge, as `sql(COMMIT)` or `redis(GET a)`. Any other place stays as it is. */
+export function withoutEdge(place: string): string {
+  const statement = statementAt(place);
+  return statement === undefined ? place : placeOfStatement(statement.isSql ? 'sql' : 'redis', statement.label);
+}
+
+/** Whether the point with this id is at that statement. The id in an older saved failure has no edge, and then fits every edge. */
+export function isAtStatement(id: string, place: string): boolean {
+  const ownPlace = parsePoint(id).place;
+  return ownPlace === place || ownPlace === withoutEdge(place);
+}
+
 /** Such as `port(5672, order)`, or `port(5672, 21 bytes)`. */
 export const placeOfExchange = (port: number, kind: ExchangeKind, size: number): string =>
   `port(${port}, ${kind === 'size' ? `${size} bytes` : kind})`;

@@ -4,15 +4,13 @@
  * is migrated when it is replayed.
  */
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
-import { callOfPoint, edgeAt, numberOfPoint, parsePoint, placeOfStatement, statementAt } from '../history/points.ts';
+import { callOfPoint, edgeAt, numberOfPoint, parsePoint, statementAt, withoutEdge } from '../history/points.ts';
 import type { Run } from './run.ts';
 
 /** The id of a point without its number, as an older failure has it. */
 function olderCallOf(id: string): string {
   const { place } = parsePoint(id);
-  const statement = statementAt(place);
-  if (statement === undefined) return callOfPoint(id);
-  return callOfPoint(id).replace(place, () => placeOfStatement(statement.isSql ? 'sql' : 'redis', statement.label));
+  return callOfPoint(id).replace(place, () => withoutEdge(place));
 }
 
 function isOlderId(id: string): boolean {
@@ -26,7 +24,10 @@ export function currentIdOf(id: string, { points }: Pick<Run, 'points'>): string
   return (alike[numberOfPoint(id) - 1] ?? alike.at(-1))?.id ?? id;
 }
 
-/** Each fault is looked up in the run that has the faults before it. */
+/**
+ * Each fault is looked up in a run that has the faults before it. That run also has the fault under its older id, where it is not injected.
+ * A statement that searches leave out, such as `XA START`, is a point only if the schedule names it.
+ */
 export async function migratedSchedule(
   saved: FaultSchedule,
   root: Run,
@@ -34,7 +35,8 @@ export async function migratedSchedule(
 ): Promise<FaultSchedule> {
   let schedule: FaultSchedule = [];
   for (const step of saved) {
-    const run = schedule.length > 0 && isOlderId(step.at) ? await play(schedule) : root;
+    const isKnownToRoot = schedule.length === 0 && currentIdOf(step.at, root) !== step.at;
+    const run = isOlderId(step.at) && !isKnownToRoot ? await play([...schedule, step]) : root;
     schedule = [...schedule, { ...step, at: currentIdOf(step.at, run ?? root) }];
   }
   return schedule;
