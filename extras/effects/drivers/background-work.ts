@@ -118,6 +118,8 @@ export class BackgroundWork {
       if (events.length > eventCount) await this.passNearHorizon();
     } else {
       await deliverLateCalls(context);
+      /** This reading tells what a restart has changed from what the timers will change. */
+      await context.tracer?.step();
       const watch = new RecordWatch(context, this.observer);
       context.watchdog.stopWatching();
       await context.inBackground(() =>

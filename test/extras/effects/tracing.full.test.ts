@@ -6,6 +6,7 @@ import { HEAD, PROGRAMS, tester } from './tested.ts';
 
 const { tested, written, folder } = tester();
 const BY_REQUEST = { books: { stamp: { call: 'GET /', count: 'stamp' } } };
+const EMPTIED_BY_RECOVER = { recover: 'cp /dev/null {dir}/stamps' };
 const booksAfter = (command: string) => ({ books: { stamp: { run: `${command}; cat {dir}/stamps`, count: 'stamp' } } });
 const stamps = (path: string, members: object = {}, MODE = '') => ({
   ...HEAD,
@@ -19,13 +20,13 @@ const stamps = (path: string, members: object = {}, MODE = '') => ({
   ...members,
 });
 
-function replayed(file: object, fault: string, at = 'buy/request#1') {
+function replayed(file: object, fault: string, at = 'buy/request#1', realTime = false) {
   const failure = { format: 'composite-finality/effects-failure', version: 1, target: '', breaks: [] };
-  return tested(file, { schedule: written({ ...failure, steps: [{ at, fault }] }) });
+  return tested(file, { schedule: written({ ...failure, steps: [{ at, fault }] }), realTime });
 }
 
-async function failureOf(file: object, fault = 'repeat', at?: string) {
-  const { result, text } = await replayed(file, fault, at);
+async function failureOf(file: object, fault = 'repeat', at?: string, realTime = false) {
+  const { result, text } = await replayed(file, fault, at, realTime);
   const { finding, schedule } = result.cases.find((each) => each.finding) ?? expect.fail(text);
   expect(finding?.reproduced).toEqual([2, 2]);
   return {
@@ -41,9 +42,14 @@ test.each([
   ['from 1 to 0 across the restart', stamps('add', {}, 'forgets'), 'restart'],
   ['from 0 to 2; who did that was not seen', stamps('add'), 'overlap'],
   ['from 1 to 2; who did that was not seen', stamps('add', { worker: 'sleep infinity' }), 'repeat'],
-  ['from 1 to 0 during "recover"', stamps('add', { recover: 'cp /dev/null {dir}/stamps' }), 'repeat'],
+  ['from 1 to 0 outside any request', stamps('add', EMPTIED_BY_RECOVER), 'repeat'],
 ])('a record goes %s', async (change, file, fault) => {
   expect((await failureOf(file, fault)).change).toBe(change);
+});
+
+test('in real time "recover" is no scheduled job, and is named', async () => {
+  const { change } = await failureOf(stamps('add', EMPTIED_BY_RECOVER), 'repeat', undefined, true);
+  expect(change).toBe('from 1 to 0 during "recover"');
 });
 
 test('a record is also read under a clock', async () => {
