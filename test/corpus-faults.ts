@@ -52,6 +52,7 @@ const FAULTS_BY_LABEL: Readonly<Record<string, (batch: string) => readonly strin
     return items.filter(({ expected }) => expected === 'fails').map(({ id }) => id);
   },
   'drafts/designs': (batch) => keysWhere<string[]>(jsonIn(`${batch}/expected.json`), (claims) => claims.length > 0),
+  'drafts/proposals': (batch) => keysWhere<{ safe: boolean }>(jsonIn(`${batch}/plan.json`), ({ safe }) => !safe),
   'effects/causes-bookings': filesLike(/^(\d.*)/),
   'effects/causes-memberships': filesLike(/^(\d.*)/),
   'effects/causes-wallets': filesLike(/^(\d.*)/),

@@ -58,7 +58,7 @@ test.for([
     written('threads.cjs', preload),
     ...COMMAND,
     'verify',
-    written('right.ts', counter('n < 3', 'true')),
+    written('right.ts', counter('n < 3', 'n <= 3')),
   ];
   expect(spawnSync(process.execPath, args, { cwd: path }).status).toBe(0);
 });

@@ -61,7 +61,9 @@ test('a job that undoes a success is named, and not the program', async () => {
   const effects = { charge: { at: 'bank', same: 'order', do: 'POST /charges', undo: 'POST /refunds' } };
   const recover = CHARGE.replace('charges', 'refunds').replace(': k', ': r');
   const { cause, fix } = adviceIn(await tested(script('', { effects, recover })));
-  expect(cause).toMatch(/^"recover" sent POST \/refunds \(charge was undone\). Before that, .* means "done"$/);
+  expect(cause).toMatch(
+    /^job recover sent POST \/refunds \(charge was undone\). Before that, .* means "done"; then 61 seconds passed$/,
+  );
   expect(fix).toBe('');
 });
 
@@ -95,7 +97,7 @@ test('in a race the stale read is blamed, whichever request was held, and a lock
   expect(adviceIn(faulty)).toMatchObject({
     code: 'met/rival',
     cause: expect.stringMatching(/^revoke read "select state .* redeem .*; revoke then ran "update vouchers/),
-    passes: expect.stringContaining('wrote once there, and twice here'),
+    passes: expect.stringContaining('took effect once there, and twice here'),
   });
   expect(faulty.text).toMatch(/^> +\d+ {2}revoke update vouchers/m);
   expect(faulty.text).not.toContain('BEGIN');

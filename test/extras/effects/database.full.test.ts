@@ -86,7 +86,10 @@ it('a select that calls a function of the program is a write', async () => {
 
 it('a program that only pings its database does not pass', async () => {
   const { exitCode, text } = await tested(wallet('ping'), { failOnWarnings: true });
-  expect([exitCode, flat(text)]).toEqual([2, expect.stringContaining('neither read nor wrote database')]);
+  expect([exitCode, flat(text)]).toEqual([
+    1,
+    expect.stringMatching(/credit is missing.*neither read nor wrote database/),
+  ]);
 });
 
 it('writes after the answer get faults if they alone make the effect', async () => {
@@ -151,7 +154,7 @@ it('the setup may take longer than a request', async () => {
 it('a replay says in words that the setup of its database was ended', async () => {
   const file = wallet('mark-in-transaction', { setup: 'sleep infinity' }, { limits: { runMs: 100 } });
   const [run] = await playsOf(file, [], 1);
-  expect(JSON.stringify(run)).toContain('the setup of database was ended: its run is over');
+  expect(JSON.stringify(run)).toContain('the setup of the database was ended: its run is over');
 });
 
 it('a copy in MariaDB has the rows, keys, views and triggers of its template', async () => {
@@ -187,7 +190,7 @@ describe('a server at a URL', () => {
       vi.stubEnv('TEST_SERVER', `${account}:${(port.address() as AddressInfo).port}/mine`);
       const env = { STYLE: 'mark-then-credit', DATABASE_URL: `${account}:{database.port}/mine` };
       const { result, text } = await tested(
-        wallet('', { server: 'env:TEST_SERVER', env: undefined }, { env, ...only('kill-after') }),
+        wallet('', { server: 'env:TEST_SERVER', useServerLogin: true, env: undefined }, { env, ...only('kill-after') }),
       );
       expect(failedIn(result), text).toEqual(['EFFECT-ACK.credit']);
       expect(await postgres.query("select 1 from pg_tables where schemaname = 'public'", 'mine')).toEqual([]);

@@ -57,7 +57,7 @@ describe('a worker that sends the receipt after the answer', () => {
 
   it('that ends by itself is no pass', async () => {
     const { exitCode, text } = await files.tested({ ...withWorker('', 1_000), worker: 'echo no queue >&2; exit 1' });
-    expect([exitCode, text]).toEqual([3, expect.stringContaining('the worker exited with 1: no queue')]);
+    expect([exitCode, text]).toEqual([3, expect.stringMatching(/worker did not start: it exited with 1.* no queue/)]);
   });
 });
 

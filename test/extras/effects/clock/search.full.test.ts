@@ -1,7 +1,6 @@
 /** What the search finds with a clock, and what it says without one. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { provideLibrary } from '../../../../conformance/harness/clock/compiled.ts';
-import { unseen, unseenText } from '../../../../extras/effects/history/unseen.ts';
 import { failedIn, flat, only, reasonIn, script, tester } from '../tested.ts';
 import { BASE, twin } from './files.ts';
 
@@ -78,11 +77,14 @@ describe('a job that waits for an age', () => {
     expect(flat((await tested({ ...file, clock: '2d' })).text)).toMatch(/SAGA-SUCCESS.seat.*16 minutes pass.*release/);
   });
 
-  it('gets a warning without one', async () => {
-    const { exitCode, result } = await tested(file);
-    expect(exitCode).toBe(0);
+  it('does not pass if the file has no clock, and the report says what went wrong under one', async () => {
+    const { exitCode, result } = await tested(
+      { ...file, ...only('reply-lost', 'time-passes') },
+      { failOnWarnings: true },
+    );
+    expect(exitCode).toBe(2);
     expect(result.oddities.join()).toMatch(/"recover" never changed anything.*"clock"/);
-    expect(result.unseen).toContain(unseenText(unseen('timers')));
+    expect(result.oddities.join()).toMatch(/under the clock, the run without faults went wrong: seat is missing/);
   });
 });
 
@@ -157,7 +159,8 @@ describe('without a clock', () => {
     for (const id of failed) expect(reasonIn(result, id)).toBe('left/prepared');
   });
 
-  it.each([0, 1.1])('two events have the same second, also if %d s lie between them', async (seconds) => {
+  it.each([0, 1.1])('two events have the same second, also if %d s of work lie between them', async (seconds) => {
+    const work = `node -e 'for (const end = Date.now() + ${1000 * seconds}; Date.now() < end; );'`;
     const webhook = { to: 'POST /events', events: ['charge.succeeded', 'charge.refunded'] };
     const pay = "curl -sf $URL/v1/payment_intents -d 'amount=900&currency=usd&confirm=true&metadata[order]={order}'";
     const { result, text } = await tested({
@@ -168,7 +171,7 @@ describe('without a clock', () => {
       actions: {
         pay: { run: pay, keep: { pi: '/id' } },
         refund: {
-          run: `sleep ${seconds}; curl -sf $URL/v1/refunds -d payment_intent={pi}`,
+          run: `${work}; curl -sf $URL/v1/refunds -d payment_intent={pi}`,
           undoes: 'pay',
           after: 'pay',
         },

@@ -81,7 +81,7 @@ export async function usersServer(kind: DatabaseKind) {
 
 /** Opens the store for a run that tries no faults, until the test ends. Returns its URL. */
 export async function opened(store: Store, parent: string): Promise<string> {
-  const spec = { ownServices: [], installed: [store.service] } as unknown as Spec;
+  const spec = { oneHost: true, ownServices: [], installed: [store.service] } as unknown as Spec;
   const topology = new Topology(spec, openNetwork());
   await topology.open(undefined);
   const nothing = () => {};
