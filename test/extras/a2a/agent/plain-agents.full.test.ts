@@ -84,9 +84,9 @@ async function tested(conduct: Conduct, options: object = {}) {
 it.each<[Conduct, string, number, string]>([
   ['orders late', 'warn', 1, 'A2A-QUIET'],
   ['ignores a cancel', 'warn', 1, 'took effect when every call before the cancel had had time to end'],
-  ['stops slowly', 'warn', 0, 'still stands'],
+  ['stops slowly', 'warn', 2, 'still stands'],
   ['refuses a cancel', 'warn', 2, 'no cancel took effect'],
-  ['leaves', 'warn', 0, 'still stands'],
+  ['leaves', 'warn', 2, 'still stands'],
   ['leaves', 'fail', 1, 'A2A-UNDONE'],
   ['undoes', 'fail', 0, 'no compensation extension'],
   ['orders nothing', 'warn', 2, 'the probe saw no effect'],
@@ -109,6 +109,9 @@ it('--left-standing needs a known word and a probe, and a policy keeps it', asyn
 });
 
 it('a probe that refuses the context is asked without it', async () => {
-  const { exitCode, text } = await tested('leaves', { probe: `node ${strictProbe}` });
+  const { exitCode, text } = await tested('leaves', {
+    probe: `node ${strictProbe}`,
+    acceptWarnings: ['left-standing'],
+  });
   expect(exitCode, text).toBe(0);
 });
