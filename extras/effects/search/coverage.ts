@@ -11,7 +11,7 @@ import { parseCaseId, RULE } from '../check/rules/index.ts';
 import { isInternal } from '../history/calls.ts';
 import type { History } from '../history/history.ts';
 import { parsePoint } from '../history/points.ts';
-import { timeOf } from '../history/time.ts';
+import { jobIn, timeOf } from '../history/time.ts';
 import { type Unseen, unseen } from '../history/unseen.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import { hasSeenTransactions, type Run, type Writer } from './run.ts';
@@ -25,12 +25,15 @@ export function writersIn(
   firstTriedAt: number,
   isPoll: (call: CallEvent) => boolean,
 ): NonNullable<Run['writers']> {
+  /** While time passes, `recover` runs as a scheduled job. */
+  const jobBefore = (call: CallEvent): string | undefined =>
+    jobIn(events.findLast((event) => event.type === 'note' && timeOf(event) < timeOf(call)));
   const writerOf = (call: CallEvent): Writer => ({
     call: isInternal(call) ? `"${call.label}"` : `${call.effect}.${call.verb}`,
     point: call.exposure?.point,
     isExcluded: call.exposure?.isExcluded === true,
     isPoll: isPoll(call),
-    isOfRecover: call.phase === 'recover',
+    isOfRecover: call.phase === 'recover' || jobBefore(call) === 'recover',
   });
   const counted = countedEffectsOf(spec);
   /** If a file counts no effect, its pass rests on the invariants alone. */
