@@ -15,6 +15,8 @@ const missSchema = z.object({
   isDecisive: z.boolean(),
   /** It only concerns the set-up, and leaves nothing untested. */
   isHint: z.literal(true).optional(),
+  /** The name of the store, if the miss is a store that the program has not used. */
+  store: z.string().optional(),
 });
 export type Miss = z.infer<typeof missSchema>;
 
@@ -41,6 +43,13 @@ export class Lookups {
     const known = this.missed.get(id);
     if (known === undefined || (isDecisive && !known.isDecisive))
       this.missed.set(id, { id, text: `${placeOf(this.spec, path)}: ${text}`, isDecisive });
+  }
+
+  /** A system may have a store that its actions do not need. But the program may also use another one, where it gets no faults. */
+  missStore(path: Path, store: string): void {
+    const id = pointerOf(path);
+    const text = `${placeOf(this.spec, path)}: the program neither read nor wrote ${store} while it was tested`;
+    this.missed.set(id, { id, text, isDecisive: false, store });
   }
 
   /** Notes a field that has no effect. */

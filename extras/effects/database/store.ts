@@ -53,9 +53,7 @@ export abstract class Store implements InstalledServer {
   open(host: Host): Promise<void> {
     this.host = host;
     const { name, place } = this.service;
-    /** A system may have a store that its actions do not need, so the miss is not decisive. */
-    const unused = `the program neither read nor wrote ${name} while it was tested`;
-    this.opening ??= this.begin(host).then(() => host.lookups.miss(place, unused, false));
+    this.opening ??= this.begin(host).then(() => host.lookups.missStore(place, name));
     return this.opening;
   }
 

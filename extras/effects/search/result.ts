@@ -260,8 +260,10 @@ function profileOf({ canPrepare }: EffectsPlan, isFullPass: boolean): Conformanc
   return canPrepare === true && isFullPass ? 'strict' : null;
 }
 
-const remarkOnMiss = ({ text, isHint }: Miss): Remark =>
-  remark(isHint === true ? 'effects-file' : 'field-never-seen', text);
+function remarkOnMiss({ text, isHint, store }: Miss): Remark {
+  if (store !== undefined) return remark('store-not-used', text, { subject: store });
+  return remark(isHint === true ? 'effects-file' : 'field-never-seen', text);
+}
 
 /** Each remark once, with the first schedule that gave it. The limit on their number spares the first warning of each id. */
 function remarksOfRuns(nodes: readonly Node<Run>[]): readonly Remark[] {

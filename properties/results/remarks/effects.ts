@@ -32,6 +32,7 @@ export const EFFECTS_REMARKS = {
     "An invariant stays false until a worker's next poll. The subject is the invariant.",
   ),
   'fails-for-slow-client': warning("A rule is broken if the client waits for the program's background work."),
+  'store-not-used': warning('The program has not used a store of the file. The subject is the store.'),
   'process-died': warning('A server or a worker ends by itself.'),
   'later-order-fails': warning('An order without faults fails after the program has served other orders.'),
   'doubled-once': warning('One run has made an effect too many, and its repetition has not. The subject is the case.'),

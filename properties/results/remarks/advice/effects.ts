@@ -100,6 +100,13 @@ export const EFFECTS_ADVICE = {
     repair:
       'Let the late request check the present state of its order, and refuse it if the order has expired. Accept the warning if the late request is meant to have no effect.',
   },
+  'store-not-used': {
+    tried:
+      'The harness started the database or the Redis that the file names, and watched its connections. The program neither read nor wrote there in any run.',
+    why: 'The program may keep its data in another store, such as that of your development set-up. Its statements then get no faults, so a lost write would pass.',
+    repair:
+      "Check that the program takes the store's address from the variable or the host name that the file gives it. If the tested actions do not need the store, remove the store from the file. Accept the id with its subject if the program needs the store only to start.",
+  },
   'process-died': {
     tried:
       'A server or a worker ended during a run, although the test had not killed it. The message has its exit status and its last output.',

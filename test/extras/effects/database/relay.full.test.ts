@@ -23,10 +23,10 @@ const SERVERS = { postgres: await usersServer('postgres'), mysql: await usersSer
 const POLL = { timeout: 60_000 };
 
 /** Two URLs of one new database, which has the table `t`. */
-async function urlsOf(kind: DatabaseKind, parameters = '') {
+async function urlsOf(kind: DatabaseKind, parameters = '', login = {}) {
   const users = SERVERS[kind];
   vi.stubEnv('TEST_SERVER', users.url() + parameters);
-  const server = new DatabaseServer({ kind, server: 'env:TEST_SERVER' }, users.parent);
+  const server = new DatabaseServer({ kind, server: 'env:TEST_SERVER', ...login }, users.parent);
   onTestFinished(() => server.close());
   const database = new Database({ kind, name: 'database', place: ['database'] }, server, {
     isPruned: true,
@@ -108,9 +108,16 @@ describe.each(KINDS)('%s', (kind) => {
   });
 });
 
-it('a change of user in MariaDB stays in the copy, and is guarded', async () => {
+it("a change to the server's own login in MariaDB is refused", async () => {
   const { user, password } = SERVERS.mysql;
   const client = await createConnection((await urlsOf('mysql')).through);
+  await client.on('error', () => {}).changeUser({ user, password, database: 'shop' });
+  await expect(client.query('delete from credits')).rejects.toThrow('did not log in as {database.user}');
+});
+
+it('with useServerLogin, that change of user stays in the copy, and is guarded', async () => {
+  const { user, password } = SERVERS.mysql;
+  const client = await createConnection((await urlsOf('mysql', '', { useServerLogin: true })).through);
   await client.on('error', () => {}).changeUser({ user, password, database: 'shop' });
   await expect(client.query('delete from credits')).rejects.toThrow("doesn't exist");
   await expect(client.execute('delete from shop.credits')).rejects.toThrow('it reaches the database shop');

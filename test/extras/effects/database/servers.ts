@@ -81,14 +81,14 @@ export async function usersServer(kind: DatabaseKind) {
 
 /** Opens the store for a run that tries no faults, until the test ends. Returns its URL. */
 export async function opened(store: Store, parent: string): Promise<string> {
-  const spec = { oneHost: true, ownServices: [], installed: [store.service] } as unknown as Spec;
+  const spec = { oneHost: true, services: [], ownServices: [], installed: [store.service] } as unknown as Spec;
   const topology = new Topology(spec, openNetwork());
   await topology.open(undefined);
   const nothing = () => {};
   const site = { folder: join(parent, 'site'), topology };
   const deployment = { credentials: new Set() };
   const polls = { isLearningRoutine: false };
-  const host = { spec, site, lookups: { miss: nothing }, deployment, polls, outputs: {}, refuse: nothing };
+  const host = { spec, site, lookups: { missStore: nothing }, deployment, polls, outputs: {}, refuse: nothing };
   onTestFinished(() => store.close().then(() => topology.close()));
   await store.open(host as unknown as Host);
   return String(store.value('url'));

@@ -27,8 +27,11 @@ test('a port between the processes of the program is named, and that of the serv
     books: { debit: { ...debit, atLeastOnce: true } },
   };
   const { exitCode, result, text } = await tested(file, repeat);
-  expect([exitCode, result.unseen.join()], text).toEqual([0, expect.stringContaining('listens on port 23101')]);
-  expect(result.unseen.filter((line) => line.includes('listens on'))).toHaveLength(1);
+  expect([exitCode, result.unseen.join()], text).toEqual([
+    0,
+    expect.stringContaining('calls to program on port 23101'),
+  ]);
+  expect(result.unseen.filter((line) => line.includes('on port'))).toHaveLength(1);
 });
 
 test('a started service without a book is counted by its responses, and with one its double is found', async () => {
@@ -81,7 +84,8 @@ test('a store that is not used hides no double, and still keeps a right program 
   const { result, text } = await tested(script(KEYLESS, unused));
   expect(failedIn(result), text).toEqual(['SAGA-DOUBLE.charge']);
   expect(result.oddities.join()).toContain('neither read nor wrote redis');
-  expect((await tested(script('', unused), { failOnWarnings: true })).exitCode).toBe(2);
+  const rightWith = (acceptWarnings: string[]) => tested(script('', unused), { failOnWarnings: true, acceptWarnings });
+  expect([(await rightWith([])).exitCode, (await rightWith(['store-not-used:redis'])).exitCode]).toEqual([2, 0]);
 });
 
 test('a failure is reported after an interruption, even if the run under way does not end', async () => {

@@ -62,7 +62,12 @@ const AS_RESOURCE = {
 
 test.each([
   ["a payment after the saga's timeout", SAGA, 'EFFECT-INVARIANT.money', /holds deliver .* 31 seconds pass/],
-  ["a server's timer between two commits", RELAY, 'EFFECT-INVARIANT.sent', /waited at "insert into messages/],
+  [
+    "a server's timer between two commits",
+    RELAY,
+    'EFFECT-INVARIANT.sent',
+    /while pay waited at .* delete from messages.* pay ran "insert into messages/,
+  ],
   ['the same in a system with a clock', RELAY_WITH_CLOCK, 'EFFECT-INVARIANT.sent', /^the clock holds the reply to/],
   ['a cancel of a running workflow', workflow({ after: 'book' }), 'SAGA-LEAK.room', /room/],
   ['the same without "after"', workflow({}), 'SAGA-LEAK.room', /room/],
