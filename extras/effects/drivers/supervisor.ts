@@ -19,6 +19,13 @@ import { becomesReady, lastOutputOf, whyNotReady } from './readiness.ts';
 import type { RunParts } from './run-parts.ts';
 import { settle } from './short-waits.ts';
 
+/** What a process has been through when it ends by itself. */
+interface Life {
+  readonly hasWorked: boolean;
+  /** The latest step of the clock went past a timer while the process was running. */
+  readonly hasMetSkip: boolean;
+}
+
 interface LaunchOptions extends Pick<Handlers, 'linger'> {
   /** It is not on the program's machine, so no power cut hits it. */
   readonly isObserver?: boolean;
@@ -268,15 +275,17 @@ export class Supervisor {
   private restartAtItsEnd(instance: Instance, program: Program): void {
     if (this.watched.has(program)) return;
     this.watched.add(program);
-    const { until, time, events, now, scheduler, watchdog } = this.run;
-    const [firstEvent, startedAt] = [events.length, now()];
+    const { until, time, events, now, scheduler, watchdog, deployment } = this.run;
+    const [firstEvent, startedAt, offsetAtStart] = [events.length, now(), deployment.offset];
     /** No time passes until it is running again, unless a fault keeps it down. */
     const restartWhenGone = async () => {
       await scheduler.holding(() => program.exited);
       await time?.downtime;
       watchdog.throwIfHalted();
       const hasWorked = now() - startedAt >= MINUTE || firstJobCallIn(events, firstEvent) !== undefined;
-      if (!program.isKilled) this.noteOwnEnd(instance, program, hasWorked);
+      /** No step is made between two starts, so an earlier skip would excuse a crash at every start for ever. */
+      const hasMetSkip = scheduler.hasJustSkipped && deployment.offset > offsetAtStart;
+      if (!program.isKilled) this.noteOwnEnd(instance, program, { hasWorked, hasMetSkip });
       watchdog.throwIfHalted();
       if (this.isOpeningSystem) await scheduler.hold({ mostMs: backoffAfter(this.crashes.get(instance) ?? 1) });
       watchdog.throwIfHalted();
@@ -289,12 +298,12 @@ export class Supervisor {
   }
 
   /** A worker may crash on a fault. One that keeps crashing, or that crashes beside a server without any fault, ends the run. */
-  private noteOwnEnd(instance: Instance, ended: Program, hasWorked: boolean): void {
-    const { spec, isFaultless, log, watchdog, scheduler, deployment } = this.run;
+  private noteOwnEnd(instance: Instance, ended: Program, { hasWorked, hasMetSkip }: Life): void {
+    const { spec, isFaultless, log, watchdog, deployment } = this.run;
     /** Many workers exit with 0 after some jobs or minutes, and leave their next start to a supervisor. */
     const hasRetired = ended.exit?.code === 0 && hasWorked;
     /** It may also have a watchdog of its own, which takes a long step of the clock for a hang and ends the process. */
-    const isBlameless = hasRetired || scheduler.hasJustSkipped;
+    const isBlameless = hasRetired || hasMetSkip;
     /** The report warns of each dead process that is still in `lasting`. */
     if (isBlameless) deployment.lasting.delete(ended);
     else this.crashes.set(instance, (this.crashes.get(instance) ?? 0) + 1);
