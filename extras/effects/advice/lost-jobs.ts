@@ -1,7 +1,7 @@
 /** Why the work of a queued job is not done, or is done only in part. Each function returns undefined unless it sees its pattern. */
 
 import { hasWorker } from '../../../conformance/harness/effects-file/spec.ts';
-import { type CallEvent, isUnclear } from '../../../conformance/harness/events/events.ts';
+import { type CallEvent, changesIn, isUnclear } from '../../../conformance/harness/events/events.ts';
 import { faultNamed } from '../../../conformance/harness/search/faults.ts';
 import { HOW_TO_DECLARE_FAILED_JOBS } from '../check/job-traces.ts';
 import { promisesOnlyJob } from '../check/queued-jobs.ts';
@@ -35,6 +35,15 @@ export function whyJobIsUndone(failure: FailureContext, deliveries: readonly Del
   return failure.isMissing && couldBeSeen && !hasFault ? advise('job/never-begun', {}) : undefined;
 }
 
+/** The missing effect took place at its provider, and was undone. So its job was done. */
+function wasUndone({ events, finding }: FailureContext): boolean {
+  const states = events
+    .flatMap(changesIn)
+    .filter(({ effect, subject }) => effect === finding.effect && subject === finding.subject)
+    .map(({ to }) => to);
+  return states.includes('stands') && states.at(-1) === 'gone';
+}
+
 /** If the missing effect is that of an accepted job, the fix also says how a program may give a job up. */
 export function withAdviceOnTraces(explanation: Explanation, failure: FailureContext, history: History): Explanation {
   const { spec, finding, calls } = failure;
@@ -45,6 +54,7 @@ export function withAdviceOnTraces(explanation: Explanation, failure: FailureCon
     !requestsOf(operation, history).some(({ outcome }) => outcome === 'ok' && operation.wasPending === true);
   const isMissing = finding.rule === 'SAGA-SUCCESS' || finding.rule === 'EFFECT-ACK';
   if (!isMissing || history.isFaultless || !history.operations.some(isAcceptedJob)) return explanation;
+  if (wasUndone(failure)) return explanation;
 
   const failed = calls.findLast(({ fault }) => fault !== null);
   /** The reasons `missing/…` are about a response that has claimed the effect itself. */

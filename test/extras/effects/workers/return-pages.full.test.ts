@@ -46,7 +46,9 @@ describe('a payment that the shop learns of on its return page', () => {
   test("does not take the faults from the checkout's own job", async () => {
     const file = shop('right', '202', { pending: { status: 202 } });
     const { points } = await played({ ...file, env: { ...file.env, MAIL: '30' } });
-    expect(points.map(({ id }) => id).join('\n')).toMatch(/^checkout\/sql\(update holds set mailed = [^)]*\)#1$/m);
+    expect(points.map(({ id }) => id).join('\n')).toMatch(
+      /^checkout\/worker>database sql\(update holds set mailed = [^)]*\)#1$/m,
+    );
   });
 
   test('is not blamed in the run of another action that follows the checkout', async () => {
