@@ -127,7 +127,7 @@ export function resultOf(
   const mayWarnOfRealTime = asksForTime && !isReplay && unclocked === undefined;
   const remarks = [
     ...(mayWarnOfRealTime ? warningOfRealTime(nodes.map(({ run }) => run)) : []),
-    ...missed.filter((miss) => mayConcernFailure(miss) || !hasFailure).map(remarkOnMiss),
+    ...missed.filter((miss) => mayConcernFailure(miss) || !hasFailure).map((miss) => remarkOnMiss(miss, root)),
     ...replayedCases.flatMap((each) => each.remarks ?? []),
     ...unrepeated
       .filter(({ label }) => isConfirmed(label))
@@ -260,8 +260,9 @@ function profileOf({ canPrepare }: EffectsPlan, isFullPass: boolean): Conformanc
   return canPrepare === true && isFullPass ? 'strict' : null;
 }
 
-function remarkOnMiss({ text, isHint, store }: Miss): Remark {
-  if (store !== undefined) return remark('store-not-used', text, { subject: store });
+/** A program that has not worked without faults may not have come as far as its store. */
+function remarkOnMiss({ text, isHint, store }: Miss, root: Run | undefined): Remark {
+  if (store !== undefined && hasPassed(root)) return remark('store-not-used', text, { subject: store });
   return remark(isHint === true ? 'effects-file' : 'field-never-seen', text);
 }
 
