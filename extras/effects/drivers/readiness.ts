@@ -41,17 +41,19 @@ async function takesRequests(instance: Instance): Promise<boolean> {
   const { ready } = instance.service;
   const socket = await instance.connect();
   if (socket === undefined) return false;
-  const isReady = ready === undefined || (await succeeds(ready, socket));
+  if (ready !== undefined) instance.readyStatus = await statusOf(ready, socket);
+  const isReady = ready === undefined || (instance.readyStatus ?? Infinity) < 400;
   socket.destroy();
   return isReady && [...instance.usedPorts].every((port) => listeningPortsOf(instance.pids).includes(port));
 }
 
-function succeeds(call: string, socket: Socket): Promise<boolean> {
+/** Undefined if no response comes. */
+function statusOf(call: string, socket: Socket): Promise<number | undefined> {
   const [method, path] = call.split(' ');
   socket.setTimeout(READY_REQUEST_MS, () => socket.destroy());
   return new Promise((resolve) => {
-    request({ method, path, createConnection: () => socket }, ({ statusCode = 500 }) => resolve(statusCode < 400))
-      .on('error', () => resolve(false))
+    request({ method, path, createConnection: () => socket }, ({ statusCode }) => resolve(statusCode))
+      .on('error', () => resolve(undefined))
       .end();
   });
 }
@@ -59,11 +61,12 @@ function succeeds(call: string, socket: Socket): Promise<boolean> {
 export const lastOutputOf = ({ said }: Program): string => (said ? `Its last output: ${said}` : 'It printed nothing');
 
 /** For a program that is still running. */
-export function whyNotReady({ name, host, service, pids }: Instance, program: Program): string {
+export function whyNotReady({ name, host, service, pids, readyStatus }: Instance, program: Program): string {
   const ports = listeningPortsOf(pids);
   const output = lastOutputOf(program);
+  const response = readyStatus === undefined ? '' : `, and got the status ${readyStatus}`;
   if (ports.includes(host.port))
-    return `${name} did not start: its "ready", ${service.ready}, never succeeded. ${output}`;
+    return `${name} did not start: its "ready", ${service.ready}, never succeeded${response}. ${output}`;
   const others = ports.length === 0 ? '' : `, but at ${ports.join(' and ')}: correct its "port"`;
   const port = service.port ?? 'the port that it was given';
   return `${name} did not start: it does not listen at ${port}${others}. ${output}`;

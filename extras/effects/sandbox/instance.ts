@@ -24,6 +24,8 @@ export class Instance {
   program: Program | undefined;
   /** Its latest start that was seen to take requests. */
   readyProgram: Program | undefined;
+  /** The status of the latest response to its `ready` request. */
+  readyStatus: number | undefined;
   /** The actions and scheduled jobs that run as commands. They call in its name, and are killed with it. */
   readonly commands: Program[] = [];
   /** Counts its starts in the current run. A process that an earlier run has left is the first. */

@@ -94,6 +94,6 @@ it('a server that is never "ready" is not said to hang', async () => {
   });
   expect([exitCode, flat(text)]).toEqual([
     3,
-    expect.stringMatching(/^ERROR .*"ready" never succeeded: GET \/health was answered 401; name/),
+    expect.stringMatching(/^ERROR .*its "ready", GET \/health, never succeeded, and got the status 401\./),
   ]);
 });
