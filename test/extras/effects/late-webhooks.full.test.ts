@@ -80,14 +80,20 @@ it('says when a late webhook did not come about, and when a following action cou
 });
 
 describe('a booth that cancels only what is not paid', () => {
-  const strict = (MUTANT: string, unpaid: boolean) => {
+  const strict = (MUTANT: string, unpaid: boolean, changes = {}) => {
     const file = booth(MUTANT, { ...CANCEL, after: 'checkout', failed: { status: 409 }, unpaid });
-    return tested({ ...file, env: { ONLY_UNPAID: 'yes' } });
+    return tested({ ...file, env: { ONLY_UNPAID: 'yes' }, ...changes });
   };
 
-  it('is told of "unpaid"', async () => {
-    const { result, text } = await strict('right', false);
+  it('is told of "unpaid", if its cancel is no undo', async () => {
+    const cancel = { call: CANCEL.call, after: 'checkout', failed: { status: 409 } };
+    const { result, text } = await strict('right', false, { actions: { checkout: CHECKOUT, cancel } });
     expect(reasonIn(result, 'EFFECT-WORKS'), text).toBe('works/paid');
+  });
+
+  it('is told that its cancel got no faults, if that works as a rival', async () => {
+    const { result, text } = await strict('right', false, only('rival'));
+    expect(result.unseen.join(), text).toContain('single faults in cancel: it was refused in a run of its own');
   });
 
   it('holds with it', async () => {

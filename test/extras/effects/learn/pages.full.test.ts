@@ -62,7 +62,7 @@ it("shows the server's error when the client fails", () => {
   const { code, err } = learnt('--env', 'MUTANT=broken');
   expect([code, flat(err)]).toEqual([
     3,
-    expect.stringMatching(/client exited with 1.*RangeError: the catalog is empty/),
+    expect.stringMatching(/the server exited with 1: RangeError: the catalog is empty/),
   ]);
 });
 

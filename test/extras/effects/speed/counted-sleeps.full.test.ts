@@ -54,7 +54,7 @@ describe('in Node, whose server has timers of its own', () => {
 
   test('a retry under its key passes, with the whole horizon', async () => {
     const { exitCode, result, text } = await tested(inNode(30, 'yes'), { only: 'reply-lost', jobs: 1 });
-    expect([exitCode, result.search?.time], text).toEqual([0, { mode: 'virtual', horizonMs: 600_000 }]);
+    expect([exitCode, result.search?.time], text).toEqual([0, { mode: 'virtual', horizonMs: 2 * 86_400_000 }]);
   });
 });
 

@@ -12,8 +12,8 @@ describe('a worker that retries under a new key', () => {
     const { result, text } = await tested(backingOff(60), { only: 'reply-lost' });
     expect(failedIn(result), text).toEqual(['SAGA-DOUBLE.charge']);
     expect(text).toMatch(/clock \d+ seconds pass/);
-    expect(flat(text)).toContain('Time virtual, with a horizon of 10 min');
-    expect(result.search?.time).toEqual({ mode: 'virtual', horizonMs: 600_000 });
+    expect(flat(text)).toContain('Time virtual, with a horizon of 2 days');
+    expect(result.search?.time).toEqual({ mode: 'virtual', horizonMs: 2 * 86_400_000 });
   });
 
   test('is not fixed by a longer backoff', async () => {
@@ -22,10 +22,10 @@ describe('a worker that retries under a new key', () => {
     expect(text).toContain('STILL FAILS');
   });
 
-  test('is caught after 50 minutes only if the file has so long a clock', async () => {
+  test('is caught after 50 minutes, unless the file has a shorter clock', async () => {
     const file = backingOff(3_000);
-    expect((await tested(file, { only: 'reply-lost' })).exitCode).toBe(0);
-    expect((await tested({ ...file, clock: '3h' }, { only: 'reply-lost' })).exitCode).toBe(1);
+    expect((await tested(file, { only: 'reply-lost' })).exitCode).toBe(1);
+    expect((await tested({ ...file, clock: '10m' }, { only: 'reply-lost' })).exitCode).toBe(0);
   });
 });
 

@@ -62,6 +62,6 @@ describe('a worker that ends with 0', () => {
   test('at once cannot be tested', async () => {
     const { exitCode, text } = await tested(shop('', 1, { worker: 'true' }));
     expect(exitCode, text).toBe(3);
-    expect(flat(text)).toContain('the worker exited with 0');
+    expect(flat(text)).toContain('worker did not start: it exited with 0');
   });
 });
