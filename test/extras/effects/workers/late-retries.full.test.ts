@@ -55,7 +55,8 @@ test('a job has the time to end after a late retry under its old key', async () 
 test('a job that meets a stored error at its second call for ever does not keep the run going', async () => {
   const post = (path: string) => `curl -sf -X POST -H "Idempotency-Key: ${path}" $BANK_URL/${path}`;
   const job = `${post('charges')} && ${post('labels')} && rm $HOME/job`;
-  const limits = { calls: 120, repairMs: 1_000 };
+  /** The job retries once at each step of the clock, and two days have about 120 steps. */
+  const limits = { calls: 300, repairMs: 1_000 };
   const file: OlderFile = {
     ...BANK,
     run: 'touch $HOME/job',
