@@ -1,12 +1,12 @@
 # The command with Node.js, Python 3 and a C compiler for `clock`, for sinks that need no more than that: `docker run -v "$PWD:/repository" finality test sink …`.
-FROM node:22-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /build
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --no-audit --no-fund
 COPY . .
 RUN npm pack --pack-destination /packed
 
-FROM node:22-bookworm-slim
+FROM node:26-bookworm-slim
 RUN apt-get update \
   && apt-get install -y --no-install-recommends python3 git gcc libc6-dev \
   && rm -rf /var/lib/apt/lists/*

@@ -50,7 +50,7 @@ export default defineConfig({
     isolate: false,
     maxWorkers: 2,
     /** Transforming the sources takes longer than most test files do, so the result is kept between runs. */
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     /** The A2A SDK prints each card that it refuses. */
     silent: 'passed-only',
     coverage: {

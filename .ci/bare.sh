@@ -39,7 +39,7 @@ prepare_bare_machine() {
   trap 'rm -rf "$work" "$bare"' EXIT
   as_ordinary_user mkdir "$bare"/{bin,home,tmp}
   provide_node
-  copy_for_user . "$bare/clone" --exclude=./{.git,.finality,'.built-*'} --exclude=./node_modules/{.cache,.vite,.experimental-vitest-cache}
+  copy_for_user . "$bare/clone" --exclude=./{.git,.finality,'.built-*'} --exclude=./node_modules/{.cache,.vite,.vitest-cache}
 }
 
 # on_bare_machine COMMAND…: within `test_step`, it also brings vitest's report back.

@@ -61,22 +61,17 @@ library_page() {
   bash scripts/try-package.sh "$work"/composite-finality-*.tgz
 }
 
-# The newer major versions need Node 22.12.
-library_page_on_newest() {
-  PATH=$(node_folder 22):$PATH bash scripts/try-package.sh "$work"/composite-finality-*.tgz vitest@5.1.2 fast-check@5.0.1 @types/node@22
+library_page_on_earlier_majors() {
+  bash scripts/try-package.sh "$work"/composite-finality-*.tgz vitest@4.1.12 fast-check@4.11.0
 }
 
-# node_folder MAJOR: installs that version of Node, and prints the folder of its program.
+# node_folder VERSION: installs that version of Node, and prints the folder of its program.
 node_folder() {
   [ -d "$work/node$1" ] || (mkdir "$work/node$1" && cd "$work/node$1" && npm init -y && npm install --engine-strict=false "node@$1") >/dev/null
   echo "$work/node$1/node_modules/node/bin"
 }
 
-# same_bytes MAJOR…: the installed package gives the committed traces on these versions of Node.
+# same_bytes VERSION: the installed package gives the committed traces on that version of Node.
 same_bytes() {
-  local major
-  for major in "$@"; do
-    "$(node_folder "$major")/node" scripts/compare-traces.mjs \
-      "$work/empty/node_modules/composite-finality/dist/bin/finality.js"
-  done
+  "$(node_folder "$1")/node" scripts/compare-traces.mjs "$work/empty/node_modules/composite-finality/dist/bin/finality.js"
 }

@@ -3,7 +3,6 @@ import { randomUUID } from 'node:crypto';
 import {
   chmodSync,
   closeSync,
-  existsSync,
   fstatSync,
   lstatSync,
   mkdirSync,
@@ -105,15 +104,12 @@ export function isWorkingFolderGone(): boolean {
   }
 }
 
-/** Makes the folder with those above it. With `recursive`, Node.js 20 never returns for a relative path in a working folder that is gone. */
+/** Makes the folder with those above it. */
 export function makeFolder(path: string, mode?: number): void {
-  if (existsSync(path) && statSync(path).isDirectory()) return;
-  if (dirname(path) !== path && !existsSync(dirname(path))) makeFolder(dirname(path), mode);
   try {
-    mkdirSync(path, mode);
+    mkdirSync(path, { recursive: true, mode });
   } catch (error) {
-    const isMadeMeanwhile = existsSync(path) && statSync(path).isDirectory();
-    if (!isMadeMeanwhile) throw isWorkingFolderGone() ? new Error(WORKING_FOLDER_GONE) : error;
+    throw isWorkingFolderGone() ? new Error(WORKING_FOLDER_GONE) : error;
   }
 }
 

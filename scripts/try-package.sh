@@ -1,7 +1,7 @@
 #!/bin/bash
 # Runs the examples of library.md, fast-check.md and logs.md in an empty project with the packed package: under vitest, under node:test, and
 # through the type checker. An example whose first line is `// FILE` is a part of that file.
-# Usage: scripts/try-package.sh PACKED.tgz [VITEST FAST-CHECK NODE-TYPES], such as vitest@5 fast-check@5 @types/node@22.
+# Usage: scripts/try-package.sh PACKED.tgz [VITEST FAST-CHECK], such as vitest@4 fast-check@4.
 # The default is our own version of each.
 set -euo pipefail
 packed=$(realpath "$1")
@@ -12,9 +12,8 @@ mkdir "$work/project" "$work/tmp"
 cd "$work/project"
 
 pinned() { node -p "const { devDependencies: all } = require('$root/package.json'); '$1@' + all['$1']"; }
-overrides=$(node -p "JSON.stringify(require('$root/package.json').overrides)")
-echo "{ \"private\": true, \"type\": \"module\", \"overrides\": $overrides }" >package.json
-npm install --prefer-offline --no-audit --no-fund --loglevel error "$packed" "${2:-$(pinned vitest)}" "$(pinned tsx)" "${4:-$(pinned @types/node)}" \
+echo '{ "private": true, "type": "module" }' >package.json
+npm install --prefer-offline --no-audit --no-fund --loglevel error "$packed" "${2:-$(pinned vitest)}" "$(pinned tsx)" "$(pinned @types/node)" \
   "${3:-$(pinned fast-check)}"
 PATH=$PWD/node_modules/.bin:$PATH
 finality init typescript >/dev/null

@@ -1,5 +1,5 @@
 /**
- * A coordinator for Composite Execution Finality, to start from. It needs Node 20 or later and a TypeScript runner.
+ * A coordinator for Composite Execution Finality, to start from. Run it with tsx, or with Node 26 in a package of "type": "module".
  *
  *     finality test coordinator module:./coordinator.ts
  *     finality test coordinator stdio:"npx tsx coordinator.ts"

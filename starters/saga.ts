@@ -1,5 +1,5 @@
 /**
- * An orchestrator of sagas, to start from. It needs Node 20 or later and a TypeScript runner.
+ * An orchestrator of sagas, to start from. Run it with tsx, or with Node 26 in a package of "type": "module".
  *
  *     finality test saga stdio:"npx tsx saga.ts"
  *     finality test saga module:./saga.ts            or import createOrchestrator in a test

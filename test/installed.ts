@@ -63,8 +63,7 @@ export function installIn(folder: string): void {
   const [lock, installed] = [join(folder, 'package-lock.json'), join(folder, 'node_modules', '.installed-from.json')];
   exclusively(`example-${basename(folder)}`, () => {
     if (existsSync(installed) && readFileSync(installed).equals(readFileSync(lock))) return;
-    /** One of Vendure's dependencies asks for Node 22, and works on 20. */
-    npm(['ci', '--prefer-offline', '--engine-strict=false'], folder);
+    npm(['ci', '--prefer-offline'], folder);
     copyFileSync(lock, installed);
   });
 }

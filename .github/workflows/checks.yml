@@ -38,7 +38,7 @@ jobs:
     timeout-minutes: 200
     # The scripts install their servers from Debian. Tests of containment and of power loss need namespaces and seccomp.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --privileged
     strategy:
       fail-fast: false

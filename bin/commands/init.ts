@@ -42,7 +42,7 @@ Examples:
   finality init party go --system lease.ts --as lock    # a skeleton with the events and fields of that role
   finality init log python        # a decision log, to put your own store behind
   finality init saga dbos         # sagas on that engine; restate and temporal are others
-  finality init typescript        # run by tsx, or by node itself from version 22.18`,
+  finality init typescript        # run by tsx, or by node itself`,
     )
     .action(
       async (

@@ -42,7 +42,7 @@ export class StrayErrorWatch {
 
   constructor(target: unknown) {
     this.target = target;
-    if (openWatches.size === 0) restorers = [interceptErrors(), interceptMicrotasks(), interceptExits()];
+    if (openWatches.size === 0) restorers = [interceptErrors(), interceptExits()];
     openWatches.add(this);
   }
 
@@ -110,22 +110,6 @@ function interceptErrors(): () => void {
     if (isStrayError && handleStrayError(error)) return true;
     /** The listeners of the process are no part of a target. If one exits, as after Ctrl-C, the process must end. */
     return context.getStore() === undefined ? emit() : context.run(undefined, emit);
-  });
-}
-
-/** Catches the error of a microtask inside the task, since Node 20 has left the asynchronous context by the time that it reports the error. */
-function interceptMicrotasks(): () => void {
-  return wrapMethod(globalThis, 'queueMicrotask', (queue, [task]) => {
-    if (context.getStore() === undefined || typeof task !== 'function') return queue();
-    return queue([
-      () => {
-        try {
-          task();
-        } catch (error) {
-          if (!handleStrayError(error)) throw error;
-        }
-      },
-    ]);
   });
 }
 

@@ -1,6 +1,6 @@
 # A job for .gitlab-ci.yml. The same script works in any other CI system.
 finality:
-  image: node:22-bookworm
+  image: node:26-bookworm
   variables:
     # These give the tests the files that the gate will use. A failed test then exits with 0 only if the baseline accepts the failure.
     # If you have no baseline, leave out FINALITY_GATE_BASELINE and --baseline.

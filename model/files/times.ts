@@ -1,5 +1,4 @@
 /** Times in files are milliseconds since 1970, or on a simulated clock. This reads the other ways of writing them. */
-import { fromString as instantOf } from 'temporal-polyfill/fns/Instant';
 import { type InputProblem, type Parsed, parsed, refused } from '../input.ts';
 import { isJsonObject, type JsonObject, type JsonValue } from '../json/canonical-json.ts';
 
@@ -45,7 +44,7 @@ const inStandardForm = (text: string): string =>
 function isoTime(text: string, pointer: string): Parsed<number> {
   const shown = JSON.stringify(text.slice(0, 60));
   try {
-    const ms = instantOf(inStandardForm(text)).epochMilliseconds;
+    const ms = Temporal.Instant.from(inStandardForm(text)).epochMilliseconds;
     // Go and .NET write the year 1 for a time that was never set. As a deadline, it would have passed long ago.
     if (ms < 0) return refused(pointer, `The time ${shown} is before 1970.`, 'Leave out a time that is not set.');
     return parsed(ms);

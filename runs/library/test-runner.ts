@@ -119,21 +119,15 @@ interface Registration {
 }
 
 /** vitest and Mocha may load several files into one process, so there only their own tree of suites shows the namesakes in a file. */
-function placeOf(
-  { task, filePath, test, diagnostic }: Context,
-  registration: Registration,
-  isInGroup: boolean,
-): SuitePlace {
+function placeOf({ task, filePath, test }: Context, registration: Registration, isInGroup: boolean): SuitePlace {
   const suite = isInGroup ? task?.suite?.suite : task?.suite;
   const { name = '', filepath, projectName } = task?.file ?? {};
   const fileOfJest = testFileOfJest();
   const testFile = filepath ?? filePath ?? test?.file ?? fileOfJest;
-  /** Under Node 20, node:test has no `filePath`. It runs each test file as a program. */
-  const entryFile = diagnostic && process.argv[1];
   const namesakes = namesakesInVitest(suite, task?.file) ?? namesakesInMocha(test?.parent) ?? registration.namesakes;
   return {
     suiteId: suite?.id ?? (fileOfJest && `${relative('', fileOfJest)}#${registration.number}`),
-    testSuite: nameOfSuite({ project: projectName, file: testFile ?? entryFile, title: registration.title, namesakes }),
+    testSuite: nameOfSuite({ project: projectName, file: testFile, title: registration.title, namesakes }),
     testFile,
     projectRoot: filepath?.endsWith(`/${name}`) ? resolve(filepath.slice(0, -name.length)) : undefined,
   };

@@ -66,7 +66,7 @@ async function asCommonJs(name, text) {
     ...COMPACT,
     format: 'cjs',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     supported: { 'dynamic-import': false },
     define: { 'import.meta': 'importMeta' },
   });

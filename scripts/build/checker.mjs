@@ -8,6 +8,6 @@ export const buildChecker = (folder) =>
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'warning',
   });

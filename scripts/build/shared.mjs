@@ -23,7 +23,7 @@ export const bundling = (...bundled) => ({
   splitting: true,
   format: 'esm',
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   external: Object.keys({ ...dependencies, ...peerDependencies }).filter(
     (name) => !ALWAYS_BUNDLED.includes(name) && !bundled.includes(name),
   ),

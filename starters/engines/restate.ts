@@ -25,19 +25,6 @@ const engineOf = (ctx: restate.WorkflowContext): Engine => ({
 });
 const isAtFirst = process.argv[2] === 'at-first';
 
-/** Restate's SDK needs it, and Node 20 does not have it: every call would hang in retries. */
-if (!('withResolvers' in Promise)) {
-  Object.assign(Promise, {
-    withResolvers: () => {
-      let settle = {};
-      const promise = new Promise((resolve, reject) => {
-        settle = { resolve, reject };
-      });
-      return { promise, ...settle };
-    },
-  });
-}
-
 const ingress = process.env.RESTATE_INGRESS_URL ?? 'http://127.0.0.1:8080';
 const admin = process.env.RESTATE_ADMIN_URL ?? 'http://127.0.0.1:9070';
 const dataDir = process.env.FINALITY_DATA_DIR ?? '.';

@@ -61,7 +61,7 @@ function plainTextOf(text: string, kind: DatabaseKind, keepsValues: boolean): st
 function namesObjectOf(database: string, statement: string): boolean {
   if (!statement.includes(`${database}.`)) return false;
   if (SYSTEM_DATABASE.test(database) && /^ ?(select|show)\b/.test(statement)) return false;
-  const name = database.replace(/[^\w]/g, '\\$&');
+  const name = RegExp.escape(database);
   const hasTableOfSameName = new RegExp(
     `^ ?(?=select|insert|update|delete|with).*\\b(from|join|update|into|as) (\\w+ )?${name}( |$)`,
   ).test(statement);

@@ -97,7 +97,7 @@ class Walk {
   }
 
   private readDocumentOperator([operator, dash = '', delimiter = '']: RegExpExecArray): void {
-    const escapedName = delimiter.replace(/['"\\]/g, '').replace(/\W/g, '\\$&');
+    const escapedName = RegExp.escape(delimiter.replace(/['"\\]/g, ''));
     const indent = dash === '' ? '' : '\t*';
     const end = new RegExp(`(?<=^|\n)${indent}${escapedName}(?=\n|$)|$`);
     this.pendingDocuments.push({ end, isQuoted: /['"\\]/.test(delimiter) });

@@ -1,11 +1,9 @@
 /** Node's own loaders. Jest replaces them, and its own cannot load an ES module without a flag. */
-import { createRequire } from 'node:module';
 import { builtFile, IS_COMMONJS } from '../package-files.ts';
 import { realProcess } from '../real-process.ts';
 
-/** Node 22 has `getBuiltinModule` only from 22.3 on. */
 export const nativeRequire = (from: string = import.meta.url): NodeJS.Require =>
-  (realProcess.getBuiltinModule?.('node:module').createRequire ?? createRequire)(from);
+  realProcess.getBuiltinModule('node:module').createRequire(from);
 
 /** The build for CommonJS turns every `import()` into `require`, except the one in that file. */
 export const nativeImport = <Module>(specifier: string): Promise<Module> =>

@@ -1,5 +1,6 @@
 /**
- * Loads a module in TypeScript, which Node 20 cannot do. The package jiti resolves and runs its files. jiti's compiler is fast, but
+ * Loads a module in TypeScript. Node itself only strips types, and knows no decorators, enums or aliases.
+ * The package jiti resolves and runs its files. jiti's compiler is fast, but
  * ignores the options in the tsconfig.json of the user's project. So each file takes one of three routes:
  *
  * | File                                                                          | Compiled by                                   |

@@ -2,7 +2,7 @@
 
 /**
  * The parser of `fetch` is WebAssembly. At its first response V8 begins to optimize it, which takes a third of a short program's time.
- * A module keeps the budget that was set when it was compiled, so the program's own modules get the usual budget of Node 20 again.
+ * A module keeps the budget that was set when it was compiled, so the program's own modules get the usual budget again.
  */
 const UNOPTIMIZED_FETCH = `
 if (typeof WebAssembly === 'object') {
@@ -11,7 +11,7 @@ if (typeof WebAssembly === 'object') {
   WebAssembly.compile = function (...given) {
     if (!String(new Error().stack).includes('node:internal/deps/undici')) return compile.apply(this, given);
     setBudget(2000000000);
-    return compile.apply(this, given).finally(() => setBudget(1800000));
+    return compile.apply(this, given).finally(() => setBudget(13000000));
   };
 }
 `;

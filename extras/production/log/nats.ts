@@ -1,5 +1,6 @@
 /** NATS JetStream: `create` of a key-value bucket, which fails if the key is there. */
 import { readFileSync } from 'node:fs';
+import type * as Kv from '@nats-io/kv';
 import { addressText } from '../../../conformance/io/address.ts';
 import { optionalLibrary } from '../../../conformance/io/libraries/optional.ts';
 import type { Held, Register, Setting } from '../../../conformance/kit/contract/decision-log.ts';
@@ -9,6 +10,9 @@ import { tlsOptions } from './tls.ts';
 /** A key has letters, digits and a few signs. */
 const keyOf = ({ compositeId, compositeDigest }: Register): string =>
   [compositeId, compositeDigest].map((text) => Buffer.from(text).toString('base64url')).join('.');
+
+/** The two clients of NATS are released apart. Each may bring its own version of their common core, with a type of connection of its own. */
+type ConnectionOfKv = ConstructorParameters<typeof Kv.Kvm>[0];
 
 const EXPIRY_MS = 2_000;
 const MONITOR_MS = 2_000;
@@ -41,7 +45,7 @@ export const NATS: Store = {
     const kv = await closingOnError(
       () => connection.close(),
       () =>
-        new Kvm(connection)
+        new Kvm(connection as unknown as ConnectionOfKv)
           .create(bucket, {
             history: 1,
             replicas,

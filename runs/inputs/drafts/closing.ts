@@ -55,7 +55,7 @@ export function problemOf(error: MachineRefused, text = ''): InputProblem {
       remedy:
         'a machine must close to a finite table: see docs/guides/authors.md. For data and guards, use defineSystem (docs/extras/own-models/own-systems.md)',
     };
-  const name = new RegExp(`(?<!\\w)${error.unknown.replace(/[^\w\s]/g, '\\$&')}(?!\\w)`);
+  const name = new RegExp(`(?<!\\w)${RegExp.escape(error.unknown)}(?!\\w)`);
   const line = text.split('\n').findIndex((each) => !/^\s*(\/\/|\/?\*|import )/.test(each) && name.test(each));
   return { pointer: line < 0 ? '' : `line ${line + 1}`, reason: error.message, remedy: error.remedy };
 }

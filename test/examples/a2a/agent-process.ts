@@ -35,7 +35,7 @@ export function bundle(entry: string, name: string): string {
     alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
   });
   return outfile;
 }

@@ -33,7 +33,7 @@ function bundled(source: string, name: string): string {
     splitting: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     /** CommonJS, whose calls of `require` do not work in this format. */
     /** The main file of jsonc-parser loads its parts in a way that no bundler can follow. */
     alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },

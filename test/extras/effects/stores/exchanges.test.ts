@@ -46,7 +46,7 @@ test.each([
   const heard = buffer(program).catch(({ code }) => code);
   server.once('data', () => server.write('response'));
   const received: Buffer[] = [];
-  server.on('data', (part) => received.push(part));
+  server.on('data', (part: Buffer) => received.push(part));
   program.write('message');
   await once(server, 'end');
   expect([await heard, String(Buffer.concat(received))]).toEqual(['ECONNRESET', arrived]);

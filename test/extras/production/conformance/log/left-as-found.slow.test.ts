@@ -72,7 +72,7 @@ const OTHERS: readonly Row[] = [
     () => servers.nats(),
     async (port) => {
       const connection = await connect({ port });
-      return new Kvm(connection)
+      return new Kvm(connection as never)
         .list()
         .next()
         .finally(() => connection.close());
