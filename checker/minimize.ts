@@ -29,7 +29,7 @@ function appearance({ tags, on }: State): unknown {
  */
 export function minimize(table: Table, countWork: (amount: number) => void): Table {
   let blocks = partition(table, appearance);
-  for (let isStable = false; !isStable; ) {
+  for (let isStable = false; !isStable;) {
     const coarse = blocks;
     blocks = partition(table, ({ index, on }) => {
       countWork(1 + on.size);

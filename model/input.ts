@@ -15,8 +15,7 @@ export interface InputProblem {
 }
 
 export type Parsed<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly problems: readonly InputProblem[] };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly problems: readonly InputProblem[] };
 
 export function parsed<T>(value: T): Parsed<T> {
   return { ok: true, value };

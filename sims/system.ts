@@ -78,8 +78,7 @@ export interface AnyScenario {
 
 /** A draft in the form in which it is sent to a worker thread: its name, or its data if it comes from a file. */
 export type SentDraft =
-  | string
-  | (NamedDraft & { readonly base?: string; readonly protocol?: object; readonly digest?: string });
+  string | (NamedDraft & { readonly base?: string; readonly protocol?: object; readonly digest?: string });
 
 /**
  * `Act` is a composite transaction, a delegated task, or a protocol with its number of participants. A system is cheap

@@ -75,7 +75,7 @@ function cyclicPartOf(all: readonly Source[]): ImportGraph {
   const graph = new Map(
     all.map((source) => [source.path, imports(source).flatMap((each) => target(source, each) ?? [])]),
   );
-  for (let sizeBefore = -1; sizeBefore !== graph.size; ) {
+  for (let sizeBefore = -1; sizeBefore !== graph.size;) {
     sizeBefore = graph.size;
     for (const [path, targets] of graph) if (!targets.some((to) => graph.has(to))) graph.delete(path);
   }

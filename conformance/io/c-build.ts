@@ -21,8 +21,7 @@ export interface CBuild {
 }
 
 export type BuildProblem =
-  | { readonly kind: 'no compiler' | 'does not fit' }
-  | { readonly kind: 'does not compile'; readonly error: string };
+  { readonly kind: 'no compiler' | 'does not fit' } | { readonly kind: 'does not compile'; readonly error: string };
 
 /** The bytes of the C library that a program gets if it starts now. An update can change its private structures, and keep its version. */
 function cLibrary(): Buffer | undefined {

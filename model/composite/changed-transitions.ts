@@ -102,7 +102,7 @@ export function idleText(draft: Draft, from: Draft, changes: readonly ChangedTra
 export function nameOf(key: string): string {
   const [value] = JSON.parse(key) as readonly [unknown];
   const parts: string[] = [];
-  for (let at = value; at !== undefined; ) {
+  for (let at = value; at !== undefined;) {
     if (typeof at === 'string') return [...parts, at].join('.');
     const [entry] = Object.entries(at as Readonly<Record<string, unknown>>);
     if (entry === undefined) break;

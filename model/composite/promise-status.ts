@@ -31,7 +31,7 @@ export function promiseStatusAfter(before: PromiseStatus, outputs: readonly Outp
 /** For each state of a child's table, the statuses with which it can be reached. State 0 is the initial one. */
 function statusesIn(table: ClosedMachine): readonly ReadonlySet<PromiseStatus>[] {
   const statuses = table.states.map((_, state) => new Set<PromiseStatus>(state === 0 ? ['none'] : []));
-  for (let hasGrown = true; hasGrown; ) {
+  for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
     for (const [row, next, outputs] of table.rows) {
       const reached = statuses[next] as Set<PromiseStatus>;

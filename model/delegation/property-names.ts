@@ -46,5 +46,4 @@ export const WIRE_PROPERTY_NAMES = {
 } as const;
 
 export type DelegationPropertyName =
-  | (typeof DELEGATION_PROPERTY_NAMES)[number]
-  | (typeof WIRE_PROPERTY_NAMES)['delegator' | 'agent'][number];
+  (typeof DELEGATION_PROPERTY_NAMES)[number] | (typeof WIRE_PROPERTY_NAMES)['delegator' | 'agent'][number];

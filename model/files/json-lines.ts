@@ -243,7 +243,7 @@ function extentOfObject(text: string): Extent {
 /** The length up to the brace that closes the first one, whatever stands between the two. */
 function endOfBraces(text: string): number | undefined {
   const scanner = createScanner(text);
-  for (let depth = 0; scanner.getPosition() < text.length; ) {
+  for (let depth = 0; scanner.getPosition() < text.length;) {
     scanner.scan();
     const first = text[scanner.getTokenOffset()];
     if (first === '{') depth += 1;

@@ -42,8 +42,7 @@ type FromChild = Extract<Message, { readonly type: (typeof FROM_CHILD)[number] }
  * exist only in the harness.
  */
 export type CoordinatorEvent =
-  | Exclude<HeadEvent, { readonly type: `${'FOLD' | 'ROGUE'}.${string}` }>
-  | (FromChild & { readonly child: string });
+  Exclude<HeadEvent, { readonly type: `${'FOLD' | 'ROGUE'}.${string}` }> | (FromChild & { readonly child: string });
 export type CoordinatorOutput =
   | (Sends<Exclude<Message, FromChild | { readonly type: 'OPERATOR' }>> & { readonly child: string })
   | (OutputOf<'observe'> & { readonly child?: string })

@@ -35,8 +35,7 @@ const lineSchema = z.discriminatedUnion('event', [
 ]);
 
 export type ReadRun =
-  | { readonly ok: true; readonly value: RunRecord }
-  | { readonly ok: false; readonly problems: readonly InputProblem[] };
+  { readonly ok: true; readonly value: RunRecord } | { readonly ok: false; readonly problems: readonly InputProblem[] };
 
 export class RunReader {
   private line = 0;

@@ -41,11 +41,7 @@ type Log = Readonly<Record<'write' | 'read', (...args: never[]) => Promise<unkno
 
 /** A name as on the command line, a function that starts an implementation in this process, or one that runs already. */
 export type TargetInput =
-  | string
-  | ((host: TargetHost) => TargetObject | Log | Promise<TargetObject | Log>)
-  | TargetObject
-  | Log
-  | Target;
+  string | ((host: TargetHost) => TargetObject | Log | Promise<TargetObject | Log>) | TargetObject | Log | Target;
 
 export type AnyTarget = TargetInput | CreateHooks;
 

@@ -29,8 +29,7 @@ export interface Saga {
 }
 
 export type Result =
-  | { readonly state: 'success' | 'compensated' }
-  | { readonly state: 'escalated'; readonly open: readonly string[] };
+  { readonly state: 'success' | 'compensated' } | { readonly state: 'escalated'; readonly open: readonly string[] };
 
 /** `since`: when the call was sent that had the effect, or an earlier one. */
 type Effect =

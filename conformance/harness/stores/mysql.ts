@@ -217,7 +217,7 @@ export const MYSQL: Engine = {
   async awaitTurn(link) {
     const lock = "select get_lock(concat('composite-finality ', crc32(coalesce(database(), ''))), 60) as got";
     /** `get_lock` gives 0 after its 60 seconds, and is then asked again. */
-    for (let got = 0; got !== 1; ) got = Number((await link.rows(lock))[0]?.got);
+    for (let got = 0; got !== 1;) got = Number((await link.rows(lock))[0]?.got);
   },
   escaped: (text) => text.replaceAll('\\', '\\\\').replaceAll("'", "''"),
   pass: passMysql,

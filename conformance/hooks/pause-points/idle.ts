@@ -49,7 +49,7 @@ export async function untilQuiet(
 ): Promise<boolean> {
   const deadline = preciseTime() + LONGEST_WAIT_MS;
   const mostTraffic = relay.traffic + POLLING_TRAFFIC;
-  for (let quietPolls = 0; quietPolls < quietMs / POLL_MS; ) {
+  for (let quietPolls = 0; quietPolls < quietMs / POLL_MS;) {
     if (isOver() || relay.traffic > mostTraffic || preciseTime() > deadline) return false;
     const { traffic } = relay;
     await sleep(POLL_MS);

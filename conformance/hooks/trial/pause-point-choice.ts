@@ -38,8 +38,7 @@ const unlessUnusable = <T>(work: Promise<T>): Promise<T | undefined> =>
 
 /** The writes to files as pause points, or the reason why there are none. */
 type FilePoints =
-  | { readonly points: PausePoints; readonly whyNone?: never }
-  | { readonly points?: never; readonly whyNone: string };
+  { readonly points: PausePoints; readonly whyNone?: never } | { readonly points?: never; readonly whyNone: string };
 
 export class PausePointChoice {
   private readonly driver: HooksDriver;

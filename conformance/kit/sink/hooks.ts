@@ -62,8 +62,7 @@ export function refuseLongReference(reference: unknown): void {
  * has accepted the post under this id, and does not show it yet. The journal keeps that for later calls.
  */
 export type HookAnswer<Own extends Outcome = Outcome> =
-  | Own
-  | { readonly outcome: Own; readonly reference?: string; readonly why?: string; readonly acceptedAs?: string };
+  Own | { readonly outcome: Own; readonly reference?: string; readonly why?: string; readonly acceptedAs?: string };
 
 /**
  * It means `(call: Call) => Answer | Promise<Answer>`, under which TypeScript would widen the result of `async () => 'done'` to a string.

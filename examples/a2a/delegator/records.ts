@@ -5,12 +5,7 @@
 import { Database, type DatabaseOptions } from '../database.ts';
 
 export type Obligation =
-  | 'none'
-  | 'revocation_pending_compensation'
-  | 'compensation_unconfirmed'
-  | 'escalated'
-  | 'discharged'
-  | 'written_off';
+  'none' | 'revocation_pending_compensation' | 'compensation_unconfirmed' | 'escalated' | 'discharged' | 'written_off';
 
 export interface Delegation {
   readonly id: string;

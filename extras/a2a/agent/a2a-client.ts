@@ -245,7 +245,7 @@ export class A2aClient {
     if (signal.aborted) cut();
     try {
       const all = { ...question, headers: { ...headers, ...question.headers }, most: LONGEST_ANSWER };
-      for (let closed = 0; ; ) {
+      for (let closed = 0; ;) {
         const answer = await exchange(url, all, { signal: end.signal }).catch((error: unknown) => {
           if (!isClosed(error) || ++closed > CLOSED_RETRIES) throw error;
         });

@@ -56,7 +56,7 @@ export class Asking {
    */
   async settle(): Promise<void> {
     const until = this.trial.now() + this.trial.responseTimeoutMs;
-    for (let accidents = 0; this.trial.now() < until; ) {
+    for (let accidents = 0; this.trial.now() < until;) {
       const open = this.asked.filter((each) => isPending(each) || (isAccident(each) && accidents < ACCIDENTS));
       if (open.length === 0) return;
       if (open.some(isAccident)) accidents++;

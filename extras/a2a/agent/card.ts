@@ -22,8 +22,7 @@ export interface Card {
 }
 
 export type Declared =
-  | { readonly isRight: true; readonly params: ExtensionParams }
-  | { readonly isRight: false; readonly why: string };
+  { readonly isRight: true; readonly params: ExtensionParams } | { readonly isRight: false; readonly why: string };
 
 const words = z.string().min(1).max(128);
 const cardSchema = z.looseObject({

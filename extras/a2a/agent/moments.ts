@@ -55,7 +55,7 @@ async function comesTo(lane: Lane, effects: number): Promise<boolean> {
 }
 
 async function hasEndedOr(lane: Lane, effects: number): Promise<void> {
-  for (const until = lane.trial.now() + lane.trial.responseTimeoutMs; lane.trial.now() < until; ) {
+  for (const until = lane.trial.now() + lane.trial.responseTimeoutMs; lane.trial.now() < until;) {
     const task = await lane.look();
     if (task === undefined || isTerminal(task) || (await comesTo(lane, effects))) return;
   }

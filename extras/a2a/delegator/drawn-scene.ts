@@ -24,7 +24,7 @@ export async function playDrawn(trial: DelegatorTrial, steps: readonly DrawnStep
   await trial.driver.observe();
   const dues = () => trial.delegations.all.map(({ witness }) => dueOf(witness.account));
   /** With many tasks a delegator may work in batches, so its time begins anew with each progress. */
-  for (let before = ''; !trial.hasFailed && dues().some((due) => due !== null); ) {
+  for (let before = ''; !trial.hasFailed && dues().some((due) => due !== null);) {
     before = dues().join();
     const hasMoved = await trial.eventually(
       async () => dues().join() !== before,

@@ -44,12 +44,7 @@ type Hooks = Pick<SchedulerWait, 'isOver' | 'atRest' | 'nextStopMs' | 'grain'>;
 /** At a call or statement, time passes before it arrives, before its answer does, or after a kill in place of the answer. */
 export const WAITS = ['a slow request', 'a slow reply', 'downtime'] as const;
 export type Wait =
-  | (typeof WAITS)[number]
-  | 'a slow customer'
-  | 'a slow delivery'
-  | 'a late repeat'
-  | 'a pause'
-  | 'a slow commit';
+  (typeof WAITS)[number] | 'a slow customer' | 'a slow delivery' | 'a late repeat' | 'a pause' | 'a slow commit';
 
 export class Time {
   /** The file's `clock`, in ms. */

@@ -2,12 +2,7 @@
 import type { Kind } from '../../../conformance/harness/stores/statements.ts';
 
 export type StatementFault =
-  | 'kill-after'
-  | 'reply-lost'
-  | 'serialization-failure'
-  | 'kill-before'
-  | 'request-lost'
-  | 'error-before';
+  'kill-after' | 'reply-lost' | 'serialization-failure' | 'kill-before' | 'request-lost' | 'error-before';
 
 /** Whether the writes of a statement outlast a crash. */
 export const isDurable = (kind: Kind, isInTransaction: boolean): boolean =>

@@ -137,7 +137,7 @@ export class BackgroundWork {
     const { context } = this;
     if (!context.scheduler.isVirtual) return this.awaitInRealTime();
     const mostMs = nearHorizonOf(context.spec);
-    for (let faults = -1; faults < this.faultCount; ) {
+    for (let faults = -1; faults < this.faultCount;) {
       faults = this.faultCount;
       const isOver = () => this.faultCount > faults;
       await this.advance({ mostMs, isOver, ...this.hooksOf(new RecordWatch(context, this.observer)) });
@@ -196,7 +196,7 @@ export class BackgroundWork {
   /** Waits until the program has settled, and the checker finds no such violation. A job that has made an effect may still meet a fault. */
   private async awaitEndOf(isAwaited: (violation: Violation) => boolean, patienceMs: () => number): Promise<void> {
     await settle(this.context);
-    for (let progress = -1; progress < this.progress; ) {
+    for (let progress = -1; progress < this.progress;) {
       const waited = await this.advanceWhile(isAwaited, patienceMs);
       this.hasWaitedInVain = waited === 'in vain';
       if (waited === 'in vain') this.noteWaitInVain(patienceMs());
@@ -214,7 +214,7 @@ export class BackgroundWork {
     const { context, observer } = this;
     let isBehind = await context.inBackground(() => observer.tend().then(() => this.isBehind(isAwaited)));
     if (!isBehind) return 'not at all';
-    for (let progress = -1; isBehind && progress < this.progress; ) {
+    for (let progress = -1; isBehind && progress < this.progress;) {
       progress = this.progress;
       const turns = new Turns(context.deployment.dir);
       /** A change in the program's memory makes no turn, so the records are also read whenever the time has doubled. */

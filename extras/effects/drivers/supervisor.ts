@@ -232,7 +232,7 @@ export class Supervisor {
   /** Waits until the program has settled, and starts it again as often as it ends meanwhile. */
   async awaitIdle(): Promise<void> {
     await this.ensureRunning();
-    for (let restarts = -1; restarts < this.restarts; ) {
+    for (let restarts = -1; restarts < this.restarts;) {
       restarts = this.restarts;
       await settle(this.run);
       await this.ensureRunning();

@@ -32,7 +32,7 @@ export class Layout {
 
   /** Gives a field at least so many bits. */
   widen(field: number, bits: number): void {
-    for (let low = this.bits[field] as number; low < bits; ) {
+    for (let low = this.bits[field] as number; low < bits;) {
       if (this.usedBits === WORD_BITS) [this.words, this.usedBits] = [this.words + 1, 0];
       const width = Math.min(bits - low, WORD_BITS - this.usedBits);
       this.pieces.push({ field, low, shift: this.usedBits, word: this.words - 1, mask: (1 << width) - 1 });

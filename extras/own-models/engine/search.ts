@@ -117,7 +117,7 @@ export class Search {
   /** The states from the first one to this one. */
   chain(state: number): readonly number[] {
     const chain = [state];
-    for (let at = state; at > 0; ) {
+    for (let at = state; at > 0;) {
       at = this.parents[at] as number;
       chain.push(at);
     }

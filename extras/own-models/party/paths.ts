@@ -60,7 +60,7 @@ export class PartyPaths {
   all(): Successors {
     const all = new Map<number, Place[]>([[this.party, [this.start]]]);
     const search = ++this.searches;
-    for (let level: readonly Place[] = [this.start]; level.length > 0; ) {
+    for (let level: readonly Place[] = [this.start]; level.length > 0;) {
       const next = this.successors(level, Number.POSITIVE_INFINITY, search);
       for (const [transition, places] of next) all.set(transition, (all.get(transition) ?? []).concat(places));
       level = [...next.values()].flat();

@@ -111,7 +111,7 @@ export class Waits {
   private async pauseInSteps(ms: number, signal: AbortSignal): Promise<void> {
     const { clock } = this.ports;
     const began = clock.now();
-    for (let waited = 0; waited < ms && !signal.aborted; ) {
+    for (let waited = 0; waited < ms && !signal.aborted;) {
       waited = Math.min(ms, 2 * waited + FIRST_PAUSE_MS);
       await clock.until(began + waited);
     }

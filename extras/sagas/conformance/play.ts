@@ -49,7 +49,7 @@ export class Play {
   async run(): Promise<void> {
     const { trial, waiting } = this;
     const { sagas: plans, afterwards = [] } = this.each.scenario;
-    for (let from = 0; from < plans.length && !this.isOver; ) {
+    for (let from = 0; from < plans.length && !this.isOver;) {
       const later = plans.findIndex(({ isLater }, index) => index > from && isLater === true);
       const together = plans.slice(from, later < 0 ? undefined : later);
       await waiting.until((await this.begin(together)).filter(({ effects }) => !effects.isHeldBack));

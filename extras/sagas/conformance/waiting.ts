@@ -82,7 +82,7 @@ export class Waiting {
       const progress = { count: -1, at: 0, calls: 0 };
       awaited.set(saga, { askFrom: 0, askedAt: 0, asking: undefined, calls: -1, progress });
     }
-    for (let ms = 0; awaited.size > 0; ) {
+    for (let ms = 0; awaited.size > 0;) {
       if (trial.isDown) ms = 0;
       await trial.up();
       if (trial.hasVirtualClock) await this.advance(ms);

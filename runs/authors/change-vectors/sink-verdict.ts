@@ -6,8 +6,7 @@ import { isAmong } from './situation.ts';
 
 /** What was seen after one vector, or why nothing was. `seesWithdrawals`: a reservation that never became a promise would have been seen. */
 export type Seen =
-  | { readonly outcome: ChildOutcome; readonly seesWithdrawals: boolean }
-  | { readonly whyNotJudged: string };
+  { readonly outcome: ChildOutcome; readonly seesWithdrawals: boolean } | { readonly whyNotJudged: string };
 
 type VectorVerdict = SinkOnVectors['vectors'][number];
 

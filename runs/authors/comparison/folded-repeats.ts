@@ -18,7 +18,7 @@ export function withFoldedRepeats<Step extends { readonly text: string }>(
   const texts = steps.map(({ text }) => text);
   const lengths = Array.from({ length: LONGEST_LOOP }, (_, index) => index + 1);
   const folded: Step[] = [];
-  for (let start = 0; start < steps.length; ) {
+  for (let start = 0; start < steps.length;) {
     const length = lengths.find((each) => repeatsAt(texts, start, each) >= LEAST_REPEATS);
     if (length === undefined) {
       folded.push(steps[start++] as Step);

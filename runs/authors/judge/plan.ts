@@ -81,13 +81,7 @@ export interface FailedProof<Draft, Shown extends Counterexample> {
 }
 
 export type WhyUndecided =
-  | 'doubt'
-  | 'limit'
-  | 'interruption'
-  | 'untaken transition'
-  | 'no proof'
-  | 'never comes up'
-  | 'no check';
+  'doubt' | 'limit' | 'interruption' | 'untaken transition' | 'no proof' | 'never comes up' | 'no check';
 
 export type Answer<Draft, Shown extends Counterexample> = { readonly question: Question } & (
   | { readonly verdict: 'proved'; readonly scope: string }

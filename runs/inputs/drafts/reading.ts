@@ -37,7 +37,7 @@ const CHANGING: DraftAnswer = {
 };
 
 const say = (line: string): void => {
-  for (let rest = Buffer.from(`${line}\n`); rest.length > 0; ) rest = rest.subarray(written(rest));
+  for (let rest = Buffer.from(`${line}\n`); rest.length > 0;) rest = rest.subarray(written(rest));
 };
 /** A pipe that is full takes nothing for the moment. */
 function written(bytes: Uint8Array): number {

@@ -46,7 +46,7 @@ export class CampaignPreview<Act, Scenario extends AnyScenario> {
 
   /** Makes the first runs of the plan, until `isReached` says that they have done enough, or at most `mostRuns` of them. */
   runUntil(isReached: () => boolean, mostRuns: number): void {
-    for (let done = 0; !isReached() && done < mostRuns; ) {
+    for (let done = 0; !isReached() && done < mostRuns;) {
       // The question costs as much as many runs, so it is asked ever more rarely.
       const runs = Math.min(Math.max(BLOCK_RUNS, done), mostRuns - done);
       this.campaign.block(done, runs, WITHOUT_HASHES);

@@ -19,8 +19,7 @@ export type Reply =
 
 /** A response that the other end has sent. */
 export type Arrived =
-  | { readonly kind: 'result'; readonly result: unknown }
-  | { readonly kind: 'error'; readonly error: RpcError };
+  { readonly kind: 'result'; readonly result: unknown } | { readonly kind: 'error'; readonly error: RpcError };
 
 /** The response to a call of the other end. With `silence`, none is ever sent. `after` is called right after the result is sent. */
 export type Served =

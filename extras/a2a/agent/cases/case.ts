@@ -39,13 +39,7 @@ export const SEEN_BY_THE_PROBE: readonly Sight[] = [
 
 /** When the next step comes. With a probe, all but the first and the last wait for an effect. */
 export type Moment =
-  | 'before any effect'
-  | 'at once'
-  | 'in a pause'
-  | 'after two effects'
-  | 'in a call'
-  | NearTheEnd
-  | 'when it has ended';
+  'before any effect' | 'at once' | 'in a pause' | 'after two effects' | 'in a call' | NearTheEnd | 'when it has ended';
 
 /** The task before it has shown how many effects an order has. An effect shows at the end of its call, or sooner. */
 type NearTheEnd = 'before its last effect' | 'at its last effect';

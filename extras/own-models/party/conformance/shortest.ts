@@ -48,7 +48,7 @@ export async function shortest(tested: TestedRole, player: Player, first: Failed
   /** What the program gets wrong may depend on steps long before, so steps are also taken out: many at first, then single ones. */
   const limit = tried.size + MAX_TRIES;
   for (let count = Math.max(1, best.path.length >> 1); count > 0; count = count > 4 ? count >> 1 : count - 1)
-    for (let from = 1; from + count < best.path.length && tried.size < limit; ) {
+    for (let from = 1; from + count < best.path.length && tried.size < limit;) {
       const failed = await attempt(suite.without(best.path, from, count));
       if (failed === undefined) from += count > 4 ? count : 1;
       else best = failed;

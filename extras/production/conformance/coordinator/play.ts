@@ -324,7 +324,7 @@ export class Play {
   /** After a violation it goes on while calls are due, so that the monitors also show what follows from it. */
   private async settle(): Promise<void> {
     const { network, trial, closure } = this;
-    for (let idle = 0; ; ) {
+    for (let idle = 0; ;) {
       const call = network.next(this.scenario.newestFirst === true);
       if (call !== undefined) {
         const fault = network.handle(call, (faults) => this.choose(call.name, faults, call));

@@ -116,7 +116,7 @@ export class Bystanders {
   ): Promise<readonly WatchedComposite[]> {
     const { trial } = this;
     const left = new Set(composites);
-    for (let since = trial.now(); left.size > 0 && trial.now() < since + ms && !trial.isOver; ) {
+    for (let since = trial.now(); left.size > 0 && trial.now() < since + ms && !trial.isOver;) {
       await trial.pause(LOOK_MS);
       for (const each of left) if ((await holds(each)) && left.delete(each)) since = trial.now();
     }

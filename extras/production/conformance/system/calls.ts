@@ -10,8 +10,7 @@ import type { Member } from './member.ts';
 
 export type Members = Readonly<Record<string, unknown>>;
 export type Answer =
-  | { readonly kind: 'result'; readonly result: Members }
-  | { readonly kind: 'error'; readonly error: RpcError };
+  { readonly kind: 'result'; readonly result: Members } | { readonly kind: 'error'; readonly error: RpcError };
 
 export const failure = (code: number, message: string): Answer => ({ kind: 'error', error: { code, message } });
 

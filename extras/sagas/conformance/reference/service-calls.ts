@@ -4,8 +4,7 @@ import { type Agent, request } from 'node:http';
 
 /** `nothing`: no answer came, or one that settles nothing, so it is unknown whether it happened. */
 export type Heard =
-  | { readonly kind: 'done'; readonly id: string }
-  | { readonly kind: 'refused' | 'not now' | 'nothing' };
+  { readonly kind: 'done'; readonly id: string } | { readonly kind: 'refused' | 'not now' | 'nothing' };
 
 /** `unsure`: ask again; `none`: this service can never say. */
 export type Found =

@@ -32,13 +32,7 @@ for await (const line of createInterface({ input: process.stdin })) {
 );
 
 type Conduct =
-  | 'undoes'
-  | 'leaves'
-  | 'orders late'
-  | 'orders nothing'
-  | 'ignores a cancel'
-  | 'refuses a cancel'
-  | 'stops slowly';
+  'undoes' | 'leaves' | 'orders late' | 'orders nothing' | 'ignores a cancel' | 'refuses a cancel' | 'stops slowly';
 
 async function tested(conduct: Conduct, options: object = {}) {
   const tasks: { state: string; orders: number }[] = [];

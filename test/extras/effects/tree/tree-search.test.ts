@@ -27,7 +27,7 @@ function run({ calls, bug }: Subject, schedule: FaultSchedule): Played {
   const injector = new Injector(schedule);
   const struck: string[] = [];
   let [ending, lives] = ['done', 1];
-  for (let call = 0; call < calls; ) {
+  for (let call = 0; call < calls;) {
     const fault = injector.at(`call-${call}`, MENU);
     if (fault !== undefined) struck.push(`${call},${fault}`);
     if (fault === 'refused') {

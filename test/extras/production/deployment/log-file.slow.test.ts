@@ -43,7 +43,7 @@ test('a file that another program has open with a WAL is refused, and left as it
   const other = spawn('sqlite3', [here.path('log.sqlite')]);
   onTestFinished(() => void other.kill());
   other.stdin.write('CREATE TABLE own (note); PRAGMA journal_mode = WAL; INSERT INTO own VALUES (1);\n.print ready\n');
-  for (let said = ''; !said.includes('ready'); ) said += await once(other.stdout, 'data');
+  for (let said = ''; !said.includes('ready');) said += await once(other.stdout, 'data');
   await expect(here.logServer()).rejects.toThrow('stop the other program that has it open');
   expect(String(execFileSync('sqlite3', [here.path('log.sqlite'), 'PRAGMA journal_mode']))).toBe('wal\n');
 });

@@ -75,7 +75,7 @@ export const chartCoordinator =
 
     function hear<Event extends EventObject>(actor: Actor, event: Event): void {
       step(actor, event);
-      for (let isMoving = true; isMoving; ) {
+      for (let isMoving = true; isMoving;) {
         const tags = (group: Group) =>
           join.legs
             .filter((leg) => groupOf(leg) === group)
