@@ -12,7 +12,7 @@ export interface SecretSources {
 }
 
 /** These fields hold a command or a URL, at any depth of a file. */
-const COMMAND_FIELD = /^(run|setup|client|recover|worker|probe|url|upstream)$/;
+const COMMAND_FIELD = /^(run|setup|client|recover|worker|sandbox|probe|url|upstream)$/;
 /** These fields hold the user's own data, in which a name such as `run` or `password` means nothing. */
 const DATA_FIELD = /^(body|form|act|altered|where)$/;
 const CREDENTIAL_HEADER = /auth|key|token|secret|cookie|signature/i;

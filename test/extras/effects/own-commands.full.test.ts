@@ -22,6 +22,6 @@ it.each([
 });
 
 it('takes the script of a service for a part of the test', () => {
-  const form = formOfScripts({ services: { bank: { run } } }, join(folder, 'shop.yaml'));
+  const form = formOfScripts({ services: { bank: { sandbox: run } } }, join(folder, 'shop.yaml'));
   expect(Object.keys(form)).toEqual(["services.bank.run's script"]);
 });
