@@ -1,7 +1,7 @@
 /**
  * The saved failure of an effects file of version 1 or 2 names a statement without its sender and its store: `pay/sql(COMMIT)#2` is the
  * second COMMIT of any sender. Its current id may be `pay/worker>database sql(COMMIT)#1`. Only a run shows who sends it, so such a schedule
- * is migrated when it is replayed.
+ * is migrated when it is replayed. And the second worker of such a file was `another consumer`, where it is now `another replica`.
  */
 import type { FaultSchedule } from '../../../conformance/harness/search/faults.ts';
 import { callOfPoint, edgeAt, numberOfPoint, parsePoint, statementAt, withoutEdge } from '../history/points.ts';
@@ -18,10 +18,19 @@ function isOlderId(id: string): boolean {
   return statementAt(place) !== undefined && edgeAt(place) === undefined;
 }
 
-/** Returns the id of that point of the run. The older number also counted polls, so one that is too high means the last such point. */
-export function currentIdOf(id: string, { points }: Pick<Run, 'points'>): string {
-  const alike = isOlderId(id) ? points.filter((point) => olderCallOf(point.id) === callOfPoint(id)) : [];
-  return (alike[numberOfPoint(id) - 1] ?? alike.at(-1))?.id ?? id;
+type Points = Pick<Run, 'points'>;
+
+/** The older number also counted polls, so one that is too high means the last such point. */
+function pointFor(id: string, { points }: Points): string | undefined {
+  if (!isOlderId(id)) return points.find((point) => point.id === id)?.id;
+  const alike = points.filter((point) => olderCallOf(point.id) === callOfPoint(id));
+  return (alike[numberOfPoint(id) - 1] ?? alike.at(-1))?.id;
+}
+
+/** Returns the id of that point of the run, or the given id if the run has no such point. */
+export function currentIdOf(id: string, run: Points): string {
+  const withReplica = id.replace(/ and another consumer(?=#\d+$)/, ' and another replica');
+  return pointFor(id, run) ?? pointFor(withReplica, run) ?? id;
 }
 
 /**

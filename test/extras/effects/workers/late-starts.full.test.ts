@@ -1,6 +1,6 @@
 /** Workers that start late, each under the one schedule at which that matters. */
 import { describe, expect, test } from 'vitest';
-import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
+import { failedIn, tester } from '../tested.ts';
 import { CLOCKS } from './files.ts';
 import { shop } from './habits.ts';
 import { played } from './played.ts';
@@ -14,14 +14,13 @@ test('a job that the harness holds for a race is not missing, however slowly the
 });
 
 describe('a second worker', () => {
-  const race = (ofSecond: string, more: Partial<OlderFile> = {}) => {
-    const worker = `mkdir $HOME/first || ${ofSecond}; exec python3 -B habits.py work`;
-    const file = shop('new-key', 0.1, { worker, workers: 2, ...more });
-    return played(file, 'rival', 'pay/charge.do and another consumer#1');
-  };
+  const { tested } = tester();
+  const worker = 'mkdir $HOME/first || sleep 3; exec python3 -B habits.py work';
 
   test.each(CLOCKS)('that sleeps at its start still takes part in the race, %s', async (_, clock) => {
-    expect((await race('sleep 3', clock)).broken).toEqual(['SAGA-DOUBLE.charge']);
+    const file = shop('new-key', 0.1, { worker, workers: 2, ...clock });
+    const { result, text } = await tested(file, { only: 'rival', failFast: true });
+    expect([failedIn(result), text]).toEqual([['SAGA-DOUBLE.charge'], expect.stringContaining('worker-2')]);
   });
 });
 
