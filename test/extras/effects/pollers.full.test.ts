@@ -10,9 +10,8 @@ test("a request's commit gets its faults, under its usual name, beside a poller 
   const { result, schedules, text } = await tested(file, { only: 'kill-after', failFast: true, jobs: 1 });
   expect(failedIn(result), text).toEqual(['EFFECT-ACK.credit']);
   expect(schedules[0]?.schedule.steps).toEqual([{ at: 'hook/program>database sql(commit)#1', fault: 'kill-after' }]);
-  expect(result.oddities).toContainEqual(
-    expect.stringMatching(/idle program repeats got no faults: "select table_name/),
-  );
+  /** The poll is known as routine before the first request. It only reads, so the report need not name it. */
+  expect(result.oddities).toEqual([]);
 });
 
 test('an effect that a poll makes in one query with its commit is not judged, and the poll is named', async () => {

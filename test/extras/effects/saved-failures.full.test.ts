@@ -20,7 +20,7 @@ function tested(saved: string, searched: string, ...options: readonly string[]) 
     `${saved}/failure.json`,
     JSON.stringify({ format: 'composite-finality/effects-failure', version: 1, ...failure }),
   );
-  const command = `test effects payout.effects.json --depth 1 --yes-sandbox --corpus ${saved} --only ${searched}`;
+  const command = `test effects payout.effects.json --depth 1 --yes-sandbox --corpus ${saved} --only ${searched} --accept-warnings retry-without-key`;
   return finality([...command.split(' '), ...options]);
 }
 
