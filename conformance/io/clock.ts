@@ -48,8 +48,12 @@ export async function catchUp(): Promise<void> {
   for (let turn = 0; turn < READING_TURNS; turn++) await yieldToEventLoop();
 }
 
+/** The time that is left until a deadline may be negative, and Node would print a warning for such a delay. */
+export const asDelay = (ms: number): number => Math.max(0, ms);
+
 /** Waits for `ms`, and then until what has arrived meanwhile has been read. */
-export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms)).then(catchUp);
+export const sleep = (ms: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, asDelay(ms))).then(catchUp);
 
 const MIN_SLICE_MS = 100;
 
@@ -67,7 +71,7 @@ export function afterWaiting(ms: number, then: () => void, keepsAlive = true): (
     if (!isCanceled) then();
   };
   const wait = (left: number): void => {
-    timer = left > sliceMs ? setTimeout(wait, sliceMs, left - sliceMs) : setTimeout(end, left);
+    timer = left > sliceMs ? setTimeout(wait, sliceMs, left - sliceMs) : setTimeout(end, asDelay(left));
     if (!keepsAlive) timer.unref();
   };
   wait(ms);

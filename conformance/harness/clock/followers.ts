@@ -2,7 +2,7 @@
  * The processes on one clock. The caller moves the clock, and then awaits `rest`, which wakes the sleepers and polls all threads
  * until none runs. Each poll reads /proc, and leaves what it saw in the `WatchedThread`s for the getters here.
  */
-import { yieldToEventLoop } from '../../io/clock.ts';
+import { asDelay, yieldToEventLoop } from '../../io/clock.ts';
 import { procFile } from '../../io/launch/tree.ts';
 import { DAY, SECOND } from '../effects-file/lengths.ts';
 import type { SharedClock } from './shared-clock.ts';
@@ -173,7 +173,7 @@ export class Followers {
     clearTimeout(this.reminder);
     if (sleepers.length === 0) return;
     const leftMs = Math.min(DAY, ...sleepers.map(({ deadline }) => deadline - clock.now));
-    this.reminder = setTimeout(() => void clock.waker.wake(this.stillAsleepOf(sleepers)), leftMs).unref();
+    this.reminder = setTimeout(() => void clock.waker.wake(this.stillAsleepOf(sleepers)), asDelay(leftMs)).unref();
   }
 
   /**
