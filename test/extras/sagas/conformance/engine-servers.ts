@@ -64,4 +64,4 @@ export const ENGINES = { dbos: startPostgres, restate: startRestate, temporal: s
 
 /** The folder with Temporal's SDK, which is too heavy for a dependency. */
 export const withTemporalSdk = (): string =>
-  installed('temporal-1.24.0', ['tsx@4.23.15', ...(SAGA.starters.temporal?.needs ?? [])]);
+  installed('temporal-1.28.0', ['tsx@4.23.18', ...(SAGA.starters.temporal?.needs ?? [])]);
