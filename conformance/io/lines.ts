@@ -10,6 +10,10 @@ export const MAXIMUM_LINE: number = 2 ** 20;
 const SPACE = 0x20;
 const CARRIAGE_RETURN = 0x0d;
 
+/** A message for a program. JSON may have U+2028 and U+2029 as they are, but readers such as Node's readline end a line there. */
+export const lineOfJson = (json: string): string =>
+  `${json.replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
+
 /** The first line has the number 1. */
 export interface LineListener {
   onLine(text: string, lineNumber: number): void;
@@ -19,19 +23,22 @@ export interface LineListener {
 
 export class LineReader {
   private readonly listener: LineListener;
-  private readonly splitter = new LineSplitter(MAXIMUM_LINE);
+  private readonly maximumLine: number;
+  private readonly splitter: LineSplitter;
   private readonly decoder = new TextDecoder('utf-8', { fatal: true });
   /** The number of the line that is being read. */
   private lineNumber = 1;
 
-  constructor(listener: LineListener) {
+  constructor(listener: LineListener, maximumLine: number = MAXIMUM_LINE) {
+    this.maximumLine = maximumLine;
+    this.splitter = new LineSplitter(maximumLine);
     this.listener = listener;
   }
 
   write(chunk: Uint8Array): void {
     for (const split of this.splitter.feed(chunk)) {
       if (split.kind === 'line') this.passOn(split.bytes);
-      else this.reportBadLine(split.beginning, `a line is longer than ${MAXIMUM_LINE} bytes`);
+      else this.reportBadLine(split.beginning, `a line is longer than ${this.maximumLine} bytes`);
       this.lineNumber++;
     }
   }

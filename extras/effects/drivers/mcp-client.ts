@@ -4,7 +4,6 @@
  * `initialize`, and in the newer, *stateless* one each request carries what the handshake would have said.
  */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
-import { createInterface } from 'node:readline';
 import { nearestOf, type Path } from '../../../conformance/harness/effects-file/lookups.ts';
 import {
   type Effect,
@@ -23,6 +22,8 @@ import {
 } from '../../../conformance/harness/mocks/mcp.ts';
 import { CouldNotRun } from '../../../conformance/io/could-not-run.ts';
 import { jsonText } from '../../../conformance/io/exact-json.ts';
+import { MAX_OUTPUT } from '../../../conformance/io/launch/process.ts';
+import { LineReader, lineOfJson } from '../../../conformance/io/lines.ts';
 import { asText, fieldOf, isObject, jsonIn } from '../../../conformance/io/values.ts';
 import type { Program } from '../sandbox/program.ts';
 import { type Client, HttpPort, keyed, type Message, NO_ANSWER, type Sending } from './client.ts';
@@ -49,18 +50,20 @@ function answerTo(message: unknown): object | undefined {
 function overStdio(program: Program): Transport {
   const waiting = new Map<unknown, (response: unknown) => void>();
   const { stdin, stdout } = program.process.child as ChildProcessWithoutNullStreams;
-  createInterface(stdout).on('line', (line) => {
+  const onLine = (line: string): void => {
     const message = jsonIn(line);
     const answer = answerTo(message);
-    if (answer !== undefined) stdin.write(`${JSON.stringify(answer)}\n`);
+    if (answer !== undefined) stdin.write(lineOfJson(JSON.stringify(answer)));
     if (fieldOf(message, 'method') === undefined) waiting.get(fieldOf(message, 'id'))?.(message);
-  });
+  };
+  const lines = new LineReader({ onLine }, MAX_OUTPUT);
+  stdout.on('data', (chunk: Buffer | string) => lines.write(Buffer.from(chunk)));
   return async (message) => () => {
     const id = fieldOf(message, 'id');
     /** Messages that are sent in the same tick leave in one write, so the server gets them together. */
     stdin.cork();
     process.nextTick(() => stdin.uncork());
-    stdin.write(`${jsonText(message)}\n`);
+    stdin.write(lineOfJson(jsonText(message)));
     const answer = new Promise((resolve) => {
       if (id === undefined) resolve(undefined);
       waiting.set(id, resolve);

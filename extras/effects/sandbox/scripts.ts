@@ -129,7 +129,13 @@ export const BRIDGE = String.raw`
 const { request } = require('node:http');
 let session = {};
 const say = (message) => process.stdout.write(JSON.stringify(message) + '\n');
-require('node:readline').createInterface(process.stdin).on('line', (line) => {
+let unfinishedLine = '';
+process.stdin.setEncoding('utf8').on('data', (part) => {
+  const lines = (unfinishedLine + part).split('\n');
+  unfinishedLine = lines.pop();
+  lines.forEach(forward);
+});
+function forward(line) {
   if (line.trim() === '') return;
   const { id, method, params } = JSON.parse(line);
   const version = params?._meta?.['io.modelcontextprotocol/protocolVersion'];
@@ -146,7 +152,7 @@ require('node:readline').createInterface(process.stdin).on('line', (line) => {
     });
   });
   sent.on('error', () => fail(-32000, 'Connection closed')).end(line);
-});
+}
 `;
 
 /**

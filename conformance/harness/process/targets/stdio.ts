@@ -3,7 +3,7 @@
 import { excerpt } from '../../../../model/excerpt.ts';
 import { afterWaiting, within } from '../../../io/clock.ts';
 import { Process } from '../../../io/launch/process.ts';
-import { LineReader } from '../../../io/lines.ts';
+import { LineReader, lineOfJson } from '../../../io/lines.ts';
 import { Pieces } from '../wire/pieces.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
 import type { Incarnation, Target, Variables } from './target.ts';
@@ -66,7 +66,7 @@ class ProcessIncarnation implements Incarnation {
       else pieces.send(line);
     };
     return {
-      send: (message) => write(`${JSON.stringify(message)}\n`),
+      send: (message) => write(lineOfJson(JSON.stringify(message))),
       close: () => child.stdout?.removeAllListeners('data'),
       lines: {
         arriveInPieces: () => {
