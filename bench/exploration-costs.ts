@@ -167,7 +167,7 @@ const measured = SECTIONS.map(([title, note, rows]) => [title, note, rows.map(me
 const page = [
   '# What an exploration costs',
   '',
-  'Written by `npm run bench -- exploration-costs`, on a shared Linux x64 machine with two cores, Node 20.20.2, one thread, with other work beside it. States,',
+  `Written by \`npm run bench -- exploration-costs\`, on a shared Linux x64 machine with two cores, Node ${process.versions.node}, one thread, with other work beside it. States,`,
   'edges and depth are properties of the draft and the bounds, and the same everywhere; seconds (start of the process included) and MiB of',
   'the visited set belong to the machine. All rows are breadth first and complete unless they say otherwise.',
   '',

@@ -15,8 +15,8 @@ interrupt = async (trial, call, place, row, handling) => {
   return attempt;
 };`;
 
-export async function load(url, context, nextLoad) {
-  const loaded = await nextLoad(url, context);
+export function load(url, context, nextLoad) {
+  const loaded = nextLoad(url, context);
   const source = url.includes('/dist/') ? String(loaded.source) : '';
   return source.includes('async function interrupt(trial,') ? { ...loaded, source: source + WRAPPER } : loaded;
 }

@@ -3,14 +3,15 @@
  * options of the suite, as JSON. FILE gets the verdicts, the pause points that were reached, and the requests.
  */
 import { writeFileSync } from 'node:fs';
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
+import { load } from './pause-point-probe.mjs';
 import { enterService } from './services.mjs';
 
 const [root, service, optionsAsJson, file] = process.argv.slice(2);
 
 const pausePoints = [];
 globalThis.pausePoints = pausePoints;
-register('./pause-point-probe.mjs', import.meta.url);
+registerHooks({ load });
 const { runConformance } = await import(`${root}/dist/index.js`);
 
 const requests = [];
