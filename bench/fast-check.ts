@@ -2,10 +2,11 @@
  * How many faulty sinks and hooks fast-check catches in 200 schedules, beside the harness's own search, and whether it blames a right one.
  * Usage: npm run bench -- fast-check sink|hooks [STEP], which takes every STEP-th program.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { runSuite } from '../conformance/harness/runner/suite.ts';
 import type { CreateHooks } from '../conformance/kit/hooks/instance.ts';
 import { SINK_MUTANTS } from '../conformance/sink/builtin.ts';
+import { detailsOf } from '../runs/fast-check/details.ts';
 import { hooksSchedules, runSchedule, sinkSchedules } from '../runs/fast-check/index.ts';
 import { ConformanceRun } from '../runs/library/conformance.ts';
 import { MUTANTS, VARIANTS } from '../test/conformance/hooks/mutants.ts';
@@ -28,12 +29,12 @@ const hooks = [
 async function checked(target: string | CreateHooks) {
   const parameters = { seed: 1, numRuns: RUNS, endOnFailure: true };
   return typeof target === 'string'
-    ? fc.check(
-        fc.asyncProperty(sinkSchedules(), (each) => runSchedule('sink', target, each)),
+    ? await detailsOf(
+        fc.property(sinkSchedules(), (each) => runSchedule('sink', target, each)),
         parameters,
       )
-    : fc.check(
-        fc.asyncProperty(hooksSchedules(), (each) => runSchedule('hooks', target, each)),
+    : await detailsOf(
+        fc.property(hooksSchedules(), (each) => runSchedule('hooks', target, each)),
         parameters,
       );
 }

@@ -20,7 +20,7 @@ const OF_FAST_CHECK =
 const PRELUDE = `
 import { ${OF_INDEX}, type CreateHooks, eventually, every, type Ledger, outputs, send, tell } from 'composite-finality';
 import { ${OF_FAST_CHECK} } from 'composite-finality/fast-check';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createMachine } from 'xstate';
 declare const createHooks: CreateHooks;

@@ -1,5 +1,5 @@
 /** All property tests share one seed, so that a test that has failed fails again. Only `.ci/search` varies it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { keepCertificatesForNpm } from './installed.ts';
 import { seedOr } from './search.ts';
 

@@ -1,7 +1,8 @@
 /** The four claims as fast-check properties, which runs/fast-check/claims.ts defines. Beside each is a planted bug that must break it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CLAIMS, draftWithBug, propertyOf } from '../runs/fast-check/claims.ts';
+import { detailsOf } from '../runs/fast-check/details.ts';
 import { byLevel } from './level.ts';
 
 const SAMPLE = { numRuns: byLevel({ run: 500, full: 20_000 }) };
@@ -13,8 +14,8 @@ for (const claim of Object.values(CLAIMS)) {
 
     test(`holds for ${claim.reference}`, () => fc.assert(under(claim.reference), SAMPLE));
 
-    test(`fails for ${draftWithBug(claim)}`, () => {
-      const { errorInstance } = fc.check(under(draftWithBug(claim)), UNTIL_CAUGHT);
+    test(`fails for ${draftWithBug(claim)}`, async () => {
+      const { errorInstance } = await detailsOf(under(draftWithBug(claim)), UNTIL_CAUGHT);
       expect(String(errorInstance)).toContain(`${claim.property} is violated`);
     });
   });
@@ -24,9 +25,9 @@ for (const claim of Object.values(CLAIMS)) {
 describe('The sample', () => {
   const having = (fields: object) => expect.objectContaining(fields);
 
-  test('of composites has crashes, expired timers, partitions, commits and aborts', () => {
+  test('of composites has crashes, expired timers, partitions, commits and aborts', async () => {
     const { plans, run } = CLAIMS.atomicity.modelUnder('reference');
-    const observed = fc.sample(plans, 200).flatMap((plan) => run(plan).trace);
+    const observed = (await fc.sample(plans, { numRuns: 200 })).flatMap((plan) => run(plan).trace);
     expect(observed).toContainEqual(having({ type: 'crashed', role: 'coordinator' }));
     expect(observed).toContainEqual(having({ type: 'crashed', role: 'child' }));
     expect(observed).toContainEqual(having({ type: 'timer.fired', timer: 'reservation' }));
@@ -35,9 +36,9 @@ describe('The sample', () => {
     expect(observed).toContainEqual(having({ type: 'receipt', state: 'ABORTED' }));
   });
 
-  test('of tasks has crashes, expired timers, partitions, cancels and compensations', () => {
+  test('of tasks has crashes, expired timers, partitions, cancels and compensations', async () => {
     const { plans, run } = CLAIMS.budgetIsKept.modelUnder('gate-reference');
-    const observed = fc.sample(plans, 200).flatMap((plan) => run(plan).trace);
+    const observed = (await fc.sample(plans, { numRuns: 200 })).flatMap((plan) => run(plan).trace);
     expect(observed).toContainEqual(having({ type: 'fault', fault: 'delegator is down' }));
     expect(observed).toContainEqual(having({ type: 'timer.fired', timer: 'deadline' }));
     expect(observed).toContainEqual(having({ type: 'fault', fault: 'neither side reaches the other' }));

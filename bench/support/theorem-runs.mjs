@@ -1,7 +1,7 @@
 // `node --expose-gc theorem-runs.mjs BUILD RUNS`: checks Theorem 1 with `fc.assert` on a built library, and prints what that has cost.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const WARM_UP = 2_000;
 const [build, runs] = process.argv.slice(2);
@@ -9,9 +9,9 @@ const { compositeModel } = await import(pathToFileURL(join(build, 'runs/fast-che
 const { plans, run } = compositeModel('examples/invoice-strict.composite.json');
 const theorem1 = fc.property(plans, (plan) => run(plan).assertHolds('T1'));
 
-fc.assert(theorem1, { seed: 1, numRuns: WARM_UP });
+await fc.assert(theorem1, { seed: 1, numRuns: WARM_UP });
 const before = process.cpuUsage();
-fc.assert(theorem1, { seed: 2, numRuns: Number(runs) });
+await fc.assert(theorem1, { seed: 2, numRuns: Number(runs) });
 const { user, system } = process.cpuUsage(before);
 globalThis.gc();
 const { heapUsed, arrayBuffers } = process.memoryUsage();

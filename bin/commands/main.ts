@@ -95,7 +95,7 @@ async function main(options: MainOptions): Promise<number> {
       );
       const hunted = stop() ? [] : await hunt(runner, plan, show, stop);
       show('Checking the claims under the fault plans of fast-check');
-      const fastCheck = stop() ? undefined : checkClaims(seed);
+      const fastCheck = stop() ? undefined : await checkClaims(seed);
       show('Proving the claims for any number of children');
       const proofs = stop()
         ? []

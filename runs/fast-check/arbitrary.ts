@@ -70,7 +70,8 @@ export class Schedules<Id extends string, Scenario extends AnyScenario> extends 
 
   generate(random: fc.Random): fc.Value<Schedule<Id, Scenario>> {
     const scenario = this.#scenarios[random.nextInt(0, this.#scenarios.length - 1)] as Scenario;
-    const tape = this.#players().draw(scenario, `${random.nextInt()}/${random.nextInt()}`);
+    const int32 = (): number => random.nextInt(-(2 ** 31), 2 ** 31 - 1);
+    const tape = this.#players().draw(scenario, `${int32()}/${int32()}`);
     return new fc.Value(new Schedule(this.#players, scenario, tape), 0);
   }
 

@@ -2,12 +2,13 @@
  * The four claims as fast-check properties, for `finality main` and test/theorems.test.ts. fast-check draws a plan of crashes, timers,
  * partitions and outages of the log. The XState machines of `model/` run under it, and a monitor of `properties/` checks the run.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MutationAlias } from '../../model/mutation-aliases.ts';
 import type { MainResult, PlanSearch } from '../../properties/results/main-result.ts';
 import { COMPOSITE_THEOREMS, TASK_THEOREMS, type Theorem } from '../../properties/theorems.ts';
 import { hashOf } from '../../sims/run/observations/letters.ts';
 import { STRICT_EXAMPLE, taskExample } from '../inputs/examples.ts';
+import { detailsOf } from './details.ts';
 import { compositeModel, type Model, taskModel } from './models.ts';
 
 type AnyModel = Model<string, object>;
@@ -44,21 +45,21 @@ export const CLAIMS = {
 export const draftWithBug = ({ reference, plantedBug }: Claim): string => `${reference}+${plantedBug}`;
 
 /** It fails for a plan whose run violates one of these claims, or does not decide it. */
-export function propertyOf({ plans, run }: AnyModel, claims: readonly Claim[]): fc.IProperty<[readonly object[]]> {
+export function propertyOf({ plans, run }: AnyModel, claims: readonly Claim[]): fc.Property<[readonly object[]]> {
   const ids = claims.map(({ property }) => property);
   return fc.property(plans, (plan) => run(plan).assertHolds(...ids));
 }
 
 /** Lets fast-check look for a plan that breaks one of these claims, which are all about one model, and shrink it. */
-export function searchPlans(
+export async function searchPlans(
   claims: readonly [Claim, ...Claim[]],
   draft: string,
   mostPlans: number,
   seed: string,
-): PlanSearch {
+): Promise<PlanSearch> {
   const model = claims[0].modelUnder(draft);
   const properties = claims.map(({ property }) => property);
-  const details = fc.check(propertyOf(model, claims), { seed: hashOf(seed), numRuns: mostPlans });
+  const details = await detailsOf(propertyOf(model, claims), { seed: hashOf(seed), numRuns: mostPlans });
   const searched = { draft, properties, plans: details.numRuns };
   if (details.counterexample === null) return { ...searched, verdict: 'held', counterexample: null };
   const [plan] = details.counterexample;
@@ -71,16 +72,17 @@ const PLANS_OF_A_REFERENCE = 1_000;
 const MOST_PLANS_FOR_A_BUG = 20_000;
 
 /** What the main job asks of fast-check: all claims of the two references, and the timer's planted bug in each of the two. */
-export function checkClaims(seed: string): NonNullable<MainResult['fastCheck']> {
+export async function checkClaims(seed: string): Promise<NonNullable<MainResult['fastCheck']>> {
   const { atomicity, closure, noReleaseOnTimeout, budgetIsKept } = CLAIMS;
   return {
     claims: Object.values(CLAIMS).map(({ property, name, statement }) => ({ property, name, statement })),
     references: [
-      searchPlans([atomicity, closure, noReleaseOnTimeout], INVOICE.reference, PLANS_OF_A_REFERENCE, seed),
-      searchPlans([budgetIsKept], PURCHASE.reference, PLANS_OF_A_REFERENCE, seed),
+      await searchPlans([atomicity, closure, noReleaseOnTimeout], INVOICE.reference, PLANS_OF_A_REFERENCE, seed),
+      await searchPlans([budgetIsKept], PURCHASE.reference, PLANS_OF_A_REFERENCE, seed),
     ],
-    plantedBugs: [atomicity, budgetIsKept].map((claim) =>
-      searchPlans([claim], draftWithBug(claim), MOST_PLANS_FOR_A_BUG, seed),
-    ),
+    plantedBugs: [
+      await searchPlans([atomicity], draftWithBug(atomicity), MOST_PLANS_FOR_A_BUG, seed),
+      await searchPlans([budgetIsKept], draftWithBug(budgetIsKept), MOST_PLANS_FOR_A_BUG, seed),
+    ],
   };
 }

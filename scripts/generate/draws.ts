@@ -9,6 +9,6 @@ const entryPoint =
 const library: Library = await import(entryPoint);
 
 const golden: Record<string, Draws> = JSON.parse(readFileSync(GOLDEN_DRAWS, 'utf8'));
-for (const [name, arbitraryOf] of Object.entries(ARBITRARIES)) golden[name] ??= drawsOf(arbitraryOf(library));
+for (const [name, arbitraryOf] of Object.entries(ARBITRARIES)) golden[name] ??= await drawsOf(arbitraryOf(library));
 const lines = Object.entries(golden).map(([name, draws]) => `  ${JSON.stringify(name)}: ${JSON.stringify(draws)}`);
 writeFileSync(GOLDEN_DRAWS, `{\n${lines.join(',\n')}\n}\n`);

@@ -1,7 +1,7 @@
 /** The independent checker proves nothing that the model checker refutes, and nearly all that the prover proves. */
 
 import { readdirSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from '../../checker/check.ts';
 import type { Draft } from '../../model/composite/draft.ts';
@@ -19,7 +19,7 @@ import { plainAct, searchableComposite } from '../../sims/systems/composite/mode
 import { provableComposite } from '../../sims/systems/composite/proved/provable.ts';
 import { isRequired } from '../../sims/systems/composite/required.ts';
 import { seedOr, sizeOf } from '../search.ts';
-import { drawnDraft } from '../sims/prover/generated/drafts.ts';
+import { type DrawnDraft, drawnDraft } from '../sims/prover/generated/drafts.ts';
 import { draftWith } from '../sims/prover/generated/edits.ts';
 import { allowing, attemptOn } from '../sims/prover/proofs.ts';
 import { tablesOf } from './tables-of.ts';
@@ -69,7 +69,11 @@ const NAMED = [
   ...MUTATIONS.map(({ id }) => `reference+${id}`),
   ...readdirSync('examples/drafts').flatMap((name) => (name.endsWith('.ts') ? `examples/drafts/${name}` : [])),
 ];
-const DRAWN = fc.sample(drawnDraft, { numRuns: sizeOf({ sample: 20, whole: 300 }), seed: seedOr(86), unbiased: true });
+const DRAWN = await fc.sample<DrawnDraft>(drawnDraft, {
+  numRuns: sizeOf({ sample: 20, whole: 300 }),
+  seed: seedOr(86),
+  plugins: [fc.unbiased()],
+});
 const DRAFTS = [
   ...NAMED.map((name) => ({ name, read: () => draftFrom(name) })),
   ...DRAWN.map(({ edits }) => ({ name: JSON.stringify(edits), read: () => draftFrom('drawn.ts', draftWith(edits)) })),

@@ -1,7 +1,7 @@
 /** A change cannot excuse itself: what a machine reports of the outside counts only if the engine has caused it. */
 import { defineDraft, outputs, prove, simulate, verify } from 'composite-finality';
 import { taskModel } from 'composite-finality/fast-check';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { SAGA_FAMILY } from '../../extras/sagas/model/draft.ts';
@@ -9,6 +9,7 @@ import { NO_MISHAPS } from '../../extras/sagas/system/bounds.ts';
 import type { GateDraftDefinition, SagaDraftDefinition } from '../../model/family/definition.ts';
 import { searchDraft } from '../../runs/authors/search/search.ts';
 import { EVERY_KIND_OF_STEP } from '../../runs/extras/sagas/settings.ts';
+import { detailsOf } from '../../runs/fast-check/details.ts';
 import { familyDraftFrom } from '../../runs/inputs/drafts/family-draft.ts';
 import timerWritesOff from './author/timer-writes-off.ts';
 
@@ -25,10 +26,10 @@ describe("a timer that takes the transition of a person's write-off", () => {
     expect(violated(await simulate(TASK, { draft, runs: 2_000, workers: 1 }))).toEqual(BOTH_CLAIMS));
   test('fails in verify', async () => expect(violated(await verify(TASK, { draft }))).toEqual(BOTH_CLAIMS));
   test('fails in prove', async () => expect(violated(await prove({ document: TASK, draft }))).toEqual(BOTH_CLAIMS));
-  test('fails under fault plans', () => {
+  test('fails under fault plans', async () => {
     const { plans, run } = taskModel(TASK, { draft });
     const property = fc.property(plans, (plan) => run(plan).assertHolds('GATE-TIMEOUT'));
-    expect(String(fc.check(property, { numRuns: 500 }).errorInstance)).toContain('GATE-TIMEOUT is violated');
+    expect(String((await detailsOf(property, { numRuns: 500 })).errorInstance)).toContain('GATE-TIMEOUT is violated');
   });
 });
 

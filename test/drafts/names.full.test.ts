@@ -1,7 +1,7 @@
 /** No name in a draft is dropped in silence: it is played, refused with the nearest known one, or warned of. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createJiti } from 'jiti';
 import { describe, expect, test } from 'vitest';
 import * as xstate from 'xstate';
@@ -205,7 +205,7 @@ describe('what is new is played', () => {
   });
 });
 
-test('renaming one use of a name never turns a red draft green', () => {
+test('renaming one use of a name never turns a red draft green', async () => {
   const uses = ['hold-escalation-releases', 'lease-that-lapses', 'cas-first-deaf'].flatMap((name) => {
     const text = readFileSync(new URL(`../../examples/drafts/${name}.ts`, import.meta.url), 'utf8');
     expect(simulated(draftOf(text), 500).violated).not.toEqual([]);
@@ -224,7 +224,7 @@ test('renaming one use of a name never turns a red draft green', () => {
       return true;
     }
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...uses), fc.constantFrom('x', '_of_mine'), ({ text, end }, more) =>
       isRed(`${text.slice(0, end)}${more}${text.slice(end)}`),
     ),

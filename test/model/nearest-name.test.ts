@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TIMERS } from '../../model/names.ts';
 import { misspeltName, nearestName, nearestText } from '../../model/nearest-name.ts';
 import { seedOr } from '../search.ts';
 
-test('a name with one letter too many is taken for the name itself', () => {
-  fc.assert(
+test('a name with one letter too many is taken for the name itself', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...TIMERS), fc.nat(12), (name, at) => {
       expect(misspeltName(`${name.slice(0, at)}q${name.slice(at)}`, TIMERS)).toBe(name);
     }),

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { namesIn } from '../../runs/files.ts';
 import { COMMAND } from '../command.ts';
@@ -102,10 +102,10 @@ const SITUATIONS: Readonly<Record<string, (state: State) => boolean>> = {
   'an edit outdates a run': (state) => outcomeOf(state) === 'this code was not tested' && state.runs.length > 2,
 };
 
-test.each(Object.entries(SITUATIONS))('a history in which %s', (_, applies) => {
-  const [history = []] = fc.sample(
+test.each(Object.entries(SITUATIONS))('a history in which %s', async (_, applies) => {
+  const [history = []] = await fc.sample(
     histories.filter((each) => statesOf(each).some(applies)),
-    1,
+    { numRuns: 1 },
   );
   expect(greenJobsOf(history), JSON.stringify(history)).toEqual(statesOf(history).map(isGreen));
 });

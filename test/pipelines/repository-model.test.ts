@@ -1,5 +1,5 @@
 /** The decision of the gate against the model. What git and the store would say is taken from the model here. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decided, EMPTY_BASELINE, policyOf, type RunRecord } from '../../reports/index.ts';
 import { objectionsToRun } from '../../reports/policy/single-run.ts';
@@ -54,7 +54,7 @@ function isGreen(state: State): boolean {
   return decided(POLICY, EMPTY_BASELINE, given, '2027-01-01', jobOf(state.job)).answer === 'yes';
 }
 
-test('a job is green exactly when the rules say so', () => {
+test('a job is green exactly when the rules say so', async () => {
   const seen = new Set<string>();
   const agrees = fc.property(histories, (history) => {
     for (const state of statesOf(history)) {
@@ -62,11 +62,11 @@ test('a job is green exactly when the rules say so', () => {
       expect(isGreen(state), `job ${state.job}: ${outcomeOf(state)}`).toBe(outcomeOf(state) === 'green');
     }
   });
-  fc.assert(agrees, { numRuns: runsOf(400) });
+  await fc.assert(agrees, { numRuns: runsOf(400) });
   expect(seen.size).toBe(4);
 });
 
-test('tests that are given the policy put no failure into a cache, and fail the job that a rerun must repeat', () => {
+test('tests that are given the policy put no failure into a cache, and fail the job that a rerun must repeat', async () => {
   const terms = { evidence: POLICY.evidence, baseline: EMPTY_BASELINE, today: '2027-01-01' };
   const succeeds = (run: Run) => objectionsToRun(recordOf(run), terms).length === 0;
   const seen = new Set<string>();
@@ -79,6 +79,6 @@ test('tests that are given the policy put no failure into a cache, and fail the 
       if (state.isRerun) seen.add(isGreen(state) ? 'a green rerun' : 'a red rerun');
     }
   });
-  fc.assert(holds, { numRuns: runsOf(100) });
+  await fc.assert(holds, { numRuns: runsOf(100) });
   expect(seen.size).toBe(3);
 });

@@ -2,7 +2,7 @@
  * A repository and its CI jobs, with the rules of the guide as the oracle. The policy asks for a run in `.` and one in `pay`, and the gate
  * is given the records of these two. `refunds` is a service that it is not told of.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const ASKED = ['.', 'pay'];
 export const FOLDERS = [...ASKED, 'refunds'];

@@ -1,5 +1,5 @@
 /** Each of the four claims is written twice, as a monitor and as a plain predicate. The two must agree on every run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MUTATIONS } from '../../model/composite/mutations.ts';
 import { GATE_FAMILY } from '../../model/delegation/draft.ts';
@@ -8,6 +8,7 @@ import { closes, isAtomic, keepsBudget, neverReleasesOnTimeout } from '../../pro
 import type { Property } from '../../properties/property.ts';
 import { property } from '../../properties/registry.ts';
 import { CLAIMS, draftWithBug } from '../../runs/fast-check/claims.ts';
+import { detailsOf } from '../../runs/fast-check/details.ts';
 import { byLevel, fullRows } from '../level.ts';
 import { sizeOf } from '../search.ts';
 import { judgedBy } from './verdicts.ts';
@@ -51,9 +52,11 @@ const DRAFTS = [
   ...fullRows(GATE_FAMILY.mutations.map(({ id }) => `gate-reference+${id}`)),
 ];
 
-test.each(DRAFTS)('the predicates agree with the monitors on %s', (draft) => {
+test.each(DRAFTS)('the predicates agree with the monitors on %s', async (draft) => {
   const monitors = claimsOf(draft).map((claim) => property(claim.property));
-  fc.assert(agreement(draft, monitors), { numRuns: byLevel({ run: 15, full: sizeOf({ sample: 100, whole: 3_000 }) }) });
+  await fc.assert(agreement(draft, monitors), {
+    numRuns: byLevel({ run: 15, full: sizeOf({ sample: 100, whole: 3_000 }) }),
+  });
 });
 
 test.each([
@@ -90,9 +93,9 @@ test.each<[id: string, overlooked: ObservationType, draft: string]>([
   ['NO-TIMEOUT-RELEASE', 'log.answered', 'reference'],
   ['GATE-RELEASE', 'budget.released', draftWithBug(CLAIMS.budgetIsKept)],
   ['GATE-RELEASE', 'evidence.received', 'gate-reference'],
-])('a monitor of %s that overlooks "%s" disagrees with its predicate on %s', (id, overlooked, draft) => {
+])('a monitor of %s that overlooks "%s" disagrees with its predicate on %s', async (id, overlooked, draft) => {
   const right = property(id);
   const edited = { ...right, observes: right.observes.filter((type) => type !== overlooked) };
-  const { errorInstance } = fc.check(agreement(draft, [edited]), { numRuns: 20_000, endOnFailure: true });
+  const { errorInstance } = await detailsOf(agreement(draft, [edited]), { numRuns: 20_000, endOnFailure: true });
   expect(String(errorInstance)).toContain('its predicate disagrees');
 });

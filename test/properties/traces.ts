@@ -1,5 +1,5 @@
 /** Observations, spelled out and at random: a few words per line, envelope filled in. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { BOUNDS, COMPOSITE_STATES, type Role, VERIFICATIONS } from '../../model/names.ts';
 import type { Observation, ObservationBody } from '../../model/observation.ts';
 

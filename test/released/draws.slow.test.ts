@@ -13,6 +13,6 @@ test('each exported arbitrary has golden values', () => {
   expect(Object.keys(golden).sort(), 'run `npm run generate -- draws`').toEqual(Object.keys(ARBITRARIES).sort());
 });
 
-test.each(Object.entries(ARBITRARIES))('%s draws the same values from the same seed', (name, arbitraryOf) => {
-  expect(drawsOf(arbitraryOf(library))).toEqual(golden[name]);
+test.each(Object.entries(ARBITRARIES))('%s draws the same values from the same seed', async (name, arbitraryOf) => {
+  expect(await drawsOf(arbitraryOf(library))).toEqual(golden[name]);
 });

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import canonicalize from 'canonicalize';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type * as entryPoint from '../../runs/fast-check/index.ts';
 
 export type Library = typeof entryPoint;
@@ -37,7 +37,7 @@ export interface Draws {
 
 export const GOLDEN_DRAWS: URL = new URL('../golden/draws.json', import.meta.url);
 
-export function drawsOf(arbitrary: fc.Arbitrary<unknown>): Draws {
-  const text = String(canonicalize(fc.sample(arbitrary, { seed: 1, numRuns: 200 })));
+export async function drawsOf(arbitrary: fc.Arbitrary<unknown>): Promise<Draws> {
+  const text = String(canonicalize(await fc.sample(arbitrary, { seed: 1, numRuns: 200 })));
   return { first: JSON.parse(text).slice(0, 2), digest: createHash('sha256').update(text).digest('hex') };
 }

@@ -1,6 +1,6 @@
 /** Laws of the migrations, on generated files of the earlier versions. */
 import { test } from '@fast-check/vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { joined, RunReader, type RunRecord, runLines } from '../../reports/run/index.ts';
 import { Seal } from '../../reports/run/seal.ts';

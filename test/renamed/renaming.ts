@@ -1,6 +1,6 @@
 /** Ways to rename one use of a name in a JSON value or a text, as a slip of the pen or to something else altogether. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { seedOr } from '../search.ts';
 
@@ -97,7 +97,7 @@ export async function expectNoneGreen<Case>(
   }
   const anyOf = fc.noShrink(fc.noBias(fc.nat(all.length - 1)).map((index) => all[index] as Case));
   await fc.assert(
-    fc.asyncProperty(anyOf, async (renaming) => !(await isGreen(renaming))),
+    fc.property(anyOf, async (renaming) => !(await isGreen(renaming))),
     { seed: seedOr(20261226), numRuns: runs },
   );
 }

@@ -1,10 +1,11 @@
 /** `composite-finality/fast-check`, as a user's test drives it. */
 import { readFileSync } from 'node:fs';
 import { compositeSchedules, type Schedule, sagaSchedules, taskSchedules } from 'composite-finality/fast-check';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { closure, noReleaseOnTimeout, theorem1 } from '../../examples/fast-check/properties.ts';
 import { defineDraft } from '../../model/composite/draft-definition.ts';
+import { detailsOf } from '../../runs/fast-check/details.ts';
 
 const INVOICE = 'examples/invoice-strict.composite.json';
 const PURCHASE = 'examples/a2a/purchase.task.json';
@@ -15,8 +16,8 @@ const choicesOf = ({ tape }: Schedule): number =>
     .flat()
     .filter((choice) => choice !== 0).length;
 
-function counterexampleOf<Found extends Schedule>(property: fc.IProperty<[Found]>): Found {
-  const [found] = fc.check(property, { numRuns: 1000 }).counterexample ?? [];
+async function counterexampleOf<Found extends Schedule>(property: fc.Property<[Found]>): Promise<Found> {
+  const [found] = (await detailsOf(property, { numRuns: 1000 })).counterexample ?? [];
   if (found === undefined) throw new Error('the property held');
   return found;
 }
@@ -28,8 +29,8 @@ describe.each([
 ] as const)('the example: %s', (_name, property, mutation, monitor) => {
   test('is green on the reference', () => fc.assert(property('reference'), { numRuns: 200 }));
 
-  test(`is red on ${mutation}, with a short schedule that the reference survives`, () => {
-    const schedule = counterexampleOf(property(`reference+${mutation}`));
+  test(`is red on ${mutation}, with a short schedule that the reference survives`, async () => {
+    const schedule = await counterexampleOf(property(`reference+${mutation}`));
     expect(choicesOf(schedule)).toBeLessThanOrEqual(6);
     expect(String(schedule)).toMatch(new RegExp(`<- violates .*${monitor}`));
     expect(String(schedule).split('\n').length).toBeLessThan(40);
@@ -37,18 +38,22 @@ describe.each([
   });
 });
 
-test('a task shrinks to a readable schedule, which fast-check prints', () => {
+test('a task shrinks to a readable schedule, which fast-check prints', async () => {
   const property = fc.property(taskSchedules(PURCHASE, { draft: 'gate-reference+M-62' }), (schedule) =>
     schedule.play().assertHolds('GATE-LEAK'),
   );
-  expect(() => fc.assert(property)).toThrow(/delegator .*CANCELS the task.*<- violates .*GATE-LEAK/s);
-  expect(choicesOf(counterexampleOf(property))).toBeLessThanOrEqual(4);
+  await expect(async () => fc.assert(property)).rejects.toThrow(
+    /delegator .*CANCELS the task.*<- violates .*GATE-LEAK/s,
+  );
+  expect(choicesOf(await counterexampleOf(property))).toBeLessThanOrEqual(4);
 });
 
-test('a saga that was drawn under the reference fails under another draft, and the error shows that run', () => {
+test('a saga that was drawn under the reference fails under another draft, and the error shows that run', async () => {
   const schedules = sagaSchedules(ORDER);
   const draft = 'saga-reference+M-80';
-  const schedule = counterexampleOf(fc.property(schedules, (each) => each.play(draft).assertHolds('SAGA-UNKNOWN')));
+  const schedule = await counterexampleOf(
+    fc.property(schedules, (each) => each.play(draft).assertHolds('SAGA-UNKNOWN')),
+  );
   expect(choicesOf(schedule)).toBeLessThanOrEqual(3);
   schedule.play().assertHolds();
   expect(() => schedule.play(draft).assertHolds()).toThrow(/is violated under saga-reference\+M-80.*<- violates/s);
@@ -58,23 +63,23 @@ describe('a failure is played again', () => {
   const schedules = compositeSchedules(INVOICE, { draft: 'reference+M-17' });
   const property = fc.property(schedules, (schedule) => schedule.play().assertHolds('I2'));
 
-  test("from fast-check's seed and path", () => {
-    const { seed, counterexamplePath, counterexample } = fc.check(property);
-    const again = fc.check(property, { seed, path: counterexamplePath ?? '', endOnFailure: true });
+  test("from fast-check's seed and path", async () => {
+    const { seed, counterexamplePath, counterexample } = await detailsOf(property);
+    const again = await detailsOf(property, { seed, path: counterexamplePath ?? '', endOnFailure: true });
     expect(again.failed).toBe(true);
     expect(String(again.counterexample)).toBe(String(counterexample));
   });
 
-  test('from its JSON', () => {
-    const found = counterexampleOf(property);
+  test('from its JSON', async () => {
+    const found = await counterexampleOf(property);
     expect(schedules.of(JSON.parse(JSON.stringify(found))).play().trace).toEqual(found.play().trace);
   });
 });
 
-test('a document and a draft may be values', () => {
+test('a document and a draft may be values', async () => {
   const draft = defineDraft({ extends: 'reference', rules: { commitRequires: 'all_votes_but_one' } });
   const schedules = compositeSchedules(JSON.parse(readFileSync(INVOICE, 'utf8')), { draft });
-  const found = counterexampleOf(fc.property(schedules, (schedule) => schedule.play().assertHolds('NoSplit')));
+  const found = await counterexampleOf(fc.property(schedules, (schedule) => schedule.play().assertHolds('NoSplit')));
   expect(found.play('reference').violations).toEqual([]);
 });
 

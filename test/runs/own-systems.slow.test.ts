@@ -1,19 +1,20 @@
 /** A system of one's own as a value: for fast-check, and for the library. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { twoPhase } from '../../examples/systems/two-phase.ts';
 import { replay, simulate, verify } from '../../index.ts';
+import { detailsOf } from '../../runs/fast-check/details.ts';
 import { systemSchedules } from '../../runs/fast-check/index.ts';
 
 const [right, hasty] = [twoPhase(3), twoPhase(3, 2)];
 const checked = (system: object) =>
-  fc.check(
+  detailsOf(
     fc.property(systemSchedules(system), (schedule) => schedule.play().assertHolds()),
     { seed: 1, numRuns: 1_000 },
   );
 
-it('fast-check finds and shrinks a schedule of a wrong system, which the right one survives', () => {
-  const [schedule] = checked(hasty).counterexample ?? [];
+it('fast-check finds and shrinks a schedule of a wrong system, which the right one survives', async () => {
+  const [schedule] = (await checked(hasty)).counterexample ?? [];
   expect(String(schedule)).toMatch(/ms {2}agree is violated: .* <- violates agree/);
   expect(
     Object.values(schedule?.tape ?? {})
@@ -21,7 +22,7 @@ it('fast-check finds and shrinks a schedule of a wrong system, which the right o
       .filter(Boolean).length,
   ).toBeLessThan(6);
   expect(schedule?.play(right).violations).toEqual([]);
-  expect(checked(right).failed).toBe(false);
+  expect((await checked(right)).failed).toBe(false);
 });
 
 it('a message that is lost goes towards its receiver in the timeline', async () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { concealing } from '../../runs/secrets.ts';
 import { seedOr } from '../search.ts';
@@ -68,7 +68,7 @@ test.each([
   expect(concealing('', {}, [header])(text)).toBe(shown);
 });
 
-test('hides a header value in every encoding', () => {
+test('hides a header value in every encoding', async () => {
   const json = (text: string): string => JSON.stringify(text).slice(1, -1);
   const value = fc.string({ unit: 'grapheme-ascii', minLength: 1, maxLength: 30 }).map((text) => `Q${text}7`);
   const encode = fc.constantFrom(
@@ -77,7 +77,7 @@ test('hides a header value in every encoding', () => {
     json,
     (text: string) => json(json(text)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(value, encode, (secret, encoded) => {
       expect(concealing('', {}, [`X-Key: ${secret}`])(`(${encoded(secret)})`)).not.toContain(encoded(secret));
     }),

@@ -1,5 +1,5 @@
 /** The sequence diagrams of docs/explanation/how-it-works.md. Each shows the shortest of some seeded runs in which its situation arises. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Observation } from '../../model/observation.ts';
 import { compositeSchedules } from '../../runs/fast-check/index.ts';
 import { type DiagramRow, sequenceDiagram } from './sequence-diagram.ts';
@@ -89,8 +89,8 @@ function rowsOf(trace: readonly Observation[]): readonly DiagramRow[] {
   return rows.slice(0, rows.findLastIndex(({ tone }) => tone !== undefined) + 1);
 }
 
-function drawn({ title, draft, faults, shows }: Picture): string {
-  const schedules = fc.sample(compositeSchedules(DOCUMENT, { draft, faults }), { seed: 1, numRuns: RUNS });
+async function drawn({ title, draft, faults, shows }: Picture): Promise<string> {
+  const schedules = await fc.sample(compositeSchedules(DOCUMENT, { draft, faults }), { seed: 1, numRuns: RUNS });
   const fitting = schedules.map((schedule) => rowsOf(schedule.play().trace)).filter(shows);
   const [shortest] = fitting.toSorted((first, second) => first.length - second.length);
   if (shortest === undefined) throw new Error(`none of ${RUNS} runs of ${draft} fits the picture "${title}"`);
@@ -98,5 +98,7 @@ function drawn({ title, draft, faults, shows }: Picture): string {
 }
 
 /** By their paths in `docs/`. */
-export const protocolPictures = (): readonly (readonly [string, string])[] =>
-  PICTURES.map((picture) => [`generated/protocol-${picture.name}.svg`, drawn(picture)]);
+export const protocolPictures = (): Promise<readonly (readonly [string, string])[]> =>
+  Promise.all(
+    PICTURES.map(async (picture) => [`generated/protocol-${picture.name}.svg`, await drawn(picture)] as const),
+  );

@@ -1,5 +1,5 @@
 /** A small act, compiled drafts, and tapes at random: what every test of the simulator starts from. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parseDraft } from '../../model/composite/draft.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { Act } from '../../sims/composite/act.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defused } from '../../../bin/output/runner-log.ts';
 import { seedOr } from '../../search.ts';
@@ -24,7 +24,7 @@ const PIECES = [
 const texts = fc.array(fc.constantFrom(...PIECES), { maxLength: 12, size: 'max' }).map((pieces) => pieces.join(''));
 const isCommand = (line: string) => /^[\s\u0085]*::(warning|add-mask)( .*)?::|##\[/.test(line);
 
-test('no line of a defused text is a command', () => {
+test('no line of a defused text is a command', async () => {
   const law = fc.property(
     texts,
     (text) =>
@@ -32,7 +32,7 @@ test('no line of a defused text is a command', () => {
         .split(/[\r\n]/)
         .some(isCommand),
   );
-  fc.assert(law, { seed: seedOr(1), numRuns: 2_000, examples: [['a\n  ::warning::b'], ['<a>###[warning]']] });
+  await fc.assert(law, { seed: seedOr(1), numRuns: 2_000, examples: [['a\n  ::warning::b'], ['<a>###[warning]']] });
 });
 
 test('JSON keeps its value', () => {

@@ -1,7 +1,7 @@
 /** What the routes of a file send to a real server, and what they conclude from its answers. */
 
 import { text } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { HOOKS_FILE, withoutSamples } from '../../../conformance/hooks/file/file.ts';
 import type { Row } from '../../../extras/production/sink/index.ts';
@@ -84,14 +84,14 @@ describe('the provider gets exactly the signed act, or nothing', () => {
   );
   const templates = objectOf(fc.constantFrom(900, 900, 'sample', '{order}'));
   /** Undefined leaves a member out of the act. */
-  const values = fc.infiniteStream(fc.option(value, { nil: undefined, freq: 15 }));
+  const values = fc.iterator(fc.option(value, { nil: undefined, freq: 15 }), { minLength: Infinity });
 
   test.each(['body', 'form'] as const)(
     'as a %s',
     async (part) => {
       const { writes, pay } = await provider();
       const seen = { done: 0, refused: 0 };
-      const law = fc.asyncProperty(
+      const law = fc.property(
         templates,
         values,
         fc.option(objectOf(value), { freq: 2 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LineReader, MAXIMUM_LINE } from '../../../conformance/io/lines.ts';
 
@@ -15,7 +15,7 @@ function read(chunks: readonly Uint8Array[]) {
 
 const OUTPUT = Buffer.concat([Buffer.from('één\n \r\na'), Buffer.from([0xff]), Buffer.from('\ntwo\nhal')]);
 
-test('numbers the lines and reports the bad ones, wherever the chunks end', () => {
+test('numbers the lines and reports the bad ones, wherever the chunks end', async () => {
   const cuts = fc.array(fc.integer({ min: 0, max: OUTPUT.length })).map((each) => each.sort((a, b) => a - b));
   const property = fc.property(cuts, (ends) => {
     const chunks = [...ends, OUTPUT.length].map((end, index) => OUTPUT.subarray(ends[index - 1] ?? 0, end));
@@ -26,7 +26,7 @@ test('numbers the lines and reports the bad ones, wherever the chunks end', () =
       '5: the output ends in the middle of a line (hal)',
     ]);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test('reports a line that is too long once, and goes on with the next line', () => {

@@ -1,6 +1,6 @@
 /** Commands of Redis: how they are framed on the wire, and their names and kinds as fault points. */
 import { Socket } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encoded, onParts, wordsIn } from '../../../conformance/harness/stores/redis-wire.ts';
 import { answerOf, kindOfCommands, shapeOfCommand } from '../../../extras/effects/database/commands.ts';
@@ -17,7 +17,7 @@ function messagesIn(...pieces: readonly Buffer[]): readonly Buffer[][] {
   return messages.slice(0, -1);
 }
 
-it('a command is read back as it was written, and no part of it is taken for a whole one', () => {
+it('a command is read back as it was written, and no part of it is taken for a whole one', async () => {
   const word = fc.uint8Array({ maxLength: 20 }).map((bytes) => Buffer.from(bytes).toString('latin1'));
   const law = fc.property(fc.array(fc.oneof(word, fc.constant('\r\n*1\r\n'))), fc.nat(), (words, cut) => {
     const bytes = encoded(['SET', ...words]);
@@ -25,7 +25,7 @@ it('a command is read back as it was written, and no part of it is taken for a w
     expect(messagesIn(head, Buffer.concat([tail, bytes])).map(wordsIn)).toEqual(Array(2).fill(['SET', ...words]));
     expect(messagesIn(head)).toEqual([]);
   });
-  fc.assert(law, { seed: seedOr(1) });
+  await fc.assert(law, { seed: seedOr(1) });
 });
 
 it.each(['_', '$-1', '*-1', ':3', '*0', '%1\r\n+a\r\n~2\r\n#t\r\n,1.5', '|1\r\n+a\r\n:1\r\n=5\r\ntxt:a', 'GET 7'])(

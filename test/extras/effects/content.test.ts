@@ -1,5 +1,5 @@
 /** The values of a message: those that a trace shows, and those that tell it from another. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fieldsIn, meaningOf, shownValues } from '../../../extras/effects/history/content.ts';
 import { seedOr } from '../../search.ts';
@@ -20,7 +20,7 @@ it('shows an amount beside a secret', () => {
   expect(shown('POST /cards/authorize', '{"pin":1234,"amount":{"value":10}}')).toBe('amount.value=10');
 });
 
-it('shows no value that a name beside it calls a secret', () => {
+it('shows no value that a name beside it calls a secret', async () => {
   const names = fc.constantFrom('password', 'user.pin', 'OTP', 'apiKey', 'token_type', 'verification', 'mfa', 'csc');
   const property = fc.property(names, fc.oneof(fc.nat().map(String), fc.lorem({ maxCount: 1 })), (name, secret) => {
     expect(shown('POST /pay', JSON.stringify({ [name]: secret }), `${name}=${secret}`)).toBe('');
@@ -29,10 +29,10 @@ it('shows no value that a name beside it calls a secret', () => {
     expect(shown('HSET user:?', name, secret)).toBe('');
     expect(shown(`SET ${name}:?`, secret)).toBe('');
   });
-  fc.assert(property, { seed: seedOr(1) });
+  await fc.assert(property, { seed: seedOr(1) });
 });
 
-it('takes two messages for the same exactly if only their keys, times and attempts differ', () => {
+it('takes two messages for the same exactly if only their keys, times and attempts differ', async () => {
   const messages = fc.record({
     items: fc.nat(2),
     key: fc.uuid(),
@@ -43,5 +43,5 @@ it('takes two messages for the same exactly if only their keys, times and attemp
   const property = fc.property(messages, messages, (one, other) => {
     expect(meaning(one) === meaning(other)).toBe(one.items === other.items);
   });
-  fc.assert(property, { seed: seedOr(1) });
+  await fc.assert(property, { seed: seedOr(1) });
 });

@@ -1,24 +1,24 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { jsonText, losesDigits } from '../../../conformance/io/exact-json.ts';
 import { asText, filled, jsonIn, pointedAt } from '../../../conformance/io/values.ts';
 import { seedOr } from '../../search.ts';
 
-test('an integer of an answer keeps its digits in a path, a text and a body', () => {
+test('an integer of an answer keeps its digits in a path, a text and a body', async () => {
   const law = fc.property(fc.bigInt(-(2n ** 80n), 2n ** 80n), (id) => {
     const kept = pointedAt(jsonIn(`{"id":0,"id":${id}}`), '/id');
     expect(asText(kept)).toBe(`${id}`);
     expect(jsonText(filled(['{id}', 'p/{id}'], () => kept))).toBe(`[${id},"p/${id}"]`);
   });
-  fc.assert(law, { seed: seedOr(53) });
+  await fc.assert(law, { seed: seedOr(53) });
 });
 
-test('what JavaScript writes loses no digit, and is read beside a long integer as JavaScript reads it', () => {
+test('what JavaScript writes loses no digit, and is read beside a long integer as JavaScript reads it', async () => {
   const law = fc.property(fc.json(), (text) => {
     expect(losesDigits(text, [])).toBe(false);
     expect(jsonText(jsonIn(`[9007199254740993,${text}]`))).toBe(`[9007199254740993,${text}]`);
   });
-  fc.assert(law, { seed: seedOr(53) });
+  await fc.assert(law, { seed: seedOr(53) });
 });
 
 test('a number loses digits if its value changes, not its spelling', () => {

@@ -1,5 +1,5 @@
 /** The readers and writers of formats that are not ours, and the types in the mock's answers. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bodyOf } from '../../../conformance/harness/mocks/body.ts';
 import { PRESETS } from '../../../conformance/harness/mocks/presets/index.ts';
@@ -22,10 +22,10 @@ it.each([
   expect(Object.fromEntries(leavesOf(fieldsIn(text)))).toEqual(fields);
 });
 
-it('reads a form as it was written, with the dots in its names', () => {
+it('reads a form as it was written, with the dots in its names', async () => {
   const some = <Value>(value: fc.Arbitrary<Value>) =>
     fc.dictionary(fc.stringMatching(/^[A-Z][a-z. &]{0,4}$/), value, { minKeys: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(some(fc.oneof(fc.string(), some(fc.string()))), (fields) => {
       expect(fieldsIn(String(formOf(fields)))).toEqual(fields);
     }),

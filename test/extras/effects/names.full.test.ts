@@ -1,5 +1,5 @@
 /** A name of an effects file is played or reported, and a slip in one never turns a red run green. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { OlderFile } from '../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { readSpec } from '../../../conformance/harness/effects-file/reader/read.ts';
@@ -137,7 +137,7 @@ describe('a slip in any one word of a red file does not make it green', () => {
     const words = fc.shuffledSubarray([...text.matchAll(/(?<=["/{:?])[A-Za-z][\w-]*/g)], {
       minLength: 20,
     });
-    const [chosen = []] = fc.sample(words, { seed: seedOr(21), numRuns: 1 });
+    const [chosen = []] = await fc.sample(words, { seed: seedOr(21), numRuns: 1 });
     for (const { index, 0: word } of sizeOf({ sample: chosen.slice(0, 5), whole: chosen })) {
       if (['true', 'false'].includes(word)) continue;
       const slipped = { ...file, ...JSON.parse(`${text.slice(0, index + 1)}x${text.slice(index + 1)}`) };

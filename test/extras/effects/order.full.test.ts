@@ -1,7 +1,7 @@
 /** The steps of a report against the diary that the program keeps itself. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { layoutOf } from '../../../reports/html/figure/layout.ts';
 import { seedOr, sizeOf } from '../../search.ts';
@@ -11,7 +11,7 @@ const { tested, written, folder } = tester();
 const count = (min: number) => fc.integer({ min, max: 3 });
 
 test('events are drawn in the order in which they happened, each in the lane of its request', async () => {
-  const law = fc.asyncProperty(count(1), count(0), count(0), async (held, more, ofRival) => {
+  const law = fc.property(count(1), count(0), count(0), async (held, more, ofRival) => {
     const DIARY = join(folder, `diary-${held}-${more}-${ofRival}`);
     const steps = [{ at: `one/desk POST /:n and two#${held}`, fault: 'rival' }];
     const { result, text } = await tested(

@@ -1,5 +1,5 @@
 /** Which single faults are left out of a long request. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Injector } from '../../../conformance/harness/search/injector.ts';
 import { kindOf, shapeOf, tablesOf } from '../../../conformance/harness/stores/statements.ts';
@@ -52,11 +52,11 @@ it('a loop keeps its first, second and last round', () => {
   expect(keptOf(Array(30).fill(log))).toEqual([`${log}#1`, `${log}#2`, `${log}#30`]);
 });
 
-it('the first of each write is always kept', () => {
+it('the first of each write is always kept', async () => {
   const statement = fc.constantFrom('select x from a', 'select x from b', 'update a set x = ?', 'delete from c');
   const law = fc.property(fc.array(statement, { minLength: 21, maxLength: 60 }), (statements) => {
     const firsts = statements.filter((each) => !each.startsWith('select')).map((each) => `${each}#1`);
     expect(keptOf(statements)).toEqual(expect.arrayContaining(firsts));
   });
-  fc.assert(law, { seed: seedOr(1), numRuns: 30 });
+  await fc.assert(law, { seed: seedOr(1), numRuns: 30 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decisionLogMachine } from '../../../model/composite/variants/log.ts';
 import { rulesOfDraft, Walk } from '../walk.ts';
@@ -42,8 +42,8 @@ describe('the decision log', () => {
 
   const sequences = fc.array(fc.constantFrom('READ', 'CAS.COMMIT', 'CAS.ABORT'), { maxLength: 30 });
 
-  test('CEF-THM-A1, A2, A3: one value, won once, for ever', () => {
-    fc.assert(
+  test('CEF-THM-A1, A2, A3: one value, won once, for ever', async () => {
+    await fc.assert(
       fc.property(sequences, (accesses) => {
         const register = log();
         const answers = accesses.flatMap((type) => register.take({ type })).filter((each) => each.startsWith('answer'));
@@ -56,8 +56,8 @@ describe('the decision log', () => {
     );
   });
 
-  test('CEF-LOG-01: an answer never goes back to EMPTY', () => {
-    fc.assert(
+  test('CEF-LOG-01: an answer never goes back to EMPTY', async () => {
+    await fc.assert(
       fc.property(sequences, (accesses) => {
         const register = log();
         const emptyAt = accesses.map((type) => register.take({ type }).includes('answer READ.EMPTY'));

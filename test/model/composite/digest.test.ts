@@ -46,7 +46,7 @@ const joinRule = fc.constantFrom('ALL_REQUIRED', 'ALL_THEN_OPTIONAL', 'QUORUM(1)
 const list = fc.array(tuple, { minLength: 1, maxLength: 6 });
 
 describe('laws of d(C)', () => {
-  test.prop([joinRule, list, fc.infiniteStream(fc.nat())])(
+  test.prop([joinRule, list, fc.iterator(fc.nat(), { minLength: Infinity })])(
     'CEF-DIG-07: every permutation has the same digest, duplicate ids included',
     (rule, tuples, keys) => {
       const drawn = tuples.map((each) => ({ each, key: keys.next().value ?? 0 }));

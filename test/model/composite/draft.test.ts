@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Draft, parseDraft, switchesWithoutEffect, withoutMutation } from '../../../model/composite/draft.ts';
 import { MUTATIONS } from '../../../model/composite/mutations.ts';
@@ -35,8 +35,8 @@ const settings = fc
   );
 
 describe('the name of a draft', () => {
-  it('is canonical: whatever the order of its parts, the same draft has one name, and the name reads as that draft', () => {
-    fc.assert(
+  it('is canonical: whatever the order of its parts, the same draft has one name, and the name reads as that draft', async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom('reference', 'published'),
         settings,

@@ -1,5 +1,5 @@
 /** An edit that follows the printed chart changes the machine as it says, or is refused. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assign } from 'xstate';
 import { outputs } from '../../../index.ts';
@@ -28,7 +28,7 @@ const edited = (name: string, edit: (chart: Chart) => unknown) =>
   changedChart(name, ({ redraw }) => redraw((_, chart) => void edit(chart)), ROLES[name], {});
 const stateAt = (chart: Chart, path: readonly string[]) => path.reduce((state, name) => state.states[name], chart);
 
-test.each(Object.keys(ROLES))('seeded edits of the printed %s take effect or are refused', (name) => {
+test.each(Object.keys(ROLES))('seeded edits of the printed %s take effect or are refused', async (name) => {
   const { machine } = ROLES[name];
   const used = usedIn(ROLES[name]);
   const printed = prunedChart(ROLES[name]);
@@ -43,7 +43,7 @@ test.each(Object.keys(ROLES))('seeded edits of the printed %s take effect or are
     fc.tuple(fc.constantFrom('goto', 'action'), fc.constant('x')),
   );
   let taken = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...handlers), fields, ({ path, event, isList }, [field, value]) => {
       const place = stateAt(machine.root, path)
         .transitions.get(event)

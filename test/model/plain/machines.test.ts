@@ -1,7 +1,7 @@
 /** The machines that can be taken away do under `createActor` what the reference does in the engines. */
 
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type AnyStateMachine, createActor, createMachine } from 'xstate';
 import { referenceChild } from '../../../model/composite/child.ts';
@@ -130,10 +130,10 @@ describe('the coordinator', () => {
     { type: 'REPORT', state: 'CANNOT_POST', child: 'b' },
   ];
 
-  test('does what head and legs do together, also when it is restored from its snapshot', () => {
+  test('does what head and legs do together, also when it is restored from its snapshot', async () => {
     const reached = new Set<string>();
     const events = fc.array(fc.constantFrom(...EVENTS), { minLength: 30, maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom<readonly object[]>([START], COMMITTED, SPLIT), events, (first, rest) => {
         const expected = reference();
         let plain = started(coordinator, { input: { children: ['a', 'b'], optional: ['optional'] } });

@@ -1,5 +1,5 @@
 /** The quick comparison of data may stand in for the comparison of texts only if it never takes different data for equal. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dataText, isSameData, renamed, sealed } from '../../../model/system/data.ts';
 import { reorderedFields } from '../../../model/system/other-orders.ts';
@@ -19,15 +19,15 @@ const { data } = fc.letrec((tie) => ({
   ),
 }));
 
-test('two values are the same data just if they have the same text', () => {
-  fc.assert(
+test('two values are the same data just if they have the same text', async () => {
+  await fc.assert(
     fc.property(data, data, (first, second) => isSameData(first, second) === (dataText(first) === dataText(second))),
     RUNS,
   );
 });
 
-test('data in another order is the same data, and has the same text', () => {
-  fc.assert(
+test('data in another order is the same data, and has the same text', async () => {
+  await fc.assert(
     fc.property(data, fc.integer({ min: 1, max: 6 }), (value, variant) => {
       const reordered = reorderedFields({ value }, variant).value;
       expect(isSameData(sealed(value), reordered)).toBe(true);
@@ -37,12 +37,12 @@ test('data in another order is the same data, and has the same text', () => {
   );
 });
 
-test('exchanging two names twice gives the same data', () => {
+test('exchanging two names twice gives the same data', async () => {
   const names = new Map([
     ['node 1', 'node 2'],
     ['node 2', 'node 1'],
   ]);
-  fc.assert(
+  await fc.assert(
     fc.property(data, (value) => isSameData(renamed(renamed(value, names), names), value)),
     RUNS,
   );

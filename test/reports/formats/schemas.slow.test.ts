@@ -42,7 +42,7 @@ describe('JUnit', () => {
     /** Later versions of this schema give `skipped` what `failure` has; nothing else that we use has changed since. */
     const failure = old.match(/<xs:element name="failure">[\s\S]*?<\/xs:element>/)?.[0] ?? '';
     const schema = old.replace('<xs:element name="skipped" type="xs:string"/>', failure.replace('failure', 'skipped'));
-    const runs = [...Object.values(SAMPLES), ...fc.sample(anyRun, { numRuns: 100, seed: 1 })];
+    const runs = [...Object.values(SAMPLES), ...(await fc.sample(anyRun, { numRuns: 100, seed: 1 }))];
     const xml = runs.map((run, index) => ({ fileName: `run-${index}.xml`, contents: junit(run) }));
     const { errors } = await validateXML({ xml, schema });
     expect(schema).not.toBe(old);

@@ -50,10 +50,10 @@ test("the draft's defect is shown as it was found, and the job fails if it was n
   expect(exitCode({ kind: 'main', result: { ...withProof('proved'), defect: missed } })).toBe(1);
 });
 
-test('the job fails if fast-check breaks a reference, or does not break a planted bug', () => {
+test('the job fails if fast-check breaks a reference, or does not break a planted bug', async () => {
   const claim = CLAIMS.budgetIsKept;
-  const kept = searchPlans([claim], claim.reference, 20, '1');
-  const broken = searchPlans([claim], draftWithBug(claim), 2_000, '1');
+  const kept = await searchPlans([claim], claim.reference, 20, '1');
+  const broken = await searchPlans([claim], draftWithBug(claim), 2_000, '1');
   const resultOf = (reference: typeof kept, plantedBug: typeof kept): MainResult => ({
     ...withProof('proved'),
     fastCheck: { claims: [claim], references: [reference], plantedBugs: [plantedBug] },

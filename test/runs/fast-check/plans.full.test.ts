@@ -1,18 +1,22 @@
 /** What drawn plans catch, and that they blame no reference. docs/explanation/figures.md has these figures. */
 import { readFileSync } from 'node:fs';
 import { compositeModel, type Model, taskModel } from 'composite-finality/fast-check';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DELEGATION_MUTATIONS } from '../../../model/delegation/mutations.ts';
 import { EXPECTED_VERDICTS } from '../../../model/registry/expected-verdicts.ts';
+import { detailsOf } from '../../../runs/fast-check/details.ts';
 import { EVERY_KIND_OF_TASK, taskExample } from '../../../runs/inputs/examples.ts';
 import { sizeOf } from '../../search.ts';
 
 const INVOICE = 'examples/invoice-strict.composite.json';
 
-function shrunkPlan({ plans, run }: Model<string, object>, property: string): readonly object[] | undefined {
+async function shrunkPlan(
+  { plans, run }: Model<string, object>,
+  property: string,
+): Promise<readonly object[] | undefined> {
   const holds = fc.property(plans, (plan) => run(plan).violation(property) === undefined);
-  return fc.check(holds, { seed: 1, numRuns: 2_000 }).counterexample?.[0];
+  return (await detailsOf(holds, { seed: 1, numRuns: 2_000 })).counterexample?.[0];
 }
 
 function summaryOf(mutants: readonly { id: string; plan: readonly object[] | undefined }[]) {
@@ -21,24 +25,25 @@ function summaryOf(mutants: readonly { id: string; plan: readonly object[] | und
   return { mutants: mutants.length, missed, medianEntries: sizes[sizes.length >> 1] };
 }
 
-test('2,000 plans catch the simulated mutants of composites', () => {
-  const mutants = EXPECTED_VERDICTS.filter(({ judgedBy }) => judgedBy === 'simulator').map(({ id, caughtBy }) => ({
+test('2,000 plans catch the simulated mutants of composites', async () => {
+  const simulated = EXPECTED_VERDICTS.filter(({ judgedBy }) => judgedBy === 'simulator');
+  const mutants = simulated.map(async ({ id, caughtBy }) => ({
     id,
-    plan: shrunkPlan(compositeModel(INVOICE, { draft: `reference+${id}` }), String(caughtBy[0]?.by)),
+    plan: await shrunkPlan(compositeModel(INVOICE, { draft: `reference+${id}` }), String(caughtBy[0]?.by)),
   }));
-  expect(summaryOf(mutants)).toEqual({ mutants: 51, missed: [], medianEntries: 1 });
+  expect(summaryOf(await Promise.all(mutants))).toEqual({ mutants: 51, missed: [], medianEntries: 1 });
 });
 
-test('2,000 plans catch the mutants of the gate', () => {
+test('2,000 plans catch the mutants of the gate', async () => {
   const harmful = DELEGATION_MUTATIONS.filter(({ caughtBy }) => caughtBy.length > 0);
-  const mutants = harmful.map(({ id, caughtBy, example = 'purchase', taskClass }) => {
+  const mutants = harmful.map(async ({ id, caughtBy, example = 'purchase', taskClass }) => {
     const task = {
       ...JSON.parse(readFileSync(taskExample(example), 'utf8')),
       ...(taskClass && { task_class: taskClass }),
     };
-    return { id, plan: shrunkPlan(taskModel(task, { draft: `gate-reference+${id}` }), String(caughtBy[0])) };
+    return { id, plan: await shrunkPlan(taskModel(task, { draft: `gate-reference+${id}` }), String(caughtBy[0])) };
   });
-  expect(summaryOf(mutants)).toEqual({ mutants: 32, missed: [], medianEntries: 2 });
+  expect(summaryOf(await Promise.all(mutants))).toEqual({ mutants: 32, missed: [], medianEntries: 2 });
 });
 
 const modelOf = (file: string, options = {}): Model<string, object> =>
@@ -46,10 +51,10 @@ const modelOf = (file: string, options = {}): Model<string, object> =>
 
 test.each([INVOICE, 'examples/invoice-mail-mitigation.composite.json', ...EVERY_KIND_OF_TASK])(
   'the reference keeps all its properties under the plans for document %#',
-  (file) => {
+  async (file) => {
     const { plans, run } = modelOf(file);
     const numRuns = sizeOf({ sample: file === INVOICE ? 20_000 : 4_000, whole: 100_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(plans, (plan) => run(plan).assertHolds()),
       { numRuns },
     );
@@ -59,8 +64,8 @@ test.each([INVOICE, 'examples/invoice-mail-mitigation.composite.json', ...EVERY_
 test.each([
   [INVOICE, 'reference+coordinator=rogue'],
   [taskExample('transfers'), 'gate-reference'],
-])('the manual has every entry that is drawn for document %#', (file, draft) => {
-  const entries = fc.sample(modelOf(file, { draft }).plans, 500).flat();
+])('the manual has every entry that is drawn for document %#', async (file, draft) => {
+  const entries = (await fc.sample(modelOf(file, { draft }).plans, { numRuns: 500 })).flat();
   const names = new Set(entries.map((entry) => Object.values(entry)[0]));
   const page = readFileSync('docs/generated/plan-entries.md', 'utf8');
   expect(names.size).toBeGreaterThan(20);

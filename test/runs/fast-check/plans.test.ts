@@ -1,7 +1,7 @@
 /** A plan does what it says, and one that cannot be understood is refused. */
 import { readFileSync } from 'node:fs';
 import { type CompositePlan, compositeModel, taskModel } from 'composite-finality/fast-check';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 
 const INVOICE = 'examples/invoice-strict.composite.json';
@@ -11,7 +11,7 @@ const CRASH = { fault: 'crash', party: 'coordinator', afterStep: 1, forMs: 400 }
 
 const observed = (plan: CompositePlan, type: string) => invoice.run(plan).trace.filter((each) => each.type === type);
 
-test('a crash hits its party, and lasts as long as the plan says', () => {
+test('a crash hits its party, and lasts as long as the plan says', async () => {
   const property = fc.property(
     fc.constantFrom('coordinator', 'pay', 'notify'),
     fc.integer({ min: 1, max: 120_000 }),
@@ -21,7 +21,7 @@ test('a crash hits its party, and lasts as long as the plan says', () => {
       expect(observed(plan, 'restarted')).toMatchObject([{ party, at: Number(crash?.at) + forMs }]);
     },
   );
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 });
 
 test('faults from outside come at their moments, in whatever order they are written', () => {
@@ -91,19 +91,21 @@ test('an unknown option, property or kind of document is refused', () => {
   expect(() => taskModel(INVOICE)).toThrow('is a composite, not a delegated task');
 });
 
-test('the README shows the counterexample that its property gets', () => {
+test('the README shows the counterexample that its property gets', async () => {
   const section = readFileSync('README.md', 'utf8')
     .split('\n## ')
     .find((each) => each.startsWith('See a bug'));
   const [, seed, shown = ''] = /seed: (\d+).*```text\n(.*?)\n```/s.exec(String(section)) ?? [];
   const { plans, run } = compositeModel(INVOICE, { draft: 'reference+release-on-timeout' });
-  const result = fc.check(
-    fc.property(plans, (plan) => run(plan).assertHolds('T1')),
-    { seed: Number(seed) },
-  );
+  const theorem1 = fc.property(plans, (plan) => run(plan).assertHolds('T1'));
+  let report = '';
+  try {
+    await fc.assert(theorem1, { seed: Number(seed) });
+  } catch (error) {
+    report = `${error}${(error as Error).cause}`;
+  }
   expect(shown).toContain('Counterexample');
-  for (const part of shown.split('\n…\n'))
-    expect(`${fc.defaultReportMessage(result)}${result.errorInstance}`).toContain(part);
+  for (const part of shown.split('\n…\n')) expect(report).toContain(part);
 });
 
 test('a second crash of a party has its own line', () => {
@@ -133,11 +135,11 @@ test('a plan may have any number of different durations', () => {
   expect(observed(plan, 'restarted').map(({ at }, index) => at - Number(crashes[index]?.at))).toEqual(lengths);
 });
 
-test('a run depends neither on the runs before it, nor on when its trace is read', () => {
+test('a run depends neither on the runs before it, nor on when its trace is read', async () => {
   const modelOf = () =>
     compositeModel('examples/invoice-strict.composite.json', { draft: 'reference+abort_writers=and_sweeper' });
   const [one, other] = [modelOf(), modelOf()];
-  const plans = fc.sample(one.plans, 40);
+  const plans = await fc.sample(one.plans, { numRuns: 40 });
   const readAtOnce = plans.map((plan) => JSON.stringify(one.run(plan)));
   const runs = plans.toReversed().map((plan) => other.run(plan));
   for (const entry of plans.flat()) Object.assign(entry, { nth: 999 });

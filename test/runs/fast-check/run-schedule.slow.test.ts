@@ -1,17 +1,17 @@
 /** fast-check against real adapters. bench/fast-check.ts measures how many faulty ones it catches. */
 import { hooksSchedules, runSchedule, sinkSchedules } from 'composite-finality/fast-check';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { CreateHooks } from '../../../conformance/kit/hooks/instance.ts';
+import { detailsOf } from '../../../runs/fast-check/details.ts';
 import { VARIANTS as RIGHT_HOOKS } from '../../conformance/hooks/mutants.ts';
 import { VARIANTS as RIGHT_SINKS } from '../../conformance/sink/suite.ts';
 import { fullRows, fullTest } from '../../level.ts';
 import { sizeOf } from '../../search.ts';
 
-const ofSink = (target: string) =>
-  fc.asyncProperty(sinkSchedules(), (schedule) => runSchedule('sink', target, schedule));
+const ofSink = (target: string) => fc.property(sinkSchedules(), (schedule) => runSchedule('sink', target, schedule));
 const ofHooks = (createHooks: CreateHooks) =>
-  fc.asyncProperty(hooksSchedules(), (schedule) => runSchedule('hooks', createHooks, schedule));
+  fc.property(hooksSchedules(), (schedule) => runSchedule('hooks', createHooks, schedule));
 
 /** The map stands for a database, which outlives a restart. */
 function cards({ marksRelease }: { marksRelease: boolean }, books = new Map<string, string>()): CreateHooks {
@@ -42,12 +42,12 @@ test.each([['cards', cards({ marksRelease: true })] as const, ...fullRows(Object
 
 test('a bug of hooks shrinks to one fault, and its seed and path repeat it', async () => {
   const property = ofHooks(cards({ marksRelease: false }));
-  const { counterexample, errorInstance, seed, counterexamplePath } = await fc.check(property);
+  const { counterexample, errorInstance, seed, counterexamplePath } = await detailsOf(property);
   expect(counterexample).toEqual([
     { scenario: { decisions: ['COMMIT'] }, steps: [{ at: 'key-1 reserve#1', fault: 'call-late' }] },
   ]);
   expect(String(errorInstance)).toContain('a late reserve leaves a hold (HOOK-RELEASE)');
-  expect(await fc.check(property, { seed, path: String(counterexamplePath) })).toMatchObject({
+  expect(await detailsOf(property, { seed, path: String(counterexamplePath) })).toMatchObject({
     counterexample,
     numRuns: 1,
   });
@@ -55,11 +55,11 @@ test('a bug of hooks shrinks to one fault, and its seed and path repeat it', asy
 
 fullTest('the reference passes every schedule that is tried while a bug of a sink shrinks', async () => {
   const blamed: unknown[] = [];
-  const property = fc.asyncProperty(sinkSchedules(), async (schedule) => {
+  const property = fc.property(sinkSchedules(), async (schedule) => {
     await runSchedule('sink', 'builtin:reference', schedule).catch((error) => blamed.push(error));
     await runSchedule('sink', 'builtin:reference+takesALostCasForCommit', schedule);
   });
-  const { errorInstance, numShrinks } = await fc.check(property, { numRuns: 500 });
+  const { errorInstance, numShrinks } = await detailsOf(property, { numRuns: 500 });
   expect(String(errorInstance)).toContain('POSTS');
   expect(numShrinks).toBeGreaterThan(0);
   expect(blamed).toEqual([]);
@@ -99,6 +99,6 @@ test('what could not be judged is no pass', async () => {
     runSchedule('hooks', right, { ...ONE_COMMIT, steps: [{ ...LOST, at: 'key-1 psot#1' }] }),
   ).rejects.toThrow('/steps/0/at');
   await expect(runSchedule('hooks', right, ONE_COMMIT, { runs: 5 } as never)).rejects.toThrow('no option "runs"');
-  const { errorInstance } = await fc.check(ofSink('builtin:mail'), { endOnFailure: true });
+  const { errorInstance } = await detailsOf(ofSink('builtin:mail'), { endOnFailure: true });
   expect(String(errorInstance)).toContain('it cannot prepare');
 });

@@ -1,7 +1,7 @@
 /** A policy is written from a run, and a pull request then lowers or removes one option. The gate must say no. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { LedgerAccount } from '../../../conformance/harness/hooks-options.ts';
 import type { Schedule } from '../../../conformance/harness/search/saved.ts';
@@ -87,9 +87,9 @@ const ofLedger = (
   reason: `ledger.${member} is`,
 });
 
-const drawn = (arbitrary: fc.Arbitrary<Schedule>): Schedule =>
-  fc.sample(arbitrary, { seed: 1, numRuns: 1 })[0] as Schedule;
-const SCHEDULE = { hooks: { scenario: { decisions: ['COMMIT'] }, steps: [] }, sink: drawn(sinkSchedules()) };
+const drawn = async (arbitrary: fc.Arbitrary<Schedule>): Promise<Schedule> =>
+  (await fc.sample(arbitrary, { seed: 1, numRuns: 1 }))[0] as Schedule;
+const SCHEDULE = { hooks: { scenario: { decisions: ['COMMIT'] }, steps: [] }, sink: await drawn(sinkSchedules()) };
 
 /** Holds the search up after its first schedule, until a budget of one second is over. */
 function withBudgetOver(): ConformanceOptions {
@@ -263,7 +263,7 @@ async function expectRefusals(
 ) {
   const ofPolicy = await run(strong);
   expect(decisionOn(ofPolicy, ofPolicy)).toMatchObject({ answer: 'yes' });
-  const isRefused = fc.asyncProperty(weak, async (options) => {
+  const isRefused = fc.property(weak, async (options) => {
     const { answer, why } = decisionOn(ofPolicy, await run(options));
     expect([answer === 'yes', why]).toEqual([false, expect.stringContaining(reason)]);
   });

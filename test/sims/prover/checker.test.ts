@@ -1,6 +1,6 @@
 /** The checker accepts what the fixpoint finds, and rejects it after any damage. */
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { property } from '../../../properties/registry.ts';
 import { finished } from '../../../sims/model-checker/slices.ts';
@@ -33,8 +33,8 @@ test('it accepts the invariant in any order, and rejects it without any one view
   for (const index of safety.views.keys()) expect(check(safety.views.toSpliced(index, 1))).toThrow('a view is missing');
 });
 
-test('it rejects a view that lacks a message, or stands twice', () => {
-  fc.assert(
+test('it rejects a view that lacks a message, or stands twice', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(...safety.views),
       fc.constantFrom('toChild' as const, 'toLeg' as const),

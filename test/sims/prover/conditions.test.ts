@@ -1,5 +1,5 @@
 /** The simulator's own `foldHolds` is the oracle of what a proof takes a fold to mean. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Fold, foldHolds } from '../../../model/composite/coordinator.ts';
 import type { ChildPattern } from '../../../sims/prover/problem.ts';
@@ -25,8 +25,8 @@ const legs = (minLength: number, maxLength: number) =>
     { minLength, maxLength },
   );
 
-test('a fold implies its condition for any number of children, and an exact condition implies its fold', () => {
-  fc.assert(
+test('a fold implies its condition for any number of children, and an exact condition implies its fold', async () => {
+  await fc.assert(
     fc.property(
       folds,
       fc.record({ preparing: legs(1, 6), unprepared: legs(0, 2), optional: legs(0, 1) }),

@@ -1,5 +1,5 @@
 /** The world alone, with a protocol that only writes down what happens to it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type NetworkFault, PlannedFaults } from '../../../sims/simulator/faults.ts';
 import { type Actor, Timer } from '../../../sims/simulator/parties.ts';
@@ -31,8 +31,8 @@ function setUp(...planned: readonly (readonly [point: string, nth: number, fault
   return { world, link, seen, note };
 }
 
-test('events happen in the order of their times, and within one moment as they were scheduled', () => {
-  fc.assert(
+test('events happen in the order of their times, and within one moment as they were scheduled', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(12)), (times) => {
       const { world, seen, note } = setUp();
       for (const [index, at] of times.entries()) world.schedule(at, () => note(String(index)));

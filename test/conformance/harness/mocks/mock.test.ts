@@ -1,6 +1,6 @@
 /** The mock answers as docs/extras/effects/providers.md says. */
 import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bodyOf } from '../../../../conformance/harness/mocks/body.ts';
 import { KNOWN } from '../../../known.ts';
@@ -89,7 +89,7 @@ describe('an undo', () => {
 
   it('never gives back more than was paid, and ends the effect with the last cent', () => {
     const cents = fc.integer({ min: 1, max: 30 });
-    const law = fc.asyncProperty(cents, fc.array(cents), async (paid, parts) => {
+    const law = fc.property(cents, fc.array(cents), async (paid, parts) => {
       const ask = mock({ ...pay, amount: 'sum' });
       await ask('POST /payments', `sum=${paid / 100}`);
       let left = paid;

@@ -1,5 +1,5 @@
 /** The steps of a branch, and its xid in every spelling. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { branchIdOf, branchStepOf, xidIn } from '../../../../conformance/harness/stores/branches.ts';
 import { kindOf, shapeOf } from '../../../../conformance/harness/stores/statements.ts';
@@ -25,7 +25,7 @@ test.each([
   expect([branchStepOf(shapeOf(text)), kindOf(shapeOf(text))]).toEqual([undefined, kind]);
 });
 
-test('a branch has one id as text, in hexadecimal, and as XA RECOVER lists it', () => {
+test('a branch has one id as text, in hexadecimal, and as XA RECOVER lists it', async () => {
   const part = fc.stringMatching(/^[\w:.-]{1,20}$/);
   const hex = (text: string) => Buffer.from(text).toString('hex');
   const hasOneId = fc.property(part, part, (global, branch) => {
@@ -34,5 +34,5 @@ test('a branch has one id as text, in hexadecimal, and as XA RECOVER lists it', 
     expect(spellings.map(branchIdOf)).toEqual([id, id, id]);
     expect(branchIdOf(`'${global}', '${branch}2'`)).not.toBe(id);
   });
-  fc.assert(hasOneId, { seed: 45 });
+  await fc.assert(hasOneId, { seed: 45 });
 });

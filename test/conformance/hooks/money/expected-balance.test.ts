@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   balanceIn,
@@ -9,7 +9,7 @@ import {
   openMovesOf,
 } from '../../../../conformance/hooks/money/expected-balance.ts';
 
-test('what is due adds up to the funds, and is read back in every form that a driver returns', () => {
+test('what is due adds up to the funds, and is read back in every form that a driver returns', async () => {
   const position = fc.record({ amount: fc.nat(1_000), state: fc.constantFrom('none', 'held', 'paid', 'released') });
   const form = fc.constantFrom<(amount: number) => unknown>(
     Number,
@@ -18,7 +18,7 @@ test('what is due adds up to the funds, and is read back in every form that a dr
     (amount) => amount.toFixed(2),
     (amount) => amount || null,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(position), form, (positions, written) => {
       const { free, held = 0, paid = 0 } = expectedBalance(50_000, positions);
       expect(free + held + paid).toBe(50_000);

@@ -1,5 +1,5 @@
 /** A scripted call and its job send their steps through a real barrier, so that each order of the job and the response can be chosen. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Barrier } from '../../../../conformance/hooks/pause-points/barrier.ts';
 import { type CallMaker, JobPoints, type JobRun } from '../../../../conformance/hooks/pause-points/job-points.ts';
@@ -59,7 +59,7 @@ const OF_JOB = ['book #1', 'poll #1'];
 test("a job's write is a point, and the call's is none, whether the job or the response comes first in each call", async () => {
   const orders = fc.array(fc.boolean(), { minLength: 6, maxLength: 6 });
   await fc.assert(
-    fc.asyncProperty(orders, async (isJobEarly) => {
+    fc.property(orders, async (isJobEarly) => {
       expect(await pointsFound({ isJobEarly })).toEqual([OF_JOB, OF_JOB]);
     }),
     {

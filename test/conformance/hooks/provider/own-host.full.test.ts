@@ -1,5 +1,5 @@
 /** A service that accepts only its own address in `Host` passes on every route into the suite, however it turns another address away. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runConformance } from '../../../../index.ts';
 import { hooksSchedules, runSchedule } from '../../../../runs/fast-check/index.ts';
@@ -15,7 +15,7 @@ describe.each(['status 401', 'refuses after 401', 'default page', 'hangs up', 'l
 
   test('given schedules pass, and reach the books', KNOWN, async () => {
     const { createHooks, options, holds } = await serviceWith('virtual host', trait);
-    for (const schedule of fc.sample(hooksSchedules(options), { seed: 1, numRuns: 2 }))
+    for (const schedule of await fc.sample(hooksSchedules(options), { seed: 1, numRuns: 2 }))
       await runSchedule('hooks', createHooks, schedule, options);
     expect([...holds.values()].map(({ state }) => state)).toContain('paid');
   });

@@ -5,7 +5,7 @@ import { connect, createServer as createTcpServer, type Server, Socket } from 'n
 import { buffer, text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { send } from '../../../../conformance/harness/mocks/request.ts';
 import { forwarded } from '../../../../conformance/harness/mocks/upstream.ts';
@@ -97,7 +97,7 @@ test('both ends see the same directly and through the relay', async () => {
     response.writeHead(reply.status, 'As drawn', hasBody ? headerOf(reply.answered) : reply.answered.fields.flat());
     writeBody(response, reply.answered);
   });
-  const property = fc.asyncProperty(exchange, async ({ method, path, asked, ...drawn }) => {
+  const property = fc.property(exchange, async ({ method, path, asked, ...drawn }) => {
     reply = drawn;
     async function seenAt(url: string) {
       const { host } = new URL(url);

@@ -8,7 +8,7 @@ import { Socket } from 'node:net';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { isListening } from '../../../../conformance/io/address.ts';
 import { type CreateHooks, describeConformance, runConformance } from '../../../../index.ts';
@@ -158,7 +158,7 @@ describe('hooks that call the service directly', () => {
 test('most faults that fit the options are applied', async () => {
   const count = { applied: 0, unapplied: 0 };
   const options = { provider, ledger };
-  for (const schedule of fc.sample(hooksSchedules(options), { seed: 1, numRuns: 30 }))
+  for (const schedule of await fc.sample(hooksSchedules(options), { seed: 1, numRuns: 30 }))
     await runSchedule('hooks', createHooks, schedule, {
       ...options,
       afterwards({ applied, unapplied }) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { History } from '../../../../conformance/hooks/record/history.ts';
 import { callIn, orderIn } from './recorded.ts';
@@ -26,12 +26,12 @@ test.each([
   expect([money.uncertainCall === undefined ? money.state : 'in doubt', phase]).toEqual([expectedMoney, expectedPhase]);
 });
 
-test('a response that the kit does not take moves the money, and completes no phase', () => {
+test('a response that the kit does not take moves the money, and completes no phase', async () => {
   const step = fc.tuple(
     fc.constantFrom('reserve', 'post', 'release', 'lookUp'),
     fc.constantFrom('done', 'unknown', 'not now'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step.map((words) => words.join(' '))), (steps) => {
       const ignored = orderAfter(steps, { isTaken: false });
       expect(ignored.money).toEqual(orderAfter(steps).money);

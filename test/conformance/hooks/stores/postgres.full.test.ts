@@ -1,10 +1,11 @@
 /** The options `ledger` and `database` on PostgreSQL, with a login that may only read and write its own tables. */
 import { join } from 'node:path';
 import { hooksSchedules, runSchedule } from 'composite-finality/fast-check';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { type CreateHooks, runConformance } from '../../../../index.ts';
+import { detailsOf } from '../../../../runs/fast-check/details.ts';
 import { PASSWORD, Postgres, serverFolder } from '../../../runs/extras/campaigns/postgres.ts';
 import { sampleOf, searchRows, sizeOf } from '../../../search.ts';
 import { postOnly } from '../file-wallet.ts';
@@ -39,7 +40,7 @@ const ON_OWN_SERVER = { acceptWarnings: ['clock-not-moved:store'] };
 const suite = (options: object = {}, hooks: CreateHooks = createHooks) =>
   runConformance('hooks', hooks, { database, ledger, ...ON_OWN_SERVER, ...options });
 const property = (options: object = { database, ledger }) =>
-  fc.asyncProperty(hooksSchedules(), (schedule) => runSchedule('hooks', createHooks, schedule, options));
+  fc.property(hooksSchedules(), (schedule) => runSchedule('hooks', createHooks, schedule, options));
 const always = async () => (await rowsAt(database, WRONG_ACCOUNTS)).length === 0;
 
 test.each(Object.entries(POSTGRES_BUGS))('%s', async (name, bug) => {
@@ -230,7 +231,7 @@ describe('under fast-check', () => {
     '%s shrinks to what fails on new tables too',
     async (name) => {
       await newTables(name);
-      const { counterexample } = await fc.check(property(), { numRuns: 1_000 });
+      const { counterexample } = await detailsOf(property(), { numRuns: 1_000 });
       const [schedule] = counterexample ?? expect.unreachable();
       expect([schedule.scenario.decisions.length, schedule.steps.length]).toEqual([
         1,
@@ -244,7 +245,7 @@ describe('under fast-check', () => {
   test('right hooks without a ledger are not blamed once the runs have emptied an account', async () => {
     await newTables('right-locks');
     await rowsAt(database, "update accounts set available = 0 where name = 'account-1'");
-    const { errorInstance } = await fc.check(property({ database }), { endOnFailure: true });
+    const { errorInstance } = await detailsOf(property({ database }), { endOnFailure: true });
     expect(String(errorInstance)).toMatch(/^Error: .*the funds or the stock are used up/);
   });
 });

@@ -4,7 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { filledCommand } from '../../../../conformance/io/launch/filled-command.ts';
 import { asOneProcess, shellWord } from '../../../../conformance/io/launch/shell.ts';
@@ -75,17 +75,17 @@ describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
   const printed = (command: string): string =>
     execFileSync(shell, ['-c', command], { cwd, encoding: 'utf8', stdio: [...stdio] });
 
-  it('a command does with any value what it does with a plain word', () => {
+  it('a command does with any value what it does with a plain word', async () => {
     const law = fc.property(script, values, (command, value) => {
       expect(printed(filled(command, value))).toBe(
         printed(command.replaceAll('{v}', 'WORD')).replaceAll('WORD', () => value),
       );
       expect(readdirSync(cwd)).toEqual(['a']);
     });
-    fc.assert(law, { seed: seedOr(1), numRuns: sizeOf({ sample: 60, whole: 1_000 }) });
+    await fc.assert(law, { seed: seedOr(1), numRuns: sizeOf({ sample: 60, whole: 1_000 }) });
   }, 300_000);
 
-  it('a value stays text in the script of a second shell', () => {
+  it('a value stays text in the script of a second shell', async () => {
     const inner = `printf '[%s]' {v} 'a {v}' "it's {v}" "$(printf %s. {v})"`;
     const inDouble = (text: string) => `"${text.replace(/["\\$]/g, '\\$&')}"`;
     const command = [
@@ -109,7 +109,7 @@ describe.each(['/bin/sh', 'bash'])('in %s', (shell) => {
     const law = fc.property(values, (value) => {
       expect(printed(filled(command, value))).toBe(plain.replaceAll('WORD', () => value));
     });
-    fc.assert(law, { seed: seedOr(1), numRuns: sizeOf({ sample: 30, whole: 500 }) });
+    await fc.assert(law, { seed: seedOr(1), numRuns: sizeOf({ sample: 30, whole: 500 }) });
   }, 300_000);
 
   it('a plain word does not join the syntax beside it', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   BLOCK,
@@ -11,14 +11,14 @@ import {
 
 const [OLD, NEW] = [1, 2];
 const size = fc.integer({ min: 0, max: 4 * BLOCK });
-const picks = fc.infiniteStream(fc.nat()).map(
+const picks = fc.iterator(fc.nat(), { minLength: Infinity }).map(
   (stream): Pick =>
     (count) =>
-      stream.next().value % count,
+      (stream.next().value as number) % count,
 );
 
-test('of an append, a prefix remains behind all that was synced', () => {
-  fc.assert(
+test('of an append, a prefix remains behind all that was synced', async () => {
+  await fc.assert(
     fc.property(size, size, picks, (before, appended, pick) => {
       const durable = Buffer.alloc(before, OLD);
       const live = Buffer.concat([durable, Buffer.alloc(appended, NEW)]);
@@ -28,8 +28,8 @@ test('of an append, a prefix remains behind all that was synced', () => {
   );
 });
 
-test('each block that was overwritten is wholly old or wholly new', () => {
-  fc.assert(
+test('each block that was overwritten is wholly old or wholly new', async () => {
+  await fc.assert(
     fc.property(size, size, size, picks, (length, from, count, pick) => {
       const durable = Buffer.alloc(length, OLD);
       const live = Buffer.from(durable).fill(NEW, Math.min(from, length), Math.min(from + count, length));
@@ -43,8 +43,8 @@ test('each block that was overwritten is wholly old or wholly new', () => {
   );
 });
 
-test('a file that was truncated and written again is the old one, or a prefix of the new one', () => {
-  fc.assert(
+test('a file that was truncated and written again is the old one, or a prefix of the new one', async () => {
+  await fc.assert(
     fc.property(size, size, picks, (before, after, pick) => {
       const [durable, live] = [Buffer.alloc(before, OLD), Buffer.alloc(after, NEW)];
       const left = tornContent({ durable, leastSize: 0, isExtended: false }, live, pick);

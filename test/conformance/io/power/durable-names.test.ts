@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DurableNames, pathsIn, type Tree } from '../../../../conformance/io/power/durable-names.ts';
 
@@ -53,10 +53,10 @@ test('a file that was removed comes back unless its folder was synced', () => {
   expect([afterCut(), names.takeUnreachable()]).toEqual([{}, ['first']]);
 });
 
-test('no cut leaves half a rename, and one that keeps every change leaves what is there', () => {
+test('no cut leaves half a rename, and one that keeps every change leaves what is there', async () => {
   const path = fc.constantFrom('a', 'b', 'sub/a', 'sub/b');
   const step = fc.tuple(fc.constantFrom('create', 'remove', 'rename', 'sync', 'root', 'sub'), path, path);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 30, size: 'max' }), (steps) => {
       const { names, live, create, remove, rename, afterCut } = folders();
       const unlinked = new Set<string | undefined>();

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, rmdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { isRoot } from '../../../extras/production/conformance/log/servers.ts';
 import { diskAt, filesIn, runPython } from './machine.ts';
@@ -112,7 +112,7 @@ test('whatever the model calls durable is in the copy of a mounted ext4', async 
   execFileSync('/sbin/mkfs.ext4', ['-q', '-b', '4096', '-E', 'lazy_itable_init=0,lazy_journal_init=0', empty, '12M']);
   let withRealLoss = 0;
   await fc.assert(
-    fc.asyncProperty(steps.map(pythonOf), async (lines) => {
+    fc.property(steps.map(pythonOf), async (lines) => {
       const { live, model, real, losses } = await cutAfter(lines, empty);
       if (Object.keys({ ...live, ...real }).some((path) => live[path] !== real[path])) withRealLoss++;
       for (const path of OLD_FILES.filter((each) => model[each] === undefined))

@@ -1,6 +1,6 @@
 /** The kit in drawn stories, judged by the draft's monitors. Each mutant takes one safeguard out. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Clock, MACHINE_CLOCK } from '../../../../conformance/kit/sink/clock.ts';
 import { Effects } from '../../../../conformance/kit/sink/effects.ts';
@@ -11,6 +11,7 @@ import { LogClient } from '../../../../conformance/kit/sink/log-client.ts';
 import { Losses } from '../../../../conformance/kit/sink/losses.ts';
 import { Prepare } from '../../../../conformance/kit/sink/prepare.ts';
 import { Unposted } from '../../../../conformance/kit/sink/unposted.ts';
+import { detailsOf } from '../../../../runs/fast-check/details.ts';
 import { byLevel } from '../../../level.ts';
 import { IS_SEARCH, sizeOf } from '../../../search.ts';
 import { play, START } from './play.ts';
@@ -25,7 +26,7 @@ afterEach(() => void vi.restoreAllMocks());
 
 test('no story violates a monitor, and each monitor is exercised', LONG, async () => {
   const exercised = new Set<string>();
-  const law = fc.asyncProperty(stories, async (story) => {
+  const law = fc.property(stories, async (story) => {
     for (const id of await play(story)) exercised.add(id);
   });
   await fc.assert(law, { numRuns: byLevel({ run: 500, full: sizeOf({ sample: 2_000, whole: 20_000 }) }) });
@@ -94,10 +95,10 @@ test.each<[string, string, () => unknown]>([
 ])('a kit that %s violates %s', LONG, async (name, monitor, mutate) => {
   mutate();
   const isOther = ({ message }: Error) => !message.split(' ', 1)[0]?.split(',').includes(monitor);
-  const law = fc.asyncProperty(stories, (story) => play(story).then(() => true, isOther));
+  const law = fc.property(stories, (story) => play(story).then(() => true, isOther));
   const known = IS_SEARCH ? undefined : KILLS[name];
   const examples: [Story][] = known === undefined ? [] : [[known]];
-  const { counterexample } = await fc.check(law, { examples, numRuns: 20_000, endOnFailure: true });
+  const { counterexample } = await detailsOf(law, { examples, numRuns: 20_000, endOnFailure: true });
   expect(counterexample).toHaveLength(1);
   vi.restoreAllMocks();
   for (const story of counterexample ?? []) await play(story);

@@ -1,5 +1,5 @@
 /** What may happen to a kit, as plain data that fast-check draws and shrinks. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const TIMES = { retryMs: 2_000, timeoutMs: 1_000, graceMs: 20_000 } as const;
 export const TTL_MS = 3_000;

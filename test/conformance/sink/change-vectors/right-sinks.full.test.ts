@@ -1,6 +1,6 @@
 /** A sink that passes the suite is never said to break `reference`. */
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SINK_MUTANTS } from '../../../../conformance/sink/builtin.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
@@ -36,9 +36,9 @@ test('from published to reference, every right sink follows reference', { ...KNO
 });
 
 /** Most scripts begin with a promise, since little happens without one. */
-function randomScripts(count: number): readonly (readonly VectorStep[])[] {
+async function randomScripts(count: number): Promise<readonly (readonly VectorStep[])[]> {
   const steps = fc.array(fc.constantFrom(...stepsFor([])), { minLength: 4, maxLength: 16, size: 'max' });
-  return fc.sample(steps, { numRuns: count, seed: seedOr(1) }).map((drawn, index) => {
+  return (await fc.sample(steps, { numRuns: count, seed: seedOr(1) })).map((drawn, index) => {
     const script: VectorStep[] = index % 4 === 0 ? [] : [{ do: 'prepare' }];
     const candidates = index % 2 === 0 ? drawn : drawn.filter((step) => step.do !== 'fault');
     for (const step of candidates) if (script.length < 7 && mayFollow(script, step)) script.push(step);
@@ -47,7 +47,8 @@ function randomScripts(count: number): readonly (readonly VectorStep[])[] {
 }
 
 const possibilities = new Possibilities(new ExactChild(new ChildMachine(REFERENCE, 'any')));
-const list = randomScripts(sizeOf({ sample: 24, whole: 600 })).map((steps): ChangeVector => {
+const scripts = await randomScripts(sizeOf({ sample: 24, whole: 600 }));
+const list = scripts.map((steps): ChangeVector => {
   const { outcomes, quietAfterMs } = possibilities.endingOf(possibilities.afterScript(steps));
   const text = { steps: scriptTexts(steps, 'any'), allowed: ['', ''] } as const;
   return { position: 'any', steps, quietAfterMs, allowed: [[], outcomes], text };

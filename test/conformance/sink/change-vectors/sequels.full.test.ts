@@ -1,7 +1,7 @@
 /** A mutant of the reference sink follows a changed draft only if it also does so when each vector goes on to a decision. */
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SINK_MUTANTS } from '../../../../conformance/sink/builtin.ts';
 import type { Draft } from '../../../../model/composite/draft.ts';
@@ -54,7 +54,7 @@ test.for(sampleOf([...ofRules, ...ofExamples], 4))('%s', { timeout: 600_000 }, a
   if (vectors.list.length === 0 || vectors.missingMessages.length > 0) return;
   const goingOn = { ...vectors, list: vectors.list.flatMap((vector) => sequelsOf(vector, drafts[1])) };
   const count = Math.min(MUTANTS.length, sizeOf({ sample: 6, whole: MUTANTS.length }));
-  const [mutants = []] = fc.sample(fc.shuffledSubarray(MUTANTS, { minLength: count, maxLength: count }), {
+  const [mutants = []] = await fc.sample(fc.shuffledSubarray(MUTANTS, { minLength: count, maxLength: count }), {
     numRuns: 1,
     seed: seedOr(name.length),
   });

@@ -1,6 +1,6 @@
 /** However the bytes of a connection are split, they give the same messages. */
 import { Socket } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   type Command,
@@ -42,27 +42,32 @@ function framesOfPublication(channel: number, parts: readonly Uint8Array[]): Buf
   ];
 }
 
-test('AMQP: each channel has its whole messages in order, however the frames of channels are mixed', () => {
+test('AMQP: each channel has its whole messages in order, however the frames of channels are mixed', async () => {
   const body = fc.array(fc.uint8Array({ minLength: 1, maxLength: 30 }), { maxLength: 3 });
   const bodiesOfChannels = fc.array(fc.array(body, { maxLength: 3 }), { minLength: 1, maxLength: 3 });
-  fc.assert(
-    fc.property(bodiesOfChannels, fc.infiniteStream(fc.nat()), pieceSizes, (bodies, choices, sizes) => {
-      const messages = bodies.map((ofChannel, index) =>
-        ofChannel.map((parts) => framesOfPublication(index + 1, parts)),
-      );
-      const mixed: Buffer[] = [GREETING];
-      let senders = [[HEARTBEAT, HEARTBEAT], ...messages.map((ofChannel) => ofChannel.flat())];
-      while (senders.length > 0) {
-        mixed.push(...(senders[choices.next().value % senders.length]?.splice(0, 1) ?? []));
-        senders = senders.filter((frames) => frames.length > 0);
-      }
-      const commands = framed(fromClient, Buffer.concat(mixed), sizes);
-      const bytesOn = (channel: number) =>
-        commands.filter((each) => each.channel === channel).map(({ bytes }) => bytes);
-      expect(bytesOn(0)).toEqual([GREETING, HEARTBEAT, HEARTBEAT]);
-      for (const [index, ofChannel] of messages.entries())
-        expect(bytesOn(index + 1)).toEqual(ofChannel.map((frames) => Buffer.concat(frames)));
-    }),
+  await fc.assert(
+    fc.property(
+      bodiesOfChannels,
+      fc.iterator(fc.nat(), { minLength: Infinity }),
+      pieceSizes,
+      (bodies, choices, sizes) => {
+        const messages = bodies.map((ofChannel, index) =>
+          ofChannel.map((parts) => framesOfPublication(index + 1, parts)),
+        );
+        const mixed: Buffer[] = [GREETING];
+        let senders = [[HEARTBEAT, HEARTBEAT], ...messages.map((ofChannel) => ofChannel.flat())];
+        while (senders.length > 0) {
+          mixed.push(...(senders[(choices.next().value as number) % senders.length]?.splice(0, 1) ?? []));
+          senders = senders.filter((frames) => frames.length > 0);
+        }
+        const commands = framed(fromClient, Buffer.concat(mixed), sizes);
+        const bytesOn = (channel: number) =>
+          commands.filter((each) => each.channel === channel).map(({ bytes }) => bytes);
+        expect(bytesOn(0)).toEqual([GREETING, HEARTBEAT, HEARTBEAT]);
+        for (const [index, ofChannel] of messages.entries())
+          expect(bytesOn(index + 1)).toEqual(ofChannel.map((frames) => Buffer.concat(frames)));
+      },
+    ),
   );
 });
 
@@ -100,8 +105,8 @@ function encoded({ name, replyTo, headers, payload }: Omit<Operation, 'words' | 
   return Buffer.from(`${line}\r\n${headers}${payload}\r\n`);
 }
 
-test('NATS: each operation is read as it was written, whatever its payload looks like', () => {
-  fc.assert(
+test('NATS: each operation is read as it was written, whatever its payload looks like', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.oneof(natsMessage, natsLine)), pieceSizes, (written, sizes) => {
       const operations = framed(onOperations, Buffer.concat(written.map(encoded)), sizes);
       expect(operations).toMatchObject(written.map((each) => ({ ...each, bytes: encoded(each) })));

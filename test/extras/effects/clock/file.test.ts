@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DAY, lengthText, msOf } from '../../../../conformance/harness/effects-file/lengths.ts';
 import { keyLifetimeAt } from '../../../../conformance/harness/effects-file/lifetimes.ts';
@@ -65,7 +65,7 @@ it('says each jump so that it can be read back', () => {
 });
 
 it('finds the least jump that outlasts a lease, also if the caller gives up later', async () => {
-  const law = fc.asyncProperty(
+  const law = fc.property(
     fc.integer({ min: 1_000, max: DAY }),
     fc.integer({ min: 7, max: 100 }),
     async (lease, times) => {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { createConnection } from 'mysql2/promise';
 import pg from 'pg';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -101,7 +101,7 @@ describe.each(KINDS)('%s', (kind) => {
   it.each(['', '?sslmode=require'])('answers a session as it does without the proxy, with "%s"', async (parameters) => {
     const { through, direct } = await urlsOf(kind, parameters);
     const steps = fc.array(fc.tuple(fc.constantFrom(...STATEMENTS[kind]), fc.nat(3), fc.boolean()), { minLength: 20 });
-    const law = fc.asyncProperty(steps, async (session) => {
+    const law = fc.property(steps, async (session) => {
       expect(await answersOf(kind, through, session)).toEqual(await answersOf(kind, direct, session));
     });
     await fc.assert(law, { seed: seedOr(1), numRuns: 40, endOnFailure: true });
@@ -197,12 +197,9 @@ describe('Redis', () => {
     const { through, direct } = await addresses();
     const commands =
       'INCR n,GET n,SET n \r\n*2,RPUSH l a b,LRANGE l 0 -1,HSET h a 1,HGETALL h,MULTI,EXEC,DISCARD,WATCH n,NONE,HELLO 3,HELLO 2,HELLO 9,RESET,BLPOP l 0.001,EVAL return{1} 0,SUBSCRIBE c,UNSUBSCRIBE,PUBLISH c m';
-    const law = fc.asyncProperty(
-      fc.array(fc.constantFrom(...commands.split(',')), { minLength: 10 }),
-      async (lines) => {
-        expect(await session(through, ['FLUSHALL', ...lines])).toBe(await session(direct, ['FLUSHALL', ...lines]));
-      },
-    );
+    const law = fc.property(fc.array(fc.constantFrom(...commands.split(',')), { minLength: 10 }), async (lines) => {
+      expect(await session(through, ['FLUSHALL', ...lines])).toBe(await session(direct, ['FLUSHALL', ...lines]));
+    });
     await fc.assert(law, { seed: seedOr(1), numRuns: 150, endOnFailure: true });
   });
 

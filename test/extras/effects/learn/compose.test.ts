@@ -1,5 +1,5 @@
 /** Drafts from Compose files. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { runsOf } from '../../../level.ts';
@@ -263,7 +263,7 @@ describe('secrets', () => {
     expect(textOfDraft({ services: { a: { build: '.', env_file: 'a.env' } } }, { files })).not.toContain('qqq');
   });
 
-  it('lets none reach a draft, wherever it comes from and however it is used', () => {
+  it('lets none reach a draft, wherever it comes from and however it is used', async () => {
     const secrets = fc
       .string({ unit: fc.constantFrom(...'aZ9!#%&*+-./:=?@^_ '), maxLength: 6 })
       .map((middle) => `qqq${middle}zzz`);
@@ -303,11 +303,11 @@ describe('secrets', () => {
         expect(objectionsTo(draft)).toBe('');
       },
     );
-    fc.assert(property, { seed: seedOr(1), numRuns: runsOf(300) });
+    await fc.assert(property, { seed: seedOr(1), numRuns: runsOf(300) });
   });
 });
 
-it('makes of any services a draft that lacks at most commands and ports, or an error', () => {
+it('makes of any services a draft that lacks at most commands and ports, or an error', async () => {
   const text = fc.oneof(
     fc.string(),
     fc.constantFrom('.', 'db', '80:80', '/app', './sql:/docker-entrypoint-initdb.d', '${A', '$A'),
@@ -332,7 +332,7 @@ it('makes of any services a draft that lacks at most commands and ports, or an e
     const isExpected = (line: string) => /^ |^$|Nothing says how this service is started|names no program/.test(line);
     expect(objections.filter((line) => !isExpected(line))).toEqual([]);
   });
-  fc.assert(property, { seed: seedOr(1), numRuns: runsOf(500) });
+  await fc.assert(property, { seed: seedOr(1), numRuns: runsOf(500) });
 });
 
 it('says if the image has a folder elsewhere than the project', () => {

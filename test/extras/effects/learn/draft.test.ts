@@ -1,5 +1,5 @@
 /** Drafts from HAR files and OpenAPI documents, without a server. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readSpec } from '../../../../conformance/harness/effects-file/reader/read.ts';
 import type { CallEvent } from '../../../../conformance/harness/events/events.ts';
@@ -95,13 +95,10 @@ describe('a HAR file', () => {
 
   it('gives no secret away', () =>
     fc.assert(
-      fc.asyncProperty(
-        fc.array(fc.stringMatching(/^Z[\w-]{7,40}$/), { minLength: 4, maxLength: 4 }),
-        async (secrets) => {
-          const printed = JSON.stringify(await learnt(browsing(secrets)));
-          for (const secret of secrets) expect(printed).not.toContain(secret);
-        },
-      ),
+      fc.property(fc.array(fc.stringMatching(/^Z[\w-]{7,40}$/), { minLength: 4, maxLength: 4 }), async (secrets) => {
+        const printed = JSON.stringify(await learnt(browsing(secrets)));
+        for (const secret of secrets) expect(printed).not.toContain(secret);
+      }),
       { seed: seedOr(1), numRuns: runsOf(25) },
     ));
 
@@ -240,8 +237,8 @@ it('a file with any member replaced gives a draft that the reader accepts, or an
   };
   const files = fc.constantFrom<object>(browsing(SECRETS), OPENAPI);
   return fc.assert(
-    fc.asyncProperty(files, fc.nat(300), fc.jsonValue({ maxDepth: 1 }), async (...parts) => {
-      expect(await learnt(damaged(...parts))).toBeTruthy();
+    fc.property(files, fc.nat(300), fc.jsonValue({ maxDepth: 1 }), async (file, at, value) => {
+      expect(await learnt(damaged(file, at, value))).toBeTruthy();
     }),
     { seed: seedOr(1), numRuns: runsOf(100) },
   );

@@ -1,6 +1,6 @@
 /** What OpenAPI and HAR say about servers, parameters, bounds and order. Ajv judges the values that are made up. */
 import { Ajv } from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withoutValues } from '../../../../extras/effects/learn/client.ts';
 import { numberFor, textFor } from '../../../../extras/effects/learn/leaves.ts';
@@ -21,12 +21,12 @@ const api = (paths: object, more = {}) => learnt({ openapi: '3.1.0', paths, ...m
 const secured = (key: object) => ({ components: { securitySchemes: { key } }, security: [{ key: [] }] });
 const ajv = new Ajv();
 
-it('makes up numbers and texts within their bounds', () => {
+it('makes up numbers and texts within their bounds', async () => {
   const bounds = fc.tuple(
     fc.constantFrom('minimum', 'exclusiveMinimum'),
     fc.constantFrom('maximum', 'exclusiveMaximum'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       bounds,
       fc.nat(1_000),

@@ -1,5 +1,5 @@
 /** What a draft takes from a recording: one value for a path parameter, no look-up as an action, and no personal data. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { Places } from '../../../../extras/effects/learn/places.ts';
 import { Substrings } from '../../../../extras/effects/learn/text-index.ts';
@@ -91,10 +91,10 @@ test('the responses that are searched grow with the length of a recording, and n
   expect((await searchesFor(400)) / (await searchesFor(40))).toBeLessThan(15);
 });
 
-test('the index finds the texts that a search for each would', () => {
+test('the index finds the texts that a search for each would', async () => {
   const text = (minLength: number, maxLength: number) =>
     fc.string({ unit: fc.constantFrom(...'abcd'), minLength, maxLength });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(text(4, 5), { maxLength: 200, size: 'max' }), text(0, 40), (texts, whole) => {
       expect(new Substrings(texts).within(whole)).toEqual(texts.filter((each) => whole.includes(each)));
     }),

@@ -2,7 +2,7 @@
  * A verdict does not depend on the speed of the program. Ten programs multiply their delays, leases and polls by a factor between 0.1
  * and 20, and each must fail in the same way, or pass, at every one. `.ci/full` draws one factor for each, and `.ci/search` many.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { OlderFile } from '../../../../conformance/harness/effects-file/migration/older-schema.ts';
 import { seedOr, sizeOf } from '../../../search.ts';
@@ -41,7 +41,7 @@ const pace = fc
   .map((step) => Number((FASTEST * (SLOWEST / FASTEST) ** (step / STEPS)).toPrecision(3)));
 
 const rounds = sizeOf({ sample: 1, whole: 40 });
-const paces = fc.sample(pace, { seed: seedOr(1), numRuns: rounds * PROGRAMS.length });
+const paces = await fc.sample(pace, { seed: seedOr(1), numRuns: rounds * PROGRAMS.length });
 const rows = paces.map((factor, index) => {
   const [style, fileFor, only, ...failed] = PROGRAMS[index % PROGRAMS.length] ?? expect.unreachable();
   return { style, factor, file: fileFor(style, factor), only, failed };

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { Connection, type ExchangeWatcher } from '../../../../extras/effects/sandbox/exchanges.ts';
 
@@ -25,7 +25,7 @@ async function relayed(sent: ExchangeWatcher['sent']) {
 
 test('without a fault, all bytes arrive in order, also those that a program writes as it ends', async () => {
   const parts = fc.array(fc.nat(1_500_000), { minLength: 1, maxLength: 3 });
-  const arrives = fc.asyncProperty(parts, async (sizes) => {
+  const arrives = fc.property(parts, async (sizes) => {
     const { program, server } = await relayed(async (bytes, connection) => connection.send(bytes));
     const written = sizes.map((size, index) => Buffer.alloc(size, `part ${index}`));
     for (const part of written) program.write(part);

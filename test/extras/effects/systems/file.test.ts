@@ -1,5 +1,5 @@
 /** How a file of version 3 is read, and what is refused. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readSpec } from '../../../../conformance/harness/effects-file/reader/read.ts';
 import { formOf, hasWorker } from '../../../../conformance/harness/effects-file/spec.ts';
@@ -73,20 +73,20 @@ function readingOf(values: readonly (number | bigint)[]) {
   return { name: 'money', value: sumOf(terms), terms };
 }
 
-test('a sum of integers of any size holds exactly if nothing is lost', () => {
+test('a sum of integers of any size holds exactly if nothing is lost', async () => {
   const amount = fc.bigInt(-(10n ** 30n), 10n ** 30n);
   const property = fc.property(amount, amount, amount, fc.bigInt(-1n, 1n), (a, b, moved, lost) => {
     expect(isBalanced(readingOf([a, b]), readingOf([a - moved, b + moved - lost]))).toBe(lost === 0n);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
-test('a sum of binary fractions bears their rounding, and no lost cent', () => {
+test('a sum of binary fractions bears their rounding, and no lost cent', async () => {
   const amount = fc.integer({ min: 1, max: 10 ** 9 }).map((cents) => cents / 100);
   const property = fc.property(amount, amount, amount, fc.constantFrom(0, 0.01), (a, b, moved, lost) => {
     expect(isBalanced(readingOf([a, b]), readingOf([a - moved, b + moved - lost]))).toBe(lost === 0);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test.each(['GET http://localhost:4000/debits', { call: 'GET {wallet.url}/debits' }, { at: 'wallet', call: 'GET /a' }])(

@@ -1,6 +1,6 @@
 /** The laws of the tree search, against programs in memory that fast-check makes up. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type FaultName, type FaultSchedule, scheduleText } from '../../../../conformance/harness/search/faults.ts';
 import { Injector } from '../../../../conformance/harness/search/injector.ts';
@@ -77,7 +77,7 @@ function journal(units = new Map<string, unknown>()): Journal {
 }
 
 const holds = <T>(inputs: fc.Arbitrary<T>, law: (input: T) => Promise<void>) =>
-  fc.assert(fc.asyncProperty(inputs, law), { seed: seedOr(16), numRuns: 10 });
+  fc.assert(fc.property(inputs, law), { seed: seedOr(16), numRuns: 10 });
 
 describe('the tree search', () => {
   it('finds a bug exactly if some schedule of up to two faults has it, and reports a shortest one', () =>

@@ -1,6 +1,6 @@
 /** On small systems drawn at random, the reductions change no verdict, and the simulator stays inside the search's space. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assign, createMachine } from 'xstate';
 import { Search } from '../../../../extras/own-models/engine/search.ts';
@@ -79,8 +79,8 @@ const systems = fc
 
 const SMALL = { mostStates: 20_000 };
 
-test('symmetry, implied faults and the simulator agree with the exact search', () => {
-  fc.assert(
+test('symmetry, implied faults and the simulator agree with the exact search', async () => {
+  await fc.assert(
     fc.property(systems, (definition) => {
       const { compiled, properties: all } = systemOf(definition);
       const exact = finished(

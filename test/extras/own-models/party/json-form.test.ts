@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { comparedText, fromJsonForm, toJsonForm } from '../../../../extras/own-models/party/json-form.ts';
 import { dataText } from '../../../../model/system/data.ts';
@@ -16,8 +16,8 @@ const { data } = fc.letrec<{ data: unknown }>((tie) => ({
 }));
 const overTheWire = (json: unknown): unknown => fromJsonForm(JSON.parse(JSON.stringify(json)));
 
-test('data that has gone over the wire compares equal, and data from a saved file is the same', () => {
-  fc.assert(
+test('data that has gone over the wire compares equal, and data from a saved file is the same', async () => {
+  await fc.assert(
     fc.property(data, (value) => {
       expect(comparedText(overTheWire(toJsonForm(value)))).toBe(comparedText(value));
       expect(dataText(overTheWire(toJsonForm(value, true)))).toBe(dataText(value));

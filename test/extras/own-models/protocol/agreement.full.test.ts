@@ -1,5 +1,5 @@
 /** `sim` against `verify`, on protocols that are generated. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { OPEN_SCENARIOS, type OpenScenario } from '../../../../extras/own-models/engine/scenario.ts';
 import { verifyingProtocol } from '../../../../extras/own-models/protocol/verification.ts';
@@ -20,7 +20,7 @@ const HARSH_SCENARIOS: readonly OpenScenario[] = OPEN_SCENARIOS.map((scenario) =
 }));
 const MAX_HARSH_RUNS = 400_000;
 
-test('sim violates the properties that verify violates, and no other', () => {
+test('sim violates the properties that verify violates, and no other', async () => {
   const verdicts = { violated: 0, other: 0 };
   let withRareViolation = 0;
   const agree = fc.property(smallProtocols, (definition) => {
@@ -45,7 +45,7 @@ test('sim violates the properties that verify violates, and no other', () => {
     verdicts.other += result.properties.length - expected.length;
   });
   const numRuns = sizeOf({ sample: 25, whole: 300 });
-  fc.assert(agree, { numRuns, endOnFailure: true });
+  await fc.assert(agree, { numRuns, endOnFailure: true });
   expect(withRareViolation, 'protocols on which the default runs miss a violation').toBeLessThan(numRuns / 100);
   expect(Math.min(verdicts.violated, verdicts.other)).toBeGreaterThan(numRuns);
 });

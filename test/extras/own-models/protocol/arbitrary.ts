@@ -2,7 +2,7 @@
  * Small protocols at random, with every kind of thing that a definition can declare. Every state has a tag of its own and a property
  * that it is never reached, so the violated properties of a protocol are its reachable states.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type Action,
   type Chart,

@@ -1,6 +1,6 @@
 /** The `never` properties of protocols, for any number of participants. The search is the oracle. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import trip from '../../../../examples/protocols/trip.ts';
 import twoPhase from '../../../../examples/protocols/two-phase-commit.ts';
@@ -128,7 +128,7 @@ test('seeded runs refute what an unsound model of the steps would prove', async 
   expect(result.failures[0]?.replay).toBe(`finality replay ${failures[0]?.id} --draft protocol.ts`);
 });
 
-test('nothing is proved that a search of up to three participants refutes', () => {
+test('nothing is proved that a search of up to three participants refutes', async () => {
   const tag = fc.constantFrom('heard', 'may refuse', 'committed', 'aborted', 'decided');
   const ofParticipants = fc.oneof(
     tag.map(every),
@@ -152,6 +152,6 @@ test('nothing is proved that a search of up to three participants refutes', () =
       expect(verdictsOf(finished(verifyingProtocol(system, options)).result).DRAWN).not.toBe('violated');
     }
   });
-  fc.assert(law, { numRuns: byLevel({ run: 30, full: 400 }) });
+  await fc.assert(law, { numRuns: byLevel({ run: 30, full: 400 }) });
   expect([...seen].sort()).toEqual(['not proved', 'proved']);
 });

@@ -1,5 +1,5 @@
 /** A sink promises under one journal only, so that two replicas cannot pay one order twice. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import {
   type ClaimPorts,
@@ -142,7 +142,7 @@ test('a journal whose write has failed does not take the claim of a later one fo
 test('in any order of calls, and whichever of them fail, at most one journal wins, and one that is alone does', async () => {
   const fates = fc.array(fc.constantFrom('answered', 'answered', 'request lost', 'response lost'));
   const journals = fc.array(fates, { minLength: 1, maxLength: 3 });
-  const property = fc.asyncProperty(fc.scheduler(), journals, async (scheduler, fatesByJournal) => {
+  const property = fc.property(fc.scheduler(), journals, async (scheduler, fatesByJournal) => {
     const taken = new Set<ClaimRegister>();
     const take = (register: ClaimRegister) => {
       const outcome = taken.has(register) ? 'refused' : 'won';

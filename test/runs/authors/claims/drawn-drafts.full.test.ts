@@ -1,5 +1,5 @@
 /** Where the proof of a claim fails, `compare` passes nothing that `verify` refutes with the faults of that proof. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { branchesOf, outputs } from '../../../../index.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
@@ -60,7 +60,7 @@ async function honestAnswers(draft: object, allow: string | undefined): Promise<
 }
 
 test('compare passes no claim that verify finds violated', { timeout: 3_600_000 }, async () => {
-  const agrees = fc.asyncProperty(drawn, async ({ edit, machine, faults, isAllowGiven }) => {
+  const agrees = fc.property(drawn, async ({ edit, machine, faults, isAllowGiven }) => {
     const draft = edited({ [machine]: EDITS[edit] });
     const allow = faults.join();
     const answers = await honestAnswers(draft, isAllowGiven ? allow : undefined);

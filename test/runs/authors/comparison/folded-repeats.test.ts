@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withFoldedRepeats } from '../../../../runs/authors/comparison/folded-repeats.ts';
 
@@ -10,7 +10,7 @@ test('a loop is shown once', () => {
   expect(folded([...'xababababay'])).toEqual(['x', 'a', 'b', '(the previous 2 steps happen 3 more times)', 'a', 'y']);
 });
 
-test('a reader can restore every step', () => {
+test('a reader can restore every step', async () => {
   const restores = fc.property(fc.array(fc.constantFrom('a', 'b'), { maxLength: 60, size: 'max' }), (texts) => {
     const restored: string[] = [];
     for (const text of folded(texts)) {
@@ -25,5 +25,5 @@ test('a reader can restore every step', () => {
     }
     expect(restored).toEqual(texts);
   });
-  fc.assert(restores);
+  await fc.assert(restores);
 });

@@ -16,11 +16,14 @@ export const properties = {
 };
 
 /** What fast-check reports, with the error of the property. It is empty if the property holds. */
-export const failureOf = <Drawn>(
+export async function failureOf<Drawn>(
   property: ReturnType<typeof fc.asyncProperty<[Drawn]>>,
   parameters: fc.Parameters<[Drawn]>,
-): Promise<string> =>
-  fc.assert(property, parameters).then(
-    () => '',
-    (error: Error) => `${error.message}\n${error.cause}`,
-  );
+): Promise<string> {
+  try {
+    await fc.assert(property, parameters);
+    return '';
+  } catch (error) {
+    return `${(error as Error).message}\n${(error as Error).cause}`;
+  }
+}

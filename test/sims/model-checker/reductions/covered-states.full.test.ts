@@ -1,5 +1,5 @@
 /** A search that skips covered states finds what the plain search finds: the same violations, as soon, and the same transitions. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { MachineRefused } from '../../../../model/machine/table.ts';
@@ -62,7 +62,7 @@ test.each(MUTANTS)('$draft.name', (mutant) => {
   expectSameFindings(mutant);
 });
 
-test('drawn drafts', () => {
+test('drawn drafts', async () => {
   const agree = fc.property(drawnDraft, ({ edits, faults, logAccess }) => {
     const setting = { name: '', judgedBy: 'steps', act: plainAct(2), bounds: allowing(faults, logAccess) } as const;
     try {
@@ -72,10 +72,10 @@ test('drawn drafts', () => {
       throw error;
     }
   });
-  fc.assert(agree, {
+  await fc.assert(agree, {
     numRuns: sizeOf({ sample: 12, whole: 200 }),
     seed: seedOr(1),
-    unbiased: true,
+    plugins: [fc.unbiased()],
     endOnFailure: true,
   });
 });

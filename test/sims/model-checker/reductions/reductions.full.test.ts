@@ -48,7 +48,7 @@ const anyDraft = fc.constantFrom(
 );
 
 describe('symmetry and forgotten messages', () => {
-  test('change no verdict, whatever the draft and the bounds', () => {
+  test('change no verdict, whatever the draft and the bounds', async () => {
     const numRuns = sizeOf({ sample: 3, whole: 12 });
     let comparisons = 0;
     const keepsVerdicts = fc.property(anyDraft, anyBounds, (name, bounds) => {
@@ -63,7 +63,7 @@ describe('symmetry and forgotten messages', () => {
         comparisons++;
       }
     });
-    fc.assert(keepsVerdicts, { numRuns });
+    await fc.assert(keepsVerdicts, { numRuns });
     expect(comparisons).toBe(numRuns * REDUCTIONS.length);
   });
 });

@@ -1,5 +1,5 @@
 /** A drawn draft: one or two edits, and the faults under which it is judged. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Edit, edit } from './edits.ts';
 
 const FAULTS = [

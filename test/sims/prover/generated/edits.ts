@@ -2,7 +2,7 @@
  * Random edits of the reference's charts. An edit is plain data, so a failing draft is printed whole, and shrinks. The states,
  * events and handlers that it can name are read from the charts.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import type { DraftDefinition } from '../../../../model/composite/draft-definition.ts';
 import { BUILT } from '../../../../model/composite/machines.ts';

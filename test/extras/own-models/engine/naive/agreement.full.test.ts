@@ -1,6 +1,6 @@
 /** A naive search is the oracle, for crashes inside a step, symmetry, Sets, liveness and deadlocks. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { always } from '../../../../../runs/authoring.ts';
 import { seedOr, sizeOf } from '../../../../search.ts';
@@ -26,7 +26,7 @@ const seeds = Array.from({ length: SEED_COUNT }, (_, index) => seedOr(0) + index
 
 test.each(seeds)(
   `the search and the seeded runs judge ${SKETCHES} sketches of seed %i as a naive search does`,
-  (seed) => {
+  async (seed) => {
     const counts = { held: 0, violated: 0 };
     const agrees = fc.property(sketches, fc.nat(), (sketch, turn) => {
       const graph = graphOf(sketch);
@@ -48,14 +48,14 @@ test.each(seeds)(
         Object.assign({}, ...judged.map(({ verdicts }) => verdicts)),
       );
     });
-    fc.assert(agrees, { numRuns: SKETCHES, seed, endOnFailure: true });
+    await fc.assert(agrees, { numRuns: SKETCHES, seed, endOnFailure: true });
     expect(Math.min(counts.held, counts.violated)).toBeGreaterThan(SKETCHES);
   },
 );
 
 test.each(seeds)(
   `the search finds the deadlocks of ${SKETCHES} sketches of seed %i that a naive search finds`,
-  (seed) => {
+  async (seed) => {
     const counts = { held: 0, violated: 0 };
     const agrees = fc.property(sketches, fc.subarray([...STATES]), (sketch, ends) => {
       const graph = graphOf(sketch);
@@ -72,7 +72,7 @@ test.each(seeds)(
       const { deadlock, properties } = verified(definition, { deadlock: 'fails' }).result;
       expect([deadlock?.waiting ?? [], properties.at(-1)?.verdict]).toEqual([waiting, verdict]);
     });
-    fc.assert(agrees, { numRuns: SKETCHES, seed, endOnFailure: true });
+    await fc.assert(agrees, { numRuns: SKETCHES, seed, endOnFailure: true });
     expect(Math.min(counts.held, counts.violated)).toBeGreaterThan(0);
   },
 );

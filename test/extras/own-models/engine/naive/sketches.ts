@@ -1,5 +1,5 @@
 /** Sketches of small systems, as plain data: a hub and two nodes. `machines.ts` and `search.ts` each give them a meaning. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const STATES = ['a', 'b', 'c'] as const;
 export const NODES = ['node 1', 'node 2'] as const;

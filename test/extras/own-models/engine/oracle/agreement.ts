@@ -1,5 +1,5 @@
 /** XState is the oracle: each run of real actors is one of our engine, and each schedule of ours under `time` plays on them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { CompiledModel } from '../../../../../extras/own-models/engine/compiled.ts';
 import { Space } from '../../../../../extras/own-models/engine/space.ts';
@@ -88,7 +88,7 @@ async function agrees(drawn: Drawn, choices: readonly number[], more: object): P
 export async function agreesWithXState(seed: number, count: number): Promise<void> {
   let judged = 0;
   await fc.assert(
-    fc.asyncProperty(drawnSystems, fc.array(fc.nat(839), { minLength: 20, maxLength: 20 }), async (drawn, choices) => {
+    fc.property(drawnSystems, fc.array(fc.nat(839), { minLength: 20, maxLength: 20 }), async (drawn, choices) => {
       try {
         await agrees(drawn, choices, {}).catch((error) =>
           error instanceof OrderMatters ? agrees(drawn, choices, { ordered: true }) : Promise.reject(error),

@@ -1,5 +1,5 @@
 /** Systems of two parties whose machines fast-check draws from all that the manual allows. Each party sends or delays a few times at most. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type AnyStateMachine, assign, cancel, createMachine, enqueueActions, fromPromise, raise } from 'xstate';
 import { always, leadsTo, messages } from '../../../../../runs/authoring.ts';
 

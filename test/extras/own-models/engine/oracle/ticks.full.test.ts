@@ -1,5 +1,5 @@
 /** A search by whole milliseconds is the oracle of zones. With closed bounds both reach the same states, and miss the same deadlines. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { walkToBreach } from '../../../../../extras/own-models/engine/counterexamples.ts';
 import { OPEN_SCENARIOS } from '../../../../../extras/own-models/engine/scenario.ts';
@@ -135,9 +135,9 @@ const SEEDS = Array.from({ length: sizeOf({ sample: 1, whole: 20 }) }, (_, index
 
 test.each(SEEDS)(
   'zones agree with ticks, their counterexamples have times, and runs stay within them: seed %i',
-  (seed) => {
+  async (seed) => {
     const lateness = new Set<boolean>();
-    fc.assert(
+    await fc.assert(
       fc.property(drawnSystems, fc.constantFrom(0, 0.5), fc.integer({ min: 1, max: 2 }), (drawn, drift, fuel) => {
         const definition = {
           ...definitionOf({ ...drawn, network: { ...drawn.network, repeats: false } }, { drift, fuel }),

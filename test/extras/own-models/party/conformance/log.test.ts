@@ -1,6 +1,6 @@
 /** `checkPartyLog`: recorded lines against the machine. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import lease from '../../../../../examples/parties/lease.ts';
 import payment from '../../../../../examples/parties/payment.ts';
@@ -46,7 +46,7 @@ const FEW = { numRuns: runsOf(20) };
 
 test('the logs of right banks pass, also if they are written in turns to one file', async () => {
   await fc.assert(
-    fc.asyncProperty(happenings, happenings, async (first, second) => {
+    fc.property(happenings, happenings, async (first, second) => {
       const lines = [...logOf(first, 'x'), ...logOf(second, 'y')].sort((a, b) => a.seq - b.seq);
       const { ok, result } = await checked(lines);
       expect([ok, result.party?.events]).toEqual([true, lines.length]);
@@ -57,7 +57,7 @@ test('the logs of right banks pass, also if they are written in turns to one fil
 
 test('the first line that differs is named', async () => {
   await fc.assert(
-    fc.asyncProperty(happenings, fc.nat(), async (all, place) => {
+    fc.property(happenings, fc.nat(), async (all, place) => {
       const lines = logOf(all);
       const wrong = place % lines.length;
       for (const { result } of lines.slice(wrong)) result.state.context.taken++;
@@ -70,7 +70,7 @@ test('the first line that differs is named', async () => {
 
 test('a line that is missing, torn or there twice is neither blamed nor passed', async () => {
   await fc.assert(
-    fc.asyncProperty(happenings, fc.nat(), async (all, place) => {
+    fc.property(happenings, fc.nat(), async (all, place) => {
       const lines: readonly (object | string)[] = logOf(all);
       const at = place % (lines.length - 1);
       const twice = lines.toSpliced(at + 1, 0, lines[at + 1] as object);

@@ -3,7 +3,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { systemFile, systemOf } from '../../../../../extras/production/conformance/system/target.ts';
 import { readDocument } from '../../../../../model/files/document.ts';
@@ -79,10 +79,10 @@ test.each([
 /** Every use of a name that must be known: a field, a placeholder, a built-in program, a store, an altered member. */
 const USES = /(?<=^ *)(?!bank|hotel)\w+(?=:)|(?<=\{)[\w.]+(?=\})|(?<=builtin:)[\w-]+|(?<=altered: \{ )\w+/gm;
 
-test('no use of a name can be renamed without a refusal or a warning', () => {
+test('no use of a name can be renamed without a refusal or a warning', async () => {
   const uses = [...RIGHT.matchAll(USES)];
   expect(uses.length).toBeGreaterThan(35);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.stringMatching(/^x[a-z]{1,6}$/), (name) => {
       for (const { 0: use, index } of uses) {
         const target = read(RIGHT.slice(0, index) + name + RIGHT.slice(index + use.length));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { foldHolds, foldsOf } from '../../../../../model/composite/coordinator.ts';
 import { parseJoinRule } from '../../../../../model/composite/join-rule.ts';
@@ -20,7 +20,7 @@ describe('the folds of the hot loop', () => {
     [CDL, 'BEST_EFFORT'],
     [NO_CDL, 'ALL_REQUIRED'],
     [NO_CDL, 'QUORUM(2)'],
-  ])('are the declared ones, for any legs and any head (%s, %s)', (name, joinRule) => {
+  ])('are the declared ones, for any legs and any head (%s, %s)', async (name, joinRule) => {
     const compiled = new CompiledDraft(draftNamed(name), []);
     compiled.leg.close();
     compiled.head.close();
@@ -34,7 +34,7 @@ describe('the folds of the hot loop', () => {
       return new Folds(compiled, folds, groups);
     });
     const leg = fc.nat(compiled.leg.keys.length - 1);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(compiled.head.keys.length - 1),
         fc.tuple(leg, leg, leg, leg),

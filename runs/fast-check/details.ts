@@ -1,0 +1,13 @@
+/** For `finality main` and our tests, which have fast-check 5. The subpath does not import it, since a user may have version 4. */
+import * as fc from 'fast-check';
+
+/** Searches and shrinks as `fc.assert` does, but a failure is a result and not an error. */
+export async function detailsOf<Values>(
+  property: fc.Property<Values>,
+  parameters: fc.Parameters<Values> = {},
+): Promise<fc.RunDetails<Values>> {
+  const { promise, resolve } = Promise.withResolvers<fc.RunDetails<Values>>();
+  const plugins = [...(parameters.plugins ?? []), () => ({ onAllRunsComplete: resolve })];
+  await fc.assert(property, { ...parameters, plugins, noDefaultPlugins: true });
+  return promise;
+}
