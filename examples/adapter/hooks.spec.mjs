@@ -12,7 +12,5 @@ const options = { ledger, provider: { run: 'node service.mjs', kills: false } };
 describeConformance('hooks', 'hooks:module:hooks.mjs', { describe, it, ...options });
 
 it('survives the faults that fast-check draws', { timeout: 300_000 }, () =>
-  fc.assert(
-    fc.asyncProperty(hooksSchedules(options), (schedule) => runSchedule('hooks', createHooks, schedule, options)),
-  ),
+  fc.assert(fc.property(hooksSchedules(options), (schedule) => runSchedule('hooks', createHooks, schedule, options))),
 );

@@ -104,7 +104,7 @@ describe('the suite as a guest in the process of other tests', () => {
     project.run('echo {} > package.json');
     project.env.DATABASE_URL = await postgres.create('guest');
     await postgres.query('CREATE TABLE holds (key text PRIMARY KEY, state text NOT NULL)', 'guest');
-    install(project, packed, 'pg@8.23.1', 'vitest@4.1.12');
+    install(project, packed, 'pg@8.23.1', 'vitest@5.1.2');
   });
 
   test('right hooks pass beside node:domain', () => {
@@ -128,7 +128,7 @@ describe('NestJS with TypeORM, under Jest in CommonJS', () => {
   beforeAll(() => {
     project.copy('examples/nestjs');
     project.copy('test/projects/jest', 'more');
-    install(project, packed, 'fast-check@4.11.0');
+    install(project, packed, 'fast-check@5.0.1');
   });
 
   const lock = ", lock: { mode: 'pessimistic_write' }";

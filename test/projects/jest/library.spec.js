@@ -27,10 +27,12 @@ it.each([
   expectPass(await finality.runConformance(role, target, options));
 });
 
-it('finds a bug of a draft with fast-check', () => {
+it('finds a bug of a draft with fast-check', async () => {
   const { plans, run } = compositeModel(invoice, { draft: 'reference+M-17' });
   const theorem = fc.property(plans, (plan) => run(plan).assertHolds('T1'));
-  expect(String(fc.check(theorem, { seed: 1, numRuns: 2_000 }).errorInstance)).toContain('T1');
+  await expect(async () => fc.assert(theorem, { seed: 1, numRuns: 2_000 })).rejects.toMatchObject({
+    cause: { message: expect.stringContaining('T1') },
+  });
 });
 
 it('verifies files of a protocol and of a system', async () => {

@@ -1,7 +1,7 @@
 import { booksIn, type Charge, change } from '@workspace/books';
 import { describeConformance, type Ledger } from 'composite-finality';
 import { hooksSchedules, runSchedule } from 'composite-finality/fast-check';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { createHooks } from './hooks';
 
@@ -17,6 +17,6 @@ describeConformance('hooks', createHooks, options);
 describeConformance('hooks', 'hooks:module:src/hooks.ts', { ...options, name: 'module', powerLoss: false });
 
 it('fast-check draws schedules', { timeout: 300_000 }, async () => {
-  const property = fc.asyncProperty(hooksSchedules(), (drawn) => runSchedule('hooks', createHooks, drawn, { ledger }));
+  const property = fc.property(hooksSchedules(), (drawn) => runSchedule('hooks', createHooks, drawn, { ledger }));
   await fc.assert(property, { seed: 1, numRuns: 3 });
 });
