@@ -72,6 +72,10 @@ const bannedCallsIn = (source: string): readonly string[] => BANNED.flatMap((cal
 
 const CLAUSE_LIKE = /\b(?:CEF|GATE|SAGA)-(?:[A-Z]+-)?[A-Z]?\d{1,2}\b/g;
 
+/** A search of fast-check, unless it follows `await`, `return` or an arrow whose caller takes the promise. */
+const LOOSE_SEARCH =
+  /(?:(?<!(?:\b(?:await|return)|=>|\bfunction)\s+)|(?<=(?:\bforEach\(\s*(?:async )?|\bexpect\(\s*)\([^()]*\) =>\s+))\b(?:fc\s*\.(?:assert|check)|detailsOf)(?=[(<])/g;
+
 interface Rule {
   readonly name: string;
   readonly because: string;
@@ -376,8 +380,28 @@ const RULES: readonly Rule[] = [
         .map(({ from }) => `imports ${from}`),
     offenders: [
       file('index.ts', `export * from './runs/fast-check/index.ts';`),
-      file('sims/a.ts', `import fc from 'fast-check';`),
+      file('sims/a.ts', `import { assert } from 'fast-check';`),
       file('bin/a.ts', `import * as fc from 'fast-check';`),
+    ],
+  },
+  {
+    name: 'a search of fast-check is awaited or returned',
+    because: 'a test that drops the promise ends before its property has run, and asserts nothing',
+    offences: ({ text }) => (code(text).match(LOOSE_SEARCH) ?? []).map((call) => `drops the promise of ${call}`),
+    offenders: [
+      file('test/a.ts', 'fc.assert(law);'),
+      file('test/a.ts', 'it(name, () => {\n  fc\n    .assert(law);\n});'),
+      file('test/a.ts', 'const { failed } = fc.check(law);'),
+      file('bench/a.ts', 'void detailsOf(law);'),
+      file('test/a.ts', 'laws.forEach((law) => fc.assert(law));'),
+      file('test/a.ts', 'expect(() => fc.assert(law)).not.toThrow();'),
+    ],
+    fine: [
+      file('test/a.ts', 'await fc.assert(law);'),
+      file('test/a.ts', 'return fc.assert(law);'),
+      file('test/a.ts', 'it(name, () =>\n  fc.assert(law));'),
+      file('test/a.ts', 'const { failed } = await detailsOf(law); // not fc.assert(law)'),
+      file('test/a.ts', 'await expect(async () => fc.assert(law)).rejects.toThrow();'),
     ],
   },
   {
