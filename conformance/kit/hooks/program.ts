@@ -6,7 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import { excerpt } from '../../../model/excerpt.ts';
 import { isListening } from '../../io/address.ts';
-import { within } from '../../io/clock.ts';
+import { waitUntil, within } from '../../io/clock.ts';
 import { CannotStart, unlessEnded } from '../../io/could-not-run.ts';
 import { freePort } from '../../io/free-port.ts';
 import { type Launch, Process } from '../../io/launch/process.ts';
@@ -18,6 +18,9 @@ import { answerIn, type HookResponse, lineFor, type Transport } from './wire.ts'
 const START_MS = 60_000;
 /** A command over stdio does not say when it is ready, so it counts as ready if it still runs after this time. */
 const STDIO_START_MS = 100;
+
+/** A killed process may take so long to give its port back. */
+const PORT_RELEASE_MS = 5_000;
 
 /**
  * A prefix for the command of a server, which would not notice that its caller was killed. It copies stdin, the
@@ -39,6 +42,8 @@ export class Program {
   /** By their id: the calls over stdio that wait for a response. */
   private readonly waiting = new Map<number, (response: HookResponse) => void>();
   private calls = 0;
+  /** Counts the kills, so that a start makes no process after a kill, which nothing would end. */
+  private kills = 0;
   /**
    * True once the program has responded, or has run until it was killed. A later start over stdio then counts as ready
    * at once. If that process ends, the call is `unknown` and not `CannotStart`, whatever the speed of the machine.
@@ -81,6 +86,7 @@ export class Program {
     const { process } = this;
     this.isKnownToStart ||= process !== undefined && process.exit === undefined;
     this.running = undefined;
+    this.kills++;
     await process?.killTree();
   }
 
@@ -96,7 +102,7 @@ export class Program {
   }
 
   private async start(): Promise<Process> {
-    const before = this.process;
+    const { process: before, kills } = this;
     /** Its end must not be taken for that of this start. */
     this.process = undefined;
     await before?.killTree();
@@ -104,6 +110,8 @@ export class Program {
     this.secret = randomBytes(24).toString('hex');
     const launch = this.launchAt(this.port, this.secret);
     const isStdio = launch.kind === 'peer';
+    if (!isStdio && this.fixedPort !== undefined) await this.awaitFreePort();
+    if (kills !== this.kills) throw new CannotStart('the command was killed before it had started');
     const process = new Process(isStdio ? launch : { ...launch, command: GUARD + asOneProcess(launch.command) });
     this.process = process;
     void process.exited.then(({ text }) => {
@@ -113,13 +121,25 @@ export class Program {
     if (isStdio) this.readResponses(process);
     const isReady = isStdio
       ? await this.survivesStart(process)
-      : await process.ready(() => isListening({ host: '127.0.0.1', port: this.port }), START_MS);
+      : await process.ready(() => this.isPortInUse(), START_MS);
     if (isReady) return process;
     const ownEnd = process.exit?.text;
     const how = ownEnd ?? `does not listen at 127.0.0.1:${this.port} after ${START_MS / 1000} s`;
     await process.killTree();
     const advice = this.adviceOnStart(process.output.stderr, { isStdio, hasEnded: ownEnd !== undefined });
     throw new CannotStart(`the command ${how}${advice}`);
+  }
+
+  private isPortInUse(): Promise<boolean> {
+    return isListening({ host: '127.0.0.1', port: this.port });
+  }
+
+  /** A server that listens there already would be taken for the command, and would get its calls. */
+  private async awaitFreePort(): Promise<void> {
+    if (await waitUntil(async () => !(await this.isPortInUse()), PORT_RELEASE_MS)) return;
+    throw new CannotStart(
+      `another process listens at 127.0.0.1:${this.port}, where the command must listen. End that process, which may be a container that outlives the command. Or start the server yourself, and give its URL`,
+    );
   }
 
   /** What follows the reason of a failed start: the program's own error message, and what to do. */

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { Program } from '../../../conformance/kit/hooks/program.ts';
 
@@ -21,4 +23,23 @@ test('hooks over stdio that have run before, and now end at once, leave the call
   const call = Object({ reservationId: 'hold', idempotencyKey: 'post', compositeId: 'order', childId: 'bank' });
   const heard = await program.overStdio('post', call, new AbortController().signal);
   expect(heard).toEqual({ outcome: 'unknown', why: 'it exited with code 1' });
+});
+
+test('a command is not started at a port at which another process listens', async () => {
+  const other = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+  onTestFinished(() => void other.close());
+  await once(other, 'listening');
+  const { port } = other.address() as AddressInfo;
+  const program = new Program(() => ({ command: 'sleep 60', kind: 'program' }), port);
+  onTestFinished(() => program.kill());
+  await expect(program.url()).rejects.toThrow(`another process listens at 127.0.0.1:${port}`);
+});
+
+test('a kill at the very beginning of a start leaves no process', async () => {
+  const program = new Program(() => ({ command: 'sleep 60', kind: 'peer' }));
+  onTestFinished(() => program.kill());
+  const starting = program.url();
+  await program.kill();
+  await expect(starting).rejects.toThrow('killed before it had started');
+  expect(program.pid).toBeUndefined();
 });
