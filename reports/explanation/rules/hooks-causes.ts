@@ -556,6 +556,13 @@ const AFTER_KILLED_SERVICE: readonly CauseRow[] = [
     fix: 'write the mark and the work in one transaction, or give the mark an expiry after which a repeat finishes the work',
   },
   {
+    codes: ['wrong-balance'],
+    when: { startUp: CHANGES_AT_START, after: ['kill'] },
+    cause:
+      'the service is killed during {interrupted}. Either its start-up routine frees or books money that a repeat or a job has yet to move, or only its memory would have finished or undone a first write',
+    fix: `let the start-up routine leave unfinished work and its money alone, and let the service write the record of \`key\`, the money and any job in ${ONE_STEP}`,
+  },
+  {
     codes: 'any',
     when: { killed: ['service'], after: ['kill'] },
     cause:

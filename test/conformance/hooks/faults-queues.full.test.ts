@@ -20,7 +20,7 @@ const caughtBy: Record<string, string> = read('caught-by.json');
 /** The true causes of the faults whose first report has named another cause. */
 const CAUSES: Record<string, string> = {
   'python/settle-error-voids': 'the job of post gives up and gives the held money back',
-  'node/boot-recount': 'is at work, and its start-up routine frees or books money',
+  'node/boot-recount': 'its start-up routine frees or books money',
   'python/boot-purges-marks': 'its start-up routine deletes the records that mark a key as released',
   'node/topup-skips-version': 'an update is lost between reserve and a top-up',
 };

@@ -54,6 +54,14 @@ test.each([
 });
 
 test.each([
+  [RECOUNT, 'Either its start-up routine frees or books money'],
+  [NOTHING, 'was only in its memory'],
+])('a balance is wrong after a kill in a call and the start %j', (start, cause) => {
+  const circumstances = { after: 'kill', interrupted: 'post', ...afterStart(start) } as const;
+  expect(causeOf({ code: 'hooks/wrong-balance' }, circumstances)).toContain(cause);
+});
+
+test.each([
   [true, 'gives the held money back'],
   [false, 'is lost after an error'],
 ])('a payment is missing after an error in its job, and its hold is given back: %s', (isHoldGivenBack, cause) => {
