@@ -128,7 +128,8 @@ describe('NestJS with TypeORM, under Jest in CommonJS', () => {
   beforeAll(() => {
     project.copy('examples/nestjs');
     project.copy('test/projects/jest', 'more');
-    install(project, packed, 'fast-check@5.0.1');
+    /** Version 5 is an ES module, which Jest loads only with a flag of Node. */
+    install(project, packed, 'fast-check@4.11.0');
   });
 
   const lock = ", lock: { mode: 'pessimistic_write' }";

@@ -39,7 +39,7 @@ describe.each(Object.entries(RUNTIMES))('an expiry on %s', (_, changes) => {
 
   it('fails after 16 minutes if it does not, and so do its replays', async () => {
     const wrong = twin(file, false);
-    const { result, text, schedules } = await tested(wrong, { jobs: 2, failFast: true });
+    const { result, text, schedules } = await tested(wrong, { jobs: 2, failFast: true, verbose: true });
     expect(failedIn(result), text).toEqual(['EFFECT-BOOKS.payment']);
     const steps = schedules[0]?.schedule.steps ?? [];
     expect(steps).toMatchObject([{ fault: 'time-passes', ms: 16 * 60_000 }]);
