@@ -16,6 +16,24 @@ if (typeof WebAssembly === 'object') {
 }
 `;
 
+/**
+ * Node refuses a socket for a request if data is waiting there. A mock answers a handshake of TLS so soon that its answer may be such data,
+ * if the program has opened a tunnel through the proxy, as axios does. So the handshake does not count.
+ */
+const EARLY_HANDSHAKE = `
+if (process.env.NODE_EXTRA_CA_CERTS) {
+  const tls = require('node:tls');
+  const { connect } = tls;
+  tls.connect = function (...given) {
+    const socket = connect.apply(this, given);
+    const handle = socket._handle;
+    if (handle?.hasPendingRead === undefined) return socket;
+    handle.hasPendingRead = () => false;
+    return socket.once('secureConnect', () => delete handle.hasPendingRead);
+  };
+}
+`;
+
 /** Preloaded into Node programs: a connection to any other machine goes to the harness, whatever agent makes it. */
 export const PRELOAD = String.raw`
 const { Socket } = require('node:net');
@@ -31,7 +49,7 @@ Socket.prototype.connect = function (...given) {
   } else if (typeof second === 'string' && !isLocal(second)) args.splice(0, 2, port, '127.0.0.1');
   return connect.apply(this, given);
 };
-${UNOPTIMIZED_FETCH}`;
+${UNOPTIMIZED_FETCH}${EARLY_HANDSHAKE}`;
 
 /**
  * Python's `sitecustomize`. It patches two modules when the program imports them, and then makes way for the `sitecustomize` that the
