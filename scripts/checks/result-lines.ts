@@ -1,7 +1,7 @@
 /** A reporter of vitest that writes each result at once, as one line of the file in RESULT_LINES. A search that is stopped keeps them. */
 import { appendFileSync } from 'node:fs';
 import { relative } from 'node:path';
-import type { Reporter, SerializedError, TestCase, TestModule, TestSuite, Vitest } from 'vitest/node';
+import type { Reporter, SerializedError, TestCase, TestModule, Vitest } from 'vitest/node';
 
 export interface TestResult {
   /** From the root of the repository. */
@@ -11,9 +11,6 @@ export interface TestResult {
   readonly state: string;
   readonly errors: readonly string[];
 }
-
-const nameOf = ({ parent, name }: TestCase | TestSuite): string =>
-  parent.type === 'module' ? name : `${nameOf(parent)} ${name}`;
 
 /** fast-check puts the failed assertion into the cause. */
 function textOf({ message, diff, cause }: SerializedError): string {
@@ -39,7 +36,7 @@ export default class ResultLines implements Reporter {
 
   onTestCaseResult(test: TestCase): void {
     const { state, errors = [] } = test.result();
-    write({ file: test.module.relativeModuleId, test: nameOf(test), state, errors: errors.map(textOf) });
+    write({ file: test.module.relativeModuleId, test: test.fullName, state, errors: errors.map(textOf) });
   }
 
   onTestModuleEnd(module: TestModule): void {

@@ -27,7 +27,7 @@ const SHOWN_OUTPUT = 4_000;
 /** As for /tmp: some servers of the tests run as other users. */
 const WRITABLE_BY_ALL = 0o1777;
 
-const exactly = (name: string): string => `^${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}$`;
+const exactly = (name: string): string => `^${RegExp.escape(name)}$`;
 
 /** The seventh field of `stat`, which follows the name of the command, is 0 for a process without a terminal. */
 const hasTerminal = (pid: number): boolean => !/\) \S+ \d+ \d+ \d+ 0 /.test(procFile(`${pid}/stat`));

@@ -16,7 +16,13 @@ let selected: readonly { readonly name: string; readonly file: string }[];
 
 beforeAll(() => {
   const list = written('list.json', '');
-  const words = ['list', `--tagsFilter=${KNOWN_TAG}`, `--json=${list}`, ...testFiles().filter(hasKnownTests)];
+  const words = [
+    'list',
+    '--staticParse=false',
+    `--tagsFilter=${KNOWN_TAG}`,
+    `--json=${list}`,
+    ...testFiles().filter(hasKnownTests),
+  ];
   const env = { ...process.env, CHECKS: 'full' };
   execFileSync(process.execPath, ['node_modules/vitest/vitest.mjs', ...words], { cwd: ROOT, env });
   selected = JSON.parse(readFileSync(list, 'utf8'));
