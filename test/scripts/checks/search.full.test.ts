@@ -44,7 +44,7 @@ test('a failure under one seed is saved, and its replay fails until the repair',
   expect([JSON.parse(readFileSync(join(path, saved), 'utf8')), others]).toEqual([
     {
       file: 'test/a.full.test.ts',
-      test: 'a sum (of two) holds',
+      test: 'a sum (of two) > holds',
       seed: 7,
       errors: [expect.stringContaining('not to be 7')],
     },
