@@ -25,6 +25,13 @@ tsx paste.ts >pasted.test.ts
 awk '/^```/ { first = ($0 == "```ts"); file = ""; next }
   first { first = 0; if ($0 ~ /^\/\/ [a-z.]+\.ts$/) file = $2 }
   file { print >> file }' node_modules/composite-finality/docs/{reference/library,reference/fast-check,extras/production/logs}.md
+cat >log.test.ts <<'END'
+import { describeConformance } from 'composite-finality';
+import { describe, it } from 'vitest';
+import { createLog } from './log.ts';
+
+describeConformance('log', createLog, { describe, it });
+END
 before=$(ls -A)
 
 export TMPDIR=$work/tmp NO_COLOR=1
