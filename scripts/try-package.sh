@@ -55,9 +55,7 @@ echo "node:test: $(grep -E '^# (pass|skipped) ' "$work/node.log" | tr -d '#' | x
 grep -q '^# pass [1-9]' "$work/node.log"
 grep -q '^# skipped [1-9]' "$work/node.log"
 
-# The one file that an example asks for, and no other.
-grep -q '<script' report.html
-rm report.html
+# No example asks for a file, so none may be left.
 diff <(echo "$before") <(ls -A)
 [ -z "$(find "$TMPDIR" -name 'finality-*')" ]
 exit "$failed"
