@@ -1,9 +1,10 @@
 /** A user's project, with the package built and installed, in which the files of a release are opened. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { type Folder, folder } from '../bin/folder.ts';
+import { installed } from '../installed.ts';
 import { keysOfValue } from './json-keys.ts';
 import { type Release, unpack } from './stored.ts';
 
@@ -18,6 +19,8 @@ const LINKED_PACKAGES = ['vitest', 'fast-check', 'typescript', '@types', 'pg', '
 export interface Project extends Pick<Folder, 'path' | 'written'> {
   git(line: string): string;
   textOf(name: string): string;
+  /** Gives the project and the package the fast-check that a user of the release has installed. */
+  useFastCheck(version: string): void;
   /** Runs `finality`, and returns what it has printed. */
   expectResult(line: string, exitCode: number, seen: string): string;
   /** The printed JSON has every key of the stored `json/NAME.json`. */
@@ -61,6 +64,14 @@ export function projectOf(release: Release, committedDocuments: readonly string[
     written,
     git,
     textOf,
+    useFastCheck(version) {
+      const library = join(installed(`fast-check-${version}`, [`fast-check@${version}`]), 'node_modules/fast-check');
+      for (const packages of [join(path, 'node_modules'), join(built.path, 'dist/node_modules')]) {
+        mkdirSync(packages, { recursive: true });
+        rmSync(join(packages, 'fast-check'), { force: true });
+        symlinkSync(library, join(packages, 'fast-check'));
+      }
+    },
     expectResult(line, exitCode, seen) {
       const { code, out, err } = finality(line.split(' '));
       expect([code, (out + err).replace(/\s+/g, ' ')]).toEqual([exitCode, expect.stringContaining(seen)]);

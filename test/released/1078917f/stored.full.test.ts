@@ -17,7 +17,10 @@ const COMMITTED = [
   'wallet.cjs',
 ];
 
-const { path, written, git, textOf, expectResult, expectKeysOf, expectExitOfNode } = projectOf('1078917f', COMMITTED);
+const { path, written, git, textOf, expectResult, expectKeysOf, expectExitOfNode, useFastCheck } = projectOf(
+  '1078917f',
+  COMMITTED,
+);
 const remove = (name: string) => rmSync(join(path, name), { recursive: true, force: true });
 
 beforeEach(() => {
@@ -85,6 +88,7 @@ test('the policy and the baseline fit new runs, whose results have all their key
 });
 
 test('a program compiles against the built package, and runs the stored schedules', () => {
+  useFastCheck('4.11.0');
   expectExitOfNode(`${TSC} --outDir built program.mts`, 0);
   expectExitOfNode('built/program.mjs', 0);
 });
