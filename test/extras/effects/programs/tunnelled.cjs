@@ -10,11 +10,14 @@ http
   .on('connect', (_, socket) => {
     const createConnection = () => {
       const secured = tls.connect({ socket, servername: 'bank.test' });
-      for (const until = performance.now() + 300; performance.now() < until; );
+      for (const until = performance.now() + 300; performance.now() < until;);
       return secured;
     };
     const headers = { host: 'bank.test', 'idempotency-key': 'the only charge' };
     const charge = { method: 'POST', path: '/charges', headers, createConnection };
-    http.request(charge, (response) => response.resume().on('end', () => process.exit(0))).on('error', () => process.exit(UNKNOWN)).end();
+    http
+      .request(charge, (response) => response.resume().on('end', () => process.exit(0)))
+      .on('error', () => process.exit(UNKNOWN))
+      .end();
   })
   .end();
