@@ -4,5 +4,8 @@
  */
 import { KNOWN_TAG } from '../scripts/checks/known.ts';
 
-/** The options of such a test, or of a group of them. */
-export const KNOWN: { readonly tags: string[] } = { tags: [KNOWN_TAG] };
+/**
+ * The options of such a test, or of a group of them. With `concurrent`, pass a copy: vitest writes that setting into the options, and all
+ * later tests of the worker would then run at once.
+ */
+export const KNOWN: { readonly tags: string[] } = Object.freeze({ tags: [KNOWN_TAG] });

@@ -18,7 +18,7 @@ export function describeBatches(name: string): void {
       const faults = batch.faulty.filter(({ variant }) => !isLeftOut(batch.name, variant));
 
       for (const { variant, what } of faults)
-        test.concurrent(`the fault ${variant} is caught`, KNOWN, async () => {
+        test.concurrent(`the fault ${variant} is caught`, { ...KNOWN }, async () => {
           const caught = caughtBy[variant] ?? {};
           const cases = await casesOn(batch, variant, { only: Object.keys(caught) });
           const clauses = Object.values(caught).flat();
@@ -31,7 +31,7 @@ export function describeBatches(name: string): void {
 
       const { failedByAll = [] } = batch;
       if (failedByAll.length > 0)
-        test.concurrent('its plain design fails what the newest contract has added', KNOWN, async () => {
+        test.concurrent('its plain design fails what the newest contract has added', { ...KNOWN }, async () => {
           const cases = await casesOn(batch, batch.right[0]?.variant ?? '', { only: failedByAll });
           expect(cases.map(({ verdict }) => verdict.verdict)).toEqual(failedByAll.map(() => 'failed'));
         });
@@ -44,7 +44,7 @@ export function describeBatches(name: string): void {
         return {
           ...design,
           only: [...share.map(({ id }) => id), ...blamedOnce].filter((id) => !failedByAll.includes(id)),
-          options: blamedOnce.length > 0 ? KNOWN : {},
+          options: blamedOnce.length > 0 ? { ...KNOWN } : {},
         };
       });
 

@@ -21,7 +21,7 @@ export function describePrograms(batch: string, { forRight, expectText }: Tried 
     /** Sagas mostly wait. The races of the others need the cores, and so does a cancel that must meet an agent inside a call. */
     const tests = batch.startsWith('saga') ? test.concurrent : test;
     for (const program of faults)
-      tests(`the fault ${program.name} is caught`, KNOWN, async () => {
+      tests(`the fault ${program.name} is caught`, { ...KNOWN }, async () => {
         const caught = CAUGHT_BY.of(program) ?? expect.unreachable(program.what);
         const { exitCode, result, text } = await played(program, caught);
         const cases = [...result.cases, ...(result.random?.found ?? []).flatMap((each) => each.case ?? [])];

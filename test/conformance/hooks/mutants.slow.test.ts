@@ -12,14 +12,18 @@ import { type Design, MUTANTS } from './mutants.ts';
 import { expectPinnedVerdict } from './pinned-verdicts.ts';
 import { blamedIn, testDesign, testModule } from './run.ts';
 
-test.concurrent.each(sample(Object.entries(MUTANTS), 6))('%s', KNOWN, async (name, [hook, code, killedBy, design]) => {
-  const { result, text } = await testDesign(design, { cases: [`hooks-${killedBy}`] });
-  expect(blamedIn(result), text).toEqual([`${hook} hooks/${code}`]);
-  expectPinnedVerdict('mutants', name, { result, text });
-  expect(text).toMatch(
-    new RegExp(`FAIL  the hook ${hook.toLowerCase()} .*calls ${hook.toLowerCase()} for .*Cause .*Fix `, 's'),
-  );
-});
+test.concurrent.each(sample(Object.entries(MUTANTS), 6))(
+  '%s',
+  { ...KNOWN },
+  async (name, [hook, code, killedBy, design]) => {
+    const { result, text } = await testDesign(design, { cases: [`hooks-${killedBy}`] });
+    expect(blamedIn(result), text).toEqual([`${hook} hooks/${code}`]);
+    expectPinnedVerdict('mutants', name, { result, text });
+    expect(text).toMatch(
+      new RegExp(`FAIL  the hook ${hook.toLowerCase()} .*calls ${hook.toLowerCase()} for .*Cause .*Fix `, 's'),
+    );
+  },
+);
 
 test('a post that fails after a kill, where no books are seen, names reserve too; and no gap is about a reverse that is not there', async () => {
   const [, , , design] = MUTANTS.ownHoldInMemory ?? expect.unreachable();

@@ -34,7 +34,7 @@ const COSTLY = [
 ];
 const PLAYED = unlessCostly(EXPECTED, ({ mutant }) => COSTLY.includes(mutant));
 
-test.concurrent.each(PLAYED)('$mutant breaks $breaks', KNOWN, (row) =>
+test.concurrent.each(PLAYED)('$mutant breaks $breaks', { ...KNOWN }, (row) =>
   kills.replay(row, (only) => suiteOn([row.mutant], only), withImplied(row.breaks)),
 );
 

@@ -29,7 +29,7 @@ let passedInAll = 0;
 
 describe.each(BATCHES)('a right sink of the batch %s', (batch) => {
   const names = designsOf(batch).map(({ name }) => name);
-  const optionsFor = (name: string) => (falseAlarmsOf(batch).includes(name) ? KNOWN : {});
+  const optionsFor = (name: string) => (falseAlarmsOf(batch).includes(name) ? { ...KNOWN } : {});
   /** Those with a clock of their own wait more than they work. */
   for (const name of names.filter((each) => !each.includes('http')))
     test.concurrent(name, optionsFor(name), () => isNotBlamed(name));

@@ -24,7 +24,7 @@ const FAULTS = [
   ['refund-key-per-try', 'inverse-reply-lost', 'SAGA-DOUBLE'],
 ] as const;
 
-test.concurrent.each(FAULTS)('saga/reported/%s fails %s with %s', KNOWN, async (program, id, property) => {
+test.concurrent.each(FAULTS)('saga/reported/%s fails %s with %s', { ...KNOWN }, async (program, id, property) => {
   const { cases } = await sagaSuiteOn(targetOf(program), { only: [id] });
   expect(cases.flatMap(({ violated }) => violated.map((each) => each.property))).toContain(property);
 });
