@@ -1,5 +1,6 @@
 # The steps of `.ci/run` and `.ci/full`. A step that fails does not end the script: `summarize` gives the verdict.
 source "$(dirname "${BASH_SOURCE[0]}")/install.sh"
+touch "$work/steps.tsv"
 
 # step ROW TITLE COMMAND…: ROW is the row of the last table that counts the step.
 step() {
@@ -33,9 +34,31 @@ side_by_side() {
   cat "$work/second.txt"
 }
 
-# summarize HEADING [FLAG…]: prints the table, and fails if anything failed, was skipped or did not run.
+# summarize HEADING [LANE…]: prints the table, and fails if anything failed, was skipped or did not run.
 summarize() {
   node --import tsx scripts/checks/summary.ts "$work/steps.tsv" "$@"
+}
+
+# A digest of Node's version and of all files that git does not ignore, whether they are committed or not.
+digest_of_tree() {
+  cp "$(git rev-parse --git-path index)" "$work/index"
+  GIT_INDEX_FILE=$work/index git add --all
+  echo "$(GIT_INDEX_FILE=$work/index git write-tree) $(node --version)"
+}
+
+# plan_lane LANE [--resume]: notes which files of the lane have to run.
+plan_lane() {
+  node --import tsx scripts/checks/print-lane.ts "$@" >"$work/$1.plan"
+}
+
+# run_planned LANE failed|other: runs the planned files whose last run has failed, or the other ones.
+run_planned() {
+  local files
+  files=$(sed -n "s/^$2 //p" "$work/$1.plan")
+  # Without a file, vitest would run all tests.
+  [ -n "$files" ] || return 0
+  test_step "$1" "its $2 test files" npx vitest run ${KNOWN_ONLY:+--tagsFilter=known} $files \
+    --reporter=./scripts/checks/finished-files-reporter.ts
 }
 
 lint_and_types() {

@@ -1,6 +1,11 @@
 /** Which test files replay known faults and past false alarms. */
+import { testFilesOf } from './lanes.ts';
 import { importsAnyOf } from './test-imports.ts';
 
 export const KNOWN_TAG = 'known';
 
 export const hasKnownTests = (testFile: string): boolean => importsAnyOf(testFile, ['test/known.ts']);
+
+/** The files of a lane that `.ci/full` runs, with or without `--known`. */
+export const filesToCheck = (lane: string, isKnownOnly: boolean): readonly string[] =>
+  testFilesOf(lane).filter((file) => !isKnownOnly || hasKnownTests(file));

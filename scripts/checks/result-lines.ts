@@ -2,6 +2,7 @@
 import { appendFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Reporter, SerializedError, TestCase, TestModule, Vitest } from 'vitest/node';
+import { watchUncaughtErrors } from './uncaught-errors.ts';
 
 export interface TestResult {
   /** From the root of the repository. */
@@ -22,16 +23,14 @@ function write(result: TestResult): void {
   appendFileSync(process.env.RESULT_LINES ?? '', `${JSON.stringify(result)}\n`);
 }
 
-const LOOK_MS = 200;
-
 export default class ResultLines implements Reporter {
-  private vitest: Vitest | undefined;
-  private writtenErrors = 0;
+  private writeUncaughtErrors: () => void = () => {};
 
-  /** Vitest tells of uncaught errors only at the end of a run, which a search that is stopped never reaches. */
   onInit(vitest: Vitest): void {
-    this.vitest = vitest;
-    setInterval(() => this.writeUncaughtErrors(), LOOK_MS).unref();
+    this.writeUncaughtErrors = watchUncaughtErrors(vitest, (error) => {
+      const path = error.VITEST_TEST_PATH ?? vitest.state.getFilepaths().at(-1);
+      write({ file: relative('.', String(path)), test: null, state: 'failed', errors: [error.stack ?? textOf(error)] });
+    });
   }
 
   onTestCaseResult(test: TestCase): void {
@@ -47,14 +46,5 @@ export default class ResultLines implements Reporter {
 
   onTestRunEnd(): void {
     this.writeUncaughtErrors();
-  }
-
-  private writeUncaughtErrors(): void {
-    const errors = (this.vitest?.state.getUnhandledErrors() ?? []) as readonly SerializedError[];
-    for (const error of errors.slice(this.writtenErrors)) {
-      const path = error.VITEST_TEST_PATH ?? this.vitest?.state.getFilepaths().at(-1);
-      write({ file: relative('.', String(path)), test: null, state: 'failed', errors: [error.stack ?? textOf(error)] });
-    }
-    this.writtenErrors = errors.length;
   }
 }

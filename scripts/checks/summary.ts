@@ -1,11 +1,12 @@
 /**
- * `tsx scripts/checks/summary.ts STEPS.tsv HEADING` ends `.ci/run` and `.ci/full` with the slowest files, the failures and one table.
- * `--keep-seconds` also writes the seconds of every file into one file for each row. With `--known`, only tests with that tag count.
+ * `tsx scripts/checks/summary.ts STEPS.tsv HEADING [LANE…]` ends `.ci/run` and `.ci/full` with the slowest files, the failures and one table.
+ * Each file of a named lane must have passed on this tree, in this run or an earlier one.
  * It exits with 1 if anything failed, was skipped or did not run. `step` in .ci/steps.sh writes the lines of STEPS.tsv.
  */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
-import { KNOWN_TAG } from './known.ts';
+import { currentScope, readFinished, resultsIn } from './finished-files.ts';
+import { filesToCheck, KNOWN_TAG } from './known.ts';
 import { print, tableLines } from './table.ts';
 
 interface ReportedTest {
@@ -36,10 +37,9 @@ interface Step {
 }
 
 const SLOWEST_SHOWN = 15;
-const SECONDS_FOLDER = '.finality/seconds';
 
-const [stepsFile = '', heading = '', ...flags] = process.argv.slice(2);
-const isKnownOnly = flags.includes('--known');
+const [stepsFile = '', heading = '', ...lanes] = process.argv.slice(2);
+const isKnownOnly = Boolean(process.env.KNOWN_ONLY);
 
 /** Vitest reports a test that its filter has left out as skipped. */
 const isAskedFor = ({ tags = [] }: ReportedTest): boolean => !isKnownOnly || tags.includes(KNOWN_TAG);
@@ -87,37 +87,54 @@ function stepIn(line: string): Step {
 
 const passedIn = (steps: readonly Step[]): number => steps.reduce((sum, { passed }) => sum + passed, 0);
 
-/** Steps may run side by side, so the time is that from the first one's start to the last one's end. */
+/** Steps may run side by side, so a second counts once however many steps have run in it. */
+function secondsTakenBy(steps: readonly Step[]): number {
+  const secondsOfStep = ({ began, ended }: Step): number[] =>
+    Array.from({ length: ended - began }, (_, n) => began + n);
+  return new Set(steps.flatMap(secondsOfStep)).size;
+}
+
 function rowOf(name: string, steps: readonly Step[]): readonly (string | number)[] {
   const notPassed = steps.flatMap(({ failures, skipped }) => [...failures, ...skipped]).length;
-  const seconds = Math.max(...steps.map(({ ended }) => ended)) - Math.min(...steps.map(({ began }) => began));
-  return [name, passedIn(steps) + notPassed, notPassed, `${seconds} s`];
+  return [name, passedIn(steps) + notPassed, notPassed, `${secondsTakenBy(steps)} s`];
 }
 
-const steps = readFileSync(stepsFile, 'utf8').split('\n').filter(Boolean).map(stepIn);
+/** Accounts for the files of a lane that this run has no report of. Each has passed on this tree before, or is a failure. */
+function stepOfUnreportedFiles(lane: string, reported: ReadonlySet<string>): Step {
+  const results = resultsIn(currentScope(), readFinished());
+  const unreported = filesToCheck(lane, isKnownOnly).filter((file) => !reported.has(file));
+  const passedBefore = unreported.flatMap((file) => results.get(file) ?? []).filter(({ hasPassed }) => hasPassed);
+  const notPassed = unreported.filter((file) => !results.get(file)?.hasPassed);
+  return {
+    row: lane,
+    began: 0,
+    ended: 0,
+    files: [],
+    passed: passedBefore.reduce((sum, { tests }) => sum + tests, 0),
+    failures: notPassed.map((file) => `${file}: it has not passed on this tree`),
+    skipped: [],
+  };
+}
+
+const stepsOfThisRun = readFileSync(stepsFile, 'utf8').split('\n').filter(Boolean).map(stepIn);
+const files = stepsOfThisRun.flatMap((step) => step.files);
+const reported = new Set(files.map(({ name }) => name));
+const earlierSteps = lanes.map((lane) => stepOfUnreportedFiles(lane, reported));
+const steps = [...stepsOfThisRun, ...earlierSteps];
 const failures = steps.flatMap((step) => step.failures);
 const skipped = steps.flatMap((step) => step.skipped);
-const files = steps.flatMap((step) => step.files);
+const hasTestFiles = files.length > 0 || passedIn(earlierSteps) > 0;
 
 const secondsOf = ({ startTime, endTime }: ReportedFile): number => Math.round((endTime - startTime) / 1000);
-const slowestFirst = (some: readonly ReportedFile[]): readonly ReportedFile[] =>
-  some.toSorted((a, b) => secondsOf(b) - secondsOf(a));
-
-function keepSeconds({ row, files: timed }: Step): void {
-  const lines = slowestFirst(timed).map((file) => `${secondsOf(file)}\t${file.name}\n`);
-  mkdirSync(SECONDS_FOLDER, { recursive: true });
-  writeFileSync(`${SECONDS_FOLDER}/${row}${isKnownOnly ? '.known' : ''}.tsv`, lines.join(''));
-}
-
-const slowest = slowestFirst(files).slice(0, SLOWEST_SHOWN);
+const slowest = files.toSorted((a, b) => secondsOf(b) - secondsOf(a)).slice(0, SLOWEST_SHOWN);
 print('\n== the slowest files', ...tableLines(slowest.map((file) => [file.name, `${secondsOf(file)} s`])));
-if (flags.includes('--keep-seconds')) {
-  for (const step of steps.filter((each) => each.files.length > 0)) keepSeconds(step);
-  print(`${SECONDS_FOLDER}/ has the seconds of every file.`);
-}
 if (failures.length > 0) print('\n== failures', ...failures);
 if (skipped.length > 0) print('\n== skipped, which counts as a failure here', ...skipped);
-if (files.length === 0) print('\nNo test file has run.');
+if (!hasTestFiles) print('\nNo test file has run.');
+if (passedIn(earlierSteps) > 0)
+  print(
+    `\n${passedIn(earlierSteps)} tests have passed on this tree before. The table counts them, but not their time.`,
+  );
 
 const rows = [...new Set(steps.map(({ row }) => row))].map((name) =>
   rowOf(
@@ -127,4 +144,4 @@ const rows = [...new Set(steps.map(({ row }) => row))].map((name) =>
 );
 print('', ...tableLines([[heading, 'tests', 'failures', 'time'], ...rows, rowOf('all', steps)]));
 print(`${passedIn(steps)} passed, ${failures.length} failed, ${skipped.length} skipped`);
-process.exitCode = files.length > 0 && failures.length + skipped.length === 0 ? 0 : 1;
+process.exitCode = hasTestFiles && failures.length + skipped.length === 0 ? 0 : 1;

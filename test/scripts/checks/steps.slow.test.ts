@@ -24,6 +24,7 @@ test('vitest has each test file in one set, and .ci/run runs all sets but "full"
 
 test.each([
   ['.ci/full saga', /no lane "saga".* models /],
+  ['.ci/full --again', /no option --again/],
   ['.ci/search 10 saga', /no lane "saga".* models /],
   ['.ci/search models', /Usage: .ci\/search MINUTES/],
   ['SEED=soak .ci/search 10', /SEED=soak: give a whole number/],
@@ -54,13 +55,13 @@ test('with --known, a test that the filter has left out does not count, and a sk
     };
     const report = written('report.json', JSON.stringify({ testResults: [file] }));
     const steps = written('steps.tsv', `hooks\ttests\t0\t3\t0\t${report}\n`);
-    const words = [join(ROOT, 'scripts/checks/summary.ts'), steps, 'lane', '--keep-seconds', '--known'];
-    return spawnSync(join(ROOT, 'node_modules/.bin/tsx'), words, { cwd: path }).status;
+    const words = [join(ROOT, 'scripts/checks/summary.ts'), steps, 'lane'];
+    const env = { ...process.env, KNOWN_ONLY: '1' };
+    return spawnSync(join(ROOT, 'node_modules/.bin/tsx'), words, { cwd: path, env }).status;
   };
   const known = { fullName: 'known', status: 'passed', tags: ['known'] };
   const other = { fullName: 'other', status: 'skipped', tags: [] };
   expect(summaryOf(known, other)).toBe(0);
-  expect(readFileSync(join(path, '.finality/seconds/hooks.known.tsv'), 'utf8')).toMatch(/^3\t.*test\/a.test.ts\n$/);
   expect([summaryOf(known, { ...known, status: 'skipped' }), summaryOf(other)]).toEqual([1, 1]);
 });
 

@@ -1,0 +1,46 @@
+/** A reporter of vitest that adds each test file to the list of `finished-files.ts` as soon as the file has ended. */
+import { relative } from 'node:path';
+import type { Reporter, TestModule, Vitest } from 'vitest/node';
+import { appendFinished, currentScope, type FinishedFile } from './finished-files.ts';
+import { KNOWN_TAG } from './known.ts';
+import { watchUncaughtErrors } from './uncaught-errors.ts';
+
+export default class FinishedFilesReporter implements Reporter {
+  private readonly scope = currentScope();
+  private readonly finished: FinishedFile[] = [];
+  private readonly filesWithErrors = new Set<string>();
+  private reportUncaughtErrors: () => void = () => {};
+
+  onInit(vitest: Vitest): void {
+    this.reportUncaughtErrors = watchUncaughtErrors(vitest, ({ VITEST_TEST_PATH: path }) => {
+      // An error that names no file may stem from any file that has run.
+      const suspects = typeof path === 'string' ? [relative('.', path)] : this.finished.map(({ file }) => file);
+      for (const file of suspects) this.fail(file);
+    });
+  }
+
+  onTestModuleEnd(module: TestModule): void {
+    this.reportUncaughtErrors();
+    const file = module.relativeModuleId;
+    const askedFor = [...module.children.allTests()].filter(
+      ({ tags }) => !this.scope.isKnownOnly || tags.includes(KNOWN_TAG),
+    );
+    const haveTestsPassed = askedFor.every((test) => test.result().state === 'passed');
+    const hasPassed = haveTestsPassed && module.state() !== 'failed' && !this.filesWithErrors.has(file);
+    const { collectDuration, duration } = module.diagnostic();
+    const seconds = Math.round((collectDuration + duration) / 1000);
+    const finished = { ...this.scope, file, hasPassed, tests: askedFor.length, seconds };
+    this.finished.push(finished);
+    appendFinished(finished);
+  }
+
+  onTestRunEnd(): void {
+    this.reportUncaughtErrors();
+  }
+
+  private fail(file: string): void {
+    this.filesWithErrors.add(file);
+    const finished = this.finished.find((each) => each.file === file);
+    if (finished !== undefined) appendFinished({ ...finished, hasPassed: false });
+  }
+}

@@ -1,0 +1,102 @@
+/** `.ci/full` itself, in a small repository whose test files note each of their runs. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  appendFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempDisposableSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { expect, onTestFinished, test } from 'vitest';
+import { ROOT } from '../../../scripts/checks/lanes.ts';
+
+const testFile = (name: string, body: string, options = '{}') => `
+import { appendFileSync, existsSync } from 'node:fs';
+import { test } from 'vitest';
+import { KNOWN } from '../known.ts';
+  test('${name}', ${options}, async (context) => {
+    appendFileSync('ignored/runs', '${name} ');
+    const isBroken = existsSync('ignored/broken');
+    ${body}
+  });`;
+
+/** The lane `one` has the file `a`, and the lane `two` has the file `b` with this body. */
+function repositoryWith(body: string) {
+  const folder = mkdtempDisposableSync(join(tmpdir(), 'finality-resume-'));
+  onTestFinished(folder.remove);
+  const at = (path: string) => join(folder.path, path);
+  for (const path of ['.ci', 'scripts/checks', 'test/known.ts'])
+    cpSync(join(ROOT, path), at(path), { recursive: true });
+  symlinkSync(join(ROOT, 'node_modules'), at('node_modules'));
+  appendFileSync(at('.ci/install.sh'), 'install_all() { :; }\n');
+  const files = {
+    '.gitignore': 'node_modules\n.finality\nignored\n',
+    '.ci/lanes.json': JSON.stringify({ one: ['test/one/**'], two: ['test/two/**'] }),
+    'package.json': '{ "type": "module" }',
+    'vitest.config.js': `export default { cacheDir: 'ignored', test: { tags: [{ name: 'known' }] } };`,
+    'ignored/broken': '',
+    'test/one/a.test.ts': `${testFile('a', '', 'KNOWN')} test('not known', () => {});`,
+    'test/two/b.test.ts': testFile('b', body),
+  };
+  for (const [path, contents] of Object.entries(files)) {
+    mkdirSync(dirname(at(path)), { recursive: true });
+    writeFileSync(at(path), contents);
+  }
+  spawnSync('sh', ['-c', 'git init && git add --all'], { cwd: folder.path });
+
+  return {
+    mend: () => rmSync(at('ignored/broken')),
+    change: () => writeFileSync(at('new-file'), ''),
+    async full(...words: string[]) {
+      writeFileSync(at('ignored/runs'), '');
+      // The script leads a process group, so that a test can kill the whole run.
+      const env = { ...process.env, TMPDIR: at('ignored') };
+      const child = spawn(at('.ci/full'), words, { env, detached: true, stdio: ['ignore', 'pipe', 'ignore'] });
+      const [output, [status]] = await Promise.all([text(child.stdout), once(child, 'exit')]);
+      return { status, ran: readFileSync(at('ignored/runs'), 'utf8').trim(), output };
+    },
+  };
+}
+
+test('a killed run resumes without a file that has passed, and its table counts all tests', async () => {
+  const { full, mend } = repositoryWith(`if (isBroken) process.kill(0, 'SIGKILL');`);
+  expect(await full()).toMatchObject({ status: null, ran: 'a b' });
+  mend();
+  const output = expect.stringContaining('3 passed, 0 failed, 0 skipped');
+  expect(await full('--resume')).toMatchObject({ status: 0, ran: 'b', output });
+  expect(await full('--resume')).toMatchObject({ status: 0, ran: '', output });
+  expect(await full()).toMatchObject({ status: 0, ran: 'a b', output });
+});
+
+test('after a change every file runs again, and the file that has failed comes first', async () => {
+  const { full, mend, change } = repositoryWith(`if (isBroken) throw new Error('broken');`);
+  expect(await full()).toMatchObject({ status: 1, ran: 'a b' });
+  mend();
+  change();
+  expect(await full('--resume')).toMatchObject({ status: 0, ran: 'b a' });
+});
+
+test.each([
+  ['is skipped', 'context.skip();'],
+  ['leaves an uncaught error', `Promise.reject(new Error('lost')); await new Promise((go) => setImmediate(go));`],
+  ['ends its worker', `process.kill(process.pid, 'SIGKILL');`],
+])('a file whose test %s has not passed', async (_, body) => {
+  const { full } = repositoryWith(body);
+  expect(await full('two')).toMatchObject({ status: 1, ran: 'b' });
+  expect(await full('--resume', 'two')).toMatchObject({ status: 1, ran: 'b' });
+});
+
+test('a file that has passed under --known has not passed as a whole', async () => {
+  const { full } = repositoryWith('');
+  const output = expect.stringContaining('1 passed, 0 failed, 0 skipped');
+  expect(await full('--known', 'one')).toMatchObject({ status: 0, ran: 'a', output });
+  expect(await full('--resume', '--known', 'one')).toMatchObject({ status: 0, ran: '', output });
+  expect(await full('--resume', 'one')).toMatchObject({ status: 0, ran: 'a' });
+});
