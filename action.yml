@@ -107,12 +107,12 @@ runs:
         finality report "${runs[@]}" --format html --output "$RUNNER_TEMP/$PAGE"
         echo "page=$RUNNER_TEMP/$PAGE" >> "${GITHUB_OUTPUT:-/dev/null}"
         exit "$code"
-    # No upload decides the verdict: GitHub Enterprise Server has none of these versions of upload-artifact.
+    # No upload decides the verdict: GitHub Enterprise Server does not have this version of upload-artifact.
     - name: Keep the evidence
       id: evidence
       if: ${{ always() && inputs.artifact != '' }}
       continue-on-error: true
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ steps.build.outputs.artifact }}
         path: |
@@ -127,7 +127,7 @@ runs:
       id: spare
       if: ${{ always() && steps.evidence.outcome == 'failure' }}
       continue-on-error: true
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ steps.build.outputs.spare }}
         path: |
@@ -144,7 +144,7 @@ runs:
       if: ${{ always() && steps.evidence.outcome == 'success' && steps.build.outputs.bare != '' }}
       # Another job may have taken it.
       continue-on-error: true
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v7
       with:
         name: ${{ steps.build.outputs.bare }}
         path: ${{ inputs.working-directory }}/.finality

@@ -13,7 +13,7 @@ cd "$work/project"
 
 pinned() { node -p "const { devDependencies: all } = require('$root/package.json'); '$1@' + all['$1']"; }
 echo '{ "private": true, "type": "module" }' >package.json
-npm install --prefer-offline --no-audit --no-fund --loglevel error "$packed" "${2:-$(pinned vitest)}" "$(pinned tsx)" "$(pinned @types/node)" \
+npm install --prefer-offline --no-audit --no-fund --loglevel error "$packed" "${2:-$(pinned vitest)}" "$(pinned @types/node)" \
   "${3:-$(pinned fast-check)}"
 PATH=$PWD/node_modules/.bin:$PATH
 finality init typescript >/dev/null
@@ -21,7 +21,7 @@ finality init saga typescript >/dev/null
 finality init hooks typescript --module >/dev/null
 rm hooks.test.ts
 cp "$root"/test/runs/fast-check/project/* .
-tsx paste.ts >pasted.test.ts
+node paste.ts >pasted.test.ts
 awk '/^```/ { first = ($0 == "```ts"); file = ""; next }
   first { first = 0; if ($0 ~ /^\/\/ [a-z.]+\.ts$/) file = $2 }
   file { print >> file }' node_modules/composite-finality/docs/{reference/library,reference/fast-check,extras/production/logs}.md
@@ -38,7 +38,7 @@ export TMPDIR=$work/tmp NO_COLOR=1
 vitest run --reporter json --outputFile "$work/vitest.json" >"$work/vitest.log" 2>&1 &
 vitest=$!
 failed=0
-node --import tsx --test --test-reporter tap finality.node.ts >"$work/node.log" 2>&1 || { cat "$work/node.log"; failed=1; }
+node --test --test-reporter tap finality.node.ts >"$work/node.log" 2>&1 || { cat "$work/node.log"; failed=1; }
 node "$root/node_modules/typescript/bin/tsc" --noEmit --strict --skipLibCheck --module nodenext --target es2023 \
   --allowImportingTsExtensions --types node *.test.ts finality.node.ts || failed=1
 wait "$vitest" || { cat "$work/vitest.log"; failed=1; }

@@ -1,8 +1,8 @@
 /**
- * A coordinator for Composite Execution Finality, to start from. Run it with tsx, or with Node 26 in a package of "type": "module".
+ * A coordinator for Composite Execution Finality, to start from. Node runs it as a `.mts` file, or in a package of "type": "module".
  *
  *     finality test coordinator module:./coordinator.ts
- *     finality test coordinator stdio:"npx tsx coordinator.ts"
+ *     finality test coordinator stdio:"node coordinator.ts"
  *
  * It passes as it is: it collects votes, lets the log decide, drives the decision to the end, compensates a split, and
  * survives a power cut at any moment. stdin and stdout carry one JSON-RPC message per line; write other output to stderr.

@@ -1,7 +1,7 @@
 /**
- * An orchestrator of sagas, to start from. Run it with tsx, or with Node 26 in a package of "type": "module".
+ * An orchestrator of sagas, to start from. Node runs it as a `.mts` file, or in a package of "type": "module".
  *
- *     finality test saga stdio:"npx tsx saga.ts"
+ *     finality test saga stdio:"node saga.ts"
  *     finality test saga module:./saga.ts            or import createOrchestrator in a test
  *
  * It passes as it is: it writes every call down before it makes it, finds out what became of a call without an answer,

@@ -19,7 +19,7 @@ jobs:
     outputs:
       commands: ${{ steps.choose.outputs.commands }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - id: choose
         name: Choose the commands
         env:
@@ -45,7 +45,7 @@ jobs:
       matrix:
         command: ${{ fromJSON(needs.commands.outputs.commands) }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -57,7 +57,7 @@ jobs:
           bash -c "$COMMAND"
       - name: Keep what the search has found
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: found-${{ strategy.job-index }}
           path: .finality/search

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { Command, Option } from 'commander';
+import { missing } from '../../conformance/io/libraries/optional.ts';
 import { startOf } from '../../model/composite/changed-transitions.ts';
 import { type Draft, parseDraft, REFERENCE } from '../../model/composite/draft.ts';
 import { MACHINES } from '../../model/composite/machines.ts';
@@ -120,7 +121,7 @@ function showCommand(): Command {
         'only one machine, as redraw() edits it: its id, nested states, guards and actions',
       ).conflicts(['chart', 'json', 'svg']),
     )
-    .option('--svg <folder>', 'also write every chart there as SVG')
+    .option('--svg <folder>', 'also write every chart there as SVG; needs the package @viz-js/viz')
     .option('--json', "print as JSON, with each machine's definition in XState's form")
     .addHelpText(
       'after',
@@ -192,6 +193,8 @@ const shownComposite = (draft: Draft): Shown => ({
 
 /** Drawn by Graphviz, which is loaded only here. */
 async function writeCharts(graphs: readonly (readonly [string, string])[], folder: string): Promise<void> {
+  const [lack] = missing(['@viz-js/viz']);
+  if (lack !== undefined) throw new InputError('--svg', [lack]);
   const graphviz = await (await import('@viz-js/viz')).instance();
   for (const [kind, graph] of graphs) {
     const path = join(folder, `${kind}.svg`);

@@ -17,6 +17,6 @@ export function initModule(file = 'hooks.ts'): void {
     [testFile, test],
   ]);
   print(
-    `${file} is written, beside ${testFile}. Install what your project lacks, and run the test:\n  npm install libsql\n  npm install --save-dev vitest\n  npx vitest run`,
+    `${file} is written, beside ${testFile}. Install what your project lacks, and run the test:\n  npm install --save-dev vitest\n  npx vitest run`,
   );
 }

@@ -13,6 +13,7 @@ import { roleIn } from '../options/role.ts';
 import { print } from '../output/terminal.ts';
 import { SKELETONS } from './adapters.ts';
 import { initModule } from './init-module.ts';
+import { nameForNode, stepsBeforeNode } from './init-names.ts';
 
 /** For a role without a starter there is an example to copy from. */
 const WITH_STARTERS = ROLES.filter(({ starters }) => Object.keys(starters).length > 0).map(({ name }) => name);
@@ -42,7 +43,7 @@ Examples:
   finality init party go --system lease.ts --as lock    # a skeleton with the events and fields of that role
   finality init log python        # a decision log, to put your own store behind
   finality init saga dbos         # sagas on that engine; restate and temporal are others
-  finality init typescript        # run by tsx, or by node itself`,
+  finality init typescript        # sink.ts for node, or sink.mts in a package that is CommonJS`,
     )
     .action(
       async (
@@ -71,7 +72,8 @@ Examples:
               : `there is no starter for the role ${name}; examples/${name === 'system' ? 'demo has a system' : 'a2a has a program'} to copy from`,
           );
         }
-        const file = given ?? basename(starter.file);
+        const file =
+          given ?? (starter.beside === undefined ? nameForNode(basename(starter.file)) : basename(starter.file));
         const others = (starter.beside ?? []).map((each) => [each, join(dirname(file), basename(each))] as const);
         const missing = others.filter(([from, to]) => !isCopy(from, to));
         const copies = [[starter.file, file] as const, ...missing];
@@ -79,6 +81,7 @@ Examples:
         const target = starter.run.replace('FILE', file);
         const as = target.startsWith('hooks:') ? DEFAULT_ROLE.name : name;
         const next = [
+          ...stepsBeforeNode(file),
           ...(starter.needs === undefined ? [] : [`npm install ${starter.needs.join(' ')}`]),
           ...(starter.build === undefined ? [] : [starter.build.replace('FILE', file)]),
           `${as === DEFAULT_ROLE.name ? 'finality doctor' : `finality doctor ${as}`} ${target}`,

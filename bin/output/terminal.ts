@@ -1,5 +1,5 @@
 /** Standard output, standard error and colours. */
-import pc from 'picocolors';
+import { styleText } from 'node:util';
 import type { Paint } from '../../reports/index.ts';
 
 export function print(text: string): void {
@@ -20,12 +20,17 @@ export function note(text: string): void {
   process.stderr.write(`${text}\n`);
 }
 
-/** Colours where a person looks, or where FORCE_COLOR asks for them; never with NO_COLOR. */
+/** Node decides whether standard output gets colours: it looks for a terminal, `FORCE_COLOR` and `NO_COLOR`. */
 export function paint(): Paint {
-  const { bold, dim, red, green, yellow, cyan } = pc.createColors(
-    pc.isColorSupported && (process.stdout.isTTY === true || process.env.FORCE_COLOR !== undefined),
-  );
-  return { bold, dim, red, green, yellow, cyan, columns: process.stdout.columns };
+  return {
+    bold: (text) => styleText('bold', text),
+    dim: (text) => styleText('dim', text),
+    red: (text) => styleText('red', text),
+    green: (text) => styleText('green', text),
+    yellow: (text) => styleText('yellow', text),
+    cyan: (text) => styleText('cyan', text),
+    columns: process.stdout.columns,
+  };
 }
 
 /** One line that rewrites itself on a terminal, and a plain line now and then elsewhere. */

@@ -1,6 +1,5 @@
 /** JSON whose numbers keep their digits. A double has 53 bits, and many ids have 64. */
 
-import { compareNumber, isInteger, parse, stringify } from 'lossless-json';
 import { fieldsOf } from './fields.ts';
 
 /** An integer that a double would change. Where `JSON.stringify` writes it, it is a text with all its digits. */
@@ -24,31 +23,45 @@ export const hasLongInteger = (text: string): boolean => /(?<![\w."])\d{16}/.tes
 
 type Reviver = (name: string, value: unknown) => unknown;
 
-const parseKeeping = (text: string, isKept: (digits: string) => boolean, revive?: Reviver): unknown =>
-  parse(text, revive, {
-    parseNumber: (digits) => (isKept(digits) ? new Digits(digits) : Number(digits)),
-    onDuplicateKey: ({ newValue }) => newValue,
+function parseKeeping(text: string, isKept: (digits: string) => boolean, revive?: Reviver): unknown {
+  return JSON.parse(text, (name, value: unknown, context: { readonly source?: string }) => {
+    const digits = typeof value === 'number' ? context.source : undefined;
+    const exact = digits !== undefined && isKept(digits) ? new Digits(digits) : value;
+    return revive === undefined ? exact : revive(name, exact);
   });
+}
+
+const isChangedInteger = (digits: string): boolean => /^-?\d{16,}$/.test(digits) && String(Number(digits)) !== digits;
 
 /** As `JSON.parse`, with {@link Digits}. */
-export const parseExactly = (text: string, revive?: Reviver): unknown =>
-  parseKeeping(text, (digits) => isInteger(digits) && digits.length > 15 && String(Number(digits)) !== digits, revive);
+export const parseExactly = (text: string, revive?: Reviver): unknown => parseKeeping(text, isChangedInteger, revive);
 
 const isDigits = (value: unknown): boolean => value instanceof Digits;
 const hasDigits = (value: unknown): boolean =>
   isDigits(value) || (typeof value === 'object' && value !== null && Object.values(value).some(hasDigits));
 
+/** `toJSON` has already made a text of the value, so this replacer looks at the field itself. */
+function withRawDigits(this: Readonly<Record<string, unknown>>, name: string, value: unknown): unknown {
+  return isDigits(this[name]) ? JSON.rawJSON(String(value)) : value;
+}
+
 /** As `JSON.stringify`, and {@link Digits} are numbers again. */
-export const jsonText = (value: unknown): string =>
-  hasDigits(value)
-    ? String(stringify(value, null, undefined, [{ test: isDigits, stringify: String }]))
-    : JSON.stringify(value);
+export const jsonText = (value: unknown): string => JSON.stringify(value, hasDigits(value) ? withRawDigits : undefined);
+
+/** One spelling for each magnitude: `12.50` and `1.25e1` both become `125e-1`. */
+function normalized(number: string): string {
+  const [, whole = '', fraction = '', exponent = '0'] = /(\d+)\.?(\d*)(?:e(.+))?/i.exec(number) ?? [];
+  const digits = `${whole}${fraction}`.replace(/^0+/, '');
+  const significant = digits.replace(/0+$/, '');
+  const trailingZeros = digits.length - significant.length;
+  return significant === '' ? '0' : `${significant}e${Number(exponent) - fraction.length + trailingZeros}`;
+}
 
 /** Some libraries print a fraction with 17 digits, which name the same double as the shortest ones do. */
 function isRounded(digits: string): boolean {
   const value = Number(digits);
   const spellings = Number.isInteger(value) ? [String(value)] : [String(value), value.toPrecision(17)];
-  return !Number.isFinite(value) || spellings.every((each) => compareNumber(digits, each) !== 0);
+  return !Number.isFinite(value) || spellings.every((each) => normalized(each) !== normalized(digits));
 }
 
 /** Whether `JSON.parse` changes the value of a number within a field of a JSON text. `member` is the path of the field. */

@@ -85,7 +85,7 @@ export const SINK = defineRole({
   // The example sinks that `finality init` writes.
   starters: {
     python: { file: 'sink.py', run: 'stdio:"python3 FILE"' },
-    typescript: { file: 'sink.ts', run: 'stdio:"npx tsx FILE"' },
+    typescript: { file: 'sink.ts', run: 'stdio:"node FILE"' },
   },
 
   // One case.

@@ -8,7 +8,9 @@ jobs:
       fail-fast: false
       matrix: { service: [cards, refunds] }
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with: { node-version: 26 }
       - run: npm ci
       - uses: OWNER/composite-finality@RELEASE
         with:

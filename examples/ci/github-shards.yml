@@ -12,12 +12,14 @@ jobs:
       fail-fast: false
       matrix: { shard: [1, 2] }
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with: { node-version: 26 }
       - run: npm ci
       - run: npx vitest run --shard ${{ matrix.shard }}/2
         env:
           FINALITY_GATE_POLICY: ${{ github.workspace }}/finality-policy.json
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:
           name: records-${{ matrix.shard }}
@@ -30,8 +32,10 @@ jobs:
     if: ${{ !cancelled() }} # GitHub takes a skipped job for a passed one
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with: { node-version: 26 }
       - run: npm ci
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { pattern: records-*, path: .finality, merge-multiple: true }
       - run: npx --no finality gate .finality/runs --policy finality-policy.json

@@ -3,6 +3,7 @@
  * optional peer, so the rest of the library does not import this folder.
  */
 
+import '../../conformance/io/refuse-old-node.ts';
 import './version.ts';
 import type { DelegationPropertyName } from '../../model/delegation/property-names.ts';
 import type { CompositePropertyId } from '../../properties/property.ts';

@@ -1,8 +1,8 @@
-// The declarations that the subpaths of the package reach, for both forms of the library.
+// The declarations that the subpaths of the package reach. They lie beside the CommonJS, since an ES module can import those.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { COMMONJS, ENTRIES, write } from './shared.mjs';
 
 const RELATIVE_IMPORT = /((?:from |import ?\(?)['"])(\.[^'"]+)\.[jt]s(?=['"])/g;
@@ -16,8 +16,11 @@ export async function writeDeclarations(folder) {
   for (const file of reached) {
     const text = readFileSync(join(emitted, file), 'utf8').replace(RELATIVE_IMPORT, '$1$2.js');
     for (const [, , path] of text.matchAll(RELATIVE_IMPORT)) reached.add(join(dirname(file), `${path}.d.ts`));
-    write(join(folder, file), text);
     write(join(folder, COMMONJS, file), text);
+  }
+  for (const entry of ENTRIES) {
+    const declared = relative(dirname(entry), join(COMMONJS, entry));
+    write(join(folder, `${entry}.d.ts`), `export * from './${declared}.js';\n`);
   }
   rmSync(emitted, { recursive: true });
 }

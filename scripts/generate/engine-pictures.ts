@@ -24,7 +24,7 @@ try {
       ] as const) {
         const name = `${engine}${form.replace(' ', '-')}`;
         const page = join(folder, `${name}.html`);
-        const target = `stdio:npx tsx starters/engines/${engine}.ts${form}`;
+        const target = `stdio:node starters/engines/${engine}.ts${form}`;
         const run = ['test', 'saga', target, '--case', 'killed-after-the-effect-without-keys', '--html', page];
         const { status, stderr } = spawnSync(process.execPath, [...COMMAND, ...run, '--events', join(folder, name)], {
           cwd: root,

@@ -1,8 +1,8 @@
 /**
  * A saga on DBOS, under test. It needs PostgreSQL; DBOS_SYSTEM_DATABASE_URL has its URL.
  *
- *     finality test saga stdio:"npx tsx dbos.ts"
- *     finality test saga stdio:"npx tsx dbos.ts at-first"     # order-at-first.ts, which can charge twice
+ *     finality test saga stdio:"node dbos.ts"
+ *     finality test saga stdio:"node dbos.ts at-first"     # order-at-first.ts, which can charge twice
  */
 import { basename } from 'node:path';
 import { DBOS } from '@dbos-inc/dbos-sdk';

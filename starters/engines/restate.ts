@@ -2,8 +2,8 @@
  * A saga on Restate, under test. It needs a Restate server on this machine; RESTATE_INGRESS_URL and RESTATE_ADMIN_URL say
  * where, if not at the usual ports.
  *
- *     finality test saga stdio:"npx tsx restate.ts"
- *     finality test saga stdio:"npx tsx restate.ts at-first"     # order-at-first.ts, which can charge twice
+ *     finality test saga stdio:"node restate.ts"
+ *     finality test saga stdio:"node restate.ts at-first"     # order-at-first.ts, which can charge twice
  */
 import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,8 +1,8 @@
 /**
  * A saga on Temporal, under test. It needs a Temporal server; TEMPORAL_ADDRESS says where.
  *
- *     finality test saga stdio:"npx tsx temporal.ts"
- *     finality test saga stdio:"npx tsx temporal.ts at-first"     # order-at-first.ts, which can charge twice
+ *     finality test saga stdio:"node temporal.ts"
+ *     finality test saga stdio:"node temporal.ts at-first"     # order-at-first.ts, which can charge twice
  *
  * Each start bundles the workflow, which takes seconds, unless TEMPORAL_WORKFLOW_BUNDLE names a file with the result of
  * `bundleWorkflowCode`.

@@ -1,10 +1,8 @@
 /** The starters that `finality init` writes, as a vendor meets them: written, examined, tested, and tested with a fault. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { CASES } from '../../conformance/sink/cases/index.ts';
 import type { ConformanceResult } from '../../properties/results/result.ts';
@@ -106,8 +104,7 @@ describe('the Python starter', () => {
 });
 
 describe('the TypeScript starter', () => {
-  const loader = pathToFileURL(createRequire(import.meta.url).resolve('tsx')).href;
-  const target = `stdio:${process.execPath} --import ${loader} sink.ts`;
+  const target = `stdio:${process.execPath} sink.ts`;
 
   test('is written, and is well', () => {
     expect(finality('init', 'typescript').code).toBe(0);

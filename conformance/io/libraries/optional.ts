@@ -15,6 +15,7 @@ export const OPTIONAL_VERSIONS = {
   '@modelcontextprotocol/server': '2',
   '@nats-io/kv': '3',
   '@nats-io/transport-node': '3',
+  '@viz-js/viz': '>=3',
   express: '>=5',
   'fast-check': '>=4',
   ioredis: '>=5',

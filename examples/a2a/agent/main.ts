@@ -1,7 +1,7 @@
 /**
  * An agent that buys things for other organizations, and undoes it when a task is revoked. See ../README.md.
  *
- *     npx tsx main.ts --port 4100 --db agent.db
+ *     node main.ts --port 4100 --db agent.db
  */
 import { parseArgs } from 'node:util';
 import { AGENT_CARD_PATH, type AgentCard, generateAgentCardSignature } from '@a2a-js/sdk';

@@ -1,9 +1,9 @@
-/** The adapter as a process: `finality test delegator stdio:"npx tsx adapter-process.ts"`. One JSON-RPC request a line. */
+/** The adapter as a process: `finality test delegator stdio:"node adapter-process.ts"`. One JSON-RPC request a line. */
 import { Console } from 'node:console';
 import { createInterface } from 'node:readline';
 import { setFlagsFromString } from 'node:v8';
 
-/** Each case starts this process anew. To optimize the WebAssembly of `fetch` and SQLite would take as long as the case. */
+/** Each case starts this process anew. To optimize the WebAssembly of `fetch` would take as long as the case. */
 setFlagsFromString('--no-wasm-tier-up --no-wasm-dynamic-tiering');
 /** The SDK prints what it does not accept, and stdout belongs to the harness. */
 globalThis.console = new Console(process.stderr);

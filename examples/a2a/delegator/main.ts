@@ -4,11 +4,11 @@ import { parseArgs } from 'node:util';
 import { Delegator, type Trust } from './delegator.ts';
 import { isBudgetHeld, Records } from './records.ts';
 
-const USAGE = `npx tsx main.ts delegate http://127.0.0.1:4100 https://supplier.example 500 "100 screws" [--read-only]
-npx tsx main.ts cancel ID
-npx tsx main.ts settle
-npx tsx main.ts write-off ID "Ann Lee" "refunded on the statement of May"
-npx tsx main.ts list
+const USAGE = `node main.ts delegate http://127.0.0.1:4100 https://supplier.example 500 "100 screws" [--read-only]
+node main.ts cancel ID
+node main.ts settle
+node main.ts write-off ID "Ann Lee" "refunded on the statement of May"
+node main.ts list
 
 --db FILE      the records (delegator.db)
 --trust FILE   card keys by organization, as the agent prints them when it starts (trust.json)

@@ -1,7 +1,7 @@
 /**
  * A travel agent as the official SDK's samples write one: nothing in it knows of compensation. See ../README.md.
  *
- *     npx tsx main.ts --port 4200 --data travel
+ *     node main.ts --port 4200 --data travel
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';

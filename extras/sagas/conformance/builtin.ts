@@ -15,6 +15,6 @@ export function builtinOrchestrator(name: string): Parsed<CreateTarget> {
   if (base !== 'reference') return refused('', `there is no built-in orchestrator "${base}"`, 'use builtin:reference');
   return withMutants(MUTANTS, typed, 'the built-in orchestrator', (...names): CreateTarget => {
     const mutate = mutator<Orchestrator, SagaMutant>(MUTANTS, names);
-    return async ({ dataDir }) => mutate(new Orchestrator(await Journal.open(dataDir)));
+    return async ({ dataDir }) => mutate(new Orchestrator(new Journal(dataDir)));
   });
 }

@@ -22,7 +22,7 @@ import { workflowLimitations } from './workflows.ts';
 function onEngine(name: string, ...needs: readonly string[]): Starter {
   const shared = ['order', 'order-at-first', 'services', 'wire', ...(name === 'temporal' ? ['temporal-workflow'] : [])];
   const beside = shared.map((each) => `engines/${each}.ts`);
-  return { file: `engines/${name}.ts`, beside, needs, run: 'stdio:"npx tsx FILE"' };
+  return { file: `engines/${name}.ts`, beside, needs, run: 'stdio:"node FILE"' };
 }
 
 export const SAGA = defineRole({
@@ -40,7 +40,7 @@ export const SAGA = defineRole({
   builtinUsesFiles: true,
   starters: {
     python: { file: 'saga.py', run: 'stdio:"python3 FILE"' },
-    typescript: { file: 'saga.ts', run: 'stdio:"npx tsx FILE"' },
+    typescript: { file: 'saga.ts', run: 'stdio:"node FILE"' },
     dbos: onEngine('dbos', '@dbos-inc/dbos-sdk@5.3.0'),
     restate: onEngine('restate', '@restatedev/restate-sdk@1.18.4'),
     temporal: onEngine('temporal', ...['client', 'worker', 'workflow'].map((name) => `@temporalio/${name}@1.28.0`)),

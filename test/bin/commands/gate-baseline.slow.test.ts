@@ -1,6 +1,6 @@
 /** One gate for two services whose tests have the same name. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { COMMAND } from '../../command.ts';
@@ -30,9 +30,8 @@ function testService(name: string, hasBug: boolean, env = {}) {
 }
 
 test('a baseline excuses a failure only in the folder for which it was written', KNOWN, () => {
-  for (const name of ['.git', 'cards', 'refunds', 'node_modules']) mkdirSync(join(path, name), { recursive: true });
+  for (const name of ['.git', 'cards', 'refunds']) mkdirSync(join(path, name), { recursive: true });
   finality('.', ['init', 'hooks', 'typescript', '--module']);
-  symlinkSync(new URL('../../../node_modules/libsql', import.meta.url), join(path, 'node_modules', 'libsql'));
   expect([testService('cards', false).status, testService('refunds', true).status]).toEqual([0, 1]);
   gate('--write-policy', 'policy.json');
   const terms = { reason: 'not yet', owner: 'refunds', expires: '2056-12-31' };

@@ -42,7 +42,7 @@ test("hooks that run already get the secret of the sidecar's own environment", a
 
 test.each([
   `python3 ${starter('hooks.py')}`,
-  `node --import tsx ${starter('hooks.ts')}`,
+  `node ${starter('hooks.ts')}`,
   ...fullRows([`java ${starter('Hooks.java')}`, `go run ${starter('hooks.go')}`]),
 ])('a starter obeys only the sidecar: %s', async (command) => {
   /** With an empty cache, Go may compile for longer than a start may take. */

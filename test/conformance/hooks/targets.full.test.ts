@@ -33,11 +33,7 @@ test.each(['python', ...SHARING])('the starter in %s is green by the commands th
   expect(readFileSync(`${path}/${first.split(' ')[0]}`, 'utf8')).toContain('FINALITY_HOOKS_SECRET');
   for (const command of next.filter((line) => !line.includes('finality'))) execSync(command, { cwd: path });
   /** The folder has no packages of its own. */
-  const target =
-    /hooks:.*/
-      .exec(next.at(-1) ?? '')?.[0]
-      .replaceAll('"', '')
-      .replace('npx tsx', at('../../../node_modules/.bin/tsx')) ?? '';
+  const target = /hooks:.*/.exec(next.at(-1) ?? '')?.[0].replaceAll('"', '') ?? '';
   expect(run('doctor', target)).toMatchObject({ code: 0 });
   const isWhole = IS_SEARCH || !SHARING.includes(language);
   const share = isWhole ? [] : ['--case', ...shareOf(SHARING.indexOf(language), SHARING.length)];

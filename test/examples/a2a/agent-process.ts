@@ -3,11 +3,11 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import type { JWK } from 'jose';
 import { calculateJwkThumbprint } from 'jose';
-import sqlite from 'node-sqlite3-wasm';
 import { COMPENSATION_URI } from '../../../model/delegation/extension.ts';
 import { freePort } from '../../free-port.ts';
 
@@ -24,7 +24,7 @@ export const bundled = (program: 'agent' | 'delegator', file = 'main'): string =
 export function bundle(entry: string, name: string): string {
   const outfile = join(folder, `${name}.mjs`);
   const entryPoints = [join(root, entry)];
-  const external = ['@a2a-js/sdk', 'canonicalize', 'express', 'jose', 'kysely', 'node-sqlite3-wasm', 'zod'];
+  const external = ['@a2a-js/sdk', 'canonicalize', 'express', 'jose', 'kysely', 'zod'];
   /** By default, esbuild keeps the folder in which it was first loaded, which another test may have removed. */
   buildSync({
     absWorkingDir: root,
@@ -89,14 +89,9 @@ export class AgentProcess {
 
   /** What really happened in the system behind the agent. */
   orders(): readonly Order[] {
-    const db = new sqlite.Database(`${this.#db}.orders`, { readOnly: true });
-    db.exec('pragma busy_timeout = 5000');
-    try {
-      const rows: readonly unknown[] = db.all('select item, state, cancellations from orders order by number');
-      return rows as readonly Order[];
-    } finally {
-      db.close();
-    }
+    using db = new DatabaseSync(`${this.#db}.orders`, { readOnly: true, timeout: 5_000 });
+    const rows: readonly unknown[] = db.prepare('select item, state, cancellations from orders order by number').all();
+    return rows as readonly Order[];
   }
 
   async call(method: string, params: object, extensions = COMPENSATION_URI): Promise<Answer> {

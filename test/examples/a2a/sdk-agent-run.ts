@@ -13,7 +13,7 @@ export async function testSdkAgent(
   only?: string,
 ): Promise<{ readonly code: number | null; readonly out: string }> {
   const port = await freePort();
-  const program = 'npx tsx examples/a2a/sdk-agent';
+  const program = 'node examples/a2a/sdk-agent';
   const target = ['test', 'agent', `http://127.0.0.1:${port}`, '--yes-sandbox', '--order', 'Two nights in Turin'];
   const commands = [
     '--start-cmd',

@@ -4,6 +4,7 @@ import { usageError } from '../../../../runs/input-error.ts';
 import { PARTY } from '../../../../runs/roles.ts';
 import { writeNewFiles } from '../../../../runs/store/results.ts';
 import { print } from '../../../output/terminal.ts';
+import { nameForNode, stepsBeforeNode } from '../../init-names.ts';
 
 export function initParty(name: string | undefined, given: string | undefined, options: SystemOptions): void {
   const { languages } = PARTY;
@@ -12,12 +13,13 @@ export function initParty(name: string | undefined, given: string | undefined, o
     throw usageError(`a party needs a language: ${Object.keys(languages).join(', ')}${name ? `, not "${name}"` : ''}`);
   const system = systemGiven(options);
   const tested = testedRoleOf(system, options.as);
-  const file = given ?? `${tested.name}.${language.extension}`;
+  const file = given ?? nameForNode(`${tested.name}.${language.extension}`);
   writeNewFiles([[file, PARTY.skeletonOf(tested, language)]]);
   const filled = (command: string): string =>
     command.replace(/FILE|NAME/g, (word) => quoted(word === 'FILE' ? file : file.replace(/\.\w+$/, '')));
   const target = `${filled(language.run)} ${withOptions({ system: system.name, as: tested.name }).options}`;
   const next = [
+    ...stepsBeforeNode(file),
     ...(language.build === undefined ? [] : [filled(language.build)]),
     `finality doctor party ${target}`,
     `finality test party ${target}`,

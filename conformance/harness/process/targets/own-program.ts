@@ -34,10 +34,10 @@ function bundled(source: string, name: string): string {
     format: 'esm',
     platform: 'node',
     target: 'node26',
-    /** CommonJS, whose calls of `require` do not work in this format. */
     /** The main file of jsonc-parser loads its parts in a way that no bundler can follow. */
     alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
-    external: ['express', 'libsql', 'node-sqlite3-wasm', 'pg'],
+    /** These are CommonJS, whose calls of `require` do not work in this format. */
+    external: ['express', 'pg'],
   });
   mkdirSync(outdir, { recursive: true });
   for (const { path, contents } of outputFiles) {

@@ -20,7 +20,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
   typescript: {
     extension: 'ts',
     comment: '//',
-    run: 'stdio:"npx tsx FILE"',
+    run: 'stdio:"node FILE"',
     branch: (type, note) => [`case ${JSON.stringify(type)}:`, `  ${note}`, '  break;'],
   },
   python: {

@@ -1,7 +1,6 @@
 /** One case of hooks, of a sink and of a coordinator cuts the power without any option. */
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import Database from 'libsql';
+import { DatabaseSync, type SQLInputValue } from 'node:sqlite';
 import { expect, onTestFinished, test } from 'vitest';
 import { type ConformanceOptions, type Ledger, runConformance } from '../../../../index.ts';
 import { fullTest } from '../../../level.ts';
@@ -55,17 +54,16 @@ fullTest('a post that does not sync fails', () => expectMissingSync('post'));
 /** The ledger's one connection has a lock in the folder, which no cut ends. */
 function testStarter(synchronous: string) {
   const { path, written } = user();
-  const libsql = JSON.stringify(createRequire(import.meta.url).resolve('libsql'));
   const starter = readFileSync(inRepository('starters/hooks/module/hooks.ts'), 'utf8');
-  written('hooks.mts', starter.replace("'libsql'", libsql).replace('= FULL', `= ${synchronous}`));
-  const connections = new Map<string, Database.Database>();
+  written('hooks.mts', starter.replace('= FULL', `= ${synchronous}`));
+  const connections = new Map<string, DatabaseSync>();
   onTestFinished(() => {
     for (const each of connections.values()) each.close();
   });
-  function firstRow(dataDir: string, sql: string, ...values: unknown[]) {
-    const db = connections.get(dataDir) ?? new Database(`${dataDir}/ledger.db`);
+  function firstRow(dataDir: string, sql: string, ...values: SQLInputValue[]) {
+    const db = connections.get(dataDir) ?? new DatabaseSync(`${dataDir}/ledger.db`);
     connections.set(dataDir, db);
-    return Object(db.prepare(sql).all(values)[0]);
+    return Object(db.prepare(sql).get(...values));
   }
   const ledger: Ledger = {
     open: ({ dataDir, account, funds }) => firstRow(dataDir, 'INSERT INTO accounts VALUES (?, ?)', account, funds),

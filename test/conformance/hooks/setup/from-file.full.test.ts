@@ -1,12 +1,10 @@
 /** Hooks get the same test, whether a command line, the options of a test or an effects file describes them. */
 import { execSync } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type ConformanceOptions, runConformance } from '../../../../index.ts';
 import { folder } from '../../../bin/folder.ts';
 import { shareOf } from '../shares.ts';
 
-const TSX = fileURLToPath(new URL('../../../../node_modules/.bin/tsx', import.meta.url));
 const LANGUAGES = ['go', 'java', 'python', 'typescript'];
 
 function project() {
@@ -29,10 +27,7 @@ test.each(LANGUAGES)('the starter in %s gets the same checks as a command and th
   const [, ...commands] = `${out}${err}`.trim().split('\n');
   for (const build of commands.filter((line) => !line.includes('finality'))) execSync(build, { cwd: path });
   /** The folder has no packages of its own. */
-  const run = commands
-    .at(-1)
-    ?.replace(/.*hooks:|"/g, '')
-    .replace('npx tsx', TSX);
+  const run = commands.at(-1)?.replace(/.*hooks:|"/g, '');
   const options = { cases: shareOf(LANGUAGES.indexOf(language), LANGUAGES.length) };
   const asCommand = await outcomeOf(`hooks:cd ${path} && exec ${run}`, options);
   const throughFile = await outcomeOf(fileWith({ services: { hooks: { run } } }), options);

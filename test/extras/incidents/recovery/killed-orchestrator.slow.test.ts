@@ -41,7 +41,7 @@ afterAll(() => {
 
 function started(): ChildProcess {
   const env = { ...process.env, FINALITY_DATA_DIR: folder };
-  const child = spawn(process.execPath, ['--import', 'tsx', STARTER], { env, stdio: ['pipe', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, [STARTER], { env, stdio: ['pipe', 'pipe', 'inherit'] });
   orchestrators.push(child);
   return child;
 }

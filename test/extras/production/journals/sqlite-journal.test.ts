@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import Sqlite from 'libsql';
+import { DatabaseSync } from 'node:sqlite';
 import { afterAll, expect, test } from 'vitest';
 import { openJournal } from '../../../../extras/production/sink/index.ts';
 
@@ -34,7 +34,7 @@ test('a backup is suspect at each start until it is opened as restored, and its 
   const journal = await openJournal(`sqlite:${live}`);
   await journal.write([{ key: '["a","b"]', value: '1', isLive: true }]);
   await journal.close?.();
-  const db = new Sqlite(live);
+  const db = new DatabaseSync(live);
   db.exec(`VACUUM INTO '${copy}'`);
   db.close();
   const signs = [];

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import Sqlite from 'libsql';
+import { DatabaseSync } from 'node:sqlite';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { openDecisionLog } from '../../../../extras/production/log/open-log.ts';
 import { wayToLog } from '../../../../extras/production/log/reach.ts';
@@ -23,7 +23,7 @@ async function opened(file: string) {
 
 /** A connection as releases up to 0.4 have one. */
 function withWal(file: string) {
-  const db = new Sqlite(file);
+  const db = new DatabaseSync(file);
   db.exec(`PRAGMA journal_mode = WAL; ${SCHEMA}; INSERT INTO decisions VALUES ('trip', 'd', 'COMMIT', 'older')`);
   return db;
 }

@@ -63,5 +63,4 @@ async function startTemporal(): Promise<Server> {
 export const ENGINES = { dbos: startPostgres, restate: startRestate, temporal: startTemporal };
 
 /** The folder with Temporal's SDK, which is too heavy for a dependency. */
-export const withTemporalSdk = (): string =>
-  installed('temporal-1.28.0', ['tsx@4.23.18', ...(SAGA.starters.temporal?.needs ?? [])]);
+export const withTemporalSdk = (): string => installed('temporal-1.28.0', SAGA.starters.temporal?.needs ?? []);

@@ -32,7 +32,7 @@ function quicker(commands: string, engine: string): string {
     build.push(`ln -sfn '${withTemporalSdk()}/node_modules' node_modules`, `node -e "${BUNDLE}"`);
   return commands
     .replace(/^npm install .*$/m, build.join('\n'))
-    .replaceAll(`"npx tsx ${engine}.ts`, `"TEMPORAL_WORKFLOW_BUNDLE=workflow.js node ${QUICK_START} built.mjs`)
+    .replaceAll(`"node ${engine}.ts`, `"TEMPORAL_WORKFLOW_BUNDLE=workflow.js node ${QUICK_START} built.mjs`)
     .replace(
       /(built\.mjs.*").*/g,
       sizeOf({ sample: `$1 --case ${WITHOUT_KEYS}`, whole: engine === 'temporal' ? '$& --runs 0' : '$&' }),
@@ -99,7 +99,7 @@ test('restate: a saga goes on after its process was away for 50 s', () =>
     });
     const start = () => {
       const env = { ...process.env, FINALITY_DATA_DIR: dataDir };
-      const starter = spawn(process.execPath, ['--import', 'tsx', 'starters/engines/restate.ts'], { cwd: root, env });
+      const starter = spawn(process.execPath, ['starters/engines/restate.ts'], { cwd: root, env });
       onTestFinished(() => void starter.kill('SIGKILL'));
       return starter;
     };

@@ -7,7 +7,7 @@ import { fullTest } from '../../../level.ts';
 import { sagaSuiteOn } from './suite.ts';
 
 const starter = (name: string) => fileURLToPath(new URL(`../../../../starters/${name}`, import.meta.url));
-const tsx = fileURLToPath(new URL('../../../../node_modules/tsx/dist/cli.mjs', import.meta.url));
+
 /** Each start costs a third of a second. */
 const SOME = [
   'late-request-without-keys',
@@ -30,7 +30,7 @@ fullTest('the Python starter passes every case that applies', async () => {
 
 test.each([
   ['Python', `python3 ${starter('saga.py')}`],
-  ['TypeScript', `${process.execPath} ${tsx} ${starter('saga.ts')}`],
+  ['TypeScript', `${process.execPath} ${starter('saga.ts')}`],
 ])('the %s starter passes some cases of each kind', async (_, command) => {
   const { cases } = await sagaSuiteOn(`stdio:${command}`, { only: SOME, jobs: 2 });
   expect(cases.map(({ id, verdict }) => [id, verdict.verdict])).toEqual(SOME.map((id) => [id, 'passed']));

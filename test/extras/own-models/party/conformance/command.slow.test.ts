@@ -1,7 +1,6 @@
 /** `test party`, `doctor party`, `init party` and `check --system` as commands, against real processes. */
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { folder } from '../../../../bin/folder.ts';
@@ -163,11 +162,10 @@ describe('a program that breaks the wire', () => {
 });
 
 describe('a skeleton', () => {
-  const tsx = createRequire(import.meta.url).resolve('tsx/cli');
   const skeletons = fullRows([
     ['python', 'skeleton.py', 'python3 skeleton.py'],
     ['go', 'skeleton.go', './skeleton'],
-    ['typescript', 'skeleton.ts', `${process.execPath} ${tsx} skeleton.ts`],
+    ['typescript', 'skeleton.mts', `${process.execPath} skeleton.mts`],
   ] as const);
   test.each(skeletons)(
     'in %s passes the doctor, and fails at its first missing reaction',

@@ -49,7 +49,7 @@ describeConformance('coordinator', 'builtin:reference', {
 
 test('the TypeScript starter passes over stdio', async () => {
   const cases = sizeOf({ sample: ['split-is-compensated'], whole: ['composite-closes', 'kill-at-every-call'] });
-  const { ok, text } = await runConformance('coordinator', `stdio:${TSX} '${STARTER}'`, { cases, runs: 0 });
+  const { ok, text } = await runConformance('coordinator', `stdio:node '${STARTER}'`, { cases, runs: 0 });
   expect(ok, text).toBe(true);
 });
 

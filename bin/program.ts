@@ -1,0 +1,138 @@
+/**
+ * The composition root of the command line. Commands set `process.exitCode`; what goes wrong on the way ends here, as an
+ * exit code and a sentence, never as a stack trace.
+ */
+import { Command, CommanderError, Help, Option } from 'commander';
+import { removeOutputsNamedIn } from '../runs/earlier-outputs.ts';
+import { EXIT, notWritten } from '../runs/exit.ts';
+import { systemReason } from '../runs/files.ts';
+import { InputError } from '../runs/input-error.ts';
+import type { LintError } from '../runs/inputs/composite-file.ts';
+import { NOTICES } from '../runs/notices.ts';
+import { concealingArguments } from '../runs/secrets.ts';
+import { judges } from '../runs/store/judging-commands.ts';
+import { VERSION } from '../runs/version.ts';
+import { commandLine } from './options/command-line.ts';
+import { COMMANDS, PURPOSE, USES, type Use } from './options/command-list.ts';
+import { CI_NAMES } from './output/ci-names.ts';
+import { guardRunnerLog } from './output/runner-log.ts';
+import { note } from './output/terminal.ts';
+import { watchSignals } from './output/watchdog.ts';
+import { endIfFolderIsGone, watchWorkingFolder } from './output/working-folder.ts';
+
+/** An error may quote an argument, and so a password or the value of a header. */
+const complain = (text: string): void => note(concealingArguments(process.argv.slice(2), process.env).quoted(text));
+
+const linesOf = ([has, ...commands]: Use): readonly string[] =>
+  commands.map((command, index) => `  ${(index === 0 ? has : '').padEnd(26)}${index === 0 ? '' : 'then '}${command}`);
+
+const HELP_WIDTH = 80;
+const DESCRIPTION = `${new Help().boxWrap(PURPOSE, HELP_WIDTH)}
+
+Which command do I run? If you have:
+${USES.flatMap(linesOf).join('\n')}
+For anything else, see the manual: docs/README.md in this package.`;
+
+/** The command whose action runs. */
+let acting: Command | undefined;
+
+async function program(asked: string | undefined): Promise<Command> {
+  const root = new Command('finality')
+    .description(DESCRIPTION)
+    .version(VERSION)
+    .addOption(new Option('--ci <name>', 'CI to annotate (or FINALITY_CI)').choices(CI_NAMES))
+    .hook('preAction', (self, action) => {
+      endIfFolderIsGone();
+      acting = action;
+      const { ci } = self.opts<{ readonly ci?: string }>();
+      if (ci !== undefined) process.env.FINALITY_CI = ci;
+    })
+    /** `command-line.ts` knows `finality help sim`. */
+    .helpCommand(false)
+    .addHelpOption(new Option('-h, --help').hideHelp())
+    .showHelpAfterError('(add --help for usage and examples)')
+    .addHelpText(
+      'after',
+      `Exit codes: 0 pass; 1 violated; 2 inconclusive; 3 target unusable; 64 usage;
+65 bad input or output; 70 internal error; 130 interrupted. More: COMMAND --help`,
+    );
+  for (const [name, { task, description, load }] of Object.entries(COMMANDS)) {
+    const command = name === asked ? await load() : new Command(name);
+    root.addCommand(command.description(description).helpGroup(task));
+  }
+  const quiet = (command: Command) => {
+    command.exitOverride().configureOutput({ outputError: (text) => complain(text.trimEnd()) });
+    for (const child of command.commands) quiet(child);
+  };
+  quiet(root);
+  return root;
+}
+
+function exitCodeOf(error: unknown): number {
+  if (!(error instanceof CommanderError)) endIfFolderIsGone();
+  if (error instanceof InputError) {
+    complain(error.message);
+    return error.exitCode;
+  }
+  if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.held : EXIT.usage;
+  /** `MachineRefused`, by its name: its module loads the whole model. */
+  if (error instanceof Error && error.name === 'MachineRefused') {
+    note(`the machines cannot be used: ${error.message}`);
+    return EXIT.badInput;
+  }
+  const message = error instanceof Error ? error.message : String(error);
+  complain(`finality failed, and it is our fault: ${message}`);
+  if (process.env.FINALITY_DEBUG !== undefined && error instanceof Error) complain(error.stack ?? '');
+  else note('set FINALITY_DEBUG=1 for the stack, and please report it');
+  return EXIT.harnessFault;
+}
+
+/** A document that the lint refuses is a result, and is reported as the options of the command ask. */
+async function concluded(error: unknown): Promise<number> {
+  if (!(error instanceof InputError && error.name === 'LintError' && acting !== undefined)) throw error;
+  const { concludeLintError } = await import('./output/conclude-lint.ts');
+  const options = acting.opts();
+  return concludeLintError(error as LintError, options, acting.name() === 'promela' || options.trace !== undefined);
+}
+
+guardRunnerLog();
+NOTICES.subscribe((text) => note(String(text)));
+
+/** A reader that has gone (`finality … | head`) changes no verdict; output that could not be written does. */
+process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+  if (error.code === 'EPIPE') return;
+  note(`the result cannot be written to standard output: ${systemReason(error)}`);
+  process.once('exit', (code) => {
+    process.exitCode = notWritten(code);
+  });
+});
+/** What is only said by the way must not decide. */
+process.stderr.on('error', () => {});
+
+/** Thrown where no caller waits. Left to Node.js it would end with 1, which says that something is violated. */
+process.on('uncaughtException', (error) => process.exit(exitCodeOf(error)));
+
+watchSignals();
+
+const { before, command } = commandLine(process.argv.slice(2));
+/** Loaded only for the commands that need it. */
+const record = judges(command) ? await import('../runs/store/started-command.ts') : undefined;
+if (record !== undefined) watchWorkingFolder();
+try {
+  record?.startCommand(command);
+  removeOutputsNamedIn(command);
+  const root = await program(command[0]);
+  await root.parseAsync([...before, ...command], { from: 'user' });
+} catch (error) {
+  process.exitCode = await concluded(error).catch(exitCodeOf);
+}
+if (record !== undefined) {
+  endIfFolderIsGone();
+  process.exitCode = record.endCommand(Number(process.exitCode ?? 0));
+}
+
+/** The command is over. A sink that was loaded into this process (`module:FILE`) may have timers or servers left, which would keep it alive. */
+await new Promise((resolve) => process.stdout.write('', resolve));
+/** If that failed, the error is told to its listener first. */
+await new Promise((resolve) => setImmediate(resolve));
+process.exit();
