@@ -67,6 +67,8 @@ interface RoleTargets<Named extends TargetBase, Tested extends TargetBase> {
 interface RoleSelection<Case, Learnt> {
   /** The cases, in the order in which they run. The others depend on what the first one finds out. */
   readonly cases: readonly Case[];
+  /** True if a case takes as long as the target needs for it. A test runner then ends only a trial whose `progress` stands still. */
+  readonly hasUnlimitedCases?: true;
   /** The faults of its schedules by name, for `finality explain`. */
   readonly faults?: Readonly<Record<string, { readonly text: string }>>;
   /** False if the case is for another *profile* of the specification, such as that of sinks which cannot reserve. A case that the user has named runs all the same. */

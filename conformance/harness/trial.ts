@@ -31,6 +31,8 @@ export interface TrialSettings<Tested extends TargetBase = TargetBase> {
   readonly compositeCache?: KnownComposites;
   /** It is aborted if the run must end early. Its reason is a phrase for the report. */
   readonly signal?: AbortSignal;
+  /** A trial ends without a verdict once its `progress` has stood still for so many seconds. */
+  readonly stallSeconds?: number | undefined;
   /** The settings of `--power-loss` for the whole run. Without that flag, only the trial with the default power cut has them. */
   readonly powerLoss?: PowerLoss | undefined;
   /** The user has switched the default power cut off. */
@@ -115,6 +117,8 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   readonly remarks: Remark[] = [];
   /** The report shows this warning with the timeline of the case, if the case passes. */
   caseWarning: Remark | undefined;
+  /** How many calls the trial has interrupted, each in another way or at another point. */
+  attempts = 0;
   /** True if the result has the timeline also after a pass. */
   showsTimeline = false;
   /** A role sets this to why no other case can be judged after this one, so that one failure is reported and not its hundred consequences. */
@@ -154,6 +158,11 @@ export abstract class Trial<Tested extends TargetBase = TargetBase> {
   /** Why a check failed. It is asked when the trial is over, so a role can add what it reads from the whole trace. */
   reasonsFor({ reason }: Check): readonly Reason[] {
     return reason === undefined ? [] : [reason];
+  }
+
+  /** A number that changes as long as the case gets on. Only a role with `hasUnlimitedCases` needs it. */
+  get progress(): number {
+    return 0;
   }
 
   /** True if the harness moves the target's clock. */

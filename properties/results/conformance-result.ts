@@ -40,6 +40,7 @@ export const caseResultSchema = z.object({
     .describe(
       'Of a failed case: the latest messages; > to the implementation, < from it. Digests and signatures have numbers instead.',
     ),
+  attempts: z.int().optional().describe('Of a case of hooks: how many calls and jobs it has interrupted.'),
   finding: z
     .object({
       id: z.string().describe('Also the name of its saved file.'),

@@ -4,8 +4,11 @@ import { type Effort, SEEDED_RUNS } from '../../properties/results/effort.ts';
 import { IN_DEPTH, ITS_SCRIPT, OR_ITS_SOURCE } from '../../properties/results/test-form.ts';
 
 const storedEntrySchema = z.looseObject({
-  effort: z.looseObject({ with: z.array(z.unknown()).optional() }).optional(),
+  effort: z.looseObject({ with: z.array(z.unknown()).optional(), atLeast: z.looseObject({}).optional() }).optional(),
 });
+
+/** Up to 0.12.0, a short `timeout` left attempts of hooks out. No limit in seconds does that any more. */
+const SHARE_OF_TIMEOUT = 'timeout (long cases get a share of it)';
 
 /**
  * Brings an entry into today's form, before its schema reads the entry.
@@ -16,9 +19,11 @@ export function migratedEntry(stored: unknown): unknown {
   const read = storedEntrySchema.safeParse(stored);
   if (!read.success) return stored;
   const { maxWarnings: _, ...entry } = read.data;
-  if (entry.effort?.with === undefined) return entry;
-  const features = entry.effort.with.filter((feature) => feature !== '--fail-on-warnings');
-  return { ...entry, effort: { ...entry.effort, with: features } };
+  if (entry.effort === undefined) return entry;
+  const features = entry.effort.with?.filter((feature) => feature !== '--fail-on-warnings');
+  const { [SHARE_OF_TIMEOUT]: _seconds, ...amounts } = entry.effort.atLeast ?? {};
+  const atLeast = entry.effort.atLeast && { atLeast: amounts };
+  return { ...entry, effort: { ...entry.effort, ...(features && { with: features }), ...atLeast } };
 }
 
 /** The fields of an entry that show which release has written it. */

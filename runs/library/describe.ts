@@ -14,7 +14,7 @@ import { type AnyTarget, type RoleName, roleFrom, type TargetInput } from './tar
 import { type RunnerTest, registerSuite, type TestRunner } from './test-runner.ts';
 
 /** These are about one whole run; the test runner has its own. */
-type OfWholeRun = 'resume' | 'shard' | 'onlyFailed' | 'failFast' | 'jobs';
+type OfWholeRun = 'resume' | 'shard' | 'onlyFailed' | 'failFast';
 
 export interface DescribeOptions extends TestRunner, Omit<ConformanceOptions, OfWholeRun> {}
 
@@ -79,7 +79,7 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
   const { seed: _seed, depth: _depth, timeBudget: _budget, maxFailures: _most, ...withoutSearch } = asked;
   const hasSearch = tests.some((each) => each.cases.length === 0);
   const suite = new SuiteTests(roleName, target, hasSearch ? asked : withoutSearch, tests);
-  const ofRunner = runnerTestsOf(suite, tests);
+  const ofRunner = runnerTestsOf(suite, tests, Number(asked.jobs) > 1);
   const title = `${options.name ?? role.name} conformance`;
   const conclusion: RunnerTest = {
     name: asksForShortRun(asked.cases) ? 'some case of the short run applies' : 'some case applies',
@@ -94,12 +94,14 @@ export function describeConformance(roleName: RoleName, target: AnyTarget, optio
 }
 
 /** A test of several cases has each of their ids in its name, with the colon that ends an id in every name. So any filter by id selects it. */
-function runnerTestsOf(suite: SuiteTests, tests: readonly Test[]): readonly RunnerTest[] {
+function runnerTestsOf(suite: SuiteTests, tests: readonly Test[], hasJobs: boolean): readonly RunnerTest[] {
   return tests.flatMap((test): readonly RunnerTest[] => {
     const parts = test.isPartOfOneTest === true ? tests.filter(({ group }) => group === test.group) : [test];
     if (test !== parts[0]) return [];
     const isAlone = parts.length === 1;
-    const seconds = parts.reduce((sum, part) => sum + part.seconds, MARGIN_SECONDS);
+    /** A case that runs ahead of its test may have to wait for its turn, and has a limit of its own. */
+    const hasNoLimit = test.seconds === 0 || hasJobs;
+    const seconds = hasNoLimit ? Infinity : parts.reduce((sum, part) => sum + part.seconds, MARGIN_SECONDS);
     const runnerTest: RunnerTest = {
       name: isAlone ? test.name : `${parts.map(({ id }) => `${id}:`).join(' ')} Each of these cases that applies.`,
       group: test.group,
@@ -120,6 +122,13 @@ function runnerTestsOf(suite: SuiteTests, tests: readonly Test[]): readonly Runn
 const secondsFor = (usual: number, { timeout, callTimeout = 0 }: ConformanceOptions): number =>
   Number(timeout) || Math.max(usual, (10 * Number(callTimeout)) / 1000 || 0);
 
+/** A case of hooks makes the same attempts on any machine, however long that takes. So by default it is ended only if it hangs. */
+function limitsOfCase(role: Role, usual: number, options: ConformanceOptions): Pick<Test, 'seconds' | 'limits'> {
+  if (role.hasUnlimitedCases !== true) return { seconds: secondsFor(usual, options) };
+  const caseSeconds = Number(options.timeout) || undefined;
+  return { seconds: 0, limits: caseSeconds === undefined ? { stallSeconds: SECONDS.case } : { caseSeconds } };
+}
+
 /**
  * Which cases apply is known only once the target runs, and that must wait for `beforeAll`. So each case is a test. The cases that are
  * only for some targets come last, in one group for each kind of target, unless they are named.
@@ -130,21 +139,23 @@ function testsOfCases(role: Role, options: ConformanceOptions): readonly Test[] 
   const tests = candidatesOf(role, { only: cases, cutsPower: powerLoss }).map((each): Test => {
     const { id, title } = each;
     const group = cases?.includes(id) ? undefined : role.groupOf?.(each, options);
-    const test = { id, name: `${id}: ${title}`, cases: [id], seconds: secondsFor(SECONDS.case, options) };
+    const test = { id, name: `${id}: ${title}`, cases: [id], ...limitsOfCase(role, SECONDS.case, options) };
     if (group === undefined) return test;
     /** Such a case may try every fault of a slow provider. */
-    const seconds = secondsFor(SECONDS.several, options);
-    return { ...test, group: `the cases for ${group.targets}`, isPartOfOneTest: group.isOneTest === true, seconds };
+    const limits = limitsOfCase(role, SECONDS.several, options);
+    return { ...test, group: `the cases for ${group.targets}`, isPartOfOneTest: group.isOneTest === true, ...limits };
   });
   const groups = new Set([undefined, ...tests.map(({ group }) => group)]);
   return [...groups].flatMap((group) => tests.filter((test) => test.group === group));
 }
 
-function testOfSearch({ generator }: Role, options: ConformanceOptions): readonly Test[] {
+function testOfSearch(role: Role, options: ConformanceOptions): readonly Test[] {
   const { runs, cases, corpus, schedule, depth, timeBudget, searchOnly } = options;
   const isAsked = runs === undefined ? (depth ?? timeBudget) !== undefined || searchOnly === true : Number(runs) !== 0;
-  const isDefault = runs === undefined && cases === undefined && generator !== undefined;
+  const isDefault = runs === undefined && cases === undefined && role.generator !== undefined;
   if (!isAsked && !isDefault && (corpus ?? schedule) === undefined) return [];
   const usual = (runs ?? depth ?? timeBudget) === undefined ? SECONDS.several : SECONDS.ofChosenSize;
-  return [{ id: 'random schedules', name: 'random schedules', cases: [], seconds: secondsFor(usual, options) }];
+  const limits =
+    options.timeout === undefined ? limitsOfCase(role, usual, options) : { seconds: secondsFor(usual, options) };
+  return [{ id: 'random schedules', name: 'random schedules', cases: [], ...limits }];
 }

@@ -42,6 +42,8 @@ export function claimUnnamedSuite(suite: string, target: unknown): void {
 export interface TaskNode {
   readonly id: string;
   readonly name: string;
+  /** It is `skip` for a test that a filter leaves out. */
+  readonly mode?: string;
   readonly tasks?: readonly TaskNode[];
 }
 

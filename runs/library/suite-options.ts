@@ -68,12 +68,6 @@ const OUTPUT = harmless('it only says how the run is reported');
 const RECORD = harmless('it says where the record goes, and a run without a record is missing');
 const ENDS_EARLY = harmless('what it leaves out counts as not judged');
 
-/** Without `timeout`, the cases of hooks that can be cut short get at most as much time as with this many seconds. */
-const SECONDS_WITHOUT_TIMEOUT = 1_500;
-
-const effortOfTimeout: EffortOf = ({ timeout = SECONDS_WITHOUT_TIMEOUT }, role) =>
-  role === 'hooks' ? { atLeast: { 'timeout (long cases get a share of it)': Number(timeout) } } : {};
-
 const effortOfPastOrders: EffortOf = ({ ledger, yesSandbox }) =>
   ledger ? { atLeast: { [PAST_ORDERS_AMOUNT]: ledger.pastOrders ?? (yesSandbox === true ? 0 : PAST_ORDERS) } } : {};
 
@@ -168,7 +162,7 @@ export const SUITE_OPTIONS: OptionTable<ConformanceOptions> = {
   corpus: { comparedThrough: 'corpus' },
   workflow: { comparedThrough: 'test' },
   shard: { comparedThrough: 'shard' },
-  timeout: adds(effortOfTimeout),
+  timeout: ENDS_EARLY,
   failOnWarnings: { comparedThrough: 'warningRules' },
   acceptWarnings: { comparedThrough: 'warningRules' },
   name: harmless('it names the target, and a policy misses the run of a target that was renamed'),

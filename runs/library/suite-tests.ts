@@ -1,6 +1,7 @@
 /** The tests of one suite in a test runner. They add up to one run, whose record ends only once every test has run. */
 
 import { resolve } from 'node:path';
+import type { SuiteOptions } from '../../conformance/harness/runner/suite.ts';
 import { SuiteInPieces } from '../../conformance/harness/runner/suite-in-pieces.ts';
 import { areTimersFake } from '../../conformance/io/timers.ts';
 import { isWarning, type Remark, textsOf } from '../../properties/results/remarks/index.ts';
@@ -36,7 +37,10 @@ export interface Test {
   readonly isPartOfOneTest?: boolean;
   /** None for the test of the search. */
   readonly cases: readonly string[];
+  /** The limit of the whole test, or 0 if it has none. */
   readonly seconds: number;
+  /** The limits of each case in the test. */
+  readonly limits?: Pick<SuiteOptions, 'caseSeconds' | 'stallSeconds'>;
 }
 
 interface Verdict {
@@ -96,6 +100,8 @@ export class SuiteTests {
   private hasVerdict = false;
   private hasThrown = false;
   private begun: BegunSuite | undefined;
+  /** Settles once the cases that run ahead of their tests have ended, and the target is closed. */
+  private ahead: Promise<unknown> | undefined;
 
   constructor(role: RoleName, target: AnyTarget, options: ConformanceOptions, tests: readonly Test[]) {
     this.begin = (place) => {
@@ -189,10 +195,12 @@ export class SuiteTests {
       this.begun = { run, suite: new SuiteInPieces(run.role, run.question) };
     }
     const { run, suite } = this.begun;
+    if (this.mayRunAhead(test, place, this.begun)) this.runAhead(test, this.begun);
     const isLeftOut = asksForShortRun(this.options.cases) && !test.cases.every((id) => suite.hasCase(id));
     const verdict = isLeftOut ? NOT_IN_SHORT_RUN : await this.runPiece(test, this.begun);
     this.verdicts.set(test, verdict);
     if (this.verdicts.size < this.tests.length) return verdict;
+    await this.ahead;
     run.finish(suite.result(run.shown));
     const { store, events } = this.options;
     if ((store === true || events !== undefined) && run.record?.isWritten !== true)
@@ -200,13 +208,36 @@ export class SuiteTests {
     return verdict;
   }
 
+  /** Cases must not run ahead of tests that never come, as under a filter of names. So only the second test of a whole suite starts them. */
+  private mayRunAhead(test: Test, place: SuitePlace, { run, suite }: BegunSuite): boolean {
+    const [first, second] = this.tests;
+    const followsFirst = test === second && first !== undefined && this.verdicts.has(first);
+    const hasManyJobs =
+      this.options.jobs === undefined ? run.role.lanesOf !== undefined : Number(this.options.jobs) > 1;
+    return followsFirst && hasManyJobs && test.cases.length > 0 && place.isFiltered !== true && !suite.hasFailedFatally;
+  }
+
+  /** A `beforeEach` of the user may empty the tables of a running case. So unless the user has given `jobs`, that needs lanes, whose stores are the suite's own. */
+  private runAhead({ seconds, limits }: Test, { run, suite }: BegunSuite): void {
+    const needsLanes = this.options.jobs === undefined;
+    const limitsOfCase = limits ?? { caseSeconds: seconds };
+    this.ahead = run.judge((asked) => suite.runAhead({ ...asked, ...limitsOfCase }, { needsLanes }), 0);
+    /** The test that awaits a result gets the error. */
+    this.ahead.catch(() => {});
+  }
+
+  /** Returns the result of the test's case if that has run ahead. Otherwise it waits until no case is running. */
+  private async resultAhead({ cases }: Test, suite: SuiteInPieces): Promise<ConformanceResult | undefined> {
+    if (this.ahead === undefined) return undefined;
+    return Promise.race([...cases.map((id) => suite.resultAhead(id)), this.ahead.then(() => undefined)]);
+  }
+
   private async runPiece(test: Test, { run, suite }: BegunSuite): Promise<Verdict> {
     const isSearch = test.cases.length === 0;
     const wasHopeless = suite.hasFailedFatally;
-    const piece = await run.judge(
-      ({ search, ...asked }) => suite.run({ ...asked, only: test.cases, ...(isSearch && search && { search }) }),
-      test.seconds,
-    );
+    const runNow = ({ search, ...asked }: SuiteOptions): Promise<ConformanceResult> =>
+      suite.run({ ...asked, ...test.limits, only: test.cases, ...(isSearch && search && { search }) });
+    const piece = (await this.resultAhead(test, suite)) ?? (await run.judge(runNow, test.seconds));
     /** The case about all power cuts of the run belongs to the search, which comes last. */
     const cases = piece.cases.filter(({ id }) => isSearch || test.cases.includes(id));
     const own = this.verdictOn(run.described({ ...piece, cases }), test);

@@ -19,6 +19,8 @@ export interface SuitePlace {
   readonly testFile?: string | undefined;
   /** The root of vitest's project. Under `projects`, that is not the working directory. */
   readonly projectRoot?: string | undefined;
+  /** The runner may leave some tests of the suite out, as under a filter of names. */
+  readonly isFiltered?: boolean;
 }
 
 export interface RunningTest {
@@ -118,6 +120,18 @@ interface Registration {
   readonly namesakes: number;
 }
 
+/** The flags by which node:test and Mocha select tests. */
+const FILTER_FLAG = /^(--test-(name|skip)-pattern|--test-only|--f?grep|-[gf])(=|$)/;
+
+const hasSkippedTest = ({ mode, tasks = [] }: TaskNode): boolean => mode === 'skip' || tasks.some(hasSkippedTest);
+
+function isFiltered(suiteOfVitest: TaskNode | undefined): boolean {
+  if (suiteOfVitest !== undefined) return hasSkippedTest(suiteOfVitest);
+  const stateOfJest = jestGlobal<{ readonly testNamePattern?: unknown }>('JEST_STATE_SYMBOL');
+  if (stateOfJest !== undefined) return Boolean(stateOfJest.testNamePattern);
+  return [...process.execArgv, ...process.argv].some((word) => FILTER_FLAG.test(word));
+}
+
 /** vitest and Mocha may load several files into one process, so there only their own tree of suites shows the namesakes in a file. */
 function placeOf({ task, filePath, test }: Context, registration: Registration, isInGroup: boolean): SuitePlace {
   const suite = isInGroup ? task?.suite?.suite : task?.suite;
@@ -129,6 +143,7 @@ function placeOf({ task, filePath, test }: Context, registration: Registration, 
     suiteId: suite?.id ?? (fileOfJest && `${relative('', fileOfJest)}#${registration.number}`),
     testSuite: nameOfSuite({ project: projectName, file: testFile, title: registration.title, namesakes }),
     testFile,
+    isFiltered: isFiltered(suite),
     projectRoot: filepath?.endsWith(`/${name}`) ? resolve(filepath.slice(0, -name.length)) : undefined,
   };
 }

@@ -39,6 +39,7 @@ const resultSchema: z.ZodType<CaseResult> = z.strictObject({
     .array(z.strictObject({ text, from: text, to: text.nullable(), isWrong: z.literal(true).optional() }))
     .max(100_000),
   hint: text,
+  attempts: z.int().optional(),
   reasons: reasonsSchema,
   warning: text.optional(),
   remarks: z.array(remarkSchema).max(MAX_ITEMS).optional(),

@@ -37,6 +37,7 @@ export function buildCaseResult(
     failed: failedClauses.map(({ clause, saw }) => ({ clause, saw: withoutTrialName(saw) })),
     kept: hasPassed || hasFailed ? [...keptClauses] : [],
     violated: [...rulesOfViolatedProperties].map(([property, rule]) => ({ property, rule })),
+    ...(trial.attempts > 0 && { attempts: trial.attempts }),
     ...(reasons.length === 0 ? {} : { reasons }),
     schedule: hasFailed ? trial.schedule() : [],
     hint: failedClauses.find(({ fix }) => fix !== undefined)?.fix ?? hint,

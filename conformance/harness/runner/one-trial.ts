@@ -21,6 +21,7 @@ import { Transcript } from '../process/transcript.ts';
 import type { CaseRow, Role } from '../role.ts';
 import type { Injector } from '../search/injector.ts';
 import { PlayAgain, type Trial, type TrialOptions, type TrialSettings } from '../trial.ts';
+import { unlessStalled } from './case-limits.ts';
 import { buildCaseResult } from './case-result.ts';
 import { mergeFacts, type TargetFacts } from './target-facts.ts';
 
@@ -89,7 +90,7 @@ export async function runTrial(testCase: RunnableCase, context: CaseContext): Pr
   const isTranscriptWanted = (): boolean => !hasEndedWell && settings.signal?.aborted !== true;
   let outcome: Omit<TrialOutcome, 'transcript'>;
   try {
-    const ending = await startAndRun(testCase, trial, context);
+    const ending = await startAndRunUnlessStalled(testCase, trial, context);
     const verdict = 'verdict' in ending ? ending.verdict : judgeError(ending.error, trial, context);
     hasEndedWell = verdict.verdict === 'passed' || verdict.verdict === 'not applicable';
     const playAgain = 'error' in ending && ending.error instanceof PlayAgain ? ending.error : undefined;
@@ -164,6 +165,14 @@ export async function startTarget(role: Role, trial: Trial, facts: TargetFacts):
   if (earlierVersion !== identity.version)
     throw new CouldNotRun('target', `it is version ${identity.version} now, and was ${earlierVersion} in other cases`);
   return mergeFacts(facts, { identity, hasVirtualClock, learnt: role.learn?.(trial) ?? {} });
+}
+
+function startAndRunUnlessStalled(testCase: CaseRow, trial: Trial, context: CaseContext): Promise<CaseEnding> {
+  const { settings } = context;
+  if (settings.stallSeconds === undefined) return startAndRun(testCase, trial, context);
+  return unlessStalled(trial, settings.stallSeconds, settings.signal, (signal) =>
+    startAndRun(testCase, trial, { ...context, settings: { ...settings, signal } }),
+  );
 }
 
 /** Starts the target and runs the case. What was found out before an error is returned with that error. */

@@ -1,17 +1,23 @@
 /**
  * Lets a test runner, such as Vitest, run a suite as many tests. Each test runs one *piece*: a case, a group of cases, or the search.
  * The pieces share the facts about the target, and add up to the result of one run.
+ *
+ * A runner starts one test after the other. To use several cores, the cases can *run ahead* of their tests, which then only await a result.
  */
-import type { ConformanceResult } from '../../../properties/results/result.ts';
-import type { Role } from '../role.ts';
+import type { Remark } from '../../../properties/results/remarks/index.ts';
+import type { CaseResult, ConformanceResult } from '../../../properties/results/result.ts';
+import type { CaseRow, Role } from '../role.ts';
+import { RunState } from './run-state.ts';
 import { candidatesOf } from './selection.ts';
-import { continueSuite, type SuiteOptions } from './suite.ts';
+import { continueSuite, lanesFor, runSideBySide, type SuiteOptions } from './suite.ts';
 import { casesOfRun, initialProgress, type SuiteProgress, type SuiteRequest } from './suite-progress.ts';
 import { buildSuiteResult } from './suite-result.ts';
 
 export class SuiteInPieces {
   /** The progress of all pieces together. */
   private readonly whole: SuiteProgress;
+  /** The pieces of the cases that may run ahead, by the ids of those cases. */
+  private readonly piecesAhead = new Map<string, PromiseWithResolvers<ConformanceResult>>();
 
   constructor(role: Role, request: SuiteRequest) {
     this.whole = initialProgress(role, request);
@@ -41,6 +47,47 @@ export class SuiteInPieces {
     for (const [testCase, caseResult] of piece.results) whole.results.set(testCase, caseResult);
     whole.search ??= piece.search;
     return result;
+  }
+
+  /**
+   * Call this after the first piece. Runs all other cases side by side, and returns the result of the run so far. With `needsLanes`, no case
+   * runs unless the target has lanes.
+   */
+  async runAhead(options: SuiteOptions, { needsLanes }: { readonly needsLanes: boolean }): Promise<ConformanceResult> {
+    const { whole } = this;
+    const cases = casesOfRun(whole).filter((each) => !whole.results.has(each));
+    const lanes = await lanesFor(cases, whole, options);
+    let knownRemarks = new Set(whole.state.facts.remarks.map(({ text }) => text));
+    const onResult = (testCase: CaseRow, result: CaseResult): void => {
+      const { remarks } = whole.state.facts;
+      const ownRemarks = remarks.filter(({ text }) => !knownRemarks.has(text));
+      knownRemarks = new Set(remarks.map(({ text }) => text));
+      whole.results.set(testCase, result);
+      const piece = this.pieceOf(testCase, result, ownRemarks);
+      this.aheadOf(testCase.id).resolve(buildSuiteResult(options.target.name, piece));
+    };
+    if (lanes.length > 0 || !needsLanes) await runSideBySide(cases, lanes, whole, options, onResult);
+    return this.result(options.target.name);
+  }
+
+  /** Resolves with the result of this case alone, if the case runs ahead. Otherwise the promise never settles. */
+  resultAhead(id: string): Promise<ConformanceResult> {
+    return this.aheadOf(id).promise;
+  }
+
+  private aheadOf(id: string): PromiseWithResolvers<ConformanceResult> {
+    const piece = this.piecesAhead.get(id) ?? Promise.withResolvers();
+    this.piecesAhead.set(id, piece);
+    return piece;
+  }
+
+  /** The piece has only the warnings of its own case, so that they fail no other test. */
+  private pieceOf(testCase: CaseRow, result: CaseResult, remarks: readonly Remark[]): SuiteProgress {
+    const { whole } = this;
+    const state = new RunState(whole.state.role);
+    state.addFacts({ ...whole.state.facts, remarks });
+    const request = { ...whole.request, only: [testCase.id] };
+    return { ...whole, request, state, results: new Map([[testCase, result]]) };
   }
 
   /** Returns the result of all pieces so far. */

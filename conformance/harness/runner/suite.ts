@@ -16,6 +16,7 @@ import type { TargetBase } from '../process/targets/target.ts';
 import type { CaseRow, Role } from '../role.ts';
 import { belongsToShard } from '../search/driver.ts';
 import { pooled } from '../search/pooled.ts';
+import { withinSeconds } from './case-limits.ts';
 import { caseKey, writeCaseRecord } from './case-record.ts';
 import { rulesBrokenIn, skippedCaseResult } from './case-result.ts';
 import { runCase } from './one-case.ts';
@@ -46,6 +47,8 @@ export interface SuiteOptions extends SearchOptions, SuiteRequest {
   readonly probe?: string;
   /** How many cases run at once, if the target can be started several times. The default is 1, and in real time it is at least `REAL_TIME_JOBS`. */
   readonly jobs?: number;
+  /** A named case ends without a verdict after so many seconds. */
+  readonly caseSeconds?: number | undefined;
   /** `left` counts the cases that have not begun, with this one. It is null for the first case, before which that is not known. */
   readonly onCaseStart?: (testCase: CaseRow, left: number | null) => void;
   /** Gets each case that was really run, with the real time that it took. */
@@ -75,19 +78,11 @@ export async function continueSuite(
 
 async function runNamedCases(progress: SuiteProgress, options: SuiteOptions): Promise<void> {
   const { state, request, results } = progress;
-  const runOrSkip = async (testCase: CaseRow, left: number | null, target = options.target): Promise<void> => {
-    const { skipReason } = progress;
-    const result =
-      skipReason === null
-        ? await restoreOrRun(testCase, progress, { ...options, target }, left)
-        : skippedCaseResult(testCase, skipReason);
-    results.set(testCase, result);
-  };
 
   // Every shard runs the first case, because the other cases depend on what it finds out.
   const [first] = candidatesOf(state.role, request);
   if (first === undefined) return;
-  await runOrSkip(first, null);
+  results.set(first, await runOrSkip(first, progress, options, null));
   progress.skipReason ??= skipReasonAfter(results.get(first), state.facts);
   state.addFacts({ fatalReason: progress.skipReason });
 
@@ -95,15 +90,41 @@ async function runNamedCases(progress: SuiteProgress, options: SuiteOptions): Pr
   const others = casesOfRun(progress).filter((each) => each !== first);
   const ofThisShard = others.filter((_, index) => belongsToShard(index, options.part));
   const lanes = await lanesFor(ofThisShard, progress, options);
-  const jobs = Math.max(lanes.length, jobsFor(options, state, REAL_TIME_JOBS));
-  const inOrderOfStart = lanes.length === 0 ? ofThisShard : longFirst(ofThisShard);
+  await runSideBySide(ofThisShard, lanes, progress, options, (testCase, result) => results.set(testCase, result));
+}
+
+/** Runs cases that follow the first one, as many at once as the target and its lanes allow. Then it ends the lanes. */
+export async function runSideBySide(
+  cases: readonly CaseRow[],
+  lanes: readonly TargetBase[],
+  progress: SuiteProgress,
+  options: SuiteOptions,
+  onResult: (testCase: CaseRow, result: CaseResult) => void,
+): Promise<void> {
+  const jobs = Math.max(lanes.length, jobsFor(options, progress.state, REAL_TIME_JOBS));
+  const inOrderOfStart = lanes.length === 0 ? cases : longFirst(cases);
   try {
-    await pooled([...inOrderOfStart.entries()], jobs, ([index, each], worker) =>
-      runOrSkip(each, ofThisShard.length - index, lanes[worker % lanes.length]),
-    );
+    await pooled([...inOrderOfStart.entries()], jobs, async ([index, each], worker) => {
+      const target = lanes[worker % lanes.length] ?? options.target;
+      onResult(each, await runOrSkip(each, progress, { ...options, target }, cases.length - index));
+    });
   } finally {
     for (const lane of lanes) await lane.end?.();
   }
+}
+
+async function runOrSkip(
+  testCase: CaseRow,
+  progress: SuiteProgress,
+  options: SuiteOptions,
+  left: number | null,
+): Promise<CaseResult> {
+  const { skipReason } = progress;
+  if (skipReason !== null) return skippedCaseResult(testCase, skipReason);
+  if (options.caseSeconds === undefined) return restoreOrRun(testCase, progress, options, left);
+  return withinSeconds(options.caseSeconds, options.signal, (signal) =>
+    restoreOrRun(testCase, progress, { ...options, signal }, left),
+  );
 }
 
 const longFirst = (cases: readonly CaseRow[]): readonly CaseRow[] => [
@@ -112,7 +133,7 @@ const longFirst = (cases: readonly CaseRow[]): readonly CaseRow[] => [
 ];
 
 /** Returns the copies of the target over which the cases are spread, or an empty list if all cases get the target itself. */
-async function lanesFor(
+export async function lanesFor(
   cases: readonly CaseRow[],
   { state, skipReason }: SuiteProgress,
   options: SuiteOptions,

@@ -14,7 +14,7 @@
 import type { Step } from '../pause-points/pause-points.ts';
 import type { Interruption } from './table.ts';
 
-/** The first of two rounds has each row at each step, since a slow service may leave no time for the second. */
+/** The first of two rounds has each row at each step, and the second has the other route where that can show more. */
 export type Round = 'only' | 'first' | 'second';
 
 type Route = 'across replicas' | 'at one replica' | 'left out';

@@ -36,6 +36,16 @@ const LEASE_MS = 100_000;
 export const mayBeLockedOut = ({ state: { connectionLostAt = -Infinity } }: History, now: number): boolean =>
   now <= connectionLostAt + LEASE_MS;
 
+/** So many unclear responses take about as long as one timeout, since the tries after the usual ones come once a second. */
+const UNCLEAR_IN_LOCKOUT = 2 * RETRY_DELAYS_MS.length + 2;
+
+/** True if these calls of one attempt have waited long for a lock after a kill or a fault in a store. */
+export function wasLockedOut(calls: readonly CallRecord[]): boolean {
+  const fault = calls.findIndex(({ storeFault, wasKilled, met }) => (storeFault ?? wasKilled ?? met) !== undefined);
+  const later = fault === -1 ? [] : calls.slice(fault + 1);
+  return later.some(({ hasTimedOut }) => hasTimedOut) || later.filter(isUnclear).length >= UNCLEAR_IN_LOCKOUT;
+}
+
 /** True if the first calls have all timed out without a request, as happens if a command does not speak stdio. */
 export const seemsMute = ({ calls }: History): boolean =>
   calls.length >= SILENT_CALLS && calls.every(({ hasTimedOut, sent }) => hasTimedOut === true && sent.length === 0);

@@ -117,8 +117,6 @@ function setupOf(description: Description, sources: Sources, options: TargetExtr
       whyNoClock: whyNoClock(hooks, statedHoldMs),
       hasNoProgram,
       allowsLongSkips: description.longSkips === true,
-      lanes: lane.count,
-      timeoutMs: 1000 * Number(options.timeout) || undefined,
       mayBeRemote: sources.vendorService?.remoteHost !== undefined || runsAlready || options.yesSandbox === true,
     },
     advice: {

@@ -117,10 +117,6 @@ export interface RunLimits {
   readonly hasNoProgram: boolean;
   /** The user has allowed a skip of weeks on books that do not belong to the test. */
   readonly allowsLongSkips: boolean;
-  /** How many lanes share the machine. */
-  readonly lanes: number;
-  /** The option `timeout`. */
-  readonly timeoutMs: number | undefined;
   /** The user has said that the hooks reach another machine, or may do so. The suite then makes few payments. */
   readonly mayBeRemote: boolean;
 }

@@ -162,13 +162,6 @@ const IN_REAL_RUNS: readonly Weakening[] = [
   { option: 'ledger.balance', role: 'hooks', strong: {}, weak: only({ ledger: withoutFree }), reason: '`free`' },
   { option: 'always', role: 'hooks', strong: { always: () => true }, weak: removed, reason: 'without always' },
   { option: 'yesSandbox', role: 'hooks', strong: {}, weak: only({ yesSandbox: true }), reason: 'hooks-many-orders' },
-  {
-    option: 'timeout',
-    role: 'hooks',
-    strong: {},
-    weak: below(1_500, 60).map((timeout) => ({ timeout })),
-    reason: 'timeout',
-  },
 ];
 
 const without = (option: keyof ConformanceOptions, role: RoleName, value: unknown, reason: string): Weakening => ({

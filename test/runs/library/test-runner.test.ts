@@ -40,7 +40,7 @@ test('a runner that starts all tests at once and cannot skip gets a verdict, and
   ]);
 });
 
-test('a runner that takes the timeout from the running test, as Mocha does, is given one', async () => {
+test('a runner that takes the timeout from the running test, as Mocha does, is given the longest one for hooks', async () => {
   const bodies: (() => Promise<void>)[] = [];
   describeConformance('hooks', createHooks, {
     describe: (_, body) => body(),
@@ -49,7 +49,7 @@ test('a runner that takes the timeout from the running test, as Mocha does, is g
   });
   const timeout = vi.fn();
   await bodies[0]?.call({ timeout });
-  expect(timeout).toHaveBeenCalledWith(330_000);
+  expect(timeout).toHaveBeenCalledWith(2_147_483_000);
 });
 
 /** The full names of the tests. `suite` is what the runner gives to the body of a group as `this`. */
@@ -99,4 +99,39 @@ test('Mocha, which runs groups last, gets the same full names without groups', (
     fullNames().map((name) => name.replaceAll(' >', '')),
   );
   expect(inMocha.filter((name) => name.split(' > ').length > 2)).toEqual([]);
+});
+
+/** Runs the first two of three tests with `jobs`, and returns the cases that have begun, once there are `count` of those. */
+async function casesBegunUnder(tasks: readonly object[], count: number): Promise<readonly string[]> {
+  const bodies: ((context: object) => Promise<void>)[] = [];
+  const begun = new Set<string>();
+  const watched: typeof createHooks = async (setting) => {
+    const hooks = await createHooks(setting);
+    const reserve: typeof hooks.reserve = (call) => {
+      begun.add(/hooks-[a-z-]+/.exec(call.compositeId)?.[0] ?? '');
+      return hooks.reserve?.(call) ?? 'unknown';
+    };
+    return { ...hooks, reserve } as typeof hooks;
+  };
+  describeConformance('hooks', watched, {
+    describe: (_, body) => body(),
+    it: (_, body) => bodies.push(body),
+    cases: ['hooks-plain', 'hooks-side-by-side', 'hooks-second-attempt'],
+    jobs: 2,
+  });
+  const context = { task: { suite: { id: 'a', name: 'a', tasks } }, skip: () => {}, diagnostic: () => {} };
+  for (const body of bodies.slice(0, 2)) await body(context);
+  await vi.waitFor(() => expect(begun.size).toBe(count), { timeout: 60_000 });
+  const soFar = [...begun].toSorted();
+  for (const body of bodies.slice(2)) await body(context);
+  return soFar;
+}
+
+test('with jobs, a case runs ahead of its test, unless the runner leaves a test out', async () => {
+  expect(await casesBegunUnder([{ mode: 'run' }], 3)).toEqual([
+    'hooks-plain',
+    'hooks-second-attempt',
+    'hooks-side-by-side',
+  ]);
+  expect(await casesBegunUnder([{ tasks: [{ mode: 'skip' }] }], 2)).toEqual(['hooks-plain', 'hooks-side-by-side']);
 });

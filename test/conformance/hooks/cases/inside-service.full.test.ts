@@ -155,10 +155,19 @@ test(
   },
 );
 
-test('a service for which the time is too short passes, and the gap is named', async () => {
-  const run = await tested('slow', ['repeats', 'lookup-statements', 'release-statements'], { timeout: 40 });
-  expect(run.exitCode, run.text).toBe(0);
-  expect(run.result.unseen.join()).toContain('the time of a case was too short');
+test('a slow service gets the same attempts as a fast one', async () => {
+  const attemptsOf = async (trait: string) => {
+    const { result, exitCode } = await tested(trait, ['plain', 'lookup-statements']);
+    return { exitCode, gaps: result.unseen, attempts: result.cases.map(({ attempts = 0 }) => attempts) };
+  };
+  const ofFast = await attemptsOf('');
+  expect(ofFast).toMatchObject({ exitCode: 0, attempts: [0, expect.toSatisfy((count: number) => count > 0)] });
+  expect(await attemptsOf('slow')).toEqual(ofFast);
+});
+
+test('a run that its timeout cuts short has no verdict', async () => {
+  const run = await tested('slow', ['repeats', 'lookup-statements', 'release-statements'], { timeout: 5 });
+  expect(run.exitCode, run.text).toBe(2);
 });
 
 test('without its store, a pass says that the inside of the service has met no fault', KNOWN, async () => {

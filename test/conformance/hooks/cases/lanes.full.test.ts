@@ -2,7 +2,13 @@
 import { availableParallelism } from 'node:os';
 import pg from 'pg';
 import { expect, test } from 'vitest';
-import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
+import {
+  type ConformanceOptions,
+  type CreateHooks,
+  describeConformance,
+  type Ledger,
+  runConformance,
+} from '../../../../index.ts';
 import { foreignRedis } from '../../harness/clock/foreign-redis.ts';
 import { PROGRAMS } from '../run.ts';
 
@@ -54,6 +60,30 @@ test.each(['', 'two commits'])('the verdicts and gaps do not depend on the lanes
   expect([inOne.lanes, inTwo.lanes]).toEqual([1, BOTH_LANES]);
   expect([inTwo.verdicts, inTwo.gaps], inTwo.text).toEqual([inOne.verdicts, inOne.gaps]);
   expect(inTwo.verdicts[1]).toBe(`hooks-post-statements: ${traits === '' ? 'passed' : 'failed'}`);
+});
+
+test('under a test runner, the cases run in lanes too, and each test has the verdict of its own case', async () => {
+  const databases = new Set<string>();
+  const createHooks: CreateHooks = (setting) => {
+    const { hooks } = connect(setting);
+    const reserve: typeof hooks.reserve = (call: { compositeId: string }) => {
+      if (!call.compositeId.includes('.lane-')) databases.add(String(setting.databaseUrl));
+      return hooks.reserve(call);
+    };
+    return { ...hooks, reserve };
+  };
+  const tests: { name: string; body: (context: object) => Promise<void> }[] = [];
+  describeConformance('hooks', createHooks, {
+    describe: (_, body) => body(),
+    it: (name, body) => tests.push({ name, body }),
+    ledger: ledgerBy(connect),
+    database: { kind: 'postgres' },
+    provider: { run: `TRAITS='two commits' node ${SERVICE}` },
+    cases: CASES.map((id) => `hooks-${id}`),
+  });
+  const failed: string[] = [];
+  for (const { name, body } of tests) await body({ diagnostic() {} }).catch(() => failed.push(name.replace(/:.*/, '')));
+  expect([failed, databases.size]).toEqual([['hooks-post-statements'], BOTH_LANES]);
 });
 
 test('a ledger that keeps its first client gets one lane', async () => {

@@ -32,7 +32,6 @@ test('a policy notices a ledger that has lost `free`, and accepts one that has g
   expect(weaknesses(card, {})).toEqual([
     expect.stringContaining('ledger.maxFunds must be at least'),
     expect.stringContaining('ledger.pastOrders must be at least'),
-    expect.stringContaining('timeout (long cases get a share of it) must be at least'),
     'it ran without a loss of power, a ledger of held and paid',
   ]);
 });
