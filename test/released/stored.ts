@@ -18,6 +18,7 @@ export const VERSION_OF = {
   '1078917f': '0.9.0',
   a1b72475: '0.10.0',
   '35caa7e3': '0.11.0',
+  '4c1ad5f2': '0.12.0',
 } as const;
 export type Release = keyof typeof VERSION_OF;
 export const RELEASES = Object.keys(VERSION_OF) as readonly Release[];

@@ -103,6 +103,14 @@ const VERSIONS: Readonly<Record<string, Readonly<Record<string, number | string>
     'contract of saga': '0.2',
     'contract of coordinator': '0.3',
   },
+  '0.13.0': {
+    events: 5,
+    'task-failure': 2,
+    effects: 3,
+    'contract of sink': '0.3',
+    'contract of saga': '0.2',
+    'contract of coordinator': '0.3',
+  },
 };
 
 /** Formats whose version stands beside their name in a source file. */
