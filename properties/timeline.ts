@@ -134,7 +134,8 @@ function otherPartyOf(
 ): Pick<TimelineEvent, 'with' | 'isLost'> {
   if (observation.type === 'log.answered') {
     const { to } = arrowOf(observation);
-    return to === null || partyAt(to) < 0 ? {} : { with: partyAt(to) };
+    if (to === null || partyAt(to) < 0) return {};
+    return { with: partyAt(to), ...(observation.outcome === 'unknown' && { isLost: true }) };
   }
   const receiver = observation.type === 'stepped' ? partyAt(observation.lostTo ?? '') : -1;
   return receiver < 0 ? {} : { with: receiver, isLost: true };

@@ -84,7 +84,8 @@ export function evidenceOfTrace({ file, options }: OfFile, composite: string, vi
 }
 
 export function evidenceOfReplay(result: ReplayResult): Evidence {
-  const { id, property, rule, clauses, draft, seen, schedule, timeline } = result;
+  const { id, file = id, property, rule, clauses, draft, seen, schedule, timeline } = result;
+  const word = (text: string): string => (/^[\w:./+=@-]+$/.test(text) ? text : quoted(text));
   return {
     id,
     label: property,
@@ -95,7 +96,7 @@ export function evidenceOfReplay(result: ReplayResult): Evidence {
     schedule,
     fix: null,
     file: null,
-    replay: `finality replay ${id} --draft ${/^[\w:./+=@-]+$/.test(draft) ? draft : quoted(draft)}`,
+    replay: `finality replay ${word(file)} --draft ${word(draft)}`,
     ...(timeline === undefined ? {} : { timeline }),
   };
 }

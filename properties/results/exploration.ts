@@ -14,6 +14,10 @@ export interface ExploredPlace {
   /** Properties that the steps so far have violated. */
   readonly violated: readonly string[];
   readonly goodEnd: GoodEnd;
+  /** The transaction has come to an end, although late messages, timers and faults may still follow. */
+  readonly hasEnded?: boolean;
+  /** No party can reach the decision log. */
+  readonly isLogDown?: boolean;
   readonly next: readonly NextStep[];
   readonly underway: readonly Underway[];
 }

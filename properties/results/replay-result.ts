@@ -11,6 +11,7 @@ export const replayResultSchema = z.object({
   /** `DIVERGED`: the run no longer follows the saved schedule, so the replay says nothing about the failure. */
   verdict: z.enum(['FIXED', 'STILL FAILS', 'DIVERGED']),
   id: z.string(),
+  file: z.string().optional().describe('The path of the failure file, if that was given in place of the id.'),
   property: propertyIdSchema.describe(
     'The recorded property, or another one that fails now if the recorded one holds.',
   ),

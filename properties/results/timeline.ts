@@ -45,7 +45,10 @@ const timelineEventSchema = z.object({
   until: index.optional().describe('Index of the event up to which the party `with` is busy with this call.'),
   isOfAll: z.literal(true).optional().describe('No party did it: the text is a whole sentence about the run.'),
   isResult: z.literal(true).optional().describe('It says what became of the event before it: the two are one step.'),
-  isLost: z.literal(true).optional().describe('It sends a message to the party `with`, which never gets it.'),
+  isLost: z
+    .literal(true)
+    .optional()
+    .describe('It sends a message to the party `with`, which never gets it; or the log `with` does not answer.'),
   isClaim: z.literal(true).optional().describe('The party only says that the effect has happened.'),
   reply: z
     .enum(['arrives', 'lost'])

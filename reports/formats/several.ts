@@ -2,11 +2,11 @@
 
 import { counted } from '../characters.ts';
 import { conclusionOf } from '../checks.ts';
-import { PLAIN } from '../paint.ts';
+import { runsPage } from '../html/index.ts';
 import { warningCount } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
-import { type RunRecord, subjectOf, type TimedRun } from '../run/record.ts';
-import { isShortRun, shortRunCaveat } from '../run/short-run.ts';
+import type { RunRecord, TimedRun } from '../run/record.ts';
+import { shortRunCaveat } from '../run/short-run.ts';
 import { annotations } from './annotations.ts';
 import { ctrfOfRuns } from './ctrf.ts';
 import { formatted, type Means, type RunFormat } from './index.ts';
@@ -28,7 +28,7 @@ export function formattedTogether(format: RunFormat, runs: readonly TimedRun[], 
     case 'annotations':
       return annotations(...records);
     case 'html':
-      return formatted(format, pooled(records), null, { ...means, paint: PLAIN });
+      return runsPage(records, { ...means, assets: means.pageAssets() });
     case 'json':
       return `[\n${each().join(',\n')}\n]\n`;
     case 'text':
@@ -57,23 +57,4 @@ function summary(records: readonly RunRecord[]): string {
     shortRunCaveat(records) ?? [],
   ];
   return `${conclusionOf(records.flatMap(judgedChecks))}: ${counts.flat().join('; ')}`;
-}
-
-/** The runs as one, for a page. Each fact says which run it is of. */
-function pooled(records: readonly RunRecord[]): RunRecord {
-  const [first] = records;
-  if (first === undefined) throw new RangeError('a report needs a run');
-  if (records.length === 1) return first;
-  const checks = records.flatMap(judgedChecks);
-  const about = records.flatMap((record) =>
-    record.about.map(({ name, value }) => ({ name: `${subjectOf(record)}: ${name}`, value })),
-  );
-  const remarks = records.flatMap((record) =>
-    remarksOfRun(record).map((each) => ({ ...each, text: `${subjectOf(record)}: ${each.text}` })),
-  );
-  /** The plan in the header decides whether the page calls all of its runs short. */
-  const { header: sample } = records.find((record) => !isShortRun(record)) ?? first;
-  const caveat = records.every(isShortRun) ? undefined : shortRunCaveat(records);
-  const header = { ...sample, artifact: [counted(records.length, 'run'), caveat ?? []].flat().join('; ') };
-  return { header, units: [], about, checks, end: { conclusion: conclusionOf(checks), exitCode: 0, remarks } };
 }

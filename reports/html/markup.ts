@@ -21,12 +21,20 @@ export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): 
 /** A name in the middle of a sentence. Its letters may run from right to left, and must not turn the rest around. */
 export const name = (text: string): Markup => html`<bdi>${text}</bdi>`;
 
-/** The drafts write what they define between pairs of asterisks. */
-export function prose(text: string | null | undefined): Part {
-  const parts = text?.split('**') ?? [];
+/** Splits the text at a mark that comes in pairs. A text with an odd number of the marks stays as it is. */
+function withPairs(text: string, mark: string, within: (text: string) => Part, outside: (text: string) => Part): Part {
+  const parts = text.split(mark);
   return parts.length % 2 === 1
-    ? parts.map((each, index) => (index % 2 === 1 ? html`<b>${each}</b>` : each))
-    : (text ?? undefined);
+    ? parts.map((each, index) => (index % 2 === 1 ? within : outside)(each))
+    : outside(text);
+}
+
+const withDefinitions = (text: string): Part => withPairs(text, '**', (term) => html`<b>${term}</b>`, String);
+
+/** Our messages write code between backticks, and the drafts write what they define between pairs of asterisks. */
+export function prose(text: string | null | undefined): Part {
+  if (text === null || text === undefined) return undefined;
+  return withPairs(text, '`', (code) => html`<code>${code}</code>`, withDefinitions);
 }
 
 function written(part: Part): string {

@@ -127,8 +127,11 @@ export function subjectOf({ header, about }: RunRecord): string {
 export function checksOfRun({ header, checks: stored, end }: RunRecord): readonly Check[] {
   const checks = stored.map((check) => migratedCheck(check, header.release));
   if (end !== null && end.conclusion !== 'part') return checks;
-  const why =
-    end === null ? 'the run has no end: it was killed, or is still going on' : 'one shard: merge it with the others';
+  const whyUnfinished =
+    header.kind === 'conformance' && checks.length > 0
+      ? 'the run is partial: the test runner has left out some of its tests, or is still going on'
+      : 'the run has no end: it was killed, or is still going on';
+  const why = end === null ? whyUnfinished : 'one shard: merge it with the others';
   return [
     ...checks,
     { suite: 'run', subject: 'run', name: 'all of it ran', required: true, verdict: 'not judged', why, shows: [] },

@@ -43,7 +43,9 @@ export async function replay(failure: Input, options: ReplayOptions = {}): Promi
   const draft = options.draft === undefined ? undefined : draftGiven(options.draft);
   const played = json.ok ? await playedAgain(json.value, draft) : json;
   if (!played.ok) throw cannotReplay(path ?? 'the failure', played.problems, json.ok ? json.value : undefined);
-  const { system, result, trace } = played.value;
+  const { system, trace } = played.value;
+  const isNamedByPath = isPath(failure) && pathOf(failure) === path;
+  const result = { ...played.value.result, ...(isNamedByPath && { file: path }) };
   const draftFiles = filesOfOptions({ draft: draft?.definition === undefined ? (draft?.name ?? '') : '' });
   const files = [...(path === undefined ? [] : [path]), ...draftFiles];
   const run = openRun(headerOf('replay', files, { failure: result.id, draft: draftOf(system).name }), options);

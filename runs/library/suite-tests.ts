@@ -199,7 +199,12 @@ export class SuiteTests {
     const isLeftOut = asksForShortRun(this.options.cases) && !test.cases.every((id) => suite.hasCase(id));
     const verdict = isLeftOut ? NOT_IN_SHORT_RUN : await this.runPiece(test, this.begun);
     this.verdicts.set(test, verdict);
-    if (this.verdicts.size < this.tests.length) return verdict;
+    if (this.verdicts.size < this.tests.length) {
+      /** Under a filter of names, or if the runner stops at a failure, the other tests never come. */
+      if (place.isFiltered === true || verdict.is === 'failed')
+        run.record?.keepChecksSoFar({ kind: 'conformance', result: run.described(suite.result(run.shown)) });
+      return verdict;
+    }
     await this.ahead;
     run.finish(suite.result(run.shown));
     const { store, events } = this.options;

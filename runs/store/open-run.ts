@@ -11,6 +11,7 @@
 import { existsSync, lstatSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { wallTime } from '../../conformance/io/clock.ts';
+import { checksOf } from '../../reports/checks.ts';
 import {
   type Build,
   Chain,
@@ -28,6 +29,7 @@ import {
   unitLine,
 } from '../../reports/index.ts';
 import { isWarningCheck } from '../../reports/remarks.ts';
+import { aboutOf } from '../../reports/run/about.ts';
 import type { Journal } from '../../sims/run/campaign/journal.ts';
 import { systemReason, writeWhole } from '../files.ts';
 import { isAsItWas } from '../fingerprints/asked-files.ts';
@@ -138,6 +140,14 @@ export class OpenRun implements Journal {
   mayBeCutShort(): void {
     this.file.append(() => INTERRUPTED_LINE);
     this.close();
+  }
+
+  /** Puts what has been checked so far into the record of a run that `mayBeCutShort`. The record still has no end. */
+  keepChecksSoFar(report: Report): void {
+    const { file, header } = this;
+    if (file.path === '' || isDeviceOrPipe(file.path)) return;
+    const lines = runLines({ header, units: [], about: aboutOf(report), checks: checksOf(report), end: null });
+    file.replace(`${[...lines, INTERRUPTED_LINE].join('\n')}\n`);
   }
 
   /** The result of a unit that need not be done again, or undefined. */

@@ -80,6 +80,107 @@ test('two timers split an act: found in the page, saved, replayed, and opened ag
   expect(await ended(program)).toBe(0);
 });
 
+/** Saves the failure under the name that the page gives it, and returns what the page's command prints. */
+async function saveAndReplay(page: Page) {
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('link', { name: 'Save as a failure file' }).click(),
+  ]);
+  const file = written(download.suggestedFilename(), readFileSync(await download.path()));
+  return { file, ...runAsPrinted(await page.locator('header code.command').textContent()) };
+}
+
+const runAsPrinted = (command: string | null | undefined) => finality(String(command).split(' ').slice(1));
+const cardOf = (page: Page, party: string) => page.getByRole('group', { name: party, exact: true });
+
+test('steps after the first violation are saved, and each printed command replays them', async () => {
+  written('draft.ts', "export default { extends: 'reference+release-on-timeout' };");
+  const { program, address } = await started(['--children', '2', '--draft', './draft.ts', '--allow', 'none']);
+  const { page } = await browser.open(address);
+  await take(page, /asks pay/, 'coordinator');
+  for (const party of ['pay', 'book']) await take(page, /^is asked to prepare/, party);
+  await take(page, /violates .*I2/, 'pay');
+  await take(page, /PREPARED from pay/, 'coordinator');
+  await take(page, /PREPARED from book/, 'coordinator');
+  await take(page, /violates T1/, 'book');
+
+  const { file, code, out } = await saveAndReplay(page);
+  expect([code, out]).toEqual([
+    1,
+    expect.stringMatching(/^STILL FAILS T1-.*pay: reservation timer expires.*book POSTS/s),
+  ]);
+  expect(runAsPrinted(/Replay +(.*)/.exec(out)?.[1])).toMatchObject({ code: 1, out });
+  expect(JSON.parse(readFileSync(file, 'utf8')).schedule).toHaveLength(7);
+  await ended(program);
+});
+
+test('the cards show crashes, outages, the messages that have still to arrive, and the end', async () => {
+  const { program, address } = await started(['--children', '2', '--allow', 'child-crash,log-outage']);
+  const { page } = await browser.open(address);
+  const pendingAt = async (party: string) => (await cardOf(page, party).locator('.hint').allTextContents()).join();
+  await take(page, /asks pay/, 'coordinator');
+  expect(await pendingAt('pay')).toContain('PREPARE');
+  for (const party of ['pay', 'book']) await take(page, /^is asked to prepare/, party);
+  expect(await pendingAt('pay')).not.toContain('PREPARE');
+
+  await take(page, /CRASHES/, 'pay');
+  expect(await cardOf(page, 'pay').locator('.outage').textContent()).toBe('has crashed, and is down');
+  await take(page, 'Undo the last step');
+  await take(page, /fault/, 'log');
+  expect(await cardOf(page, 'log').locator('.outage').textContent()).toBe('cannot be reached');
+  await take(page, 'Undo the last step');
+  expect(await page.locator('.outage').count()).toBe(0);
+
+  await take(page, /^receives PREPARED from pay/, 'coordinator');
+  await take(page, /^receives PREPARED from book.*COMMIT: won/, 'coordinator');
+  await take(page, /^is told.*POSTS/, 'pay');
+  expect(await page.locator('h1').textContent()).toBe('No violation so far');
+  await take(page, /^is told.*POSTS/, 'book');
+  await take(page, /REPORT.* of pay/);
+  await take(page, /reports the composite/, 'coordinator');
+  expect(await page.locator('h1').textContent()).toMatch(/^The transaction has ended/);
+  await ended(program);
+});
+
+test('on a narrow screen, the card of a step keeps its place and the focus', async () => {
+  const { program, address } = await started(['--children', '3']);
+  const { page } = await browser.open(address, { width: 375, height: 600 });
+  await take(page, /asks pay/, 'coordinator');
+  const card = cardOf(page, 'notify');
+  await card
+    .getByRole('link', { name: /^is asked to prepare/ })
+    .first()
+    .focus();
+  const before = await card.boundingBox();
+  await take(page, /^is asked to prepare/, 'notify');
+  expect(await page.evaluate('scrollY')).toBeGreaterThan(0);
+  expect((await card.boundingBox())?.y).toBeCloseTo(Number(before?.y), -1);
+  expect(await page.evaluate('document.activeElement.ariaLabel')).toBe('notify');
+  await ended(program);
+});
+
+test('a wrong file leads to a page with a way back, and a fresh start is no longer called the failure', async () => {
+  const { program, address } = await started(['--children', '2', '--draft', 'reference+release-on-timeout']);
+  const { page } = await browser.open(address);
+  async function upload(file: string) {
+    await page.setInputFiles('input[type=file]', file);
+    await Promise.all([page.waitForNavigation(), page.getByRole('button', { name: 'Open' }).click()]);
+  }
+  await take(page, 'Go to the violation');
+  const place = page.url();
+  await upload(written('wrong.json', '{'));
+  expect(await page.locator('main').textContent()).toContain('The file');
+  expect(await seriousFindings(page)).toEqual([]);
+  await take(page, 'Back to the exploration');
+  expect(page.url()).toBe(place);
+
+  await upload((await saveAndReplay(page)).file);
+  expect(await page.locator('header').textContent()).toContain('This is the failure');
+  await take(page, 'Start over');
+  expect(await page.locator('header').textContent()).not.toContain('This is the failure');
+  await ended(program);
+});
+
 test("a protocol of one's own has the same page", async () => {
   const { program, address } = await started([
     new URL('../../examples/protocols/two-phase-commit.ts', import.meta.url).pathname,

@@ -8,8 +8,11 @@ import type { AddressInfo } from 'node:net';
 import { readDocument } from '../../../model/files/document.ts';
 import { type InputProblem, parsed } from '../../../model/input.ts';
 import { MachineRefused } from '../../../model/machine/table.ts';
-import { explorerPage, type PageAssets } from '../../../reports/index.ts';
+import { draftWord } from '../../../model/shell-word.ts';
+import { explorerPage, explorerProblemPage, type PageAssets } from '../../../reports/index.ts';
+import { isDraftFile } from '../../../runs/inputs/drafts/draft-file.ts';
 import type { Named } from '../../../runs/inputs/read-walk.ts';
+import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { Exploration } from './exploration.ts';
 import { BUDGETS } from './nearest-violation.ts';
 import { openedFailure } from './opened-failure.ts';
@@ -22,7 +25,9 @@ const MOST_OPENED = 20;
 
 interface Opened {
   readonly exploration: Exploration;
+  /** Which failure was opened, and the numbers of its steps. */
   readonly origin: string | undefined;
+  readonly stepsOfOrigin: readonly number[];
 }
 
 interface Answer {
@@ -51,7 +56,7 @@ export class ExplorationServer {
 
   /** Returns the address of its page. */
   add(exploration: Exploration, taken: readonly number[] = [], origin?: string): string {
-    return `/?of=${this.opened.push({ exploration, origin }) - 1}&steps=${taken.join('.')}`;
+    return `/?of=${this.opened.push({ exploration, origin, stepsOfOrigin: taken }) - 1}&steps=${taken.join('.')}`;
   }
 
   async start(): Promise<string> {
@@ -77,6 +82,8 @@ export class ExplorationServer {
       const isAuthors = error instanceof MachineRefused;
       answer = isAuthors ? plain(422, message) : plain(500, `finality failed, and it is our fault: ${message}`);
     }
+    const isForPerson = request.headers.accept?.includes('text/html') === true;
+    if (isForPerson && answer.status >= 400) answer = this.asPage(answer, request);
     response.writeHead(answer.status, {
       'content-type': `${answer.type}; charset=utf-8`,
       'cache-control': 'no-store',
@@ -85,6 +92,11 @@ export class ExplorationServer {
       ...answer.headers,
     });
     response.end(request.method === 'HEAD' ? undefined : answer.body);
+  }
+
+  private asPage(problem: Answer, { headers: { referer = '' } }: IncomingMessage): Answer {
+    const back = `/${URL.parse(referer)?.search ?? ''}`;
+    return { ...problem, type: 'text/html', body: explorerProblemPage(problem.body, back, this.options.assets) };
   }
 
   private async answerTo(request: IncomingMessage): Promise<Answer> {
@@ -115,7 +127,8 @@ export class ExplorationServer {
     if (opened === undefined) return plain(404, 'this failure is not open any more: open it again');
     if (taken === undefined || taken.length > MOST_STEPS)
       return plain(400, `"steps" is not a list of at most ${MOST_STEPS} numbers, joined by full stops`);
-    const { exploration, origin } = opened;
+    const { exploration, stepsOfOrigin } = opened;
+    const origin = stepsOfOrigin.every((step, index) => taken[index] === step) ? opened.origin : undefined;
     const place = exploration.at(taken);
     if (place === undefined) return plain(404, 'one of these steps is not possible there');
     if (what === '/failure.json') return failureFile(exploration, taken);
@@ -123,7 +136,9 @@ export class ExplorationServer {
     const { assets } = this.options;
     const budget = query.get('search') === 'further' ? BUDGETS.further : BUDGETS.usual;
     const ahead = place.violated.length > 0 ? undefined : exploration.ahead(taken, budget);
-    const body = explorerPage(place, { of: of?.[0] ?? 0, origin, ahead, assets, ...exploration.words });
+    const saved = place.violated.length > 0 ? exploration.saved(taken) : undefined;
+    const replay = saved && replayCommandOf(saved);
+    const body = explorerPage(place, { of: of?.[0] ?? 0, origin, ahead, replay, assets, ...exploration.words });
     return { status: 200, type: 'text/html', body };
   }
 
@@ -156,10 +171,16 @@ const problemText = (problems: readonly InputProblem[]): string =>
     .map(({ pointer, reason, remedy }) => `${pointer === '' ? 'The file' : pointer}: ${reason}\n  ${remedy}`)
     .join('\n');
 
+const fileNameOf = ({ id }: SavedPath): string => `${id}.json`;
+
+/** A failure file never loads a user's draft by itself, so the command names that file. */
+const replayCommandOf = (saved: SavedPath): string =>
+  `finality replay ./${fileNameOf(saved)}${isDraftFile(saved.draft) ? ` --draft ${draftWord(saved.draft)}` : ''}`;
+
 function failureFile(exploration: Exploration, taken: readonly number[]): Answer {
   const saved = exploration.saved(taken);
   if (saved === undefined) return plain(409, 'these steps violate nothing that the draft claims');
-  return { ...json(saved), headers: { 'content-disposition': `attachment; filename="${saved.id}.json"` } };
+  return { ...json(saved), headers: { 'content-disposition': `attachment; filename="${fileNameOf(saved)}"` } };
 }
 
 /** `0.3.12`; nothing is an empty list. */

@@ -71,10 +71,10 @@ export class OpenPlaces {
     };
   }
 
-  /** Undefined unless the steps violate something. */
+  /** Saves the steps up to the last violation. Undefined unless the steps violate something. */
   saved(taken: readonly number[]): SavedPath | undefined {
     const walk = this.along(taken);
-    const property = walk && this.judged(walk)[0];
+    const property = walk && this.judged(walk).at(-1);
     return walk && property && counterexampleOf(this.system, walk, property).saved;
   }
 

@@ -6,6 +6,7 @@
 import type { PageData } from '../document.ts';
 import { figureContent, historyOf } from '../figure/index.ts';
 import { html } from '../markup.ts';
+import { keepPlaceAcrossSteps } from './kept-place.ts';
 import { filterable } from './overview.ts';
 import { steppable } from './steppable.ts';
 
@@ -44,3 +45,6 @@ function openLinked(): void {
 }
 addEventListener('hashchange', openLinked);
 openLinked();
+
+const cards = [...document.querySelectorAll<HTMLElement>('.party')];
+if (cards.length > 0) keepPlaceAcrossSteps(cards);

@@ -21,6 +21,8 @@ export interface Surroundings {
   readonly of: number;
   /** Where it comes from, if a failure was opened. */
   readonly origin: string | undefined;
+  /** The command that replays the saved failure. Undefined unless something is violated. */
+  readonly replay?: string | undefined;
   /** Undefined if something is violated already. */
   readonly ahead?: ViolationAhead | undefined;
   /** Undefined unless a protocol of one's own is explored. */
@@ -61,24 +63,29 @@ function headline(violated: readonly string[], protocol: OwnProtocol | undefined
   return `${harm.charAt(0).toUpperCase()}${harm.slice(1)} (${violated.join(', ')})`;
 }
 
+/** Only the built-in protocol is known to be a transaction that ends. */
+function headlineWithoutViolation(
+  { goodEnd, taken, hasEnded }: ExploredPlace,
+  protocol: OwnProtocol | undefined,
+): string {
+  if (goodEnd === 'lost') return 'Nothing is violated yet, but no good end can be reached any more';
+  if (taken.length === 0) return 'Play a schedule, step by step';
+  return hasEnded === true && protocol === undefined
+    ? 'The transaction has ended, with no violation so far'
+    : 'No violation so far';
+}
+
 /** Never green: a schedule that has violated nothing so far proves nothing. */
-function masthead(place: ExploredPlace, { of, origin, meaningOf, protocol }: Surroundings, way: Part): Markup {
+function masthead(place: ExploredPlace, { of, origin, replay, meaningOf, protocol }: Surroundings, way: Part): Markup {
   const { subject, draft, violated, goodEnd, taken } = place;
   const tone = violated.length > 0 ? 'violated' : goodEnd === 'lost' ? 'inconclusive' : 'neutral';
-  const sentence =
-    violated.length > 0
-      ? headline(violated, protocol)
-      : goodEnd === 'lost'
-        ? 'Nothing is violated yet, but no good end can be reached any more'
-        : taken.length === 0
-          ? 'Play a schedule, step by step'
-          : 'No violation so far';
+  const sentence = violated.length > 0 ? headline(violated, protocol) : headlineWithoutViolation(place, protocol);
   return html`<header class="masthead ${tone}">
 <p class="run"><b>composite-finality</b> exploration of ${name(subject)}, draft ${name(draft)}</p>
 <h1>${sentence}</h1>${origin !== undefined && html`<p>${origin}</p>`}${way}${
     violated.length > 0 &&
     html`<ul class="verdicts">${violated.map((each) => meaningOf(each) !== undefined && html`<li><b>${each}</b> ${prose(meaningOf(each))}</li>`)}</ul>
-<p class="actions"><a class="button" href="${`/failure.json?of=${of}&steps=${taken.join('.')}`}" download>Save as a failure file</a><small>for <code>finality replay FILE</code></small></p>`
+<p class="actions"><a class="button" href="${`/failure.json?of=${of}&steps=${taken.join('.')}`}" download>Save as a failure file</a>${replay !== undefined && html`<small>Put the file where you have started the explorer, and run <code class="command">${replay}</code></small>`}</p>`
   }
 </header>`;
 }

@@ -39,14 +39,16 @@ export function partyCards(
     const { now, before } = statesOf(party);
     const hasChanged = place.taken.length > 0 && before !== undefined && before !== now;
     const state = html`<p class="state"><b>${now}</b>${hasChanged && html` <small>was ${before}</small>`}</p>`;
+    const outage = outageOf(place, party);
     const coming = place.underway.find((each) => each.party === party)?.what ?? [];
     const pending = coming.length > 0 && html`<p class="hint">Pending: ${coming.join(', ')}</p>`;
     const buttons = buttonsWhere((owner) => owner === party);
-    return html`<div class="party${hasChanged && ' changed'}" role="group" aria-label="${party}"><h3>${name(party)}</h3>${state}${pending}${buttons}</div>`;
+    return html`<div class="party${hasChanged && ' changed'}" role="group" aria-label="${party}" tabindex="-1"><h3>${name(party)}</h3>${state}${outage !== undefined && html`<p class="outage">${outage}</p>`}${pending}${buttons}</div>`;
   });
   const others = buttonsWhere((owner) => owner === undefined || !parties.includes(owner));
   const otherCard =
-    others && html`<div class="party" role="group" aria-label="Other steps"><h3>Other steps</h3>${others}</div>`;
+    others &&
+    html`<div class="party" role="group" aria-label="Other steps" tabindex="-1"><h3>Other steps</h3>${others}</div>`;
   return html`<div class="parties">${cards}${otherCard}</div>`;
 }
 
@@ -56,6 +58,15 @@ function partiesIn({ timeline, next }: ExploredPlace): readonly string[] {
   const log = next.some(({ party, accessesLog }) => party === LOG || accessesLog) ? [LOG] : [];
   const aboutToAct = next.flatMap(({ party }) => party ?? []);
   return [...new Set([...present.slice(0, 1), ...log, ...present, ...aboutToAct])];
+}
+
+/** Says that the party is down or cut off, until an event of the party ends that. */
+function outageOf({ timeline: { parties, events }, isLogDown }: ExploredPlace, party: string): string | undefined {
+  if (party === LOG && isLogDown === true) return 'cannot be reached';
+  const own = events.filter((event) => parties[event.party]?.name === party);
+  const last = own.findLast(({ kind }) => kind === 'crash' || kind === 'outage' || kind === 'restart');
+  if (last?.kind === 'crash') return 'has crashed, and is down';
+  return last?.kind === 'outage' ? last.text : undefined;
 }
 
 /** A party's state now, and before the last step. */

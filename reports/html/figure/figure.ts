@@ -127,6 +127,10 @@ function signsOf({ events, witnesses }: Timeline, layout: Layout, row: number): 
 function exchangeSigns({ kind, lane: other }: Exchange, layout: Layout, lane: number): Part {
   const across = (look: string, from: number, to: number) => line(look, layout, [from, 0.5], [to, 0.5]);
   const at = (place: number) => middle(place, layout.lanes.length);
+  function cutShort(from: number, to: number): Part {
+    const end = from + (to - from) * 0.6;
+    return [across('reply lost', from, end), sign('crash', at(end), true)];
+  }
   switch (kind) {
     case 'answer':
       return [across('reply tip', other, lane), sign('asked', at(other))];
@@ -134,10 +138,10 @@ function exchangeSigns({ kind, lane: other }: Exchange, layout: Layout, lane: nu
       return [across('arrow tip', lane, other), sign('asked', at(other))];
     case 'reply':
       return across('reply tip', lane, other);
-    case 'lost': {
-      const end = lane + (other - lane) * 0.6;
-      return [across('reply lost', lane, end), sign('crash', at(end), true)];
-    }
+    case 'lost':
+      return cutShort(lane, other);
+    case 'no answer':
+      return [cutShort(other, lane), sign('asked', at(other))];
   }
 }
 

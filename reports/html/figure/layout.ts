@@ -48,10 +48,11 @@ export interface Exchange {
   /**
    * - `call`: the party calls the other lane.
    * - `answer`: the party gets the result of its own request from the other lane, as when it reads the log.
+   * - `no answer`: that result never comes.
    * - `reply`: the party replies to a call that came from the other lane.
    * - `lost`: the party sends a message or a reply that never arrives.
    */
-  readonly kind: 'answer' | 'reply' | 'lost' | 'call';
+  readonly kind: 'answer' | 'no answer' | 'reply' | 'lost' | 'call';
 }
 
 export interface Layout {
@@ -120,7 +121,8 @@ export function layoutOf(
     const isUnpromptedSend = event.kind === 'message' && event.cause === undefined;
     const isCall = isUnpromptedSend || timeline.parties[secondParty ?? -1]?.role === 'provider';
     if (reply !== undefined) exchanges.set(row, { lane, kind: reply.isLost ? 'lost' : 'reply' });
-    else exchanges.set(row, { lane, kind: event.isLost === true ? 'lost' : isCall ? 'call' : 'answer' });
+    else if (event.isLost === true) exchanges.set(row, { lane, kind: event.kind === 'log' ? 'no answer' : 'lost' });
+    else exchanges.set(row, { lane, kind: isCall ? 'call' : 'answer' });
   }
 
   // A call that has an `until` keeps the called party busy up to the event with that index.

@@ -20,18 +20,22 @@ const WHAT: Readonly<Record<Check['suite'], string>> = {
   run: 'This went wrong',
 };
 
-/** `first`: the place of its example in the page's data, where the others follow. */
-export function causeSection(
-  { example, others }: Cause,
-  number: number,
-  of: number,
-  first: number,
-  meaningOf: MeaningOf,
-): Markup {
+interface Position {
+  /** The cause is the cause `number` of `of` on its page. */
+  readonly number: number;
+  readonly of: number;
+  /** The place of its example in the page's data, where the others follow. */
+  readonly first: number;
+  /** The page has several runs, so the cause names its own. */
+  readonly namesRun: boolean;
+}
+
+export function causeSection({ example, others }: Cause, position: Position, meaningOf: MeaningOf): Markup {
+  const { number, of, first, namesRun } = position;
   const { check, evidence, explanation } = example;
   const names = [...new Set([example, ...others].map((each) => each.check.name))];
   return html`<section class="cause" id="cause-${number}">
-<p class="kicker">${of > 1 && `${grouped(number)} of ${grouped(of)}: `}${WHAT[check.suite]}${names.length > 1 && `, and ${counted(names.length - 1, 'more check')} with it`}</p>
+<p class="kicker">${of > 1 && `${grouped(number)} of ${grouped(of)}: `}${WHAT[check.suite]}${names.length > 1 && `, and ${counted(names.length - 1, 'more check')} with it`}${namesRun && html`, in ${name(check.subject)}`}</p>
 <h2>${prose(explanation.harm)} <span class="label">${name(explanation.rules.join(', '))}</span></h2>
 ${story(explanation, evidence.timeline, evidence.timeline !== undefined)}
 ${evidenceBody(evidence, first)}${brokenRules(explanation.rules, meaningOf)}${

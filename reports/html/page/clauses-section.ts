@@ -33,7 +33,7 @@ const BADNESS: Readonly<Record<Check['verdict'], number>> = {
   held: 0,
 };
 
-/** `causes`: the first clause of an example is the rule that it breaks; its check may judge others, which need not be broken. */
+/** `causes`: the first clause of each of their failures is the rule that it breaks; its check may judge others, which need not be broken. */
 export function clausesSection(
   checks: readonly Check[],
   causes: readonly Cause[],
@@ -60,7 +60,8 @@ export function clausesSection(
   const rows: readonly Row[] = [...clauses]
     .map(([clause, judges]) => ({ clause, judges: [...judges].map(([name, verdict]) => ({ name, verdict })) }))
     .toSorted((a, b) => (a.clause < b.clause ? -1 : 1));
-  const first = new Set(causes.map(({ example }) => example.evidence.clauses[0]));
+  const failures = causes.flatMap(({ example, others }) => [example, ...others]);
+  const first = new Set(failures.map(({ evidence }) => evidence.clauses[0]));
   const broken = rows.filter(
     ({ clause, judges }) => first.has(clause) || judges.some((each) => each.name === '' && each.verdict === 'violated'),
   );

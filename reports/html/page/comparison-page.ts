@@ -9,6 +9,7 @@ import { TRANSITION_HEADINGS, transitionRow } from '../../text/change-notes.ts';
 import { htmlDocument, type PageAssets } from '../document.ts';
 import type { MeaningOf } from '../figure/index.ts';
 import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import { codesSection } from './codes-section.ts';
 import { drawnTimeline, timelineBody } from './evidence.ts';
 import { factsSection } from './facts-section.ts';
 import { remarksPart } from './remarks.ts';
@@ -45,7 +46,7 @@ const runOf = (evidence: Evidence, index: number): Markup =>
 function blockOf(block: Block, runs: readonly Evidence[]): Part {
   switch (block.kind) {
     case 'text':
-      return html`<p>${block.label !== undefined && html`<b>${block.label}:</b> `}${block.text}</p>`;
+      return html`<p>${block.label !== undefined && html`<b>${block.label}:</b> `}${prose(block.text)}</p>`;
     case 'table':
       return tableOf(block);
     case 'transitions':
@@ -67,13 +68,15 @@ export function comparisonPage(
     blocks.flatMap((block) => (block.kind === 'run' ? block.evidence : [])),
   );
   const { artifact } = record.header;
+  const main = html`${sections.map(({ title, blocks }) => html`<section><h2>${title}</h2>${blocks.map((block) => blockOf(block, runs))}</section>`)}`;
   const body = html`<header class="masthead ${tone}">
 <p class="run"><b>composite-finality</b> comparison${artifact !== null && html` of ${name(artifact)}`}</p>
 <h1><span class="mark" aria-hidden="true">${MARKS[tone]}</span> ${headline}</h1>
 <p>${outcome}</p>${remarksPart(remarksOfRun(record))}
 </header>
 <main>
-${sections.map(({ title, blocks }) => html`<section><h2>${title}</h2>${blocks.map((block) => blockOf(block, runs))}</section>`)}
+${main}
+${codesSection(main, meaningOf)}
 ${factsSection(record)}
 </main>`;
   const timelines = runs.map((run) => drawnTimeline(run) ?? null);

@@ -3,12 +3,18 @@
 import { grouped } from '../../characters.ts';
 import { isComparisonRow } from '../../run/comparison-facts.ts';
 import type { RunRecord } from '../../run/record.ts';
-import { html, type Markup, name } from '../markup.ts';
+import { html, type Markup, name, type Part, prose } from '../markup.ts';
+import type { NamedRun } from './pooled.ts';
 
-export function factsSection({ about, header }: RunRecord): Markup {
+function factsOf({ about, header }: RunRecord, title: Part): Markup {
   const facts = [{ name: 'release', value: header.release }, ...about.filter((fact) => !isComparisonRow(fact))];
-  return html`<section id="facts"><details><summary>Every setting and count of this run</summary><dl>${facts.map(
+  return html`<details><summary>Every setting and count of ${title}</summary><dl>${facts.map(
     (fact) =>
-      html`<div><dt>${fact.name}</dt><dd>${name(typeof fact.value === 'number' ? grouped(fact.value) : fact.value)}</dd></div>`,
-  )}</dl></details></section>`;
+      html`<div><dt>${fact.name}</dt><dd><bdi>${prose(typeof fact.value === 'number' ? grouped(fact.value) : fact.value)}</bdi></dd></div>`,
+  )}</dl></details>`;
 }
+
+export const factsSection = (run: RunRecord): Markup => html`<section id="facts">${factsOf(run, 'this run')}</section>`;
+
+export const factsSectionOfRuns = (runs: readonly NamedRun[]): Markup =>
+  html`<section id="facts">${runs.map((run) => factsOf(run.record, name(run.name)))}</section>`;

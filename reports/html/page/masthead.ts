@@ -30,9 +30,11 @@ export function masthead(
   const remarks = remarksOfRun(run);
   const conclusion = conclusionOf(checks);
   const caveat = shortRunCaveat([run]);
-  const facts = about.filter((fact) => FACTS.includes(fact.name) && fact.value !== header.artifact);
   /** Only an implementation that is no sink has this fact. */
   const role = about.find((fact) => fact.name === 'role')?.value ?? 'sink';
+  /** The sink around a vendor's hooks is always ours. */
+  const shownFacts = role === 'hooks' ? FACTS.filter((each) => each !== 'sink') : FACTS;
+  const facts = about.filter((fact) => shownFacts.includes(fact.name) && fact.value !== header.artifact);
   return html`<header class="masthead ${conclusion}">
 <p class="run"><b>composite-finality</b> ${header.kind}${header.artifact !== null && html` of ${name(header.artifact)}`}${facts.map(
     (fact) =>
@@ -72,10 +74,11 @@ function tally(checks: readonly Check[], ms: number | undefined): Markup {
 }
 
 function contents(causes: readonly Cause[]): Markup {
+  const hasSubjects = new Set(causes.map(({ example }) => example.check.subject)).size > 1;
   return html`<nav aria-label="Causes"><ol class="contents">${causes.map(({ example, others }, index) => {
     const { explanation } = example;
     const failing = new Set([example, ...others].map((each) => each.check.name)).size;
-    return html`<li><a href="#cause-${index + 1}">${prose(explanation.harm)}</a> ${failing > 1 && html`<small>${counted(failing, 'check')}</small>`}</li>`;
+    return html`<li><a href="#cause-${index + 1}">${prose(explanation.harm)}</a> ${hasSubjects && html`<small>${name(example.check.subject)}</small> `}${failing > 1 && html`<small>${counted(failing, 'check')}</small>`}</li>`;
   })}</ol></nav>`;
 }
 
@@ -84,7 +87,7 @@ function notExercised(checks: readonly Check[], about: RunRecord['about'], remar
   const unseen = about.filter((fact) => fact.name === 'not seen');
   const blind =
     unseen.length > 0 &&
-    html`<details><summary>${counted(unseen.length, 'thing')} that such a run cannot see</summary><ul>${unseen.map(({ value }) => html`<li>${value}</li>`)}</ul></details>`;
+    html`<details><summary>${counted(unseen.length, 'thing')} that such a run cannot see</summary><ul>${unseen.map(({ value }) => html`<li>${prose(String(value))}</li>`)}</ul></details>`;
   const open = countedChecks(checks).filter((check) => ['not judged', 'error'].includes(outcomeOf(check)));
   const reasons = [...new Set(open.map(({ why }) => why))];
   const items = reasons.slice(0, MAX_SHOWN).map((why) => {

@@ -16,9 +16,10 @@ import { clausesSection, type DraftTexts } from './clauses-section.ts';
 import { codesSection } from './codes-section.ts';
 import { comparisonPage } from './comparison-page.ts';
 import { drawnTimeline } from './evidence.ts';
-import { factsSection } from './facts-section.ts';
+import { factsSection, factsSectionOfRuns } from './facts-section.ts';
 import { masthead } from './masthead.ts';
 import { mutationsSection } from './mutations-section.ts';
+import { type NamedRun, namedRuns, pooled } from './pooled.ts';
 import { warningsSection } from './warnings-section.ts';
 
 export interface PageMeans extends DraftTexts {
@@ -28,18 +29,36 @@ export interface PageMeans extends DraftTexts {
 }
 
 /** Says nothing about when and where it ran. Equal records give pages that differ only in their durations. */
-export function runPage(run: RunRecord, { assets, meaningOf, clausesOf, envelope }: PageMeans): string {
+export const runPage = (run: RunRecord, means: PageMeans): string => pageOf(run, undefined, means);
+
+/** One page for several runs, such as those of all services of a repository. */
+export function runsPage(records: readonly RunRecord[], means: PageMeans): string {
+  const [only] = records.length === 1 ? records : [];
+  if (only !== undefined) return runPage(only, means);
+  const runs = namedRuns(records);
+  return pageOf(pooled(runs), runs, means);
+}
+
+/** `several` has the runs that `run` has pooled, if it is no single run. */
+function pageOf(run: RunRecord, several: readonly NamedRun[] | undefined, means: PageMeans): string {
+  const { assets, meaningOf, clausesOf, envelope } = means;
   const checks = judgedChecks(run);
   const comparison = comparisonReport(run.about, checks);
   if (comparison !== undefined) return comparisonPage(run, comparison, assets, meaningOf);
   const violated = openChecks(checks).filter(({ verdict }) => verdict === 'violated');
   const survivors = violated.filter(isSurvivor);
-  const causes = causesOf(checks);
+  /** The same bug in two services needs two repairs, so no cause spans several runs. */
+  const checksByRun = several?.map(({ name }) => checks.filter(({ subject }) => subject === name)) ?? [checks];
+  const causes = checksByRun.flatMap((ofRun) => causesOf(ofRun));
   const shown: Evidence[] = [];
   const sections = causes.map((cause, index): Part => {
     const first = shown.length;
     for (const { evidence } of [cause.example, ...cause.others]) shown.push(evidence);
-    return causeSection(cause, index + 1, causes.length, first, meaningOf);
+    return causeSection(
+      cause,
+      { number: index + 1, of: causes.length, first, namesRun: several !== undefined },
+      meaningOf,
+    );
   });
   const warned = checks.flatMap(({ verdict, shows }) => (verdict === 'held' ? shows : []));
   const warnings = warningsSection(warned, shown.length);
@@ -55,7 +74,7 @@ ${checksSection(checks, { causes, meaningOf, runs: runsOf(run), durations })}
 ${main}
 ${codesSection(main, meaningOf)}
 ${clausesSection(checks, causes, { meaningOf, clausesOf }, rulesInDoubt(remarksOfRun(run)))}
-${factsSection(run)}
+${several === undefined ? factsSection(run) : factsSectionOfRuns(several)}
 </main>`;
   const title = `${conclusionOf(checks)}: ${run.header.kind}${run.header.artifact === null ? '' : ` of ${run.header.artifact}`}`;
   return htmlDocument({ title, body, timelines: shown.map((each) => drawnTimeline(each) ?? null), meaningOf }, assets);

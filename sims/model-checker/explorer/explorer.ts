@@ -3,6 +3,7 @@
  * what they violate, what each party is waiting for, and the possible next steps. For the current state and for each next
  * step, it says whether a good end can still be reached.
  */
+import type { EventObject } from '../../../model/machine/setup.ts';
 import type { Message } from '../../../model/outputs.ts';
 import { halvesOf } from '../../../properties/other-half.ts';
 import { withNames } from '../../../properties/party-names.ts';
@@ -19,6 +20,7 @@ import type { MatchedStep } from '../no-return/trace-matching.ts';
 import { type HeadState, type LocalState, NO_ACCESS } from '../state/state.ts';
 import type { StateVector } from '../state/state-vector.ts';
 import { isArmed } from '../state/timers.ts';
+import { deliveryName } from '../successors/action.ts';
 import { NO_MESSAGE_TYPES } from '../successors/message-types.ts';
 import type { Successor } from '../successors/successors.ts';
 import { checkPath } from './checked-path.ts';
@@ -73,8 +75,13 @@ export class Explorer {
       timeline: this.timelineOf(steps),
       violated: propertyIdsIn(context, violated),
       goodEnd: hasFailed ? 'lost' : goodEndOf(goodEnds.isReachableFrom(state)),
+      hasEnded: steps.length > 0 && context.space.isClosed(state),
+      isLogDown: context.space.globalStateIn(state).logDown,
       next: choices.after(steps).map(({ step }) => describe(step)),
-      underway: pendingIn(context, state).map(({ party, what }) => ({ party: named(party), what: what.map(named) })),
+      underway: pendingIn(context, state, steps).map(({ party, what }) => ({
+        party: named(party),
+        what: what.map(named),
+      })),
     };
   }
 
@@ -117,25 +124,39 @@ function goodEndOf(isReachable: boolean | undefined): GoodEnd {
   return isReachable ? 'ahead' : 'lost';
 }
 
-/** Lists what may still reach each party: messages in the network, the answer to its access, and its armed timers. */
-function pendingIn({ space, nameOf }: ExplorationContext, state: StateVector): readonly Underway[] {
+/** Lists what has still to reach each party after these steps: messages, the answer to its access, and its armed timers. */
+function pendingIn(
+  { space, nameOf }: ExplorationContext,
+  state: StateVector,
+  steps: readonly Successor[],
+): readonly Underway[] {
   const { machines, assembly } = space;
+  /** Unless the network delivers only once, it keeps a delivered message, which may arrive again. */
+  function hasArrived(events: readonly EventObject[], to: 'child' | 'leg', child: number): boolean {
+    const names = events.map((event) => deliveryName(event, to));
+    return assembly.delivery !== 'once' && steps.some((step) => step.child === child && names.includes(step.name));
+  }
   const accessAndTimersOf = ({ pending, timers }: HeadState | LocalState): readonly string[] => [
     ...(pending === NO_ACCESS ? [] : ['its access to the log']),
     ...assembly.timers.filter((_, timer) => isArmed(timers, timer)).map((name) => `timer ${name}`),
   ];
   const locals = space.localStatesIn(state);
   const toCoordinator = locals.flatMap(({ toLeg }, child) =>
-    machines.toLeg.messagesOf(toLeg).map((message) => `${messageWords(message)} from ${nameOf(child)}`),
+    machines.toLeg
+      .messagesOf(toLeg)
+      .filter((message) => !hasArrived(assembly.eventsAtLeg(message), 'leg', child))
+      .map((message) => `${messageWords(message)} from ${nameOf(child)}`),
   );
   const coordinators = space.globalStateIn(state).heads.map((head, index) => ({
     party: index === 0 ? 'coordinator' : (assembly.partyNames?.second ?? 'second coordinator'),
     what: [...(index === 0 ? toCoordinator : []), ...accessAndTimersOf(head)],
   }));
-  const children = locals.map((local, child) => ({
-    party: nameOf(child),
-    what: [...machines.toChild.messagesOf(local.toChild).map(messageWords), ...accessAndTimersOf(local)],
-  }));
+  const children = locals.map((local, child) => {
+    const messages = machines.toChild
+      .messagesOf(local.toChild)
+      .filter((message) => !hasArrived(machines.eventsAtChild(message, local.kind, local.revoked), 'child', child));
+    return { party: nameOf(child), what: [...messages.map(messageWords), ...accessAndTimersOf(local)] };
+  });
   return [...coordinators, ...children].filter(({ what }) => what.length > 0);
 }
 

@@ -14,6 +14,7 @@ import { observationLine } from '../../run/failures/failure.ts';
 import { propertyOf } from '../../run/failures/summary.ts';
 import type { Path } from '../counterexamples/path.ts';
 import type { Naming } from '../counterexamples/step-words.ts';
+import { counterexampleTimeline } from '../counterexamples/timeline.ts';
 import { type Closure, checkingClosure, closureCounterexamples } from '../liveness/closure.ts';
 import { isAnyFault } from '../no-return/context.ts';
 import { finished } from '../slices.ts';
@@ -139,6 +140,10 @@ export function replaySavedPath(
   const violation = violations.find(({ property }) => property === saved.property) ?? violations[0];
   const property = violation === undefined ? recorded : propertyOf(system, violation.property);
   const failing = violation === undefined || misfit !== null ? [] : path.trace.slice(0, violation.traceIndex + 1);
+  const timeline =
+    failing.length > 0 && path.states !== undefined
+      ? counterexampleTimeline({ ...path, lastIndex: failing.length - 1 }, path.states, system, property)
+      : undefined;
   const verdictIfFitting = violation === undefined ? 'FIXED' : 'STILL FAILS';
   return {
     trace: path.trace,
@@ -161,6 +166,7 @@ export function replaySavedPath(
         stimulus: name,
         showed: observations.map(observationLine),
       })),
+      ...(timeline && { timeline: { ...timeline, ...(afterwards !== undefined && { goesOn: true }) } }),
     },
   };
 }

@@ -37,14 +37,17 @@ export const savedPathSchema = z.strictObject({
 });
 export type SavedPath = z.infer<typeof savedPathSchema>;
 
-/** Keeps the steps up to the first violation. Returns undefined if they violate nothing that the draft claims. */
+/** Keeps the steps up to the last one that violates something. Returns undefined if they violate nothing that the draft claims. */
 export function savedPathOf(explorable: Explorable, steps: readonly Successor[]): SavedPath | undefined {
   const { context, system, setting } = explorable;
   const { path, violations } = checkPath(explorable, steps);
-  const [first] = violations;
-  if (first === undefined) return undefined;
-  const { property, traceIndex } = first;
-  const schedule = savedSteps(path.steps.slice(0, stepIndexOf(path, traceIndex) + 1), context.nameOf);
+  const lastStep = Math.max(...violations.map(({ traceIndex }) => stepIndexOf(path, traceIndex)));
+  const ofLastStep = violations.filter(({ traceIndex }) => stepIndexOf(path, traceIndex) === lastStep);
+  /** A system lists its main properties first. */
+  const [main] = system.properties.flatMap(({ id }) => ofLastStep.filter(({ property }) => property === id));
+  if (main === undefined) return undefined;
+  const { property, traceIndex } = main;
+  const schedule = savedSteps(path.steps.slice(0, lastStep + 1), context.nameOf);
   return {
     ...SAVED_PATH_FORMAT,
     id: failureId(property, { draft: system.name, property, setting, schedule }),

@@ -1,0 +1,25 @@
+/** In the explorer, each step loads a new page. The card on which the step was taken keeps its place in the window, and the focus. */
+
+const KEY = 'card of the last step';
+
+interface Place {
+  readonly party: string | null;
+  /** The distance of the card from the top of the window. Null if the page was not scrolled, and so shall show its heading again. */
+  readonly top: number | null;
+}
+
+export function keepPlaceAcrossSteps(cards: readonly HTMLElement[]): void {
+  const last: Place | null = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
+  sessionStorage.removeItem(KEY);
+  for (const card of cards) {
+    if (card.ariaLabel === last?.party) {
+      card.focus({ preventScroll: true });
+      if (last.top !== null) scrollBy(0, card.getBoundingClientRect().top - last.top);
+    }
+    for (const step of card.querySelectorAll('a'))
+      step.addEventListener('click', () => {
+        const place: Place = { party: card.ariaLabel, top: scrollY === 0 ? null : card.getBoundingClientRect().top };
+        sessionStorage.setItem(KEY, JSON.stringify(place));
+      });
+  }
+}

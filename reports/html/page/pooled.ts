@@ -1,0 +1,46 @@
+/** Several runs as one record, for one page. The subject of each check is then the name of its run. */
+import { counted } from '../../characters.ts';
+import { conclusionOf } from '../../checks.ts';
+import { judgedChecks } from '../../formats/judged-checks.ts';
+import { remarksOfRun } from '../../run/about.ts';
+import { type RunRecord, subjectOf } from '../../run/record.ts';
+import { isShortRun, shortRunCaveat } from '../../run/short-run.ts';
+
+export interface NamedRun {
+  readonly name: string;
+  readonly record: RunRecord;
+}
+
+/** Several services may have the same target, such as `hooks.ts`, and differ only in their suite of a test runner. */
+function nameOf(record: RunRecord): string {
+  const { plan } = record.header;
+  const suite = typeof plan === 'object' && plan !== null && 'testSuite' in plan ? plan.testSuite : undefined;
+  return typeof suite === 'string' ? `${subjectOf(record)} (${suite})` : subjectOf(record);
+}
+
+/** Gives each run a name that no other run has. */
+export function namedRuns(records: readonly RunRecord[]): readonly NamedRun[] {
+  const names = records.map(nameOf);
+  return records.map((record, index) => {
+    const name = nameOf(record);
+    const isUnique = names.indexOf(name) === names.lastIndexOf(name);
+    return { name: isUnique ? name : `${name}, run ${index + 1}`, record };
+  });
+}
+
+export function pooled(runs: readonly NamedRun[]): RunRecord {
+  const records = runs.map(({ record }) => record);
+  /** The plan in the header decides whether the page calls all of its runs short. */
+  const sample = records.find((record) => !isShortRun(record)) ?? records[0];
+  if (sample === undefined) throw new RangeError('a report needs a run');
+  const checks = runs.flatMap(({ name, record }) => judgedChecks(record).map((check) => ({ ...check, subject: name })));
+  const gaps = runs.flatMap(({ name, record }) =>
+    record.about.flatMap((fact) => (fact.name === 'not seen' ? { ...fact, value: `${name}: ${fact.value}` } : [])),
+  );
+  const remarks = runs.flatMap(({ name, record }) =>
+    remarksOfRun(record).map((each) => ({ ...each, text: `${name}: ${each.text}` })),
+  );
+  const caveat = records.every(isShortRun) ? undefined : shortRunCaveat(records);
+  const header = { ...sample.header, artifact: [counted(records.length, 'run'), caveat ?? []].flat().join('; ') };
+  return { header, units: [], about: gaps, checks, end: { conclusion: conclusionOf(checks), exitCode: 0, remarks } };
+}
