@@ -70,6 +70,7 @@ export const MACHINE_FOLDERS: readonly string[] = [
   'extras/sagas/model',
   'extras/own-models/system',
   'extras/own-models/protocol/model',
+  'conformance/hooks/order',
 ];
 
 /** The code that starts processes, opens files or uses the network. All other code of the product is pure. */
@@ -138,6 +139,7 @@ export const engineOf = (path: string): string | undefined =>
  * of that folder stand above all of them.
  */
 export const FLOORS_OF_HOOKS: readonly string[] = [
+  'order',
   'record',
   'pause-points',
   'money',

@@ -5,8 +5,7 @@ import type { Order } from '../record/facts.ts';
 import { longestHoldMs } from '../trial/hold-lengths.ts';
 import { endOrder, furtherHeldOrder, heldOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { callTwice } from './repeats.ts';
-import { withLostReply } from './request-faults.ts';
+import { withLostReply } from './transitions.ts';
 
 const THREE_DAYS_MS = 3 * 24 * 3_600_000;
 
@@ -20,7 +19,8 @@ export function declined({ driver }: HooksTrial, order: Order): Order {
 export async function declinedOrders(trial: HooksTrial): Promise<void> {
   // The provider declines the post of a held order, twice. Lookup must find no effect.
   const order = declined(trial, await heldOrder(trial));
-  await callTwice(trial, 'post', order);
+  await trial.calls.untilDefinite('post', order);
+  await trial.calls.once('post', order);
   await trial.calls.untilDefinite('lookUp', order);
   if (!trial.canReserve || !trial.driver.provider.books.hasHolds) return;
 

@@ -11,7 +11,7 @@
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
-import { COPY, CROWDS, KILL, OTHER_ORDERS, OVERTAKING_RELEASE, TOP_UP } from '../interruptions/table.ts';
+import { COPY, CROWDS, KILL, OTHER_ORDERS, rivalOfKey, TOP_UP } from '../interruptions/table.ts';
 import { OUTSIDE_STORES } from '../pause-points/pause-points.ts';
 import { kitHookOf } from '../record/calls.ts';
 import type { Order } from '../record/facts.ts';
@@ -24,6 +24,8 @@ import type { BalanceContext, Experiment } from './balance-check.ts';
  * vendor's stock, so there are few of those.
  */
 const MOST_POINTS = { crowds: 1, kills: 7, races: 12, racesThatPay: 2 } as const;
+
+const OVERTAKING_RELEASE = rivalOfKey('release');
 
 export interface HookWithPoints {
   readonly write: WritingHook;

@@ -8,6 +8,7 @@
  */
 import { DAY, HOUR, lengthText, MINUTE, SECOND } from '../../harness/effects-file/lengths.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
+import { leaveOneReplica } from '../interruptions/replicas.ts';
 import type { Order } from '../record/facts.ts';
 import type { Suspect } from '../record/violation.ts';
 import type { HooksClock } from '../time/hooks-clock.ts';
@@ -177,5 +178,6 @@ export async function tryLongHolds(trial: HooksTrial, clock: HooksClock): Promis
   if (longestMs <= USUAL_HOLD_MS || !(await expectNoOverflow(trial, clock, longestMs))) return;
   const gap = longestMs > USUAL_SKIP_MS ? await gapIfWeeksMustNotPass(trial, clock) : undefined;
   if (gap !== undefined) return noteGap(trial, gap);
+  await leaveOneReplica(trial);
   await postInStages(trial, clock, [...EARLIER_STAGES_MS.filter((ms) => ms < longestMs), longestMs]);
 }

@@ -4,18 +4,19 @@
  */
 
 import { sleep } from '../../io/clock.ts';
-import type { HookName } from '../../kit/sink/hooks.ts';
+import { type State, type Transition, transitionsIn } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
-import { endOrder, expectReleased, furtherHeldOrder, heldOrder } from '../trial/steps.ts';
+import { endOrder, expectReleased, heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { cutPowerAfterEachWrite } from './power-cuts.ts';
 import { learnWhetherServiceSurvives } from './restart-experiment.ts';
-import { restartServiceBetweenCalls } from './service-restart.ts';
+import { follow, lastHookOf, orderFor, orderIn, possible } from './transitions.ts';
 
 /** How long `hooks-hold-lasts` waits. */
 const WAIT_MS = 4_000;
 /** A skip in place of that wait. The harness notices a timer that ignores the clock only after five seconds. */
 const SKIP_MS = 6_000;
+const REOPENED = { hook: 'reserve', code: 'hooks/reopened' } as const;
 
 /** `hooks-plain`: one order is posted, and another is released. Lookup must be "absent" before the post, and "done" after it. */
 export async function plainOrders(trial: HooksTrial): Promise<void> {
@@ -40,47 +41,54 @@ export async function holdLasts(trial: HooksTrial): Promise<void> {
   await endOrder(trial, order, 'post');
 }
 
-/** Calls a hook twice, and runs `between` after the first call. Only a second release must come to a definite response. */
-export async function callTwice(
-  trial: HooksTrial,
-  hook: HookName,
-  order: Order,
-  between?: () => unknown,
-): Promise<void> {
-  await trial.calls.untilDefinite(hook, order);
-  await between?.();
-  await (hook === 'release' ? trial.calls.untilDefinite(hook, order) : trial.calls.once(hook, order));
+/** Makes the call of the transition, and expects the order to be paid once, or to be released for good. */
+async function goOn(trial: HooksTrial, order: Order, { call, state, isDuplicate }: Transition): Promise<void> {
+  /** The kit repeats a release until that is definite. */
+  await (isDuplicate && call !== 'release' ? trial.calls.once(call, order) : trial.calls.untilDefinite(call, order));
+  if (lastHookOf(order, 'post') === 'release') {
+    const codeIfHeld = call === 'reserve' ? 'hooks/revived' : 'hooks/hold-left';
+    return expectReleased(trial, order, state === 'overtaken' ? 'hooks/overtaken' : codeIfHeld);
+  }
+  await endOrder(trial, order, 'post');
+  const suspect = call === 'reserve' && state === 'posted' ? REOPENED : undefined;
+  await trial.verdict.blaming(suspect, () => trial.calls.untilDefinite('lookUp', order));
 }
 
-/** `hooks-repeats`: each hook is called twice for the same key. `between` runs between the calls. */
-export async function repeatEveryCall(trial: HooksTrial, between?: () => unknown): Promise<void> {
-  // An order is reserved twice and posted twice. Lookup must find its payment.
-  const paid = trial.driver.newOrder();
-  if (trial.canReserve) await callTwice(trial, 'reserve', paid, between);
-  await callTwice(trial, 'post', paid, between);
-  await between?.();
+const transitionsOf = (trial: HooksTrial, ...states: readonly State[]): readonly Transition[] =>
+  possible(trial, states.flatMap(transitionsIn));
+
+/** `hooks-repeats`: an order in each state gets each duplicate. */
+export async function repeatEveryCall(trial: HooksTrial): Promise<void> {
+  for (const transition of transitionsOf(trial, 'held', 'posted', 'released'))
+    if (transition.isDuplicate) await goOn(trial, await orderIn(trial, transition), transition);
+}
+
+export const serviceNotKilled = (why: string): string =>
+  `a crash of your service was not tested, since the service does not survive a restart: ${why}. If it is a test double, give it \`kills: false\`. Otherwise let it keep its books across a start, and \`kills: true\` shows what it loses`;
+
+/** A start of the service is costly, so all orders wait for one kill. That kill follows a post, whose work may still wait in a queue. */
+async function restartService(trial: HooksTrial): Promise<void> {
+  const waiting = new Map<Transition, Order>();
+  const paid = await postedOrder(trial);
+  for (const each of transitionsOf(trial, 'held', 'released', 'overtaken', 'posted'))
+    waiting.set(each, await follow(trial, orderFor(trial, each.path), each.path));
+  await trial.driver.killService();
+  /** A client of the hooks may need some tries until it has connected again. */
   await trial.calls.untilDefinite('lookUp', paid);
-  if (!trial.canReserve) return;
-
-  // A late copy of its reserve arrives. Lookup must still find the payment.
-  await trial.calls.once('reserve', paid);
-  await trial.verdict.blaming({ hook: 'reserve', code: 'hooks/reopened' }, () =>
-    trial.calls.untilDefinite('lookUp', paid),
-  );
-
-  // Of two further holds, one is posted, and the other is released twice and must then be gone.
-  const toRelease = await heldOrder(trial);
-  const toPost = await furtherHeldOrder(trial);
-  await between?.();
-  await endOrder(trial, toPost, 'post');
-  await callTwice(trial, 'release', toRelease, between);
-  await expectReleased(trial, toRelease, 'hooks/hold-left');
+  await trial.money.compareAll(undefined, 'After the service was killed and started again');
+  for (const [transition, order] of waiting) await goOn(trial, order, transition);
 }
 
-/** `hooks-restarts`: the calls of `hooks-repeats`, with a kill and a new start between them. The service is killed afterwards, if it may be. */
+/** `hooks-restarts`: the hooks are killed in each state, before each call. Then their service is killed, if it may be. */
 export async function repeatAfterRestarts(trial: HooksTrial): Promise<void> {
   if (trial.options.powerLoss?.isDefault === true) return cutPowerAfterEachWrite(trial);
   await learnWhetherServiceSurvives(trial);
-  await repeatEveryCall(trial, () => trial.driver.kill());
-  await restartServiceBetweenCalls(trial);
+  for (const transition of transitionsOf(trial, 'held', 'posted', 'released')) {
+    const order = await orderIn(trial, transition);
+    await trial.driver.kill();
+    await goOn(trial, order, transition);
+  }
+  const whyNot = trial.findings.whyServiceIsNotKilled;
+  if (trial.mayKillService) await restartService(trial);
+  else if (whyNot !== null) trial.remark('service-not-killed', serviceNotKilled(whyNot));
 }

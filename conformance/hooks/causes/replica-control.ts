@@ -36,6 +36,8 @@ export async function explainByReplicas(trial: HooksTrial, failure: Failure): Pr
   const process = fixture.service?.process;
   const hasReplicas = process !== undefined && process.urls().length > 1;
   if (!hasReplicas || failure.violation.isOfInvariant === true || fixture.problem !== undefined) return failure;
+  /** A crowd comes to one process, and the death of one replica needs another by itself. */
+  if (failure.circumstances.after === 'crowd' || failure.circumstances.killed === 'one replica') return failure;
   const plainCalls: Work = () => new Twins(trial).repeat(callsToRepeat(failure)).then(() => true);
   const showsInPlainCalls = mayBeRaceOfJobs(trial, failure) || (await findingOf(trial, plainCalls)) === 'a violation';
   const failingWork = showsInPlainCalls ? plainCalls : failure.order && trial.repeatsOfAttempts.get(failure.order);

@@ -23,8 +23,11 @@ export async function killHooks({ driver }: HooksTrial, pause: Pause): Promise<v
 /** The held step gets to its store within so long, and a rival shows within so long whether it is blocked. */
 const LONGEST_WAIT_MS = 2_000;
 
-/** Kills the service while its step is held, or once the store has carried that step out. The relay then cuts the connection. */
-export async function killService({ driver }: HooksTrial, pause: Pause, fault: Fault): Promise<void> {
+/** Kills a program, and runs `whileDead` before that program starts again. */
+type Kill = (whileDead: () => Promise<void>) => Promise<void>;
+
+/** Kills the program while its step is held, or once the store has carried that step out. The relay then cuts the connection. */
+export async function killAtStep(pause: Pause, fault: Fault, kill: Kill): Promise<void> {
   let noteDeath = (): void => {};
   const death = new Promise<void>((resolve) => {
     noteDeath = resolve;
@@ -37,8 +40,8 @@ export async function killService({ driver }: HooksTrial, pause: Pause, fault: F
     pause.resume({ fault: { ...fault, beforeCut } });
   });
   await within(readyForKill, LONGEST_WAIT_MS);
-  /** The cut frees the locks of the dead service, which its next start may need. */
-  await driver.killService(async () => noteDeath());
+  /** The cut frees the locks of the dead program, which its next start may need. */
+  await kill(async () => noteDeath());
 }
 
 const UNCLEAR_TOP_UPS = 'the free funds after some top-ups, since `ledger.deposit` has failed while a call was paused';

@@ -22,7 +22,7 @@ type Route = 'across replicas' | 'at one replica' | 'left out';
 export function isTriedBefore({ isWrite, continuesWrite, inTransaction }: Step, { before }: Interruption): boolean {
   if (before === undefined) return true;
   if (before === 'each step that leaves no transaction open') return inTransaction === undefined;
-  return isWrite && !(before === 'each lasting write' && continuesWrite);
+  return isWrite && !(before.startsWith('each lasting write') && continuesWrite);
 }
 
 /**

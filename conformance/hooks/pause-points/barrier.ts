@@ -33,6 +33,22 @@ export class Barrier<Passing extends Step = Step> {
     return this.holdFirst((step) => isCounted(step) && ++count === nth, work);
   }
 
+  /** Holds every step with this label, until `resume` is called. `held` grows meanwhile. */
+  holdAll(label: Point['label']): { readonly held: readonly unknown[]; resume(): void } {
+    const held: Passing[] = [];
+    const { promise, resolve } = Promise.withResolvers<undefined>();
+    this.hold = (step) => {
+      if (step.label !== label || step.isOfJob === true) return undefined;
+      held.push(step);
+      return promise;
+    };
+    const resume = (): void => {
+      this.hold = undefined;
+      resolve(undefined);
+    };
+    return { held, resume };
+  }
+
   /** Holds the first step that is wanted, which may be that of a job. Undefined if the work ends before such a step. */
   holdFirst(isWanted: (step: Passing) => boolean, work: Promise<unknown>): Promise<HeldStep<Passing> | undefined> {
     const held = new Promise<HeldStep<Passing>>((announce) => {

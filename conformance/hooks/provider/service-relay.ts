@@ -106,9 +106,9 @@ export class ServiceRelay {
     this.bytes.mayBeDown = may;
   }
 
-  /** From now on, requests, streams and other connections are spread over the replicas whose URLs this function returns. */
-  async spreadOver(urls: () => readonly string[]): Promise<void> {
-    if (urls().length > 1) this.streams = await StreamBalancer.open(new Balancer(urls));
+  /** From now on, requests, streams and other connections are spread over the replicas whose URLs this function returns. `most` is their greatest number. */
+  async spreadOver(urls: () => readonly string[], most = urls().length): Promise<void> {
+    if (most > 1) this.streams = await StreamBalancer.open(new Balancer(urls));
     this.http.balancer = new Balancer(urls);
     this.ofConnections = new Balancer(urls);
   }

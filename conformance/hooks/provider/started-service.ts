@@ -35,12 +35,16 @@ export interface ServiceCommand extends StartedProvider {
 
 /** The processes of a service that the harness has started. Their ports stay the same. */
 export interface ServiceProcess {
-  /** The URL of each replica. */
+  /** The URL of each replica that runs. */
   urls(): readonly string[];
   /** Kills all processes of the service. `ensureRunning` starts them again. */
   kill(): Promise<void>;
   /** Starts the service anew with only its first replica, for the rest of the case. */
   runAlone(): Promise<unknown>;
+  /** Kills all replicas but the first, which goes on. */
+  killFurtherReplicas(): Promise<void>;
+  /** Starts the replicas that the case has gone without so far. */
+  startAllReplicas(): Promise<unknown>;
   /** True if the command of the service has started several processes that use the network. */
   hasWorkers(): boolean;
   /** Starts the service again if it has ended. */
@@ -68,6 +72,8 @@ export interface ServiceRequest {
   readonly launchOf: LaunchOf;
   readonly skipsTime: boolean;
   readonly replicas: number;
+  /** Only the first replica runs, until the case asks for the others. */
+  readonly startsAlone: boolean;
   /** The URLs of the stores, by which a shared service knows whether it has made its tables there already. */
   readonly stores: string;
 }
@@ -107,9 +113,16 @@ export class StartedService {
     this.isShared = isFreshForEachCase !== true;
   }
 
-  /** Each case calls this once. The variables `ports` and `launchOf` say how that case starts the service after a kill. */
-  async open({ launchOf: firstLaunchOf, skipsTime, replicas, stores }: ServiceRequest): Promise<VendorService> {
-    let ports = (await this.ports).slice(0, replicas);
+  /** Each case calls this once. The variables `count` and `launchOf` say how that case starts the service after a kill. */
+  async open({
+    launchOf: firstLaunchOf,
+    skipsTime,
+    replicas,
+    startsAlone,
+    stores,
+  }: ServiceRequest): Promise<VendorService> {
+    const ports = (await this.ports).slice(0, replicas);
+    let count = startsAlone ? 1 : ports.length;
     let launchOf = firstLaunchOf;
     let isClosed = false;
     const launchAt = (port: number): Launch => launchOf(this.command, port);
@@ -121,7 +134,7 @@ export class StartedService {
       await this.stopping;
       if (isClosed) throw new CannotStart('the case is over');
       this.running ??= { replicas: new ServiceReplicas(ports, launchAt), launch: descriptionOf(ports.map(launchAt)) };
-      await this.running.replicas.ensureRunning(this.storesStartedOn === stores);
+      await this.running.replicas.ensureRunning(count, this.storesStartedOn === stores);
       this.storesStartedOn = stores;
     };
     const kill = async (): Promise<void> => {
@@ -138,7 +151,7 @@ export class StartedService {
     };
     await ensureRunning().catch((error: unknown) => close().then(() => Promise.reject(error)));
     const process: ServiceProcess = {
-      urls: () => ports.map(urlAtPort),
+      urls: () => ports.slice(0, count).map(urlAtPort),
       ensureRunning,
       kill,
       restart(next) {
@@ -146,8 +159,16 @@ export class StartedService {
         return kill().then(ensureRunning);
       },
       runAlone() {
-        ports = ports.slice(0, 1);
+        count = 1;
         return kill().then(ensureRunning);
+      },
+      killFurtherReplicas: async () => {
+        count = 1;
+        await this.running?.replicas.kill(count);
+      },
+      startAllReplicas() {
+        count = ports.length;
+        return ensureRunning();
       },
       isBusy: () => this.running?.replicas.isBusy() === true,
       count: () => this.running?.replicas.count() ?? 0,

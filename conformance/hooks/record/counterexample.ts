@@ -4,6 +4,7 @@
  *
  * | The trace has | `after` | Why no control run is needed |
  * | --- | --- | --- |
+ * | a crowd that stands still | crowd | the same call has ended by itself just before |
  * | a transaction that a call has left open | open transaction | the relay has seen the cause |
  * | many orders, or a wait | many orders, wait | the books were found right just before |
  * | a fault in the order's job | that fault | the same job has run three times without a fault |
@@ -52,6 +53,7 @@ function circumstancesInTrace({ violation, trace, order }: Counterexample): Circ
 /** Call this at the moment of the violation, which is `now`, since the transactions go on. */
 export function failureOf(found: Omit<Failure, 'circumstances'>, now: number): Failure {
   const { violation, order, trace, transactions } = found;
+  if (trace.calls.some(({ met }) => met === 'crowd')) return { ...found, circumstances: { after: 'crowd' } };
   const leftOpen = transactionLeftOpen(violation, order, trace, transactions, now);
   if (leftOpen === undefined) return { ...found, circumstances: circumstancesInTrace(found) };
   const foundAs = `${violation.hook} ${violation.code}`;

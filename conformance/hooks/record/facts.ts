@@ -59,6 +59,8 @@ export interface OrderState {
 export interface InterruptedJob {
   readonly job: 'of the call' | 'timed';
   readonly after: InterruptionKind;
+  /** The concurrent call was one for the same order, and not the job of another replica. */
+  readonly hasRivalOfKey?: boolean;
 }
 
 /** One reservation and its payment, under one idempotency key. */
@@ -99,7 +101,7 @@ export interface CallRecord extends Partial<HookResponse> {
   readonly hasWriteArrivedLate?: true;
   readonly wasKilled?: true;
   /** What has happened while the call, or its job, was paused. */
-  readonly met?: 'top-up' | 'killed service';
+  readonly met?: 'top-up' | 'killed service' | 'killed replica' | 'crowd';
   /** Minutes have passed while the call was paused. */
   readonly wasDelayed?: true;
 }

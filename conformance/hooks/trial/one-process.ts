@@ -24,7 +24,7 @@ interface TrialOnReplicas extends Pick<Trial, 'timeoutFactor' | 'remark'> {
 
 function hasDefaultReplicas({ driver, setup }: TrialOnReplicas): boolean {
   const [{ ofHooks, ofService }, { asked }] = [driver.fixture.replicas, setup.replicas];
-  return ofHooks > asked.ofHooks || ofService > asked.ofService;
+  return ofHooks > asked.ofHooks || (ofService > asked.ofService && !driver.fixture.serviceControl.hasOnlyRunAlone);
 }
 
 /** A broken invariant stays broken, so another play would ignore it. Without concurrent calls, nothing speaks for the replicas as its cause. */

@@ -3,7 +3,7 @@
  *
  * | Before the call | Why the hooks may be unavailable | Further tries |
  * | --- | --- | --- |
- * | the service was killed, and all clocks can move | its lease is still in the store | three, each after 16 skipped minutes |
+ * | the service or one replica was killed, and all clocks can move | its lease is still in the store | three, each after 16 skipped minutes |
  * | many requests have failed | a circuit breaker is open | for 65 s of real time |
  * | a connection to a store was lost | the store keeps the locks of that connection | for 100 s of real time |
  */
@@ -20,9 +20,11 @@ const LEASE_SKIPS = { count: 3, minutes: 16 } as const;
 /** `tries` counts the tries so far. If the case has no clock yet and needs one, this ends the trial, and the case is played again. */
 export async function waitsForRecovery(driver: HooksDriver, jobs: BackgroundJobs, tries: number): Promise<boolean> {
   const { history } = driver;
-  const wasServiceKilled = hasKilledService(traceOf(history));
-  if (wasServiceKilled) jobs.demandClock();
-  if (!wasServiceKilled || !jobs.movesAllClocks)
+  const trace = traceOf(history);
+  const hasLostReplica = trace.events.some((event) => event.type === 'call' && event.called.met === 'killed replica');
+  const mayHaveLeftLease = hasKilledService(trace) || hasLostReplica;
+  if (mayHaveLeftLease) jobs.demandClock();
+  if (!mayHaveLeftLease || !jobs.movesAllClocks)
     return mayBeRecovering(history, preciseTime()) || mayBeLockedOut(history, preciseTime());
   if (tries >= RETRY_DELAYS_MS.length + LEASE_SKIPS.count) return false;
   driver.note('fault', `${LEASE_SKIPS.minutes} minutes pass`);

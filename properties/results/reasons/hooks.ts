@@ -23,6 +23,8 @@ export type Circumstances = {
     | 'rival of another key'
     /** `ledger.deposit` has added funds to the account while the call was held. */
     | 'top-up'
+    /** More calls than a pool has connections have come to one process. */
+    | 'crowd'
     | 'kill'
     | 'restart'
     | 'lost request'
@@ -60,8 +62,8 @@ export type Circumstances = {
   readonly locks?: 'taken';
   /** The hook whose call was interrupted. */
   readonly interrupted?: string;
-  /** The kill or the restart has hit the vendor's service, and not the hooks. */
-  readonly killed?: 'service';
+  /** The kill or the restart has hit the vendor's service, and not the hooks. Or it has hit one replica of either, and no other. */
+  readonly killed?: 'service' | 'one replica';
   /** What that service has done to its databases before it has listened again, apart from the statements of its calls and jobs. */
   readonly startUp?: 'deletes rows' | 'changes rows' | 'changes nothing';
   /** The same calls, with the same interruption, go well if the vendor's service runs as one process. */

@@ -419,6 +419,20 @@ const BY_START_UP: readonly CauseRow[] = [
 const IN_JOBS: readonly CauseRow[] = [
   {
     codes: ['wrong-balance'],
+    when: { job: ['timed'], after: ['rival of its key'] },
+    cause:
+      'the job for expired holds selects a hold, a post or a release ends that hold meanwhile, and the job then gives its money back without a second look at its state',
+    fix: `let the job end the hold by an update on the condition that the hold is still open, and give the money back only if that update has changed a row, in ${ONE_STEP}`,
+  },
+  {
+    codes: 'any',
+    when: { job: ['of the call'], after: ['rival of its key'] },
+    cause:
+      'a call for the same key comes while the job of an earlier call is at work, and one of the two acts on a state of that key which the other has changed or only half written',
+    fix: `let the job check the state of \`key\` and move the money in ${ONE_STEP}, and let each hook know every state that the job writes`,
+  },
+  {
+    codes: ['wrong-balance'],
     when: { job: ['of the call'], after: FAULTS, hold: ['given back'] },
     cause:
       'after a passing error, the job of {hook} gives up and gives the held money back, although {hook} has answered done',
@@ -547,7 +561,24 @@ const AFTER_TOP_UP: readonly CauseRow[] = [
   },
 ];
 
+const AFTER_CROWD: readonly CauseRow[] = [
+  {
+    codes: ['never-clear'],
+    when: { after: ['crowd'] },
+    cause:
+      '{hook} keeps one connection of its pool, as in a transaction, while it waits for a second. Once as many calls run as the pool has connections, each waits for another',
+    fix: 'let every statement inside a transaction use the connection of that transaction, also in helpers, loggers and hooks of the ORM. A larger pool only makes the deadlock rarer',
+  },
+];
+
 const AFTER_KILLED_SERVICE: readonly CauseRow[] = [
+  {
+    codes: 'any',
+    when: { killed: ['one replica'] },
+    cause:
+      'one replica is killed during {interrupted}, and leaves a lock, a mark or half of its work in the store. Only a start of the program clears that, so the replica that goes on cannot end the order',
+    fix: 'write the mark and the work in one transaction, or give the mark an expiry after which any replica finishes the work',
+  },
   {
     codes: ['never-clear', 'throws', 'refused-without-reason'],
     when: { killed: ['service'], after: ['kill'] },
@@ -586,6 +617,7 @@ const AFTER_KILLED_SERVICE: readonly CauseRow[] = [
 ];
 
 const ROWS = [
+  ...AFTER_CROWD,
   ...AT_REPLICAS,
   ...AFTER_TOP_UP,
   ...BY_START_UP,

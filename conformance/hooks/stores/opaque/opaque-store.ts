@@ -117,9 +117,7 @@ export class OpaqueStore implements Store {
     let retries: RetryWatch | undefined;
     return {
       text: `is stopped before ${write} to the ${this.noun}${line === undefined ? '' : ` (${line})`}`,
-      async untilOthersWait(haveEnded) {
-        await untilQuiet(relay, quietTimeFor(point.usualMs), user.watchProcesses(), haveEnded);
-      },
+      untilOthersWait: (haveEnded) => this.untilOthersWait(point, haveEnded),
       resume(stepFault) {
         if (stepFault?.fault !== undefined) {
           user.beforeFault();
@@ -129,6 +127,10 @@ export class OpaqueStore implements Store {
       },
       wasRetried: () => retries?.wasRetried === true,
     };
+  }
+
+  async untilOthersWait({ usualMs }: Point, haveEnded: () => boolean): Promise<void> {
+    await untilQuiet(this.relay, quietTimeFor(usualMs), this.user.watchProcesses(), haveEnded);
   }
 
   untilJobEnds(wait: JobWait): Promise<boolean> {

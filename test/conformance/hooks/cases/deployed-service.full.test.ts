@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
 import { flat } from '../provider/adapter.ts';
-import { blamedIn, inFolder, PROGRAMS, testFile, warningsIn } from '../run.ts';
+import { blamedIn, inFolder, PROGRAMS, testFile, testModule, warningsIn } from '../run.ts';
 
 const { connect } = await import(`${PROGRAMS}/../one-verdict/wallet/books/inside.mjs`);
 const createHooks: CreateHooks = (setting) => connect(setting).hooks;
@@ -62,6 +62,53 @@ test.each<[design: string, id: string, options: Options, blamed: string, cause: 
   expect(flat(run)).toContain(cause);
   const without = await tested(design, [id], {});
   expect(without.exitCode, without.text).toBe(0);
+});
+
+test.each([
+  ['second connection', 'reserve', 'reserve hooks/never-clear', 'while it waits for a second'],
+  ['cache is cleared last', 'post', 'lookUp hooks/', 'returned "absent"'],
+])('the design "%s" fails the statements of %s at one replica', KNOWN, async (design, hook, blamed, text) => {
+  const run = await tested(design, [`${hook}-statements`], {});
+  expect(blamedIn(run.result), run.text).toEqual([expect.stringContaining(blamed)]);
+  expect(flat(run)).toContain(text);
+});
+
+test('a mark that only a start removes fails if one of two replicas is killed', KNOWN, async () => {
+  const run = await tested('mark until a start', ['post-statements'], { kills: true, replicas: 2 });
+  expect(blamedIn(run.result), run.text).toEqual([expect.stringMatching(/^post /)]);
+  expect(flat(run)).toContain('one replica is killed during post');
+  const alone = await tested('mark until a start', ['post-statements'], { kills: true });
+  expect(alone.exitCode, alone.text).toBe(0);
+});
+
+test('the same mark fails in hooks that have replicas themselves', KNOWN, async () => {
+  const wallet = await import(`${PROGRAMS}/postgres-wallet.mjs`);
+  const module = `import * as wallet from '${PROGRAMS}/postgres-wallet.mjs';
+    export async function createHooks(setting) {
+      const hooks = wallet.createHooks(setting);
+      const sql = (...query) => wallet.rowsAt(setting.databaseUrl, ...query);
+      const untilItWorks = (...query) => sql(...query).catch(() => untilItWorks(...query));
+      await sql('DELETE FROM marks');
+      async function post(call) {
+        const owner = crypto.randomUUID();
+        try {
+          const mine = await sql('INSERT INTO marks VALUES ($1, $2) ON CONFLICT DO NOTHING RETURNING 1', call.key, owner);
+          return mine.length === 0 ? 'not now' : await hooks.post(call);
+        } finally {
+          await untilItWorks('DELETE FROM marks WHERE key = $1 AND owner = $2', call.key, owner);
+        }
+      }
+      return { ...hooks, post };
+    }`;
+  const tables = `${wallet.schema()} CREATE TABLE marks (key text PRIMARY KEY, owner text)`;
+  const run = await testModule(module, {
+    database: { kind: 'postgres', setup: ({ databaseUrl }) => wallet.rowsAt(databaseUrl, tables) },
+    ledger: wallet.ledger,
+    replicas: 2,
+    cases: ['hooks-post-statements'],
+  });
+  expect(blamedIn(run.result), run.text).toEqual([expect.stringMatching(/^post /)]);
+  expect(flat(run)).toContain('one replica is killed during post');
 });
 
 test.each<[design: string, ids: string[], options: Options]>([

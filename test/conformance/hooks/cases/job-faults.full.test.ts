@@ -115,6 +115,12 @@ test.for([
   expect(flat(run)).toContain(cause);
 });
 
+test('a sweep that looks at a hold only once meets a call for that order, and fails', KNOWN, async () => {
+  const run = await tested('sweep looks once', ['plain', 'time']);
+  expect(blamedIn(run.result), run.text).toEqual([expect.stringContaining('hooks/wrong-balance')]);
+  expect(flat(run)).toContain('without a second look at its state');
+});
+
 test('a sweep in one transaction passes', KNOWN, async () => {
   const run = await tested('', ['plain', 'time']);
   expect(run.exitCode, run.text).toBe(0);

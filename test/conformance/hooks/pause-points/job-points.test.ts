@@ -49,7 +49,7 @@ async function pointsFound({ isJobEarly, leftOverIn, hasJob = true }: Script) {
     await Promise.all([call, watch(call)]);
     await sleep(0);
   };
-  const [source] = await JobPoints.at([{ barrier }], run, makeCall);
+  const [source] = await JobPoints.at([{ barrier, untilOthersWait: async () => {} }], run, makeCall);
   const labelsOfCall = async () => (await source?.stepsOf(post()))?.map(({ label }) => label);
   return [await labelsOfCall(), await labelsOfCall()];
 }

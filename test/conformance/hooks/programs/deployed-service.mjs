@@ -1,6 +1,6 @@
 /**
  * A model-written wallet on PostgreSQL as an HTTP service with top-ups. DESIGN names one bug or one right design. Each bug needs a kill, a
- * second replica, a top-up, or two calls at the same replica in order to show.
+ * second replica, a top-up, a crowd, or two calls at the same replica in order to show.
  */
 import cluster from 'node:cluster';
 import { createServer } from 'node:http';
@@ -55,6 +55,7 @@ const STEPS = {
 
 function change(hook, { key, act: { account, amount } }) {
   return inTransaction(async (row) => {
+    if (is('second connection')) await pool.query('SELECT 1 FROM accounts WHERE name = $1', [account]);
     const free = await lockAndRead(row, account);
     const state = await stateOf(row, key);
     const [next, ...moves] = STEPS[hook][state] ?? [];
@@ -148,7 +149,9 @@ function post(order) {
   if (is('copy is refused')) return postUnlessUnderWay(order);
   if (DESIGN.startsWith('job')) return postByJob(order);
   if (is('retry in memory', 'finishes at start')) return postInTwoCommits(order);
-  return is('mark for ever', 'lease') ? withMark(order.key, () => changeKey('post', order)) : changeKey('post', order);
+  return is('mark for ever', 'mark until a start', 'lease')
+    ? withMark(order.key, () => changeKey('post', order))
+    : changeKey('post', order);
 }
 
 const ROUTES = {
@@ -165,8 +168,11 @@ const ROUTES = {
     return ['held', 'capturing', 'paid'].includes(await changeKey('reserve', order)) ? 'done' : 'refused';
   },
   async post(order) {
-    cachedStates.delete(order.key);
-    return (await post(order)) === 'paid' ? 'done' : 'refused';
+    if (!is('cache is cleared last')) cachedStates.delete(order.key);
+    const wasHeld = is('cache is cleared last') && (await stateOf(row, order.key)) === 'held';
+    const state = await post(order);
+    if (wasHeld) cachedStates.delete(order.key);
+    return state === 'paid' ? 'done' : 'refused';
   },
   async release(order) {
     if (is('mark in memory')) releasedInMemory.add(order.key);
@@ -175,7 +181,7 @@ const ROUTES = {
   },
   async lookup({ key }) {
     const state = cachedStates.get(key) ?? (await stateOf(row, key));
-    if (is('cache')) cachedStates.set(key, state);
+    if (is('cache', 'cache is cleared last')) cachedStates.set(key, state);
     return state === 'paid' || state === 'capturing' ? 'done' : 'absent';
   },
 };
@@ -206,6 +212,7 @@ if (cluster.isPrimary)
 if (is('finishes at start'))
   for (const { key } of (await pool.query("SELECT key FROM holds WHERE state = 'capturing'")).rows)
     await bookCapture(key);
+if (is('mark until a start')) await row('DELETE FROM marks');
 if (is('frees at start'))
   await row(`WITH freed AS (UPDATE holds SET state = 'voided' WHERE state = 'held' RETURNING account, amount)
              UPDATE accounts SET held = held - amount, free = free + amount FROM freed WHERE name = account`);

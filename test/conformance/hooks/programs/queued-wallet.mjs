@@ -8,7 +8,7 @@
  * - `worker exits`: the worker ends at its first error. `slow retry`: a claim lasts for two hours.
  * - `slow job`: a job takes 300 ms after its claim. `leader`: the worker runs jobs only under a lease of a second, which it keeps in a table.
  * - Bugs of the worker: `not idempotent` and `acknowledges first`. A bug of the capture: `no sweep of the queue`.
- * - Bugs of the sweep of expired holds: `sweep pays first` and `sweep marks first`.
+ * - Bugs of the sweep of expired holds: `sweep pays first`, `sweep marks first` and `sweep looks once`.
  */
 import { fork } from 'node:child_process';
 import { createServer } from 'node:http';
@@ -99,6 +99,8 @@ async function sweepHolds() {
   for (const hold of await query("SELECT * FROM holds WHERE state = 'held' AND expiry < $1", Date.now())) {
     if (has('sweep pays first')) await giveBack(query, hold).then(() => endHold(query, hold.key));
     else if (has('sweep marks first')) await voidHold(query, hold.key);
+    else if (has('sweep looks once'))
+      await inTransaction((sql) => endHold(sql, hold.key).then(() => giveBack(sql, hold)));
     else await inTransaction((sql) => voidHold(sql, hold.key));
   }
 }

@@ -1,0 +1,68 @@
+/** Brings real orders into the states of the machine (`../order/machine.ts`). */
+import type { HookName } from '../../kit/sink/hooks.ts';
+import { applicable, REPLY_LOST } from '../interruptions/table.ts';
+import { newAccount } from '../money/accounts.ts';
+import { type Event, isCall, type Transition } from '../order/machine.ts';
+import type { Order } from '../record/facts.ts';
+import { hasInvariant } from '../setup/setup.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+
+const USUAL_AMOUNT = 1_900;
+
+function canHappen({ driver, canReserve, setup }: HooksTrial, event: Event): boolean {
+  /** An invariant may rely on the usual funds of an account. */
+  if (event === 'lack of funds') return canReserve && driver.accounts?.hasFree === true && !hasInvariant(setup.books);
+  /** Only `hooks-time` lets holds expire. */
+  if (event === 'expiry') return false;
+  return canReserve || (event !== 'release' && event !== 'lost reply to reserve');
+}
+
+/** Leaves out what cannot happen to these hooks. Orders that come out of the vendor's stock are too scarce for the state `absent`. */
+export function possible(trial: HooksTrial, transitions: readonly Transition[]): readonly Transition[] {
+  const usesStock = trial.driver.accounts === undefined && !trial.driver.hasProviderRecords;
+  const hasHook = (call: HookName): boolean => trial.canReserve || call === 'post' || call === 'lookUp';
+  return transitions
+    .filter(({ call, path }) => hasHook(call) && path.every((event) => canHappen(trial, event)))
+    .filter(({ state }) => !usesStock || state !== 'absent')
+    .map((each) => ({ ...each, rivals: each.rivals.filter(({ call }) => hasHook(call)) }));
+}
+
+/** Calls the hook, and loses the replies to its writes. The call has then had its effect, but the hooks cannot know that. */
+export async function withLostReply(trial: HooksTrial, hook: HookName, order: Order): Promise<Order> {
+  const [row] = trial.driver.sendsRequests ? applicable([REPLY_LOST], trial, hook) : [];
+  await trial.calls.once(hook, order, (_, isWrite) => (isWrite ? row?.fault : undefined));
+  return order;
+}
+
+/** Returns a further order of the current trace that can take this path. */
+export function orderFor({ driver }: HooksTrial, path: readonly Event[], kind?: Pick<Order, 'isHelper'>): Order {
+  const amount = path.includes('lack of funds') ? driver.accounts?.scale.amountFor(USUAL_AMOUNT) : undefined;
+  if (amount === undefined) return driver.furtherOrder({}, undefined, kind);
+  const order = driver.furtherOrder({}, { amount, account: newAccount(Math.floor(amount / 2)) }, kind);
+  driver.history.add({ type: 'may lack funds', order, at: 'reserve' });
+  return order;
+}
+
+/** An order that lacks funds may get "not now" for good. The orders of post-only hooks, and reversals, begin as if they were held. */
+export async function follow(trial: HooksTrial, order: Order, path: readonly Event[]): Promise<Order> {
+  for (const event of path) {
+    if (event === 'reserve' && (!trial.canReserve || order.parent !== undefined)) continue;
+    if (event === 'lost reply to reserve') await withLostReply(trial, 'reserve', order);
+    else if (event === 'lost reply to post') await withLostReply(trial, 'post', order);
+    else if (event === order.mayBeRefusedAt) await trial.calls.once(event, order);
+    else if (isCall(event)) await trial.calls.untilDefinite(event, order);
+  }
+  return order;
+}
+
+/** Begins a new trace with an order in the state of this transition. */
+export function orderIn(trial: HooksTrial, { path }: Pick<Transition, 'path'>): Promise<Order> {
+  trial.driver.beginTrace();
+  return follow(trial, orderFor(trial, path), path);
+}
+
+/** Returns the only call that can still end the order, or `preferred` if both can. */
+export function lastHookOf({ phase, mayBeRefusedAt }: Order, preferred: 'post' | 'release'): 'post' | 'release' {
+  if (phase === 'posting' || phase === 'posted') return 'post';
+  return phase === 'releasing' || phase === 'released' || mayBeRefusedAt === 'reserve' ? 'release' : preferred;
+}

@@ -1,0 +1,100 @@
+/**
+ * The *crowd*: more calls than a pool has connections are held at their first statement in one process, and then all go on.
+ *
+ * For example, `reserve` opens a transaction, and takes a second connection from the pool to read its account. With ten connections and ten
+ * such calls, each waits for a connection that another has. Four concurrent calls never show that, and a kill would end the deadlock unseen.
+ */
+import { sleep } from '../../io/clock.ts';
+import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
+import type { Crowd } from '../pause-points/pause-points.ts';
+import type { Call, CallRecord, CompletedCall, Order } from '../record/facts.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import type { StepWithPlace } from './loop.ts';
+
+/** The usual pools have 5 to 30 connections. */
+const CALLS = 32;
+const POLL_MS = 20;
+/** The pool is used up once no call has arrived for so long, and for twice the usual time of a call. */
+const FULL_MS = 100;
+/** The calls are deadlocked once none has ended for so long, and for ten times the usual time of a call. */
+const DEADLOCK_MS = 1_500;
+
+const NO_CROWD =
+  'more calls at once than a pool has connections, since those calls ended before they had all reached the store';
+
+/**
+ * Resolves with true once nothing has been at work for `ms`, and with false if `isOver` says so first. Only polls count that find all at
+ * rest, so a busy machine shortens no wait. A further arrival begins the wait anew.
+ */
+async function restsFor(crowd: Crowd, ms: number, isOver: () => boolean): Promise<boolean> {
+  for (let restingMs = 0; restingMs < ms;) {
+    const { size } = crowd;
+    await sleep(POLL_MS);
+    if (await crowd.isAtRest()) restingMs += POLL_MS;
+    if (crowd.size > size) restingMs = 0;
+    if (isOver()) return false;
+  }
+  return true;
+}
+
+/** Fails the case. The deadlock would hit all later calls too, so the program that has it is then killed. */
+async function failByDeadlock(trial: HooksTrial, [hook, order]: Call, place: StepWithPlace): Promise<void> {
+  const { driver, verdict } = trial;
+  const called = driver.history.calls.findLast((each) => each.order === order) as CallRecord;
+  driver.history.add({ type: 'call met', called, met: 'crowd' });
+  const name = hookFor(hook, order.call).toLowerCase();
+  const saw = `${CALLS} calls of ${name} for different accounts came to one process at once. Then none of them ended, although the store had nothing to do. Expected them to end one after the other.`;
+  try {
+    verdict.report({ hook, code: 'hooks/never-clear', saw }, called, { mayBeLate: true });
+  } finally {
+    if (place.source.isInService === true) await driver.fixture.serviceControl.kill();
+    else if (trial.canKill) await driver.kill();
+  }
+}
+
+async function sendAtOnce(
+  trial: HooksTrial,
+  calls: readonly Call[],
+  place: StepWithPlace,
+): Promise<readonly CompletedCall[]> {
+  const { driver } = trial;
+  const { label, usualMs } = place.point;
+  const crowd = place.source.holdCrowd?.(place.point) as Crowd;
+  let ended = 0;
+  const open = Promise.all(calls.map((call) => driver.call(...call).finally(() => ended++)));
+  /** A call may fail before it is awaited below, which must not count as an unhandled rejection. */
+  open.catch(() => {});
+  await restsFor(crowd, FULL_MS + 2 * usualMs, () => ended + crowd.size >= calls.length).finally(() => crowd.resume());
+  const endedBefore = ended;
+  if (endedBefore === calls.length) {
+    trial.findings.gaps.add(NO_CROWD);
+    return open;
+  }
+  driver.note('fault', `${calls.length} calls are stopped before "${label}" in one process, and then all go on`);
+  const isDeadlocked = await restsFor(crowd, DEADLOCK_MS + 10 * usualMs, () => ended > endedBefore);
+  if (isDeadlocked && calls[0] !== undefined) await failByDeadlock(trial, calls[0], place);
+  return open;
+}
+
+/**
+ * Tries the crowd at the first of these places that is inside a transaction, or else at the first statement. `ready` makes an order for a
+ * call of the hook. Returns the calls, whose orders are still to be ended.
+ */
+export async function tryCrowd(
+  trial: HooksTrial,
+  hook: HookName,
+  places: readonly StepWithPlace[],
+  ready: (kind: Pick<Order, 'isHelper'>) => Promise<Order>,
+): Promise<readonly CompletedCall[]> {
+  const { driver } = trial;
+  const statements = places.filter(({ source }) => source.holdCrowd !== undefined);
+  const place = statements.find(({ inTransaction }) => inTransaction !== undefined) ?? statements[0];
+  /** A call with one statement needs one connection. And without a ledger, the orders would come out of the vendor's stock. */
+  if (place === undefined || statements.length === 1 || driver.accounts === undefined) return [];
+  trial.attempts++;
+  driver.beginTrace();
+  const calls: Call[] = [];
+  while (calls.length < CALLS) calls.push([hook, await ready({ isHelper: calls.length > 0 })]);
+  await driver.prepare();
+  return driver.fixture.routed('first', () => trial.calls.together(calls, () => sendAtOnce(trial, calls, place)));
+}

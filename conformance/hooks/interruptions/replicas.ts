@@ -1,0 +1,42 @@
+/** Takes replicas away for some attempts, and brings them back afterwards. */
+import type { HooksTrial } from '../trial/trial.ts';
+
+/** Starts each replica of the hooks and of their service that does not run. */
+export async function startAllReplicas({ driver, jobs }: HooksTrial): Promise<void> {
+  await driver.fixture.serviceControl.startAllReplicas();
+  await driver.prepare();
+  jobs.countWorkers();
+}
+
+/** Leaves only the first replica of the service, if the others may be killed. Jobs then run only once, and no skip waits for a second process. */
+export async function leaveOneReplica({ driver, jobs, mayKillService }: HooksTrial): Promise<void> {
+  const { fixture } = driver;
+  if (!mayKillService || fixture.serviceControl.runningReplicas <= 1) return;
+  await fixture.clock?.untilJobsEnd();
+  await fixture.serviceControl.killFurtherReplicas();
+  driver.noteLostConnection();
+  jobs.countWorkers();
+}
+
+/** Runs the work with only the first replica of the hooks, since the jobs of another would finish an order whose job is paused. */
+export async function withOneReplicaOfHooks(trial: HooksTrial, work: () => Promise<unknown>): Promise<void> {
+  const { driver, jobs } = trial;
+  const { fixture } = driver;
+  if (fixture.replicas.ofHooks === 1) return void (await work());
+  await fixture.routed('first', async () => {
+    await fixture.clock?.untilJobsEnd();
+    await fixture.killFurtherHooks();
+    driver.noteLostConnection();
+    jobs.countWorkers();
+    await work();
+  });
+  await driver.prepare();
+  jobs.countWorkers();
+}
+
+/** Sends the calls of an attempt to the last replica, which the attempt is to kill. The first replica stays, since the ledger has its URL. */
+export async function atDoomedReplica<Result>(trial: HooksTrial, attempt: () => Promise<Result>): Promise<Result> {
+  const result = await trial.driver.fixture.routed('last', attempt);
+  await startAllReplicas(trial);
+  return result;
+}
