@@ -74,11 +74,11 @@ export const mayHaveQuirk = (service: Service, quirk: Quirk): boolean =>
 
 /**
  * Returns the quirks that can be injected at this call. A quirk that the file lists under `without` never is. Of the others, a
- * provider has those that the file lists under `has`, and by default those of its preset and `search-lags`.
+ * provider has those that the file lists under `has`, and by default those of its preset, `search-lags`, and the `further` ones.
  */
-export function quirksAt(call: Call, backend: Backend, spec: Spec): readonly Quirk[] {
+export function quirksAt(call: Call, backend: Backend, spec: Spec, further: readonly Quirk[] = []): readonly Quirk[] {
   const { service } = backend;
-  const defaults = [...quirksOfPreset(service), 'search-lags'];
+  const defaults = [...quirksOfPreset(service), 'search-lags', ...further];
   // A file that leaves out an ordinary fault also leaves out its harder form, unless the user has selected the faults by name.
   const isOnByDefault = (quirk: Quirk) => {
     const ordinaryFault = RULES[quirk].harderFormOf ?? quirk;

@@ -10,7 +10,7 @@
  * | the checks, at any time | `entries` | The entry of the hold is now a payment. |
  * | some cases | `passDay()` | See `mock-backends.ts`. |
  */
-import { type Effect, routeOf, type Spec } from '../../harness/effects-file/spec.ts';
+import { type Effect, type Route, routeOf, type Service, type Spec } from '../../harness/effects-file/spec.ts';
 import { BLANK_CALL, type CallEvent } from '../../harness/events/events.ts';
 import { Aftermath } from '../../harness/mocks/aftermath.ts';
 import type { Backend } from '../../harness/mocks/backend.ts';
@@ -44,6 +44,13 @@ function eventOf(backend: Backend, call: Call, fault: Quirk | 'refused' | null):
   return { ...blank, fault, to: backend.service.name, key: backend.keyOf(call), effect: call.effect.name };
 }
 
+/** Most providers can leave a payment pending, so that is assumed unless a preset knows better. */
+export const defaultQuirksOf = ({ preset }: Service): readonly Quirk[] =>
+  preset === undefined ? ['pending', 'pending-fails'] : [];
+
+/** A `reply` of the file without the state looks the same for a pending payment, so no hooks could tell. */
+const showsState = ({ reply }: Route): boolean => reply === undefined || JSON.stringify(reply).includes('{status}');
+
 export class Mocks implements Books {
   readonly hasHolds: boolean;
   readonly compared: readonly string[];
@@ -74,7 +81,9 @@ export class Mocks implements Books {
   canHave(request: Request, quirk: Quirk): boolean {
     return this.backends.main.some((backend) => {
       const call = callOf(backend.service, request);
-      return call !== undefined && quirksAt(call, backend, this.providers.spec).includes(quirk);
+      if (call === undefined) return false;
+      const further = showsState(call.route) ? defaultQuirksOf(backend.service) : [];
+      return quirksAt(call, backend, this.providers.spec, further).includes(quirk);
     });
   }
 

@@ -20,7 +20,7 @@ import { type Source, withFile } from '../../kit/hooks/source.ts';
 import { boundText } from '../file/binding-text.ts';
 import { ignoredFields } from '../file/fields.ts';
 import { environmentOf, type HooksFile, hooksOfFile } from '../file/file.ts';
-import { Mocks } from '../provider/mocks.ts';
+import { defaultQuirksOf, Mocks } from '../provider/mocks.ts';
 import { TestProvider } from '../provider/test-provider.ts';
 import type { ServiceDescription } from '../provider/vendor-service.ts';
 import { Webhooks } from '../provider/webhooks.ts';
@@ -106,7 +106,9 @@ function simulationOf(file: HooksFile): Simulation {
     records: recordsOf(file),
     webhookSecrets: () => secretsOf(spec),
     allowsFault: (name) => allowed([name], spec, provided).length > 0,
-    providerHas: (quirk) => provided !== undefined && spec.services.some((each) => mayHaveQuirk(each, quirk)),
+    providerHas: (quirk) =>
+      provided !== undefined &&
+      spec.services.some((each) => mayHaveQuirk(each, quirk) || defaultQuirksOf(each).includes(quirk)),
     createProvider(nonce) {
       const webhooks = new Webhooks(spec, nonce);
       return { books: provided ? new Mocks(spec, provided, nonce, webhooks) : new TestProvider(), webhooks };

@@ -11,20 +11,25 @@ const hold = {
 };
 const webhook = { to: 'POST /events', secret: 'env:SECRET', header: 'Signature', events: ['hold.committed'] };
 
-function tested(style: string, ofBank: object, ...ids: string[]) {
+function tested(style: string, { without = [], ...ofBank }: Record<string, unknown>, ...ids: string[]) {
   const connector = { run: `node connector.mjs ${style}`, port: 'env:PORT' };
   const bank = { env: 'BANK_URL', key: 'header:Idempotency-Key', ...ofBank };
-  const file = { version: 3, services: { connector, bank }, effects: { hold }, without: ['kill-before', 'kill-after'] };
+  const file = {
+    version: 3,
+    services: { connector, bank },
+    effects: { hold },
+    without: ['kill-before', 'kill-after', without].flat(),
+  };
   return testFile(file, { cases: ids.map((id) => `hooks-${id}`) });
 }
 
 test.concurrent.each([
-  ['hasty', [], []],
-  ['hasty', ['pending-fails'], ['post hooks/unclear-as-done']],
-  ['gloomy', ['pending'], ['post hooks/unclear-as-refusal']],
-  ['gloomy', ['pending-fails'], []],
-])('a %s connector at a bank that has %j', async (style, has, blamed) => {
-  const { exitCode, result, text } = await tested(style, has.length > 0 ? { has } : {}, 'post-meets-faults');
+  ['hasty', [], ['post hooks/unclear-as-done']],
+  ['hasty', ['pending', 'pending-fails'], []],
+  ['gloomy', [], ['post hooks/unclear-as-refusal']],
+  ['gloomy', ['pending'], []],
+])('a %s connector at a bank without %j', async (style, without, blamed) => {
+  const { exitCode, result, text } = await tested(style, { without }, 'post-meets-faults');
   expect([exitCode, blamedIn(result)], text).toEqual([blamed.length, blamed]);
   expect(text.includes('the state in a reply is misread')).toBe(blamed.length > 0);
 });
