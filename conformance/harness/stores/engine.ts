@@ -135,6 +135,8 @@ interface Copying {
   creation(name: string, owner: string | undefined): string;
   /** Makes the database `name` as a copy of the database `template`, which `account` has filled. */
   copy(admin: Link, template: string, name: string, account: Account): Promise<void>;
+  /** Like `copy`, for a database that has connections, on a server of the harness. An engine without this method can use `copy` for that. */
+  copyInUse?(admin: Link, original: string, name: string, account: Account, premises: Premises): Promise<void>;
   /** Drops a database, also while it has connections. */
   drop(admin: Link, name: string): Promise<void>;
   /** Returns the quoted names of the tables in the link's database. */

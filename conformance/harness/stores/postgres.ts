@@ -4,7 +4,7 @@ import { Socket } from 'node:net';
 import { dirname, extname, join } from 'node:path';
 import { attempt } from '../../io/launch/tree.ts';
 import { jsonIn } from '../../io/values.ts';
-import type { Engine, Link, Premises } from './engine.ts';
+import type { Account, Engine, Link, Premises } from './engine.ts';
 import { askForTls, passPostgresUnread } from './postgres-startup.ts';
 import { passPostgres } from './postgres-wire.ts';
 import { START_MS } from './premises.ts';
@@ -71,9 +71,9 @@ const settingStatements = (target: string, where: string): string => `
 
 /**
  * The queries whose rows are the statements that make a copy. A template hands on only what is inside it, so its owner, its comment,
- * the rights on it and its settings are repeated.
+ * the rights on it and its settings are repeated. With `template0` as `content`, the copy is empty.
  */
-function copying(template: string, copy: string): readonly string[] {
+function copying(template: string, copy: string, content = template): readonly string[] {
   const name = `"${copy}"`;
   const templateRow = `(select * from pg_database where datname = '${template}') d`;
   /**
@@ -82,7 +82,7 @@ function copying(template: string, copy: string): readonly string[] {
    * revoke all on database "copy" from public, ann     (NULL if the template has the default rights)
    */
   const creation = `select unnest(array[
-      format('create database ${name} template "${template}" owner %s connection limit %s', datdba::regrole, datconnlimit),
+      format('create database ${name} template "${content}" owner %s connection limit %s', datdba::regrole, datconnlimit),
       'comment on database ${name} is ' || quote_literal(shobj_description(oid, 'pg_database')),
       case when datacl is not null then format('revoke all on database ${name} from public, %s', datdba::regrole) end
     ]) as sql from ${templateRow}`;
@@ -104,6 +104,10 @@ async function runEach(admin: Link, query: string): Promise<void> {
 }
 
 const dataIn = ({ folder }: Premises): string => join(folder, 'data');
+
+function loginVariables({ address, user, password }: Account): object {
+  return { PGHOST: 'path' in address ? dirname(address.path) : address.host, PGUSER: user, PGPASSWORD: password };
+}
 
 /** Starts the server on the data that the premises have by now. */
 function serve(premises: Premises, password: string): Awaited<ReturnType<Engine['start']>> {
@@ -131,11 +135,10 @@ export const POSTGRES: Engine = {
     await run('initdb', ['-D', dataIn(premises), ...access, '--no-sync', '--encoding=UTF8', '--locale=C']);
     return serve(premises, password);
   },
-  async startCopy(premises, { address, user, password }) {
-    const host = 'path' in address ? dirname(address.path) : address.host;
+  async startCopy(premises, original) {
     const words = ['-D', dataIn(premises), '--checkpoint=fast', '--no-sync', '--no-manifest'];
-    await premises.run('pg_basebackup', words, { PGHOST: host, PGUSER: user, PGPASSWORD: password });
-    return serve(premises, password);
+    await premises.run('pg_basebackup', words, loginVariables(original));
+    return serve(premises, original.password);
   },
   lostInCopy: `select 1 from pg_class where relpersistence = 'u' and relkind = 'r' and pg_relation_size(oid) > 0
     union select 1 from pg_stat_activity where datname = current_database() and backend_type = 'client backend' and pid <> pg_backend_pid()`,
@@ -195,6 +198,12 @@ export const POSTGRES: Engine = {
   creation: (name, owner) => `create database ${name} owner ${owner ?? 'default'}`,
   async copy(admin, template, name) {
     for (const query of copying(template, name)) await runEach(admin, query);
+  },
+  async copyInUse(admin, original, name, account, { folder, run }) {
+    const dump = join(folder, `${name}.dump`);
+    for (const query of copying(original, name, 'template0')) await runEach(admin, query);
+    await run('pg_dump', ['--format=custom', '--no-sync', '--file', dump, original], loginVariables(account));
+    await run('pg_restore', ['--single-transaction', '--dbname', name, dump], loginVariables(account));
   },
   tables: async (link) => (await link.rows(TABLES)).map(({ name }) => String(name)),
   prepared: async (link) => (await link.rows(PREPARED)).map(({ xid }) => String(xid)),

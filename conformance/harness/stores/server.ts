@@ -120,6 +120,15 @@ export class DatabaseServer {
     return this.copyOf(await this.template(seed));
   }
 
+  /** Copies a database that has connections, and returns the name of the copy. */
+  async snapshotOf(original: string): Promise<string> {
+    const account = await this.account();
+    const { engine, premises } = this;
+    const { copyInUse } = engine;
+    if (copyInUse === undefined || premises === undefined) return this.copyOf(original);
+    return this.make((admin, name) => copyInUse(admin, original, name, account, premises));
+  }
+
   /** Returns its name. */
   emptyDatabase(): Promise<string> {
     return this.make((admin, name) => admin.rows(this.engine.creation(name, this.tenancy?.login?.user)));

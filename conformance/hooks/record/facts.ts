@@ -101,7 +101,7 @@ export interface CallRecord extends Partial<HookResponse> {
   readonly hasWriteArrivedLate?: true;
   readonly wasKilled?: true;
   /** What has happened while the call, or its job, was paused. */
-  readonly met?: 'top-up' | 'killed service' | 'killed replica' | 'crowd';
+  readonly met?: 'top-up' | 'killed service' | 'killed replica' | 'crowd' | 'lagging reads';
   /** Minutes have passed while the call was paused. */
   readonly wasDelayed?: true;
 }

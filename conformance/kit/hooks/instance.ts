@@ -12,6 +12,8 @@ export interface HooksSetting {
   readonly providerUrl: string;
   /** Only under a test with the option `database`: its URL through the harness's relay. It is the same in all cases. */
   readonly databaseUrl?: string;
+  /** Only if the test has started that database, and it is PostgreSQL or MySQL: the URL of a read replica, which sometimes lags. */
+  readonly databaseReadUrl?: string;
   /** Only if the option `database` has several stores: the same for each of them, by its name. `databaseUrl` is the first. */
   readonly databaseUrls?: Readonly<Record<string, string>>;
 }

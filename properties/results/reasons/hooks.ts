@@ -25,6 +25,7 @@ export type Circumstances = {
     | 'top-up'
     /** More calls than a pool has connections have come to one process. */
     | 'crowd'
+    | 'lagging reads'
     | 'kill'
     | 'restart'
     | 'lost request'

@@ -571,6 +571,16 @@ const AFTER_CROWD: readonly CauseRow[] = [
   },
 ];
 
+const AFTER_LAG: readonly CauseRow[] = [
+  {
+    codes: 'any',
+    when: { after: ['lagging reads'] },
+    cause:
+      '{interrupted} reads from the read replica, which does not have the last write yet, and acts on that old state',
+    fix: 'let each hook read the state of `key` and the funds from the primary. A replica may serve only what no hook changes',
+  },
+];
+
 const AFTER_KILLED_SERVICE: readonly CauseRow[] = [
   {
     codes: 'any',
@@ -618,6 +628,7 @@ const AFTER_KILLED_SERVICE: readonly CauseRow[] = [
 
 const ROWS = [
   ...AFTER_CROWD,
+  ...AFTER_LAG,
   ...AT_REPLICAS,
   ...AFTER_TOP_UP,
   ...BY_START_UP,

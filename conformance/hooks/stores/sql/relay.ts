@@ -49,6 +49,10 @@ export class DatabaseRelay {
 
   close(): void {
     this.listener.close();
+    this.cutConnections();
+  }
+
+  cutConnections(): void {
     for (const socket of this.sockets) socket.destroy();
   }
 

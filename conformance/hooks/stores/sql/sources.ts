@@ -24,6 +24,7 @@ import { ServerSite } from '../server-site.ts';
 import { StartedStores } from '../started-stores.ts';
 import { remembered, type StoreRequest, type StoreSource } from '../store.ts';
 import { type RelayedDatabase, SqlStore } from './database.ts';
+import { SqlReadReplica } from './read-replica.ts';
 import { DatabaseRelay, type Destination } from './relay.ts';
 import { StatementWatch } from './statement-watch.ts';
 import { queryForDriver, withPostgresDefaults } from './vendor-url.ts';
@@ -59,7 +60,15 @@ async function behindRelays(server: DatabaseServer, name: string): Promise<Closa
   const { engine, written } = server;
   const account = await server.account();
   const relays = await openRelays({ engine, account, enter: () => name }, written, (relay) => relay.urlOf(name));
-  return { ...relays, connect: () => engine.connect(account, name) };
+  const readReplica = new SqlReadReplica(server, name);
+  return {
+    ...relays,
+    readReplica,
+    readUrl: await readReplica.openUrl(relays.statements),
+    ofService: { ...relays.ofService, readUrl: await readReplica.openUrl(relays.ofService.statements) },
+    connect: () => engine.connect(account, name),
+    close: () => relays.close().then(() => readReplica.close()),
+  };
 }
 
 /**

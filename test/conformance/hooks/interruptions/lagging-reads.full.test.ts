@@ -1,0 +1,68 @@
+/** A started SQL store offers a read replica, which lags for some calls. */
+import { describe, expect, test, vi } from 'vitest';
+import { type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
+import { KNOWN } from '../../../known.ts';
+import { flat } from '../provider/adapter.ts';
+import { blamedIn, PROGRAMS } from '../run.ts';
+
+const WALLET = `${PROGRAMS}/replicated-wallet.mjs`;
+
+async function ask<Result>(url: string, route: string, body: object): Promise<Result> {
+  const response = await fetch(`${url}/${route}`, { method: 'POST', body: JSON.stringify(body) });
+  if (!response.ok) throw new Error(`the service has answered ${response.status}`);
+  return (await response.json()) as Result;
+}
+
+const overHttp: CreateHooks = ({ providerUrl }) => ({
+  reserve: ({ key, act }) => ask(providerUrl, 'reserve', { key, act }),
+  post: ({ key, act }) => ask(providerUrl, 'post', { key, act }),
+  release: ({ key, act }) => ask(providerUrl, 'release', { key, act }),
+  lookup: ({ key }) => ask(providerUrl, 'lookup', { key }),
+});
+
+const ledger: Ledger = {
+  open: ({ providerUrl, account, funds }) => ask(providerUrl, 'open', { account, funds }),
+  balance: ({ providerUrl, account }) => ask(providerUrl, 'balance', { account }),
+};
+
+describe.each(['postgres', 'mysql'] as const)('a service on %s', (kind) => {
+  const tested = (design: string, hooks: readonly string[]) =>
+    runConformance('hooks', overHttp, {
+      ledger,
+      database: { kind, setup: `node '${WALLET}' setup` },
+      provider: { run: `DESIGN='${design}' node '${WALLET}'`, kills: false, replicas: 1 },
+      cases: hooks.map((hook) => `hooks-${hook}-statements`),
+    });
+
+  test.each([
+    ['lookup at the replica', 'lookup', /^lookUp /],
+    ['funds at the replica', 'reserve', /^reserve hooks\/wrong-balance/],
+  ])('fails with its %s', KNOWN, async (design, hook, blamed) => {
+    const run = await tested(design, [hook]);
+    expect(blamedIn(run.result), run.text).toEqual([expect.stringMatching(blamed)]);
+    expect(flat(run)).toContain(`${hook} reads from the read replica`);
+  });
+
+  test('passes if only its ledger and a first try of lookup read from the replica', KNOWN, async () => {
+    const { exitCode, text } = await tested('', ['reserve', 'post', 'release', 'lookup']);
+    expect(exitCode, text).toBe(0);
+  });
+});
+
+test.each([
+  ['lookup at the replica', 1],
+  ['', 0],
+])('hooks that are a function get the URL too: the design "%s"', KNOWN, async (design, exitCode) => {
+  vi.stubEnv('DESIGN', design);
+  const { createHooks } = await import(WALLET);
+  async function direct(route: string, fields: { readonly databaseUrl: string }) {
+    const wallet = createHooks({ ...fields, databaseReadUrl: fields.databaseUrl });
+    return wallet[route](fields).finally(wallet.close);
+  }
+  const run = await runConformance('hooks', createHooks, {
+    ledger: { open: (fields) => direct('open', fields), balance: (fields) => direct('balance', fields) },
+    database: { kind: 'postgres', setup: `node '${WALLET}' setup` },
+    cases: ['hooks-lookup-statements'],
+  }).finally(() => vi.unstubAllEnvs());
+  expect(run.exitCode, run.text).toBe(exitCode);
+});
