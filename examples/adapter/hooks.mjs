@@ -19,6 +19,8 @@ export function createHooks({ providerUrl = process.env.PAYMENTS_URL }) {
 
   return {
     async reserve(fields) {
+      // The service knows no currency, and its accounts are in euros.
+      if (fields.act.currency !== 'EUR') return 'refused';
       const retry = () => authorize(fields, fields.key);
       const { status } = await authorize(fields, fields.key).catch(retry);
       return status === 'authorized' || status === 'captured' ? 'done' : 'refused';

@@ -49,6 +49,9 @@ func (books Books) hook(name string, field func(string) string) int {
 		if isKnown {
 			return doneIf(hold.State != "released", refused)
 		}
+		if field("act.currency") != "EUR" {
+			return refused
+		}
 		account := field("act.account")
 		amount, err := strconv.ParseInt(field("act.amount"), 10, 64)
 		if free, _, _ := books.balanceOf(account); err != nil || amount <= 0 || amount > free {

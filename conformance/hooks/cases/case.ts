@@ -41,9 +41,9 @@ const NEEDS = {
   ...NEEDS_BEFORE_START,
   holds: ({ canReserve }) => (canReserve ? null : 'only for hooks that can reserve'),
   /** The suite can read the fields of a payment, such as its amount, and so can compare them with the act. */
-  acts: ({ driver }) =>
-    driver.records === 'answers'
-      ? 'only for hooks that call the test provider or a mock, or whose effects file has "list"'
+  acts: ({ driver, setup }) =>
+    driver.records === 'answers' && !setup.books.hasLedger
+      ? 'only for hooks that have a `ledger`, that call the test provider or a mock, or whose effects file has "list"'
       : null,
   /** The user has not left out the fault by which the provider declines a request. */
   refusals: (trial) =>

@@ -13,6 +13,7 @@
 import { NotApplicable } from '../../io/could-not-run.ts';
 import { isObject, leavesOf } from '../../io/values.ts';
 import type { CompletedCall, Order } from '../record/facts.ts';
+import { tryOtherCurrency } from '../trial/other-currency.ts';
 import { endOrder, furtherHeldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
@@ -46,6 +47,11 @@ interface Variation {
 }
 
 export async function unusualActs(trial: HooksTrial): Promise<void> {
+  const hasTriedCurrency = await tryOtherCurrency(trial);
+  if (trial.driver.records === 'answers') {
+    if (hasTriedCurrency) return;
+    throw new NotApplicable('only for a ledger whose acts have a currency, and whose balances have `free`');
+  }
   if (trial.driver.records !== 'test provider') return varyEachField(trial);
   for (const act of AWKWARD_ACTS) {
     const childId = `Zo\u00eb ${act.account}`.slice(0, MAX_CHILD_ID_LENGTH);

@@ -19,9 +19,11 @@ export function boundLedger(
     deposit:
       ledger.deposit &&
       ((account, amount) => run(() => ledger.deposit?.({ ...setting, ...fieldsOf(account), amount }))),
-    act(account, amount) {
+    act(account, amount, currency = CURRENCY) {
       const fields = { amount, ...fieldsOf(account) };
-      return ledger.act === undefined ? { ...sample, ...fields } : ledger.act(fields);
+      if (ledger.act !== undefined) return ledger.act({ ...fields, currency });
+      /** An API whose sample has no currency knows only one. */
+      return { ...sample, ...fields, ...((sample === undefined || 'currency' in sample) && { currency }) };
     },
   };
 }

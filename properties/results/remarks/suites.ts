@@ -15,6 +15,7 @@ export const SUITE_REMARKS = {
     'An existing API ends a hold after more than an hour, and its effects file does not state how long a hold lasts.',
   ),
   'books-not-seen': warning('The service keeps the funds, and the suite can neither read nor measure them.'),
+  'currency-ignored': warning('An order in another currency is debited one to one.'),
   'service-not-killed': warning('The service cannot survive a restart, so the suite has not killed it.'),
   'needs-one-replica': warning(
     'The program fails only if it runs in two processes, or its second process cannot start.',

@@ -26,6 +26,7 @@ const ACCEPTED: Record<string, string[]> = {
 for (const name of ['python/right', 'redis/right', 'redis/right-watch', 'http/right', 'table/right'])
   searchTest(`${name} passes the default run`, async () => {
     const { hooks, ...options } = setUp(name, { kind: 'postgres', setup: migrate });
-    const { ok, text } = await runConformance('hooks', hooks, { ...options, acceptWarnings: ACCEPTED[name] });
+    const acceptWarnings = ['currency-ignored', ...(ACCEPTED[name] ?? [])];
+    const { ok, text } = await runConformance('hooks', hooks, { ...options, acceptWarnings });
     expect(ok, text).toBe(true);
   });

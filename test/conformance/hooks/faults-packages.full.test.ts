@@ -52,6 +52,6 @@ test('a post that debits outside its transaction is told to make one step of its
 
 test.each(sampleOf(namesOf(plan.right), 3, 2))('%s passes the default run', async (name) => {
   /** The services of `cards` and `seats` are test doubles, which keep their books in memory. */
-  const { ok, text } = await testProgram(name, { acceptWarnings: ['service-not-killed'] });
+  const { ok, text } = await testProgram(name, { acceptWarnings: ['service-not-killed', 'currency-ignored'] });
   expect(ok, text).toBe(true);
 });

@@ -71,6 +71,6 @@ test(
 
 for (const name of searchRows(Object.keys(plan).filter((each) => plan[each]?.isRight)))
   test(`${name} passes the default run`, { timeout: RIGHT_DESIGN_MS }, async () => {
-    const { ok, text } = await testProgram(name);
+    const { ok, text } = await testProgram(name, { acceptWarnings: ['currency-ignored'] });
     expect(ok, text).toBe(true);
   });

@@ -98,6 +98,7 @@ export const wallet =
         if (is('lazy expiry')) expire(books, 3600);
         if (books.holds[key]) return books.holds[key].state === 'released' ? 'refused' : 'done';
         if (typeof account !== 'string' || (is('limit') && (amount > 5_000 || seconds > 7200))) return 'refused';
+        if (act.currency === 'JPY' && !is('ignores the currency')) return 'refused';
         if (is('refuses more than a week') && seconds > WEEK) return 'refused';
         if (is('throws for more than a week') && seconds > WEEK) throw new Error('the hold is too long');
         if (is('accepts an hour too much') && seconds > WEEK + 3600) return 'refused';

@@ -8,9 +8,10 @@ import { Account, Reservation } from './wallet.entity';
 export class WalletService {
   constructor(private readonly dataSource: DataSource) {}
 
-  reserve(key: string, { account, amount }: Payment): Promise<boolean> {
+  reserve(key: string, { account, amount, currency }: Payment): Promise<boolean> {
     return this.withReservation(key, async (db, known) => {
       if (known) return known.state !== 'released';
+      if (currency !== 'EUR') return false;
       const payer = await db.findOne(Account, { where: { name: account }, lock: { mode: 'pessimistic_write' } });
       if (!payer || !(amount > 0 && amount <= payer.available)) return false;
       await db.update(Account, { name: account }, { available: payer.available - amount });

@@ -51,6 +51,13 @@ export const SUITE_ADVICE = {
     repair:
       'Add the option `ledger`, whose `open` makes an account with given funds, and whose `balance` reads it; neither `list` nor `always` takes its place. Accept the warning only if your service has no balances or stock.',
   },
+  'currency-ignored': {
+    tried:
+      'The case `hooks-acts` opened an account in EUR, and sent an order in JPY for it. The hooks accepted the order, and `free` fell by exactly its amount.',
+    why: 'An order for 1,900 yen then takes 19 euros, and one for 19 pounds does too.',
+    repair:
+      'Let `reserve`, or the `post` of post-only hooks, refuse an act whose `currency` is not that of its account, or convert the amount. Accept the warning only if no other currency can reach your hooks.',
+  },
   'service-not-killed': {
     tried:
       'The suite restarted your service once, to see whether it may kill it. The service did not start again, or had lost its payments, so no case killed it.',

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { runConformance } from '../../../../runs/library/conformance.ts';
+import { ledger, postOnly, wallet } from '../file-wallet.ts';
 import { served } from '../opened.ts';
-import { blamedIn, inFolder } from '../run.ts';
+import { blamedIn, inFolder, warningsIn } from '../run.ts';
 
 test.each([
   [
@@ -36,4 +37,22 @@ test.each([
   });
   expect(blamedIn(result), text).toEqual(blamed);
   expect(text).toMatch(blamed.length === 0 ? '1 passed' : '1 failed');
+});
+
+test.each([
+  ['refuses', wallet(), ledger, [0, 'passed']],
+  ['debits one to one', wallet('ignores the currency'), ledger, [2, 'passed', 'currency-ignored']],
+  ['posts one to one', postOnly(wallet('ignores the currency')), ledger, [2, 'passed', 'currency-ignored']],
+  [
+    'never gets',
+    wallet('ignores the currency'),
+    { ...ledger, act: ({ account, amount }: { account: string; amount: number }) => ({ account, amount }) },
+    [0, 'not applicable'],
+  ],
+])('a wallet that %s an order in another currency', async (_, hooks, ledger, expected) => {
+  const { exitCode, result, text } = await runConformance('hooks', hooks, {
+    ledger,
+    cases: ['hooks-plain', 'hooks-acts'],
+  });
+  expect([exitCode, result.cases.at(-1)?.verdict.verdict, ...warningsIn(result)], text).toEqual(expected);
 });

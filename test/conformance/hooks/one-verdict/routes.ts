@@ -55,8 +55,11 @@ export async function openRoute(route: Route): Promise<OpenRoute> {
         provider: { ...Object(backend.options.provider), replicas },
         replicas: 1,
       };
+      const all = { ledger, ...backend.options, ...options, ...ofService };
+      /** The wallet knows no currency. */
+      const acceptWarnings = [...(all.acceptWarnings ?? []), ...(options.cases ? [] : ['currency-ignored'])];
       try {
-        return await runConformance('hooks', target, { ledger, ...backend.options, ...options, ...ofService });
+        return await runConformance('hooks', target, { ...all, acceptWarnings });
       } finally {
         delete process.env.WALLET_ROUTE;
         delete process.env.WALLET_DESIGN;

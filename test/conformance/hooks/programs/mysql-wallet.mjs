@@ -50,8 +50,9 @@ export function createHooks({ databaseUrl }) {
   const lookup = async ({ key }) =>
     (await alone("SELECT id FROM holds WHERE id = ? AND state = 'posted'", key)).length > 0 ? 'done' : 'absent';
   return {
-    reserve: atomic(async (run, hold, { act: { account, amount }, seconds }) => {
+    reserve: atomic(async (run, hold, { act: { account, amount, currency }, seconds }) => {
       if (hold.state !== 'new') return hold.state === 'released' ? 'refused' : 'done';
+      if (currency === 'JPY') return 'refused';
       const [{ free }] = await run(
         `SELECT free FROM accounts WHERE id = ? ${is('lost-update') ? '' : 'FOR UPDATE'}`,
         account,

@@ -91,7 +91,7 @@ export function createHooks({ databaseUrl = process.env.DATABASE_URL } = {}) {
 
   const reserve = ({ key, act: { account, amount, currency } }) =>
     unless('reserve-no-transaction')(async (q) => {
-      if (closedInMemory.has(key)) return 'refused';
+      if (closedInMemory.has(key) || currency === 'JPY') return 'refused';
       if (is('wrong-amount')) amount = Math.round(amount / 100);
       if (is('expiry'))
         await q(
@@ -187,6 +187,7 @@ function journalHooks(transaction, alone) {
   return {
     reserve: ofKey(async (rows, add, act, q) => {
       if (rows.release || rows.hold) return rows.release ? 'refused' : 'done';
+      if (act.currency === 'JPY') return 'refused';
       await q('SELECT pg_advisory_xact_lock(2, hashtext($1))', act.account);
       const [{ used }] = await q(
         "SELECT coalesce(sum(CASE kind WHEN 'hold' THEN amount WHEN 'release' THEN -amount END), 0) AS used FROM journal WHERE account = $1",

@@ -53,7 +53,7 @@ test.each(sampleOf(RIGHT, 5, 1))('%s passes without a listener for the errors of
   vi.stubEnv('DEAF', '1');
   const urls = new Set();
   const { text } = await suite({}, (setting) => urls.add(setting.databaseUrl) && createHooks(setting));
-  expect([text, urls.size]).toEqual([expect.stringContaining('held: 24 passed'), 1]);
+  expect([text, urls.size]).toEqual([expect.stringContaining('held: 25 passed'), 1]);
 });
 
 /** Returns the hooks of the wallet, and how far ahead their clock has been at a call. They throw once their token is so many days old. */

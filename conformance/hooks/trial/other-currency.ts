@@ -1,0 +1,35 @@
+/**
+ * Checks that an order in another currency is not debited one to one. For example, 1,900 yen must not take 19 euros from an account. The
+ * hooks may refuse the order, convert its amount, or use another balance. A miss is only a warning, since some services get one currency.
+ */
+import { waitUntil } from '../../io/clock.ts';
+import { CURRENCY } from '../money/accounts.ts';
+import { MAX_LAG_MS } from '../record/retries.ts';
+import { RULE_OF } from '../record/violation.ts';
+import { fundsTakingHook } from './competitor.ts';
+import type { HooksTrial } from './trial.ts';
+
+/** No rate of exchange makes a yen worth a cent to the last digit of an amount. */
+const OTHER = 'JPY';
+const USUAL_AMOUNT = 1_901;
+
+/** Returns false if the ledger cannot show the debit, or if its acts have no currency. */
+export async function tryOtherCurrency(trial: HooksTrial): Promise<boolean> {
+  const { driver, money } = trial;
+  const { accounts } = driver;
+  if (accounts === undefined) return false;
+  const { account, amount } = accounts.chargeOf(USUAL_AMOUNT);
+  await driver.prepare();
+  if (!(await accounts.hasActsIn(OTHER, { account, amount })) || accounts.hasFree !== true) return false;
+  const [hook, order] = [fundsTakingHook(driver), driver.newOrder({ account, amount, currency: OTHER })];
+  const isDebited = async (): Promise<boolean> => (await accounts.balanceOf(account)).free === account.funds - amount;
+  if ((await driver.untilDone(hook, order)) === 'done' && (await waitUntil(isDebited, MAX_LAG_MS)))
+    trial.remark(
+      'currency-ignored',
+      `${hook} has accepted an order for ${amount} ${OTHER}, and has taken ${amount} from an account in ${CURRENCY}. Let it refuse an act in another currency than that of its account, or convert the amount`,
+    );
+  if (trial.canReserve) await driver.untilDone('release', order);
+  money.giveUpAccountOf(order);
+  trial.verdict.pass(RULE_OF[hook], `an order in ${OTHER} was tried`);
+  return true;
+}
