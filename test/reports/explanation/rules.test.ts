@@ -45,7 +45,7 @@ describe('reason codes', () => {
     for (const row of rows) {
       const texts = 'harm' in row ? row.harm : `${row.cause} ${row.fix}`;
       const named = [...texts.matchAll(/\{(\w+)\}/g)].map(([, name]) => name);
-      const isInterrupted = row.when?.after?.every((after) => /copy|rival|kill|request|reply|error/.test(after));
+      const isInterrupted = row.when?.after?.every((after) => /copy|rival|kill|request|reply|error|lag/.test(after));
       const ofCircumstances = [...Object.keys(row.when ?? {}), ...(isInterrupted ? ['interrupted'] : [])];
       for (const facts of row.codes?.map((code) => REASONS[code]) ?? [[]])
         expect([...facts, ...ofCircumstances], texts).toEqual(expect.arrayContaining(named));
