@@ -50,6 +50,7 @@ async function goOn(trial: HooksTrial, order: Order, { call, state, isDuplicate 
     return expectReleased(trial, order, state === 'overtaken' ? 'hooks/overtaken' : codeIfHeld);
   }
   await endOrder(trial, order, 'post');
+  if (call === 'reserve' && state === 'held') return;
   const suspect = call === 'reserve' && state === 'posted' ? REOPENED : undefined;
   await trial.verdict.blaming(suspect, () => trial.calls.untilDefinite('lookUp', order));
 }
@@ -83,7 +84,9 @@ async function restartService(trial: HooksTrial): Promise<void> {
 export async function repeatAfterRestarts(trial: HooksTrial): Promise<void> {
   if (trial.options.powerLoss?.isDefault === true) return cutPowerAfterEachWrite(trial);
   await learnWhetherServiceSurvives(trial);
-  for (const transition of transitionsOf(trial, 'held', 'posted', 'released')) {
+  const all = transitionsOf(trial, 'held', 'posted', 'released');
+  /** A baseline names a bug by the first violation, so the duplicates stay first. */
+  for (const transition of all.toSorted((one, other) => Number(other.isDuplicate) - Number(one.isDuplicate))) {
     const order = await orderIn(trial, transition);
     await trial.driver.kill();
     await goOn(trial, order, transition);

@@ -584,7 +584,7 @@ const AFTER_LAG: readonly CauseRow[] = [
 const AFTER_KILLED_SERVICE: readonly CauseRow[] = [
   {
     codes: 'any',
-    when: { killed: ['one replica'] },
+    when: { killed: ['one replica'], after: ['kill'] },
     cause:
       'one replica is killed during {interrupted}, and leaves a lock, a mark or half of its work in the store. Only a start of the program clears that, so the replica that goes on cannot end the order',
     fix: 'write the mark and the work in one transaction, or give the mark an expiry after which any replica finishes the work',

@@ -15,6 +15,7 @@ export function memoryWallet(bug) {
   };
   const createHooks = () => ({
     reserve({ key, act }) {
+      if (act.currency !== 'EUR') return 'refused';
       const isCovered = !funds.has(act.account) || ledger.balance(act).free >= act.amount;
       if (!holds.has(key)) holds.set(key, { ...act, state: isCovered ? 'held' : 'void' });
       return holds.get(key).state === 'void' ? 'refused' : 'done';

@@ -72,7 +72,7 @@ const records = () => readdirSync('.finality/runs').filter((name) => name.endsWi
 
 test('one failed case is one short failed test, which names no flag', async () => {
   const { failed } = await shown(cards(refusesARepeat), { cases: ['hooks-repeats'] });
-  expect(failed).toEqual([expect.stringContaining('A repeated post(key-2) returned "refused". Expected "done".')]);
+  expect(failed).toEqual([expect.stringContaining('A repeated post(key-3) returned "refused". Expected "done".')]);
   expect(failed[0]).not.toMatch(/--\w|Profile|Not tested/);
   expect(failed[0]?.split('\n').length).toBeLessThanOrEqual(15);
 });
