@@ -58,6 +58,7 @@ install_programs() {
   [ -z "${CHECKS:-}" ] || command -v nginx >/dev/null || apt_install nginx-light
   [ -z "${CHECKS:-}" ] || from_conda_forge mongod mongodb=7.0.34
   [ -z "${CHECKS:-}" ] || from_conda_forge docker-compose docker-compose=5.5.1
+  [ -z "${CHECKS:-}" ] || from_conda_forge valkey-server valkey-server=9.1.0
   from_conda_forge temporal temporalio-cli=1.7.0
   # `.ci/run` does not compile the starter and the tutorial in Go.
   [ -z "${CHECKS:-}" ] || from_conda_forge go go-nocgo=1.26.3

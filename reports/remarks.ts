@@ -3,6 +3,7 @@
  * warning that the user has not accepted also becomes a check without a verdict.
  */
 import {
+  canBeAccepted,
   isAcceptedBy,
   isWarning,
   type Remark,
@@ -84,7 +85,9 @@ export function checksOfWarnings(warnings: readonly Remark[]): readonly Check[] 
 }
 
 /** Says how to accept the warnings of these ids, in a file, in the library and in the command. */
-export function howToAccept(ids: readonly string[]): string {
+export function howToAccept(failingIds: readonly string[]): string {
+  const ids = failingIds.filter(canBeAccepted);
+  if (ids.length === 0) return 'This warning cannot be accepted, and "finality explain ID" says how to repair it';
   const field = `acceptWarnings: [${ids.map((id) => JSON.stringify(id)).join(', ')}]`;
   const flags = `--accept-warnings ${ids.map(quoted).join(' ')}`;
   const meant = ids.length === 1 ? 'this warning' : 'these warnings';

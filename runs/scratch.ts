@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { announceTag, startJanitorOfAll } from '../conformance/harness/process/janitor.ts';
+import { announceTag, startJanitorOfAll } from '../conformance/io/launch/janitor.ts';
 import { killStrays, START_LISTENERS } from '../conformance/io/launch/process.ts';
 import type { Tag } from '../conformance/io/launch/tree.ts';
 import { removeUnlessMounted } from '../conformance/io/mounts.ts';

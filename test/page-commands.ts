@@ -9,6 +9,7 @@
 import { spawnSync } from 'node:child_process';
 import {
   chmodSync,
+  chownSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -88,6 +89,8 @@ export const runPage = (page: string, isLeftOut: (commands: string) => boolean =
 interface Project {
   readonly path: string;
   readonly env: NodeJS.ProcessEnv;
+  /** The user and group that run the commands. */
+  readonly user?: number | undefined;
 }
 
 export function runBlocks(
@@ -105,6 +108,8 @@ export function runBlocks(
   writeFileSync(join(bin, 'finality'), `#!/bin/sh\nexec '${process.execPath}' '${COMMAND[0]}' "$@"\n`);
   chmodSync(join(bin, 'finality'), 0o755);
   cwd = project?.path ?? cwd;
+  const user = project?.user;
+  if (user !== undefined) chownSync(folder, user, user);
   const env = project?.env ?? { ...process.env, PATH: `${bin}${delimiter}${process.env.PATH ?? ''}`, NO_COLOR: '1' };
   const ran: Ran[] = [];
   const files = new Map<string, string[]>();
@@ -119,12 +124,18 @@ export function runBlocks(
     if (language !== 'sh' || isLeftOut(text)) continue;
     const next = blocks[index + 1];
     const shown = next?.info === 'text' && next.follows ? next.text.trimEnd() : '';
-    const { status, stdout, stderr } = spawnSync('bash', ['-c', `${STRICT}${text}printf %s "$PWD" > '${lastFolder}'`], {
-      cwd,
-      env,
-      encoding: 'utf8',
-      maxBuffer: 2 ** 28,
-    });
+    const { status, stdout, stderr } = spawnSync(
+      '/bin/bash',
+      ['-c', `${STRICT}${text}printf %s "$PWD" > '${lastFolder}'`],
+      {
+        cwd,
+        env,
+        uid: user,
+        gid: user,
+        encoding: 'utf8',
+        maxBuffer: 2 ** 28,
+      },
+    );
     ran.push({ commands: text.trimEnd(), code: status, output: `${stdout}${stderr}`, shown });
     if (existsSync(lastFolder)) cwd = readFileSync(lastFolder, 'utf8');
   }

@@ -23,6 +23,8 @@ import { code, cycleThrough, imports, isLent, type Source, sources, target } fro
 const WALL_CLOCK = 'conformance/io/clock.ts';
 /** It watches whether a user's machine reads the clock or chance, and uses no reading itself. */
 const AMBIENT_WATCH = 'model/machine/ambient.ts';
+/** It reads only the clock that it is given, in place of the machine's. */
+const RARE_CLOCKS = 'conformance/io/rare-clocks.ts';
 
 /** A role under test has a folder, with its definition in `role.ts`. Other code reaches it through the list of roles. */
 const ROLE_FOLDERS = [
@@ -431,7 +433,8 @@ const RULES: readonly Rule[] = [
     name: 'no clock, no entropy, no locale, no inexact arithmetic',
     because: 'the same draft, scenario and tape give the same bytes on every machine and Node version',
     offences: ({ path, text }) =>
-      (/^(runs|bin|test|scripts|bench)\//.test(path) && !isPure(path)) || path === WALL_CLOCK || path === AMBIENT_WATCH
+      (/^(runs|bin|test|scripts|bench)\//.test(path) && !isPure(path)) ||
+      [WALL_CLOCK, AMBIENT_WATCH, RARE_CLOCKS].includes(path)
         ? []
         : bannedCallsIn(code(text)),
     offenders: [

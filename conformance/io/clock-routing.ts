@@ -6,8 +6,10 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { syncBuiltinESMExports } from 'node:module';
 import timers from 'node:timers';
 import promises from 'node:timers/promises';
+import { DATE_FORMATS, formatOn, rareClocks } from './rare-clocks.ts';
 
 type Callable = (...args: never[]) => unknown;
+type Method = (...values: unknown[]) => unknown;
 
 interface Abortable {
   readonly signal?: AbortSignal;
@@ -35,14 +37,27 @@ export interface RoutedClock {
   clearImmediate(timer: unknown): void;
 }
 
-const running = new AsyncLocalStorage<RoutedClock | undefined>();
+/** Null stands for the real clock. */
+const running = new AsyncLocalStorage<RoutedClock | null>();
+let clockOfProcess: RoutedClock | undefined;
 const routers = new WeakSet<object>();
 /** Each puts back what one router has replaced. */
 const restorers: (() => void)[] = [];
 let users = 0;
 
 /** All that `work` does, also later in its callbacks and promises, uses this clock, or without one the real clock. */
-export const onClock = <Result>(clock: RoutedClock | undefined, work: () => Result): Result => running.run(clock, work);
+export const onClock = <Result>(clock: RoutedClock | undefined, work: () => Result): Result =>
+  running.run(clock ?? null, work);
+
+/** From now on, all code that is not within `onClock` uses this clock. */
+export function putProcessOn(clock: RoutedClock): void {
+  clockOfProcess = clock;
+}
+
+function currentClock(): RoutedClock | undefined {
+  const clock = running.getStore();
+  return clock === null ? undefined : (clock ?? clockOfProcess);
+}
 
 /**
  * It can be called again, and then mends what others have replaced since. The globals are put back once every caller has called the
@@ -63,10 +78,13 @@ export function routeClocks(): () => void {
   route(AbortSignal, 'timeout', timeoutSignalOn);
   route(Date, 'now', (clock) => () => clock.now);
   /** The fake timers of a test runner put an object without a prototype in its place. */
-  route(Object.getPrototypeOf(performance) ?? performance, 'now', ({ performance: fake }) => fake.now);
+  const ofPerformance: object = Object.getPrototypeOf(performance) ?? performance;
+  route(ofPerformance, 'now', ({ performance: fake }) => fake.now);
   route(process, 'hrtime', (clock) => clock.hrtime);
   route(process.hrtime, 'bigint', (clock) => Reflect.get(clock.hrtime, 'bigint'));
+  for (const [owner, name, fakeOn] of rareClocks(ofPerformance)) route(owner, name, fakeOn);
   routeDate();
+  routeFormatOfDates();
   syncBuiltinESMExports();
   users++;
   return () => {
@@ -88,14 +106,14 @@ function replace(owner: object, name: string, router: object): void {
 const isRealTimer = (timer: unknown): boolean =>
   typeof timer === 'object' && timer !== null && Object.getPrototypeOf(timer) !== Object.prototype;
 
-function route(owner: object, name: string, fakeOn: (clock: RoutedClock) => Callable): void {
-  const real: Callable = Reflect.get(owner, name);
-  if (routers.has(real)) return;
+function route(owner: object, name: string, fakeOn: (clock: RoutedClock, real: Method) => Callable): void {
+  const real: Method | undefined = Reflect.get(owner, name);
+  if (real === undefined || routers.has(real)) return;
   const router = new Proxy(real, {
     apply(target, self, args): unknown {
-      const clock = running.getStore();
+      const clock = currentClock();
       const isReal = clock === undefined || (name.startsWith('clear') && isRealTimer(args[0]));
-      return Reflect.apply(isReal ? target : fakeOn(clock), self, args);
+      return Reflect.apply(isReal ? target : fakeOn(clock, target.bind(self)), self, args);
     },
   });
   replace(owner, name, router);
@@ -111,6 +129,23 @@ function routeDate(): void {
   replace(globalThis, 'Date', router);
   /** Code that copies data often asks whether `value.constructor === Date`. */
   replace(Date.prototype, 'constructor', router);
+}
+
+/** `format` is a getter, which returns a bound function. */
+function routeFormatOfDates(): void {
+  const described = Object.getOwnPropertyDescriptor(DATE_FORMATS, 'format');
+  const realGetter = described?.get;
+  if (described === undefined || realGetter === undefined || routers.has(realGetter)) return;
+  function get(this: object): Method {
+    const real: Method = realGetter?.call(this);
+    return (date) => {
+      const clock = currentClock();
+      return clock === undefined ? real(date) : formatOn(clock, real)(date);
+    };
+  }
+  routers.add(get);
+  Object.defineProperty(DATE_FORMATS, 'format', { ...described, get });
+  restorers.push(() => Object.defineProperty(DATE_FORMATS, 'format', described));
 }
 
 function abortErrorOf(signal: AbortSignal | undefined): Error {

@@ -48,6 +48,12 @@ export async function catchUp(): Promise<void> {
   for (let turn = 0; turn < READING_TURNS; turn++) await yieldToEventLoop();
 }
 
+/** Matches Node's names for work that ends by itself soon, such as `GetAddrInfoReqWrap`, `FSReqPromise` and `ConnectWrap`. */
+const NATIVE_REQUEST = /Req|ConnectWrap/;
+
+/** Whether this process waits for a file, a name or a connection. */
+export const hasNativeWork = (): boolean => process.getActiveResourcesInfo().some((name) => NATIVE_REQUEST.test(name));
+
 /** The time that is left until a deadline may be negative, and Node would print a warning for such a delay. */
 export const asDelay = (ms: number): number => Math.max(0, ms);
 

@@ -53,8 +53,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
     this.variant = variant;
     const { target } = options;
     const skipsWeeks = variant.movesProcessClock === true && target.isBuiltin !== true;
-    const hasDataOnDisk = (): boolean => (target.diskOf?.(dataDir)?.size ?? 0) > 0;
-    this.processClock = skipsWeeks && target.takesVariables ? new ProcessClock(dataDir, hasDataOnDisk) : undefined;
+    this.processClock = skipsWeeks && target.takesVariables ? new ProcessClock(dataDir) : undefined;
     this.realTimeWatch = skipsWeeks && target.runsInHarness ? new RealTimeWatch() : undefined;
     const variables = () => this.processClock?.variables;
     this.driver = new SinkDriver({
@@ -121,7 +120,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
       return await this.driver.start();
     } catch (error) {
       const isOfSink = error instanceof CannotStart || error instanceof Unanswered;
-      if (!isOfSink || processClock?.variables.LD_PRELOAD === undefined) throw error;
+      if (!isOfSink || processClock?.variables.FINALITY_FENCE === undefined) throw error;
       processClock.giveUp(`it does not start on the harness's clock: ${error.message}`);
       await this.incarnations.stopForRestart();
       return this.driver.start();

@@ -1,5 +1,6 @@
 /** Whether one run passes: it has ended, is large enough, and the baseline excuses each of its failures. */
 
+import { isAcceptedBy, isIdOfWarning, isWarning } from '../../properties/results/remarks/index.ts';
 import { counted } from '../characters.ts';
 import type { Check } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
@@ -41,6 +42,7 @@ export function reasonsForRun(entry: PolicyEntry, run: GivenRun, excuses: Excuse
     ...shortfalls(entry, run),
     ...objectionsToChecks,
     ...unknownBugs(excuses.baseline, record).map((why) => reason('no', why)),
+    ...gapsThatAreWarnings(record).map((why) => reason('missing', why)),
     ...signsOfEditing(record).map((why) => reason('missing', why)),
   ];
   if (objections.length > 0) return objections;
@@ -48,6 +50,17 @@ export function reasonsForRun(entry: PolicyEntry, run: GivenRun, excuses: Excuse
   const held = `${counted(required.length - excused, 'required check')} held`;
   const summary = excused === 0 ? held : `${held}, ${excused} accepted by the baseline`;
   return [reason('yes', [summary, warningCount(remarksOfRun(record)) ?? [], caveatsOf(run)].flat().join('; '))];
+}
+
+/** Outside CI, a run notes some warnings only as gaps. The gate counts them wherever the run was made. */
+function gapsThatAreWarnings(record: RunRecord): readonly string[] {
+  const { acceptedWarnings = [] } = effortOf(record);
+  return remarksOfRun(record)
+    .filter((each) => !isWarning(each) && isIdOfWarning(each.id) && !isAcceptedBy(acceptedWarnings, each.id))
+    .map(
+      ({ id, text }) =>
+        `the run could not test ${text}. The gate counts that as the warning ${id}: run the test on another machine, or write acceptWarnings: ["${id}"] into its options`,
+    );
 }
 
 /** The baseline excuses only violations, so a check without a verdict is always missing evidence. */

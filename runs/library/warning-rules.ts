@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import { nearestText } from '../../model/nearest-name.ts';
 import {
+  canBeAccepted,
   isIdOfWarning,
   nameInId,
   REMARKS,
@@ -35,6 +36,12 @@ function warningIds(ids: readonly string[] = []): readonly string[] {
   if (!Array.isArray(ids) || ids.some((id) => typeof id !== 'string'))
     throw usageError('acceptWarnings is no list of ids', "Write a list such as ['books-not-seen'].");
   const unknown = ids.map(nameInId).find((name) => !Object.hasOwn(REMARKS, name) && !RETIRED_IDS.includes(name));
+  const serious = ids.find((id) => !canBeAccepted(id));
+  if (serious !== undefined)
+    throw usageError(
+      `the warning "${serious}" cannot be accepted`,
+      `"finality explain ${serious}" says how to repair it.`,
+    );
   if (unknown === undefined) return ids.filter(isIdOfWarning);
   throw usageError(
     `the accepted warning "${unknown}" does not exist (${nearestText(unknown, Object.keys(REMARKS))})`,

@@ -8,6 +8,7 @@ import { DAY, SECOND } from '../effects-file/lengths.ts';
 import type { SharedClock } from './shared-clock.ts';
 import { Strays } from './strays.ts';
 import { Thread, threadIdsOf } from './threads.ts';
+import { armedTimersOf } from './unseen-waits.ts';
 import { type Sleeper, wakeOrder } from './wake-order.ts';
 import { type DueUntil, NOTHING_IS_DUE, WatchedThread } from './watched-thread.ts';
 
@@ -22,6 +23,8 @@ export interface Timer {
 const MAX_ROUNDS = 400;
 /** Turns of the event loop in which the harness accepts, reads and passes on what a process has sent. */
 const PASSING_TURNS = 4;
+/** The timers of a process are examined once the clock has jumped by so much, and again whenever that has grown fourfold. */
+const FIRST_LOOK_AT_TIMERS_MS = 5 * SECOND;
 /** The servers that the harness starts. Their timers end the waits of their clients, as that of a blocking pop does. */
 const STORE = /^(postgres|mariadbd|mysqld|redis-server)\n/;
 /** No client waits for the timers of these processes, and waking them after every jump would take much of a search. */
@@ -46,6 +49,9 @@ interface Follower {
    * round, and only in an active process are the parked threads polled.
    */
   isActive: boolean;
+  /** The clock's offset when the process was added, and after how much more its timers are examined next. */
+  readonly firstOffset: number;
+  timersDueAfterMs: number;
 }
 
 /** The outcome of a poll: whether any thread has run since the poll before. */
@@ -88,7 +94,8 @@ export class Followers {
     const parent = parentOf(pid);
     const broker = this.brokers.find(({ pids }) => pids.includes(pid)) ?? this.processes.get(parent)?.broker;
     const role = broker === undefined ? undefined : 'store';
-    this.processes.set(pid, { threads: new Map(), parent, broker, role, isActive: false });
+    const timers = { firstOffset: this.clock.offset, timersDueAfterMs: FIRST_LOOK_AT_TIMERS_MS };
+    this.processes.set(pid, { threads: new Map(), parent, broker, role, isActive: false, ...timers });
   }
 
   /**
@@ -108,7 +115,9 @@ export class Followers {
     this.nextDeadline = Math.min(hiddenDeadline, ...this.sleepers.map(({ deadline }) => deadline));
     for (const [pid, follower] of this.processes) {
       if (follower.role === undefined) this.classify(pid, follower);
-      if (follower.role === 'program') this.examineSuspectWaits(follower);
+      if (follower.role !== 'program') continue;
+      this.examineSuspectWaits(follower);
+      this.examineTimersIfDue(pid, follower);
     }
     return true;
   }
@@ -261,6 +270,15 @@ export class Followers {
   /** A wait is suspect if it has lasted through a long jump without a published deadline: it may have a timeout in real time. */
   private examineSuspectWaits({ threads }: Follower): void {
     for (const watched of threads.values()) if (watched.takeSuspectWait()) this.strays.examineWait(watched.thread);
+  }
+
+  private examineTimersIfDue(pid: number, follower: Follower): void {
+    const jumpedMs = this.clock.offset - follower.firstOffset;
+    if (jumpedMs < follower.timersDueAfterMs) return;
+    follower.timersDueAfterMs = 4 * jumpedMs;
+    const armed = armedTimersOf(pid);
+    this.addNewProcesses();
+    this.strays.examineTimers(pid, armed);
   }
 
   private addNewProcesses(): void {

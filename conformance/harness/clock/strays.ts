@@ -25,6 +25,8 @@ export class Strays {
   private readonly goTools = new Set<string>();
   /** The directions of sockets that have a timeout, such as `read socket:[8812]`. */
   private readonly socketTimeouts = new Set<string>();
+  /** The numbers of the descriptors whose timers the library moves. A forked process inherits those, so they count for every process. */
+  private readonly movedTimers = new Set<string>();
 
   constructor(clock: SharedClock) {
     this.clock = clock;
@@ -38,6 +40,7 @@ export class Strays {
    *   4711     1  /work  /bin:/usr/bin  python3  it is about to start python3, in this folder and with this PATH;
    *                                              1 says that the new environment keeps the clock
    *   timeout  read socket:[8812]  1             reads of this socket have a timeout now (1), or have none (0)
+   *   timerfd  7                                 the library has set the timer of this descriptor
    *   loader   /usr/bin/go                       this program is a tool of Go
    *   stray    /srv/pay   it uses an alarm, …    the launcher cannot move the clock of this program, for this reason
    */
@@ -46,6 +49,7 @@ export class Strays {
       const [pidOrKind = '', ...fields] = line.split('\t');
       const [program = '', why = ''] = fields;
       if (pidOrKind === 'timeout') this.noteSocketTimeout(fields);
+      else if (pidOrKind === 'timerfd') this.movedTimers.add(fields[0] ?? '');
       else if (pidOrKind === 'loader') this.goTools.add(program);
       else if (pidOrKind === 'stray') this.found(program, why);
       else {
@@ -108,6 +112,13 @@ export class Strays {
       program,
       `it waits with a timeout in the system call ${call}, past the functions that the clock replaces`,
     );
+  }
+
+  /** Takes the `armedTimersOf` a process. Call `readReports` between the two, since the library reports a timer before it arms it. */
+  examineTimers(pid: number, armed: readonly string[]): void {
+    const program = armed.some((each) => !this.movedTimers.has(each)) ? programOf(pid) : undefined;
+    if (program !== undefined && !this.isExcused(program))
+      this.found(program, 'it sets a timerfd past the functions that the clock replaces');
   }
 
   /** The path of the clock's folder may lead through symbolic links, so only the last two names are compared. */

@@ -1,5 +1,5 @@
 /** Finds a thread that waits with a timeout of which the clock's library knows nothing. /proc shows the system call that it is in. */
-import { readlinkSync } from 'node:fs';
+import { readdirSync, readlinkSync } from 'node:fs';
 import { attempt, procFile } from '../../io/launch/tree.ts';
 import type { ThreadId } from './waker.ts';
 
@@ -69,4 +69,11 @@ export function timedCallOf({ pid, tid }: ThreadId, socketTimeouts: ReadonlySet<
   const isTimed =
     'pointer' in timeout ? argument(timeout.pointer) !== 0n : BigInt.asIntN(32, argument(timeout.ms)) > 0n;
   return isTimed ? name : undefined;
+}
+
+/** The descriptors of the process that are armed timers. A wait for such a timer has no timeout of its own. */
+export function armedTimersOf(pid: number): readonly string[] {
+  return (attempt(() => readdirSync(`/proc/${pid}/fd`)) ?? [])
+    .filter((descriptor) => attempt(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`)) === 'anon_inode:[timerfd]')
+    .filter((descriptor) => /^it_value: \((?!0, 0\))/m.test(procFile(`${pid}/fdinfo/${descriptor}`)));
 }

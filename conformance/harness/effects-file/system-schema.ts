@@ -178,7 +178,7 @@ export const effectsFileSchema = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'Only for hooks: weeks may pass on a store or service that runs already, where your jobs may then delete all old data.',
+      'Lifts the fence, so your jobs may delete old data outside the test. For hooks, weeks then also pass on a store or service that runs already.',
     ),
 });
 

@@ -1,9 +1,10 @@
 /** Whether the power of a target can be cut at all. */
+import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { NotJudged } from '../../io/could-not-run.ts';
 import { Disk } from '../../io/power/disk.ts';
 import { supervisorProgram } from '../../io/power/supervisor-program.ts';
 import type { TargetBase } from '../process/targets/target.ts';
-import type { PowerCoverage } from './coverage.ts';
+import { MISSING_SYNC, type PowerCoverage } from './coverage.ts';
 import type { PowerLoss } from './supply.ts';
 
 function whyNotFor({ cannotCrash, server, runsInHarness }: TargetBase): string | null {
@@ -23,11 +24,23 @@ export async function refuseDaemonOfSetup(folder: string): Promise<void> {
     );
 }
 
-type WhyNot = { readonly whyNot: string };
+interface WhyNot {
+  readonly whyNot: string;
+  /** The target could have power cuts on another machine. */
+  readonly isOfMachine: boolean;
+}
+
+/** A developer's machine may lack what CI has. So this is a warning only in CI, as a test with `.only` fails only there. */
+export function powerNotCut(why: string): Remark {
+  const warning = remark('power-not-cut', `${MISSING_SYNC}, since the supervisor cannot run: ${why}`);
+  const isInCi = !['', '0', 'false'].includes(process.env.CI ?? '');
+  return isInCi ? { ...warning, text: `the suite could not test ${warning.text}` } : { ...warning, kind: 'not tested' };
+}
 
 function supervisedPower(whyNot: string | null, coverage: PowerCoverage): PowerLoss | WhyNot {
   const supervisor = whyNot === null ? supervisorProgram() : { whyNot };
-  return 'path' in supervisor ? { program: supervisor.path, coverage, culprits: new Set() } : supervisor;
+  if ('whyNot' in supervisor) return { ...supervisor, isOfMachine: whyNot === null };
+  return { program: supervisor.path, coverage, culprits: new Set() };
 }
 
 /** For `--power-loss`. Returns undefined if the power cannot be cut. The coverage then says why, and the suite runs with plain kills. */

@@ -15,7 +15,7 @@
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { blamed } from '../power/blame.ts';
 import { PowerCoverage } from '../power/coverage.ts';
-import { defaultPowerLossFor } from '../power/run.ts';
+import { defaultPowerLossFor, powerNotCut } from '../power/run.ts';
 import type { Control } from '../power/supply.ts';
 import type { CaseContext, CaseSettings, RunnableCase, TrialOutcome } from './one-trial.ts';
 import type { CaseSource } from './plays.ts';
@@ -43,7 +43,10 @@ async function runWithPowerCuts(
   });
   const coverage = new PowerCoverage();
   const powerLoss = defaultPowerLossFor(context.settings.target, coverage);
-  if ('whyNot' in powerLoss) return withGap(powerLoss.whyNot);
+  if ('whyNot' in powerLoss) {
+    const remarks = powerLoss.isOfMachine ? [powerNotCut(powerLoss.whyNot)] : [];
+    return withGap(powerLoss.whyNot, mergeFacts(passed.facts, { remarks }));
+  }
 
   const again = { first: source.again(), again: () => source.again() };
   const settings = { ...context.settings, powerLoss };

@@ -58,7 +58,8 @@ export function buildSuiteResult(target: string, progress: SuiteProgress): Confo
 
 /** Returns what takes the place of a role's line about power cuts. Under `--power-loss`, the coverage has lines of its own. */
 function gapsOfPowerCut({ powerCoverage, state: { facts } }: SuiteProgress): readonly string[] {
-  if (powerCoverage !== undefined || facts.hasCutPower) return [];
+  const hasRemark = facts.remarks.some(({ id }) => id === 'power-not-cut');
+  if (powerCoverage !== undefined || facts.hasCutPower || hasRemark) return [];
   return [facts.whyNoPowerCut === null ? WITHOUT_POWER_LOSS : `${MISSING_SYNC}: ${facts.whyNoPowerCut}`];
 }
 

@@ -4,9 +4,9 @@ import { chmodSync, chownSync, existsSync, mkdirSync, mkdtempSync } from 'node:f
 import { delimiter, join, resolve } from 'node:path';
 import { within } from '../../io/clock.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
+import { announceTag } from '../../io/launch/janitor.ts';
 import { Process } from '../../io/launch/process.ts';
 import { shellWord } from '../../io/launch/shell.ts';
-import { announceTag } from '../process/janitor.ts';
 import type { Premises } from './engine.ts';
 
 /** PostgreSQL refuses to run as root. */

@@ -159,6 +159,7 @@ async function postInStages(trial: HooksTrial, clock: HooksClock, lengthsMs: rea
     await skipAndNoteGaps(trial, clock, expiryOf(hold) - LEFT_MS, text);
     if (!(await stillWorks(trial))) {
       findings.gaps.add(stoppedWorking(holdMs));
+      findings.hasStoppedInSkip = true;
       clock.resumeNoLaterThan(skippedBefore);
       driver.accounts?.forgetFailure();
       return money.stopComparing();
@@ -176,7 +177,7 @@ export async function tryLongHolds(trial: HooksTrial, clock: HooksClock): Promis
   driver.beginTrace();
   const longestMs = await longestHoldMs(trial, LONGEST_HOLD_MS);
   if (longestMs <= USUAL_HOLD_MS || !(await expectNoOverflow(trial, clock, longestMs))) return;
-  const gap = longestMs > USUAL_SKIP_MS ? await gapIfWeeksMustNotPass(trial, clock) : undefined;
+  const gap = longestMs > USUAL_SKIP_MS ? gapIfWeeksMustNotPass(trial) : undefined;
   if (gap !== undefined) return noteGap(trial, gap);
   await leaveOneReplica(trial);
   await postInStages(trial, clock, [...EARLIER_STAGES_MS.filter((ms) => ms < longestMs), longestMs]);

@@ -38,18 +38,6 @@ export async function ordersBeforeRestart(trial: HooksTrial): Promise<readonly [
   return orders;
 }
 
-/** Makes the experiment for a case that needs none of its earlier orders any more. The service runs again afterwards, and the next call starts the hooks. */
-export async function losesBooksInRestart(trial: HooksTrial): Promise<boolean> {
-  const { driver } = trial;
-  const [paid, reserved] = await ordersBeforeRestart(trial);
-  const loss = await lossInRestart(trial, paid, reserved);
-  for (const order of [paid, reserved]) trial.money.giveUpAccountOf(order);
-  driver.accounts?.forgetFailure();
-  /** The hooks may have a login that the service has lost. */
-  await driver.fixture.connection.kill();
-  return loss !== undefined;
-}
-
 /** Call this first in a case that kills the service. If the experiment is due, the case is then played again with its result. */
 export async function learnWhetherServiceSurvives(trial: HooksTrial): Promise<void> {
   const { driver, play } = trial;

@@ -18,7 +18,7 @@ import type { HooksCase } from './case.ts';
 const NEEDS_REAL_TIME = 'the case has not passed with the clock of the hooks ahead, so it must wait in real time';
 
 /** Right hooks respond so if their service turns away a request from the future. */
-const NO_DEFINITE_RESPONSE: readonly Code[] = ['hooks/never-clear', 'hooks/throws'];
+export const NO_DEFINITE_RESPONSE: readonly Code[] = ['hooks/never-clear', 'hooks/throws'];
 
 const onlyOnMovedClock = (id: string, saw: string): string =>
   `hooks whose clock is some seconds ahead of their servers, since ${id} has passed only in real time: if clocks may differ so in production, look into this failure: ${saw}`;

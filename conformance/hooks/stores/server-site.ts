@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Followers } from '../../harness/clock/followers.ts';
 import { SharedClock } from '../../harness/clock/shared-clock.ts';
-import { removeFolder, startJanitor } from '../../harness/process/janitor.ts';
+import { removeFolder, startJanitor } from '../../io/launch/janitor.ts';
 import { killStrays } from '../../io/launch/process.ts';
 
 export class ServerSite {

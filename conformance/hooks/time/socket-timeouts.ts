@@ -5,8 +5,8 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { ClientRequest } from 'node:http';
 import type { Socket } from 'node:net';
+import type { SkippingClock } from '../../harness/clock/skipping-clock.ts';
 import { isObject } from '../../io/values.ts';
-import type { SkippingClock } from './skipping-clock.ts';
 
 const REQUEST_SENT = 'http.client.request.start';
 

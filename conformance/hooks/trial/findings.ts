@@ -21,6 +21,8 @@ export class Findings {
   readonly gaps = new Set<string>();
   /** The lines under `Not tested` about clocks that this case could not move. */
   readonly unmovedClocks = new Set<string>();
+  /** The hooks or their service have died or stopped working while time was skipped. */
+  hasStoppedInSkip = false;
   /** Why the vendor's service gets the direct URLs of its stores, and not those of relays. It is null unless relays have failed. */
   whyServiceIsDirect: string | null;
   /** An earlier case has seen the hooks send requests of HTTP/1.1, and nothing in another protocol. */

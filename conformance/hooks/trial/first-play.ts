@@ -86,7 +86,7 @@ export function firstPlayOf(options: TrialOptions<HooksTarget>, learnt: Learnt, 
     isOneProcess: learnt.needsOneProcess || cannotFallBackToOneProcess,
     /** Such a case begins with the jobs of its calls. */
     startsAlone: wantsClockForJobs && isClockForJobs,
-    /** The first case reports the connections that bypass the relays, and `hooks-time` must know them before weeks pass. */
-    watchesSockets: learnt.records === null || demands.id === 'hooks-time',
+    /** The first case reports the connections that bypass the relays. */
+    watchesSockets: learnt.records === null,
   };
 }

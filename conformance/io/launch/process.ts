@@ -3,8 +3,9 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { StringDecoder } from 'node:string_decoder';
 import { waitUntil, within } from '../clock.ts';
+import { killGroup, noteGroup } from './janitor.ts';
 import { asOneProcess, shellWord } from './shell.ts';
-import { SUPERVISIONS } from './supervision.ts';
+import { ENCLOSURES, type Enclosure, SUPERVISIONS, type Supervision } from './supervision.ts';
 import { findTree, killFound, newTag, signal, type Tag, tagging } from './tree.ts';
 
 export interface Launch {
@@ -183,11 +184,19 @@ export class Process {
   }
 }
 
+/** The words before the shell. A process can have only one supervisor, which therefore serves both the data folder and the fence. */
+function supervisorOf(supervision: Supervision | undefined, fence: Enclosure['supervisor']): readonly string[] {
+  if (supervision !== undefined) return [supervision.program, ...(fence?.options ?? []), ...supervision.options()];
+  return fence === undefined ? [] : [fence.path, ...fence.options, '--only-changes'];
+}
+
 /** Starts `PREFIX… SUPERVISOR… /bin/sh -c SCRIPT` in a new process group. */
 function spawnShell(launch: Launch, tag: Tag): ChildProcess {
-  const { kind, env = process.env, dataDir, prefix = [], user } = launch;
+  const { command, kind, env: given = process.env, dataDir, prefix = [], user } = launch;
   const supervision = dataDir === undefined || launch.isObserver === true ? undefined : SUPERVISIONS.get(dataDir);
-  const supervisor = supervision === undefined ? [] : [supervision.program, ...supervision.options()];
+  const enclosure = ENCLOSURES.get(given.FINALITY_FENCE ?? '');
+  const env = enclosure?.environmentOf(command, given) ?? given;
+  const supervisor = supervisorOf(supervision, enclosure?.supervisor);
   const [program = '', ...args] = [...prefix, ...supervisor, '/bin/sh', '-c', shellScriptOf(launch, tag)];
   const stream = kind === 'script' && launch.keepsOutput !== true ? 'ignore' : 'pipe';
   supervision?.beforeStart();
@@ -195,11 +204,19 @@ function spawnShell(launch: Launch, tag: Tag): ChildProcess {
     detached: true,
     uid: user,
     gid: user,
-    stdio: supervision === undefined ? stream : [stream, stream, stream, 'pipe'],
+    stdio: supervisor.length === 0 ? stream : [stream, stream, stream, 'pipe'],
     env: dataDir === undefined ? env : { ...env, FINALITY_DATA_DIR: dataDir },
   });
-  /** The fourth pipe leads to the supervisor. A process that could not be started has no streams. */
-  if (child.stdio?.[3]) supervision?.attach(child.stdio[3] as Socket, launch.isQuery === true);
+  enclosure?.noteStart(child.pid, command);
+  noteGroup(child, tag);
+  /** The fourth pipe leads to the supervisor, which kills the command when that pipe closes. A process that could not be started has no streams. */
+  const socket = child.stdio?.[3] as Socket | undefined;
+  if (socket && supervision) supervision.attach(socket, launch.isQuery === true);
+  else
+    socket
+      ?.on('error', () => {})
+      .unref()
+      .resume();
   return child;
 }
 
@@ -225,4 +242,5 @@ export function killStrays(folder: string): void {
   const tags = new Set([...dataDirs].flatMap(([tag, dataDir]) => (dataDir.startsWith(folder) ? [tag] : [])));
   for (const tag of tags) dataDirs.delete(tag);
   if (tags.size > 0) killFound(() => findTree((tag) => tags.has(tag)));
+  for (const tag of tags) killGroup(tag);
 }

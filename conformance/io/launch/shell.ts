@@ -28,6 +28,9 @@ export function asOneProcess(command: string): string {
   return ANY_ASSIGNMENT.test(command) ? `exec env ${command}` : `exec ${command}`;
 }
 
+/** The command without the assignments that hold the values of its placeholders. */
+export const withoutValues = (command: string): string => command.replace(VALUE_ASSIGNMENTS, '');
+
 const SINGLE_QUOTED = /'[^']*'/;
 
 /** A piece of what `shellWord` writes: a quoted part, an escaped quote, or a character of a plain word. */

@@ -14,3 +14,14 @@ export interface Supervision {
 
 /** By data folder. */
 export const SUPERVISIONS = new Map<string, Supervision>();
+
+/** A fence around each command that has its name in the variable FINALITY_FENCE. See `conformance/harness/fence/`. */
+export interface Enclosure {
+  /** The program that is put before the command, with its words for the fence. Without it, only a Node program is fenced, by a script. */
+  readonly supervisor: { readonly path: string; readonly options: readonly string[] } | undefined;
+  environmentOf(command: string, env: NodeJS.ProcessEnv): NodeJS.ProcessEnv;
+  noteStart(pid: number | undefined, command: string): void;
+}
+
+/** By name. */
+export const ENCLOSURES = new Map<string, Enclosure>();

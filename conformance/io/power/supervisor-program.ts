@@ -5,6 +5,7 @@ import { release, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { excerpt } from '../../../model/excerpt.ts';
 import { provideBuild } from '../c-build.ts';
+import { startJanitor } from '../launch/janitor.ts';
 import { builtFile, IS_SOURCE, packaged } from '../package-files.ts';
 import { realProcess } from '../real-process.ts';
 
@@ -25,7 +26,11 @@ function provide(): Supervisor {
   if (process.platform !== 'linux') return { whyNot: `it needs Linux, and this system is ${process.platform}` };
   /** Any user may run it from there, which the cache does not allow. */
   const folder = mkdtempSync(join(tmpdir(), 'finality-supervisor-'));
-  realProcess.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  const dismissJanitor = startJanitor(folder);
+  realProcess.once('exit', () => {
+    rmSync(folder, { recursive: true, force: true });
+    dismissJanitor();
+  });
   chmodSync(folder, 0o711);
   const path = join(folder, 'supervisor');
   const whyNot = compileTo(path) ?? whyItFails(path);

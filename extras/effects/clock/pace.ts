@@ -1,5 +1,6 @@
 /** The two ways in which time can pass for a program: on a clock that the harness moves, or in real time. */
 import type { Followers, Timer } from '../../../conformance/harness/clock/followers.ts';
+import type { Fence } from '../../../conformance/harness/fence/fence.ts';
 
 export interface Pace {
   readonly isVirtual: boolean;
@@ -15,7 +16,14 @@ export interface Pace {
   step(ms: number): Promise<void> | undefined;
 }
 
-export const virtualPace = (followers: Followers): Pace => ({
+/** Why a program must do without the clock because of its fence, if so. The words can follow "since". */
+export function whyFenceStopsClock({ whyNot, refused }: Fence): string | undefined {
+  const why =
+    whyNot ?? (refused && `the program needs ${refused}, which is outside the test, while the clock is ahead`);
+  return why && `${why}: keep all data in {dir}, or set "longSkips": true if your jobs may delete all old data there`;
+}
+
+export const virtualPace = (followers: Followers, fence: Fence): Pace => ({
   isVirtual: true,
   get nextTimerMs() {
     return followers.nextDeadline - followers.clock.now;
@@ -25,10 +33,13 @@ export const virtualPace = (followers: Followers): Pace => ({
   },
   longestStepMs: Infinity,
   get whyNot() {
-    return followers.whyNot;
+    return followers.whyNot ?? whyFenceStopsClock(fence);
   },
   rest: (isOver) => followers.rest(isOver),
-  step: (ms) => void followers.clock.advance(ms),
+  step(ms) {
+    if (fence.allowsLead(followers.clock.offset + ms)) followers.clock.advance(ms);
+    return undefined;
+  },
 });
 
 /** In real time, so much passes between two looks at the processes. */

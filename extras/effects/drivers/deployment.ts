@@ -6,13 +6,14 @@
 
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import type { Socket } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Followers } from '../../../conformance/harness/clock/followers.ts';
 import { isComputing } from '../../../conformance/harness/clock/threads.ts';
 import { DAY } from '../../../conformance/harness/effects-file/lengths.ts';
 import { instanceNamesOf, type Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { Fence } from '../../../conformance/harness/fence/fence.ts';
 import type { RawRequest } from '../../../conformance/harness/mocks/request.ts';
-import { removeFolder } from '../../../conformance/harness/process/janitor.ts';
+import { removeFolder } from '../../../conformance/io/launch/janitor.ts';
 import { killFound, pidsFrom } from '../../../conformance/io/launch/tree.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
 import { Database } from '../database/database.ts';
@@ -40,6 +41,8 @@ export class Deployment {
   readonly databases: readonly Database[];
   /** The processes that follow its virtual clock; undefined in real time. */
   readonly followers: Followers | undefined;
+  /** Keeps those processes inside the test while their clock is ahead. */
+  readonly fence: Fence | undefined;
   /** One for the whole search. Once the program was seen never to rest, its use of the processor says nothing. */
   readonly processor: { isAlwaysBusy: boolean };
   /** Connects to a sandbox that the harness has started, by the name of its provider. */
@@ -83,6 +86,10 @@ export class Deployment {
     this.processor = processor;
     this.followers = followers;
     this.firstOffset = this.offset;
+    this.fence = followers && new Fence({ folder: dirname(site.folder), followers, isLifted: spec.longSkips });
+    if (site.isContained) this.fence?.admitAllPorts();
+    /** The clock may still lead from the deployment before. */
+    this.fence?.allowsLead(this.offset);
     this.site = site;
     this.stores = stores;
     this.databases = stores.filter((store) => store instanceof Database);
@@ -216,6 +223,8 @@ export class Deployment {
     for (const edge of this.edges ?? []) edge.close();
     this.site.clear();
     removeFolder(this.dir);
+    this.fence?.close();
+    if (this.fence !== undefined) removeFolder(this.fence.journal.folder);
     for (const store of this.stores) await store.close();
   }
 

@@ -5,8 +5,8 @@
 import { resolve } from 'node:path';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
 import { secretsOf } from '../../../conformance/harness/mocks/webhooks.ts';
-import { announceTag } from '../../../conformance/harness/process/janitor.ts';
 import { filledCommand } from '../../../conformance/io/launch/filled-command.ts';
+import { announceTag } from '../../../conformance/io/launch/janitor.ts';
 import type { Launch } from '../../../conformance/io/launch/process.ts';
 import { filledText, PLACEHOLDER, type Values } from '../../../conformance/io/values.ts';
 import { environmentOf } from '../sandbox/environment.ts';
@@ -54,7 +54,7 @@ export function launchOf(
   return {
     command: filledCommand(command, PLACEHOLDER, values),
     cwd: resolve(here, filledText(service?.cwd ?? spec.cwd ?? '.', runValues)),
-    env: environmentOf(spec, site, here, dir, variables, ofHarness),
+    env: { ...environmentOf(spec, site, here, dir, variables, ofHarness), ...deployment.fence?.variables },
     dataDir: deployment.dir,
     prefix: (host ?? site).network.prefix,
     tag: announceTag(site.folder),

@@ -148,7 +148,10 @@ export class RunContext {
     });
     this.watchdog = new Watchdog(spec.limits.runMs, this.log, this.faults);
     const { followers } = deployment;
-    const pace = followers === undefined ? realPace(() => deployment.isComputing, this.pause) : virtualPace(followers);
+    const pace =
+      followers && deployment.fence
+        ? virtualPace(followers, deployment.fence)
+        : realPace(() => deployment.isComputing, this.pause);
     this.scheduler = new Scheduler(this, pace);
     this.polls = new Polls(options.pollingTransactions ?? root?.pollingTransactions ?? [], deployment.routine, {
       now: this.now,

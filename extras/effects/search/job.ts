@@ -9,6 +9,7 @@ import type { Control, Cut } from '../../../conformance/harness/power/supply.ts'
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
 import { reportBlindSpots } from '../check/blind-spots.ts';
+import { whyFenceStopsClock } from '../clock/pace.ts';
 import { Deployment, type OpenableServer } from '../drivers/deployment.ts';
 import type { Driver } from '../drivers/driver.ts';
 import { driverFor } from '../drivers/index.ts';
@@ -72,6 +73,8 @@ export interface JobOptions extends Pick<RunOptions, 'spec' | 'here' | 'watcher'
   newStores(followers: Followers | undefined): readonly OpenableServer[];
   /** Sets the clock back before a new deployment, if that can be done. */
   resetClock(): void;
+  /** All later runs of the search are made in real time. */
+  giveUpClock(why: string): void;
   /** The processes that follow this job's clock. Undefined if it runs without one. */
   followers(): Followers | undefined;
 }
@@ -171,6 +174,8 @@ export class Job implements Activity {
     } finally {
       signal?.removeEventListener('abort', halt);
       context.end();
+      const whyNoClock = deployment.fence && whyFenceStopsClock(deployment.fence);
+      if (whyNoClock !== undefined) this.options.giveUpClock(whyNoClock);
       if (!keepsDeployment) await this.clear();
     }
   }

@@ -15,9 +15,9 @@ import { Followers } from '../../../conformance/harness/clock/followers.ts';
 import { SharedClock } from '../../../conformance/harness/clock/shared-clock.ts';
 import type { Grain } from '../../../conformance/harness/effects-file/lengths.ts';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
-import { removeFolder, startJanitor } from '../../../conformance/harness/process/janitor.ts';
 import { type FaultSchedule, scheduleText } from '../../../conformance/harness/search/faults.ts';
 import { within } from '../../../conformance/io/clock.ts';
+import { removeFolder, startJanitor } from '../../../conformance/io/launch/janitor.ts';
 import { killStrays } from '../../../conformance/io/launch/process.ts';
 import { realProcess } from '../../../conformance/io/real-process.ts';
 import { Slots } from '../../../conformance/kit/slots.ts';
@@ -31,7 +31,7 @@ import { Job, type JobOptions, type Part } from './job.ts';
 import { confirmShortestJump, hasOpenJump, searchJumps } from './jumps.ts';
 import { withMissingSync } from './missing-sync.ts';
 import { playOutlastingRetries } from './outages.ts';
-import { betterOf, mayWorkInRealTime, whyClockCannotWork } from './real-time.ts';
+import { betterOf, judgedWithoutFence, mayWorkInRealTime, whyClockCannotWork } from './real-time.ts';
 import { isReused, Reuse } from './reuse.ts';
 import { playRoot } from './root.ts';
 import { hasPassed, type Run } from './run.ts';
@@ -136,6 +136,10 @@ export class EffectsPlayer {
     if (isClockOptional && this.processor.isAlwaysBusy) this.knownWhyRealTime ??= RESTLESS;
     /** Once a process is seen to ignore the clock, this schedule and all later ones are run without it. */
     if (this.whyRealTime() !== undefined) return this.play(schedule, root, purpose, traced);
+    if (run.behindFence !== undefined) {
+      const needsClock = run.time?.jumpMs !== undefined;
+      return judgedWithoutFence(run, run.behindFence, needsClock ? undefined : await playOnce(true), isRoot);
+    }
     /** Exact steps are tried before real time is. */
     const awaitsConfirmation = purpose !== 'confirm' && run.broken.length > 0;
     if (!isClockOptional || awaitsConfirmation || traced !== undefined || !mayWorkInRealTime(run, isRoot)) return run;
@@ -329,6 +333,9 @@ export class EffectsPlayer {
       isKeeping,
       newStores: servers.newStores,
       resetClock,
+      giveUpClock: (why) => {
+        this.knownWhyRealTime ??= why;
+      },
       followers,
       processor: this.processor,
     });

@@ -8,6 +8,7 @@ import { hasPassed, type Run } from './run.ts';
 export const BY_FLAG = '--real-time was given';
 export const FOR_POWER_LOSS = '--power-loss needs it';
 const OWN_DATABASE = 'your own database server';
+const FOR_FENCE = 'the run without faults fails behind the fence';
 const FOR_ONE_SCHEDULE = 'a schedule works only in real time';
 
 /** The program relies on a server that the harness does not start. */
@@ -46,6 +47,19 @@ export function betterOf(underClock: Run, real: Run | undefined, isRoot: boolean
     whyRealTime: isRoot ? `${subject} works only in real time` : FOR_ONE_SCHEDULE,
     warnings: [...real.warnings, remark('real-time', gap)],
   };
+}
+
+/**
+ * Takes a run that has failed after the fence had ignored a change. In real time nothing is ignored, so the same failure there is the
+ * program's own. Otherwise, and if the schedule cannot be run in real time, the failure becomes the `warning`.
+ */
+export function judgedWithoutFence(fenced: Run, warning: Remark, real: Run | undefined, isRoot: boolean): Run {
+  if (real?.broken.some((id) => fenced.broken.includes(id))) return real;
+  const { behindFence: _, ...run } = fenced;
+  const withoutFailure = { ...run, broken: [], alsoBroken: [], harms: [], story: [] };
+  /** The search builds on the fault points of the run without faults, which must be those of a program that works. */
+  const chosen = isRoot && real !== undefined && hasPassed(real) ? { ...real, whyRealTime: FOR_FENCE } : withoutFailure;
+  return { ...chosen, warnings: [...chosen.warnings, warning] };
 }
 
 /**

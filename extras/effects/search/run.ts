@@ -125,6 +125,8 @@ export const runSchema = playedSchema.extend({
   unknownTimerReads: z.array(z.string()).optional(),
   /** What keeps it from being judged was done by a slow timer, such as a call that the file does not name. */
   isProblemLate: z.boolean().optional(),
+  /** Only of a run that has failed after the fence had ignored a change: the warning that shows both. */
+  behindFence: storedRemarkSchema.optional(),
   /** Why it was run in real time. */
   whyRealTime: z.string().optional(),
   /** Only of the run without faults: how long those sleeps were that the clock has skipped. */

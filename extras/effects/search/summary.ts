@@ -7,6 +7,7 @@
 import { createHash } from 'node:crypto';
 import { horizonOf } from '../../../conformance/harness/effects-file/horizon.ts';
 import { type CallEvent, callsIn, changesIn } from '../../../conformance/harness/events/events.ts';
+import { hasInterfered, violationBehindFence } from '../../../conformance/harness/fence/verdicts.ts';
 import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { distinctRemarks, type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -102,6 +103,7 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     ...(isFaultless && { requestMs: Object.fromEntries(context.requestMs), gaps: context.gaps }),
     ...(context.schedule.length === 0 && requestsOf(history)),
     ...(isFaultless && { unknownTimerReads, idleSleepsMs: scheduler.loops.skippedLengthsMs }),
+    ...behindFenceIn(context, violations, scrubbed),
     coveredMs: scheduler.loops.coveredMs,
     ...(problem !== undefined &&
       (context.isProblemLate || (isFaultless && unknownTimerReads.length > 0)) && { isProblemLate: true }),
@@ -116,6 +118,17 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     ...(context.path.outlasted.size > 0 && { hasOutlastedOutage: true }),
     ...(scheduler.isVirtual && { time: { jumpMs: time?.jumpMs, turnMs: time?.turnMs } }),
   };
+}
+
+function behindFenceIn(
+  { deployment: { fence } }: RunContext,
+  [first]: readonly Violation[],
+  scrubbed: Scrub,
+): Pick<Run, 'behindFence'> {
+  if (first === undefined || fence === undefined || !hasInterfered(fence)) return {};
+  const remedy = 'write into {dir}, or set "longSkips": true if your jobs may delete all old data there';
+  const warning = violationBehindFence(fence, `${idOf(first)}: ${first.text}`, remedy);
+  return { behindFence: { ...warning, text: scrubbed(warning.text) } };
 }
 
 function unseenIn(context: RunContext, scrubbed: Scrub): Unseen[] {

@@ -13,6 +13,8 @@ export interface RemarkDefinition {
   readonly kind: RemarkKind;
   /** One sentence for the manual's table. If the id takes a subject, the sentence says what the subject is. */
   readonly meaning: string;
+  /** The warning stands for a violation, so no user can accept it. */
+  readonly cannotBeAccepted?: true;
 }
 
 /** The key of each row is an id. Users' files name those ids, so an id that is deleted moves to `RETIRED_IDS`. */

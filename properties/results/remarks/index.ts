@@ -63,9 +63,12 @@ export const nameInId = (id: string): string => id.split(':', 1)[0] ?? id;
 export const isIdOfWarning = (id: string): boolean =>
   Object.entries(REMARKS).some(([name, { kind }]) => name === nameInId(id) && kind === 'warning');
 
+export const canBeAccepted = (id: string): boolean =>
+  !Object.entries(REMARKS).some(([name, definition]) => name === nameInId(id) && 'cannotBeAccepted' in definition);
+
 /** An accepted name, such as `lost-proof`, covers every subject of that name. */
 export const isAcceptedBy = (acceptedIds: readonly string[], id: string): boolean =>
-  acceptedIds.includes(id) || acceptedIds.includes(nameInId(id));
+  canBeAccepted(id) && (acceptedIds.includes(id) || acceptedIds.includes(nameInId(id)));
 
 /** The options `failOnWarnings` and `acceptWarnings` of one run. */
 export const warningRulesSchema = z

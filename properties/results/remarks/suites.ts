@@ -11,6 +11,15 @@ export const SUITE_REMARKS = {
   'clock-not-moved': warning(
     'A clock could not be put forward, so no release on a timeout was tested. The subject is `hooks`, `service`, `store` or `sink`.',
   ),
+  'violated-behind-fence': {
+    ...warning(
+      'A program breaks a rule after the test has kept it from data outside the test, while its clock was ahead. This warning cannot be accepted.',
+    ),
+    cannotBeAccepted: true,
+  },
+  'power-not-cut': warning(
+    'The machine cannot simulate a power cut, so a missing sync would pass. Outside CI this is only a gap, but the CI gate counts it as a warning.',
+  ),
   'hold-length-not-stated': warning(
     'An existing API ends a hold after more than an hour, and its effects file does not state how long a hold lasts.',
   ),

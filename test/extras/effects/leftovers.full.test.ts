@@ -46,7 +46,7 @@ it('a read-only folder is removed, also by a user who is not root', () => {
     fs.mkdirSync('run/cache/module', { recursive: true });
     fs.chmodSync('run/cache', 0o555);
     removeFolder('run');`;
-  const janitor = running('removeFolder', 'conformance/harness/process/janitor.ts', lines);
+  const janitor = running('removeFolder', 'conformance/io/launch/janitor.ts', lines);
   const { status, stderr } = spawnSync(process.execPath, janitor, { cwd: home, encoding: 'utf8' });
   expect([status, readdirSync(home)], stderr).toEqual([0, []]);
 });

@@ -47,11 +47,10 @@ void stop_if_any_bit(int number, int argument, uint32_t bits);
 /* filter.c: puts this process and all its descendants under those rules. Returns false with errno if that is refused. */
 bool install_filter(void);
 
-/* waits.c, readings.c, unmoved.c and contacts.c each add the rules for their calls. */
+/* waits.c, readings.c and unmoved.c each add the rules for their calls. */
 void watch_waits(void);
 void watch_readings(void);
 void watch_unmoved_timers(void);
-void watch_contacts(void);
 
 /* waits.c: returns true if the call is a timed wait, whose end the tracer must then pass to `end_wait`. */
 bool begin_wait(const Call *call);
@@ -70,10 +69,6 @@ void shift_result(const Call *call);
 
 /* unmoved.c: tells the harness if the call sets a timer that the kernel keeps. */
 void report_if_unmoved(const Call *call);
-
-/* contacts.c: whether the call connects a socket or opens a file. The tracer must then pass its end to `report_contact_of`. */
-bool is_contact(const Call *call);
-void report_contact_of(const Call *call);
 
 /* exec.c: prepares a process that has just loaded a program, and tells the harness of it. Returns whether the launcher moves its clock. */
 bool prepare_program(pid_t process);

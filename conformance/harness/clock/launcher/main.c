@@ -70,7 +70,6 @@ __attribute__((noreturn)) static void become_command(const int gate[2]) {
   watch_waits();
   watch_readings();
   watch_unmoved_timers();
-  watch_contacts();
   if (!install_filter()) report_stray(program, "this system does not allow the launcher's seccomp filter", errno);
   become_program();
 }

@@ -40,14 +40,13 @@ static bool begin_call(pid_t thread) {
   Call call;
   if (!is_moved_thread(thread) || !read_call(thread, &call)) return false;
   report_if_unmoved(&call);
-  return begin_wait(&call) || needs_shift(&call) || is_contact(&call);
+  return begin_wait(&call) || needs_shift(&call);
 }
 
 static void end_call(pid_t thread) {
   Call call;
   if (end_wait(thread) || !read_call(thread, &call)) return;
-  if (is_contact(&call)) report_contact_of(&call);
-  else shift_result(&call);
+  shift_result(&call);
 }
 
 static void serve_stop(pid_t thread, int event, int signal) {

@@ -18,8 +18,7 @@
  * - timers: `alarm`, `ualarm`, `setitimer`, `timer_settime`, `timerfd_settime`.
  *
  * For its own bookkeeping it also replaces `setsockopt`, `timer_create`, `timer_delete`, the functions that signal a condition,
- * and those that start a program. Its `socket` turns off Nagle's algorithm. `connect`, `open`, `openat` and `fopen` report what data
- * the program uses (contacts.h).
+ * and those that start a program. Its `socket` turns off Nagle's algorithm.
  */
 #pragma once
 #undef _FORTIFY_SOURCE

@@ -15,7 +15,7 @@
 enum program_kind {
   /* It takes its time from the C library, or nothing can move its clock. */
   NOT_LAUNCHED,
-  /* It is written in Go, or linked statically. */
+  /* It is written in Go, is linked statically, or is Bun, which waits past the C library. */
   LAUNCHED,
   /* The command `go`, its compiler or its linker. They keep the real time, by which `go` removes old entries from its cache. They are
    * traced all the same, since `go run` starts the program. */
@@ -53,17 +53,17 @@ static inline int is_static(int file, const Elf64_Ehdr *header) {
   return 1;
 }
 
-/* Where the section begins in which Go's linker describes the build, or 0 if there is none. */
-static inline off_t go_build_info(int file, const Elf64_Ehdr *header) {
-  static const char WANTED[] = ".go.buildinfo";
+/* Where the section of this name begins, or 0 if there is none. */
+static inline off_t section_of(int file, const Elf64_Ehdr *header, const char *wanted) {
+  const ssize_t size = strlen(wanted) + 1;
   Elf64_Shdr sections[64];
   char names[2048];
   ssize_t count = pread(file, sections, sizeof sections, header->e_shoff) / (ssize_t)sizeof *sections;
   if (header->e_shstrndx >= count) return 0;
   ssize_t length = pread(file, names, sizeof names, sections[header->e_shstrndx].sh_offset);
   for (int n = 0; n < count && n < header->e_shnum; n++) {
-    int is_name_read = sections[n].sh_name + (ssize_t)sizeof WANTED <= length;
-    if (is_name_read && !memcmp(names + sections[n].sh_name, WANTED, sizeof WANTED)) return sections[n].sh_offset;
+    int is_name_read = sections[n].sh_name + size <= length;
+    if (is_name_read && !memcmp(names + sections[n].sh_name, wanted, size)) return sections[n].sh_offset;
   }
   return 0;
 }
@@ -82,8 +82,9 @@ static inline enum program_kind kind_of_file(int file) {
   struct stat status;
   int is_elf = pread(file, &header, sizeof header, 0) == sizeof header && !memcmp(header.e_ident, ELFMAG, SELFMAG);
   if (!is_elf || header.e_ident[EI_CLASS] != ELFCLASS64 || header.e_machine != EM_X86_64) return NOT_LAUNCHED;
-  off_t build_info = go_build_info(file, &header);
-  if (!build_info && !is_static(file, &header)) return NOT_LAUNCHED;
+  /* Go's linker describes the build in the first of these sections. The second is that of Bun's engine. */
+  off_t build_info = section_of(file, &header, ".go.buildinfo");
+  if (!build_info && !section_of(file, &header, "__DATA,__jsc_opcodes") && !is_static(file, &header)) return NOT_LAUNCHED;
   /* A traced program would not gain its privileges. */
   if (fstat(file, &status) || status.st_mode & (S_ISUID | S_ISGID) || is_unlaunched_file(file)) return NOT_LAUNCHED;
   return build_info && is_go_tool(file, build_info) ? GO_TOOL : LAUNCHED;

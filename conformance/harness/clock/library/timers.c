@@ -2,6 +2,7 @@
  * off what is left of them: after a jump of 45 seconds, an alarm that had 60 seconds left is set anew to 15. */
 #include "wait.h"
 #include <linux/futex.h>
+#include <stdio.h>
 #include <sys/ioctl.h>
 #include <sys/timerfd.h>
 
@@ -157,7 +158,18 @@ static int arm(enum kind kind, intptr_t id, int flags, struct itimerspec value, 
   return failed;
 }
 
+/* The harness takes any other armed descriptor for one that a raw system call has set. */
+static void report_descriptor(int file) {
+  static char is_reported[MAX_TIMERS];
+  char line[32];
+  if (!shared || file < 0 || (file < MAX_TIMERS && is_reported[file])) return;
+  if (file < MAX_TIMERS) is_reported[file] = 1;
+  sprintf(line, "timerfd\t%d\n", file);
+  report(line);
+}
+
 int timerfd_settime(int file, int flags, const struct itimerspec *value, struct itimerspec *old) {
+  report_descriptor(file);
   return arm(DESCRIPTOR, file, flags, *value, old);
 }
 

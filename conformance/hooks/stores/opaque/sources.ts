@@ -38,6 +38,7 @@ export function onVendorsStore(directUrl: string, address: TcpAddress): StoreSou
   return {
     isShared: true,
     remoteHost,
+    address,
     lockName: `${remoteHost ?? 'localhost'}:${address.port}`,
     async open({ user }) {
       if (!(await isListening(address, CONNECT_MS))) throw unreachable(directUrl);

@@ -154,6 +154,7 @@ export function onVendorsServer(url: string, title: string, written: WrittenData
   };
   return {
     isShared: true,
+    address,
     remoteHost: server.accounts.map(({ address }) => remoteHostOf(address))[0],
     async open({ user, locks }) {
       const database = await remembered(onVendorsServers, JSON.stringify([wholeUrl, written.ignore]), open);

@@ -6,7 +6,7 @@ enum { SMALLEST_PAGE = 4096, MAX_LINKS = 40 };
 /* Always false. A process that was killed meanwhile refuses too, and has nothing to hide. */
 static bool failed(const Call *call) {
   bool is_refused = errno == EACCES || errno == EPERM;
-  if (is_refused && ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_ID_VALID, &call->id) == 0) report("hidden %u", call->pid);
+  if (is_refused && follows_syncs && ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_ID_VALID, &call->id) == 0) report("hidden %u", call->pid);
   return false;
 }
 

@@ -21,14 +21,32 @@
 #define WATCH_WITH_FLAG(name, argument, flags) \
   IF(BPF_JEQ, SYS_##name, 4), LOAD(args[argument]), IF(BPF_JSET, flags, 1), WAIT, ALLOW
 
-static struct sock_filter rules[] = {
-    /* The calls of another architecture have other numbers, so the harness is told that it cannot see them. */
+/* The filter is made of these groups of rules. The first that names a call decides. */
+
+/* The calls of another architecture have other numbers, so the supervisor must know that it cannot read them. */
+static const struct sock_filter FOREIGN_CALLS[] = {
     LOAD(arch), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, OWN_ARCHITECTURE, 1, 0), WAIT,
     LOAD(nr), IF(BPF_JGE, FIRST_FOREIGN_CALL, 1), WAIT,
+};
 
-    /* Syncs. sync_file_range is none: it neither writes metadata nor flushes the cache of the disk. */
-    WATCH(fsync), WATCH(fdatasync), WATCH(sync), WATCH(syncfs), WATCH_WITH_FLAG(msync, 2, MS_SYNC),
+/* sync_file_range is no sync: it neither writes metadata nor flushes the cache of the disk. */
+static const struct sock_filter SYNCS[] = {WATCH(fsync), WATCH(fdatasync), WATCH(sync), WATCH(syncfs), WATCH_WITH_FLAG(msync, 2, MS_SYNC)};
 
+static const struct sock_filter SQLITE_STEPS[] = {WATCH(pwrite64), IF(BPF_JEQ, SYS_fcntl, 4), LOAD(args[1]), IF(BPF_JEQ, F_SETLK, 1), WAIT, ALLOW};
+
+/* What the fence needs besides CHANGES: the calls that reach a server, change the attributes of a file, or open one for writing. */
+static const struct sock_filter FENCED_CALLS[] = {
+    WATCH(connect), WATCH(bind), WATCH(sendto), WATCH(sendmsg), WATCH(sendmmsg),
+    WATCH(fchmod), WATCH(fchmodat), WATCH(fchmodat2), WATCH(fchown), WATCH(fchownat), WATCH(utimensat),
+    WATCH(setxattr), WATCH(lsetxattr), WATCH(fsetxattr), WATCH(removexattr), WATCH(lremovexattr), WATCH(fremovexattr),
+    WATCH_WITH_FLAG(openat, 2, O_ACCMODE | O_CREAT | O_TRUNC),
+#ifdef SYS_open
+    WATCH(chmod), WATCH(chown), WATCH(lchown), WATCH(utime), WATCH(utimes), WATCH(futimesat),
+    WATCH_WITH_FLAG(open, 1, O_ACCMODE | O_CREAT | O_TRUNC),
+#endif
+};
+
+static const struct sock_filter CHANGES[] = {
     /* Changes of a file's bytes. Each write may be a sync too, by the flags of its descriptor. */
     WATCH(write), WATCH(writev), WATCH(pwrite64), WATCH(pwritev), WATCH(pwritev2),
     WATCH(sendfile), WATCH(splice), WATCH(copy_file_range),
@@ -47,20 +65,21 @@ static struct sock_filter rules[] = {
 
     /* A clone replaces the bytes of a file by those of another. */
     IF(BPF_JEQ, SYS_ioctl, 5), LOAD(args[1]), IF(BPF_JEQ, FICLONE, 1), WAIT, IF(BPF_JEQ, FICLONERANGE, 1), WAIT,
-    ALLOW,
 };
 
-static struct sock_filter rules_for_sqlite[] = {
-    LOAD(arch), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, OWN_ARCHITECTURE, 1, 0), ALLOW,
-    LOAD(nr), WATCH(pwrite64),
-    IF(BPF_JEQ, SYS_fcntl, 3), LOAD(args[1]), IF(BPF_JEQ, F_SETLK, 1), WAIT,
-    ALLOW,
-};
+static const struct sock_filter OTHER_CALLS[] = {ALLOW};
 
-#define PROGRAM_OF(all) (struct sock_fprog){sizeof all / sizeof *all, all}
+#define APPEND(group) (end = mempcpy(end, group, sizeof group))
 
 static int install(bool is_for_sqlite) {
-  struct sock_fprog program = is_for_sqlite ? PROGRAM_OF(rules_for_sqlite) : PROGRAM_OF(rules);
+  struct sock_filter rules[BPF_MAXINSNS], *end = rules;
+  APPEND(FOREIGN_CALLS);
+  if (is_for_sqlite) APPEND(SQLITE_STEPS);
+  else if (follows_syncs || watched_folder) APPEND(SYNCS);
+  if (fence_folder) APPEND(FENCED_CALLS);
+  if (fence_folder || !is_for_sqlite) APPEND(CHANGES);
+  APPEND(OTHER_CALLS);
+  struct sock_fprog program = {end - rules, rules};
   unsigned long flags = SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV;
   return syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags, &program);
 }

@@ -8,6 +8,7 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
+#include <sys/socket.h>
 #include <sys/wait.h>
 
 enum { CANNOT_SUPERVISE = 125, NOT_FOUND = 127, RECHECK_MS = 1 };
@@ -17,20 +18,21 @@ enum { CANNOT_SUPERVISE = 125, NOT_FOUND = 127, RECHECK_MS = 1 };
 #define WAKE_ON_SAME_PROCESSOR 1UL
 
 static const char USAGE[] =
-    "usage: supervisor [--boot-id FILE] [--changes FOLDER [--only-changes] | --sqlite FOLDER] COMMAND..., with a socket as descriptor 3\n";
+    "usage: supervisor [--alone] [--fence FOLDER] [--boot-id FILE] [--changes FOLDER [--only-changes] | --sqlite FOLDER] COMMAND..., with a socket as descriptor 3\n";
 
 static pid_t command;
 /* The pipe on which the stand-in waits for the command's status. */
 static int to_stand_in;
 static char children_path[64];
 static const char *boot_id_file;
-/* False with --only-changes: no power is cut, so the harness need not know what is durable. */
-static bool follows_syncs = true;
+bool follows_syncs = true;
 static bool is_for_sqlite;
 static bool is_resume_due;
 static bool fails_changes;
+/* With --alone, the stand-in has the other end of the harness's socket. So its death, by any signal, kills the command. */
+static int end_of_stand_in = -1;
 
-static int must(int result, const char *what) {
+int must(int result, const char *what) {
   if (result >= 0) return result;
   fprintf(stderr, "%s: %s\n", what, strerror(errno));
   _exit(CANNOT_SUPERVISE);
@@ -99,7 +101,7 @@ static void admit_call(const Call *call) {
 
 static void serve_call(void) {
   Call call = {0};
-  if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_RECV, &call) != 0) return;
+  if (ioctl(LISTENER, SECCOMP_IOCTL_NOTIF_RECV, &call) != 0 || stop_at_fence(&call)) return;
   if (is_for_sqlite) {
     if (!serve_sqlite_call(&call)) kill_all();
   } else if (!hold_if_asked(&call)) admit_call(&call);
@@ -189,11 +191,21 @@ static int stand_in(int from_supervisor) {
   return 128 + WTERMSIG(status);
 }
 
+static void stand_in_for_harness(void) {
+  int ends[2];
+  must(socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends), "socketpair");
+  end_of_stand_in = must(fcntl(ends[1], F_DUPFD_CLOEXEC, LISTENER + 1), "fcntl");
+  close(ends[1]);
+  if (ends[0] != HARNESS) must(dup2(ends[0], HARNESS), "dup2"), close(ends[0]);
+}
+
 int main(int count, char **words) {
+  if (count > 1 && strcmp(words[1], "--alone") == 0) stand_in_for_harness(), words++, count--;
+  if (count > 2 && strcmp(words[1], "--fence") == 0) fence_folder = words[2], words += 2, count -= 2;
   if (count > 2 && strcmp(words[1], "--boot-id") == 0) boot_id_file = words[2], words += 2, count -= 2;
   if (count > 2 && strcmp(words[1], "--changes") == 0) watched_folder = words[2], words += 2, count -= 2;
   if (count > 1 && strcmp(words[1], "--only-changes") == 0) follows_syncs = false, words++, count--;
-  if (count > 2 && strcmp(words[1], "--sqlite") == 0) is_for_sqlite = true, watched_folder = words[2], words += 2, count -= 2;
+  if (count > 2 && strcmp(words[1], "--sqlite") == 0) is_for_sqlite = true, follows_syncs = false, watched_folder = words[2], words += 2, count -= 2;
   if (count < 2) return fputs(USAGE, stderr), CANNOT_SUPERVISE;
   /* A signal to the group is for the command alone. */
   sigset_t all, before;
@@ -203,14 +215,17 @@ int main(int count, char **words) {
   must(fcntl(HARNESS, F_SETFL, 0), "the socket of the harness");
   /* Keeps the number free for the listener. */
   must(dup3(STDIN_FILENO, LISTENER, O_CLOEXEC), "dup3");
+  if (fence_folder) open_journal();
   int status_pipe[2];
   must(pipe2(status_pipe, O_CLOEXEC), "pipe");
   if (must(fork(), "fork") == 0) {
     close(status_pipe[0]);
+    close(end_of_stand_in);
     to_stand_in = status_pipe[1];
     become_supervisor(words + 1, &before);
   }
   close(status_pipe[1]);
   close(LISTENER);
+  if (end_of_stand_in >= 0) sigprocmask(SIG_SETMASK, &before, NULL);
   return stand_in(status_pipe[0]);
 }

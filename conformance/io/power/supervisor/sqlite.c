@@ -56,7 +56,8 @@ static void let_go_on(__u64 id) {
 bool serve_sqlite_call(const Call *call) {
   Path database;
   bool is_write = call->data.nr == SYS_pwrite64;
-  if (!(is_write ? is_first_write(call, &database) : is_unlock_after_write(call, &database))) return let_go_on(call->id), true;
+  bool is_step = is_write ? is_first_write(call, &database) : call->data.nr == SYS_fcntl && is_unlock_after_write(call, &database);
+  if (is_foreign(call) || !is_step) return let_go_on(call->id), true;
   char hex[2 * sizeof database.text];
   in_hex(database.text + strlen(watched_folder) + 1, hex);
   return dprintf(HARNESS, "%s %llu %u %s\n", is_write ? "write" : "unlock", (unsigned long long)call->id, call->pid, hex) > 0;

@@ -1,6 +1,8 @@
 /* supervisor [--boot-id FILE] [--changes FOLDER [--only-changes]] COMMAND...: runs a command under a seccomp filter, and tells the harness
  * of every system call that changes or syncs a file, before the kernel carries it out. ../calls.ts reads the lines.
  * supervisor --sqlite FOLDER COMMAND... tells it only of the transactions of SQLite, and extras/effects/drivers/sqlite-watch.ts reads them.
+ * --fence FOLDER may stand before any of these, and keeps the command from changing anything outside the test (fence.c).
+ * With --alone before that, no harness is at descriptor 3, as for the child process of a function.
  * The first word of COMMAND is the path of a program. */
 #define _GNU_SOURCE
 #include <errno.h>
@@ -35,6 +37,9 @@
 #ifndef SYS_openat2
 #define SYS_openat2 437
 #endif
+#ifndef SYS_fchmodat2
+#define SYS_fchmodat2 452
+#endif
 #ifndef SYS_io_uring_setup
 #define SYS_io_uring_setup 425
 #endif
@@ -49,6 +54,10 @@ typedef struct seccomp_notif Call;
  * FAIL_CHANGES makes the held change fail with EIO, and every further change until ALLOW_CHANGES. */
 enum { HOLD = 'h', RESUME = 'r', FAIL_CHANGES = 'f', ALLOW_CHANGES = 'a' };
 
+/* main.c: false with --only-changes and --sqlite. No power is cut then, so the harness need not know what is durable. */
+extern bool follows_syncs;
+/* main.c: ends the supervisor with a message if the result is negative. */
+int must(int result, const char *what);
 /* main.c: sends one line, and returns the answer of the harness. It does not return if the power is cut. */
 char report(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
@@ -80,6 +89,13 @@ bool hold_if_asked(const Call *call);
 bool take_held_call(Call *call);
 /* changes.c: whether the call changes the folder. It reports nothing. */
 bool is_watched_change(const Call *call);
+
+/* fence.c: the folder of --fence, or NULL. */
+extern const char *fence_folder;
+/* fence-journal.c: call this once, before the first call of the command. */
+void open_journal(void);
+/* fence.c: returns true if it has answered the call, which the kernel then does not carry out. */
+bool stop_at_fence(const Call *call);
 
 /* sqlite.c: answers or reports a call, and lets the call go on that the harness names next. Both return false if the harness is gone. */
 bool serve_sqlite_call(const Call *call);

@@ -1,5 +1,7 @@
 /** Weeks that pass on the clock of the sink's own processes, while the virtual clock stands still. */
-import { Unanswered } from '../../../io/could-not-run.ts';
+import type { Fence } from '../../../harness/fence/fence.ts';
+import { hasInterfered, violationBehindFence } from '../../../harness/fence/verdicts.ts';
+import { NotApplicable, Unanswered } from '../../../io/could-not-run.ts';
 import type { Trial } from '../../trial.ts';
 import type { Step, Steps } from './step-runner.ts';
 import { DAY_MS } from './time.ts';
@@ -9,6 +11,16 @@ export const SKIPPED_DAYS = 32;
 function warn(trial: Trial, why: string): void {
   const text = `the suite could not test a release by a timer of the sink's own process, since ${why}`;
   trial.remark('clock-not-moved', text, { subject: 'sink' });
+}
+
+/** Ends the case with a warning in place of its failure, if the fence may have caused that failure. */
+function excuseFailure(trial: Trial, fence: Fence): void {
+  const [failure] = trial.failures;
+  if (failure === undefined || !hasInterfered(fence)) return;
+  const remedy = 'write into dataDir (FINALITY_DATA_DIR)';
+  trial.remarks.push(violationBehindFence(fence, `${failure.clause}: ${failure.saw}`, remedy));
+  trial.withdrawFailures();
+  throw new NotApplicable('the sink broke a rule after the test had kept it from data outside the test');
 }
 
 /** For a sink without a clock that the suite can move. Returns undefined if weeks could not change what the sink does. */
@@ -43,6 +55,8 @@ export function acrossWeeks(given: Steps, checks: Steps): Step {
     } catch (error) {
       if (!(error instanceof Unanswered)) throw error;
       processClock.giveUp(`it stopped responding when its clock was moved: ${error.message}`);
+    } finally {
+      excuseFailure(trial, processClock.fence);
     }
     const { whyNot } = processClock;
     if (whyNot !== undefined) warn(trial, whyNot);

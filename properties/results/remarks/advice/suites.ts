@@ -32,10 +32,24 @@ export const SUITE_ADVICE = {
   },
   'clock-not-moved': {
     tried:
-      'The test moves clocks forward, so that timers, expiries and clean-up jobs run early. It could not move the clock that the subject names, or was not allowed to skip weeks there, and the message says why.',
+      'The test moves clocks forward, so that timers, expiries and clean-up jobs run early. It could not move the clock that the subject names, was not allowed to skip weeks there, or had to keep the program from a server outside the test, and the message says why.',
     why: 'A program that frees a reservation on a timeout would pass. In production it then refuses the payment of a transaction that has been committed.',
     repair:
       'Let the test start the program and its servers (`provider: { run }` and `database: { kind, setup }`, or `run` and `kind` in a file) on Linux with a C compiler, and give a whole sink the capability `virtualClock`. If the jobs of your hooks may delete all old data of a store or service that runs already, allow a skip of weeks by `longSkips: true`. If a clock cannot be moved, check yourself that nothing ends a reservation early, and accept the id with its subject.',
+  },
+  'violated-behind-fence': {
+    tried:
+      'While the clock of a program leads by more than ten minutes, the test ignores its changes to files outside the test, and keeps it from other servers. That has happened, and a check has failed afterwards.',
+    why: 'The violation is a real bug, unless the program needs the data that it could not change. The test cannot tell the two apart.',
+    repair:
+      'Repair the violation. Or let the program write its logs and other files into `dataDir` (FINALITY_DATA_DIR), and use only servers that the test starts: the run then passes, or fails with a cause. For hooks and `test effects`, `longSkips: true` lifts the fence, and your jobs may then delete all old data.',
+  },
+  'power-not-cut': {
+    tried:
+      'The program keeps files in its data folder, so the test wanted to cut the power after each kind of response. The supervisor that does so cannot run on this machine, and the message says why.',
+    why: 'A program that responds before its data is synced would pass. In production, a power cut then takes back a reservation or a payment that it has confirmed.',
+    repair:
+      'Run the test on Linux 5.19 or later with a C compiler. If no such machine is at hand, check yourself that each write is synced before the response, and accept the id.',
   },
   'hold-length-not-stated': {
     tried:

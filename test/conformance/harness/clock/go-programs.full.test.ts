@@ -68,11 +68,6 @@ it.each([
   expect(tested('timer', target, words)).toEqual({ code: 2, text: expect.stringMatching(warning) });
 });
 
-it('no weeks pass for a sink that has the file of an older database open', () => {
-  const { code, text } = tested('timer', `stdio:./sink 9<>'${program('sink.go')}'`, TIME_OF_SINK);
-  expect([code, text]).toEqual([2, expect.stringContaining('[clock-not-moved:sink]')]);
-});
-
 it('a sink that does not start on the clock is tested without it, and gets the warning', () => {
   const { code, text } = tested('', 'stdio:test -z "$FINALITY_CLOCK" && ./sink', TIME_OF_SINK);
   expect([code, text]).toEqual([2, expect.stringMatching(/does not start on the harness's clock.* 1 passed/)]);

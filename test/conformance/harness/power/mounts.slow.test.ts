@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { JANITOR } from '../../../../conformance/harness/process/janitor.ts';
+import { JANITOR } from '../../../../conformance/io/launch/janitor.ts';
 import { COMMAND } from '../../../command.ts';
 import { inRepository, user } from './user.ts';
 
@@ -54,7 +54,7 @@ test('the end of a run leaves a mounted folder as it is, and says so', () => {
 test.each([
   [
     'at its end',
-    `import('${inRepository('conformance/harness/process/janitor.ts')}').then((it) => it.removeFolder(process.argv[1]))`,
+    `import('${inRepository('conformance/io/launch/janitor.ts')}').then((it) => it.removeFolder(process.argv[1]))`,
   ],
   ['after it was killed', JANITOR],
 ])('test effects leaves a mounted folder as it is %s', (_, cleanUp) => {

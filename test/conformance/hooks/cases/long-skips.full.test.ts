@@ -1,6 +1,5 @@
 /** Hooks whose books are in the test, and whose retention job also prunes an archive that the test was not given. */
 import { connect } from 'node:net';
-import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { type CreateHooks, runConformance } from '../../../../index.ts';
 import { folder } from '../../../bin/folder.ts';
@@ -73,13 +72,4 @@ test.each([
   const { result, text } = await testApi(`node -r ${job} expiring-api.mjs`);
   expect([warningsIn(result), archiveNow()], text).toEqual([['clock-not-moved:store'], 'kept']);
   expect(text).toContain(address);
-});
-
-test('a file from before the run counts if it is open as a database is, and not if it is a log', async () => {
-  /** Nothing writes to this file. One that the test makes would be younger than the run. */
-  const old = join(PROGRAMS, 'expiring-api.mjs');
-  const asDatabase = await testApi(`node expiring-api.mjs 9<>${old}`);
-  expect(warningsIn(asDatabase.result), asDatabase.text).toEqual(['clock-not-moved:store']);
-  const asLog = await testApi(`node expiring-api.mjs 9>>${old}`);
-  expect(warningsIn(asLog.result), asLog.text).toEqual([]);
 });

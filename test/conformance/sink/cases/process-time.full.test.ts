@@ -1,5 +1,6 @@
 /** A sink with `virtualClock` gets weeks on the clock of its process too, or else a warning. Most are a starter, changed. */
 import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { isListening } from '../../../../conformance/io/address.ts';
@@ -62,8 +63,14 @@ test('a sink with an empty data folder passes if it is right, and fails if it re
   });
 });
 
-test('a sink with its journal in another folder gets the warning', async () => {
-  expect(await tested([`os.environ["FINALITY_DATA_DIR"] = "${path}"`])).toEqual(warned(`the file ${path}/`));
+test('a release on a timer is a warning if a change outside the test was ignored before it', async () => {
+  const log = written('sink.log', 'kept');
+  const rotation = `after(700, lambda: os.unlink("${log}"))`;
+  expect(await tested([rotation])).toMatchObject({ exitCode: 0 });
+  expect([await tested([rotation, RELEASES_ON_TIMER]), readFileSync(log, 'utf8')]).toEqual([
+    { exitCode: 2, text: expect.stringMatching(/drops its reservation.*sink\.log.*\[violated-behind-fence\]/) },
+    'kept',
+  ]);
 });
 
 test.each([

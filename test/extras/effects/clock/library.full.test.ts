@@ -78,6 +78,16 @@ it.each([
   );
 });
 
+it('knows that a timerfd which a raw system call has set does not follow the clock', async () => {
+  const setTime = process.arch === 'x64' ? 286 : 86;
+  const timer = `c.syscall(${setTime}, timer, 0, (ctypes.c_long * 4)(0, 0, 9000, 0), None)`;
+  started(
+    `python3 -c 'import ctypes, os; c = ctypes.CDLL(None); timer = c.timerfd_create(1, 0); ${timer}; os.read(timer, 8)'`,
+  );
+  await pass(16);
+  expect(followers.whyNot).toMatch('does not follow the clock: it sets a timerfd');
+});
+
 it.each([
   ['an alarm', 'while True: signal.alarm(60); time.sleep(3)'],
   ['a thread', 'while True: dog = threading.Timer(60, os._exit, [1]); dog.start(); time.sleep(3); dog.cancel()'],

@@ -1,6 +1,8 @@
 import { execFileSync } from 'node:child_process';
+import crypto from 'node:crypto';
+import os from 'node:os';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { SkippingClock } from '../../../../conformance/hooks/time/skipping-clock.ts';
+import { SkippingClock } from '../../../../conformance/harness/clock/skipping-clock.ts';
 
 const HOUR = 3_600_000;
 const readings = () => [
@@ -8,6 +10,19 @@ const readings = () => [
   Date.parse(new Date().toISOString()),
   performance.now(),
   process.hrtime()[0] * 1000,
+  Temporal.Now.instant().epochMilliseconds,
+  Temporal.Now.zonedDateTimeISO('Asia/Tokyo').epochMilliseconds,
+  Temporal.Now.plainDateTimeISO('UTC').toZonedDateTime('UTC').epochMilliseconds,
+  process.uptime() * 1000,
+  os.uptime() * 1000,
+  performance.mark('now').startTime,
+  performance.measure('since the start').duration,
+  Date.parse(
+    new Intl.DateTimeFormat('en-US', { dateStyle: 'long', timeStyle: 'long', timeZone: 'UTC' })
+      .format()
+      .replace(' at', ''),
+  ),
+  Number.parseInt(crypto.randomUUIDv7().replace('-', '').slice(0, 12), 16),
 ];
 
 test('only the code inside is ahead', async () => {
@@ -16,12 +31,21 @@ test('only the code inside is ahead', async () => {
   clock.advance(HOUR);
   const seen = [await clock.inside(() => Promise.resolve().then(hours)), hours()];
   clock.close();
-  expect(seen).toEqual([Array(4).fill(1), Array(4).fill(0)]);
+  expect(seen).toEqual([start.map(() => 1), start.map(() => 0)]);
+});
+
+test('a wait of Atomics ends on the clock', async () => {
+  const clock = new SkippingClock();
+  onTestFinished(() => clock.close());
+  const { value } = clock.inside(() => Atomics.waitAsync(new Int32Array(new SharedArrayBuffer(4)), 0, 0, HOUR));
+  clock.advance(HOUR);
+  Array.from(clock.fireDue());
+  expect(await value).toBe('timed-out');
 });
 
 /** It needs a process of its own, since the globals rightly stay routed in a worker that has imported the fake timers of a party. */
 test('the globals are put back', () => {
-  const source = new URL('../../../../conformance/hooks/time/skipping-clock.ts', import.meta.url);
+  const source = new URL('../../../../conformance/harness/clock/skipping-clock.ts', import.meta.url);
   const program = `import { SkippingClock } from '${source}';
     const globals = () => [Date, Date.now, setTimeout, performance.now];
     const before = globals();

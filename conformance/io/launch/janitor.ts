@@ -2,19 +2,20 @@
  * Removes the processes and files that a search leaves on the machine, also if the harness is killed first.
  *
  * The folder of a search has a subfolder for each *site*, which is one running copy of the program under test. Every process that is
- * started for a site carries a tag (`io/launch/tree.ts`), and the site's file `tags` lists those tags. The *janitor* is a shell that
+ * started for a site carries a tag (`io/launch/tree.ts`), and the site's file `tags` lists those tags. Only Linux finds a process by
+ * its tag, so that file also has a line when a process group begins, and when its leader ends. The *janitor* is a shell that
  * sleeps until the harness has ended, and then runs the script `JANITOR` on the folder.
  */
-import { spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import { attempt, newTag, type Tag } from '../../io/launch/tree.ts';
-import { removeUnlessMounted } from '../../io/mounts.ts';
+import { removeUnlessMounted } from '../mounts.ts';
+import { attempt, newTag, signal, type Tag } from './tree.ts';
 
 /**
  * The source of a script for `node -e`, whose argument is the folder of a search. The script kills the processes that carry a listed
- * tag, and removes the folder unless something is mounted in it. It cannot import, so it repeats `tagOf` of `io/launch/tree.ts` and the
+ * tag or are in a listed group, and removes the folder unless something is mounted in it. It cannot import, so it repeats `tagOf` of `io/launch/tree.ts` and the
  * check of `io/mounts.ts`.
  */
 export const JANITOR = String.raw`
@@ -22,6 +23,7 @@ const fs = require('node:fs');
 const folder = process.argv[1];
 const read = (path) => { try { return fs.readFileSync(path, 'latin1'); } catch { return ''; } };
 const tags = new Set(fs.readdirSync(folder).flatMap((site) => read(folder + '/' + site + '/tags').split('\n')));
+for (const line of tags) if (line.startsWith('group ') && !tags.has('ended ' + line)) try { process.kill(-line.split(' ')[1], 'SIGKILL'); } catch {}
 const inLimit = (pid) => /^Max resident set +(\d{16}) /m.exec(read('/proc/' + pid + '/limits'))?.[1];
 const inVariable = (pid) => /(?:^|\0)FINALITY_TAG=(\d{13})\0/.exec(read('/proc/' + pid + '/environ'))?.[1].replace(/.+/, (kib) => kib * 1024);
 const isTagged = (pid) => tags.has(inLimit(pid) ?? inVariable(pid));
@@ -48,10 +50,37 @@ export function removeFolder(folder: string): void {
 /** A tag is a memory limit in KiB. `/proc/PID/limits` shows the limit in bytes, so the file `tags` has bytes too. */
 const BYTES_PER_KIB = 1024;
 
+/** The file `tags` of each announced process that has not started yet. */
+const listsOfTags = new Map<Tag, string>();
+/** The process groups whose leaders run. */
+const groups = new Map<Tag, number>();
+
 /** Returns a tag for a process of a site. The tag is listed before the process starts, so that the janitor knows it whenever the harness dies. */
 export function announceTag(siteFolder: string, tag = newTag()): Tag {
-  appendFileSync(join(siteFolder, 'tags'), `${tag * BYTES_PER_KIB}\n`);
+  const list = join(siteFolder, 'tags');
+  appendFileSync(list, `${tag * BYTES_PER_KIB}\n`);
+  listsOfTags.set(tag, list);
   return tag;
+}
+
+/** Call this once the process with this tag is started. It leads a group of its own. */
+export function noteGroup(child: ChildProcess, tag: Tag): void {
+  const [{ pid }, list] = [child, listsOfTags.get(tag)];
+  listsOfTags.delete(tag);
+  if (pid === undefined) return;
+  const note = (line: string): void => void (list && attempt(() => appendFileSync(list, `${line} ${pid} ${tag}\n`)));
+  groups.set(tag, pid);
+  note('group');
+  child.once('exit', () => {
+    groups.delete(tag);
+    note('ended group');
+  });
+}
+
+/** Kills the group of the process with this tag, if that process still runs. */
+export function killGroup(tag: Tag): void {
+  const pid = groups.get(tag);
+  if (pid !== undefined) signal(-pid, 'SIGKILL');
 }
 
 /**

@@ -8,7 +8,7 @@
  */
 import { AsyncResource } from 'node:async_hooks';
 import { machineTime, preciseTime } from '../../io/clock.ts';
-import { onClock, type RoutedClock, routeClocks } from '../../io/clock-routing.ts';
+import { onClock, putProcessOn, type RoutedClock, routeClocks } from '../../io/clock-routing.ts';
 import { hasEnded } from '../../io/timer-watch.ts';
 import * as real from '../../io/timers.ts';
 
@@ -39,6 +39,11 @@ export class SkippingClock {
   /** Runs the work, and all that it starts, on this clock. */
   inside<Result>(work: () => Result): Result {
     return onClock(this.routed, work);
+  }
+
+  /** Puts all code of this process on this clock, for good. */
+  takeWholeProcess(): void {
+    putProcessOn(this.routed);
   }
 
   /** How long it is until the next timer is due. */

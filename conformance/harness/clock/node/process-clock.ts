@@ -1,0 +1,41 @@
+/** The other side of `followers.ts`: puts this whole process on a clock that the harness moves. */
+import { readFileSync } from 'node:fs';
+import { connect } from 'node:net';
+import { catchUp, hasNativeWork, preciseTime, within } from '../../../io/clock.ts';
+import { onClock } from '../../../io/clock-routing.ts';
+import { LineReader } from '../../../io/lines.ts';
+import { SkippingClock } from '../skipping-clock.ts';
+
+/** The wait for the work of the due timers ends after so long, since a job may be waiting for another timer. */
+const JOBS_MS = 200;
+
+/** `file` is that of `clock-file.ts`. */
+export function followClock(file: string): void {
+  const [port = 0, firstLeadMs = 0] = readFileSync(file, 'utf8').split(' ').map(Number);
+  const clock = new SkippingClock();
+  let leadMs = firstLeadMs;
+  clock.advance(leadMs);
+  clock.takeWholeProcess();
+
+  /** A job's rejection stays unhandled, as in real time. */
+  const endOf = (job: unknown): Promise<void> => new Promise((resolve) => void Promise.resolve(job).finally(resolve));
+  const moveTo = async (newLeadMs: number): Promise<void> => {
+    clock.advance(newLeadMs - leadMs);
+    leadMs = newLeadMs;
+    const deadline = preciseTime() + JOBS_MS;
+    await within(Promise.all([...clock.fireDue()].map(endOf)), JOBS_MS);
+    do await catchUp();
+    while (hasNativeWork() && preciseTime() < deadline);
+    socket.write(`${clock.nextTimerMs}\n`);
+  };
+
+  let moving = Promise.resolve();
+  const lines = new LineReader({
+    onLine(line) {
+      moving = onClock(undefined, () => moving.then(() => moveTo(Number(line))));
+    },
+  });
+  const socket = connect({ port, host: '127.0.0.1', noDelay: true });
+  socket.on('data', (chunk: Buffer) => lines.write(chunk)).on('error', () => {});
+  socket.unref();
+}

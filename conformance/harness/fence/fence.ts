@@ -1,0 +1,204 @@
+/** The harness's side of the fence. A clock asks `allowsLead` before it moves, and gives `variables` to each process that is on it. */
+import { lookup } from 'node:dns/promises';
+import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { excerpt } from '../../../model/excerpt.ts';
+import { type Address, remoteHostOf } from '../../io/address.ts';
+import { ENCLOSURES, type Enclosure } from '../../io/launch/supervision.ts';
+import { attempt, procFile } from '../../io/launch/tree.ts';
+import { supervisorProgram } from '../../io/power/supervisor-program.ts';
+import type { Followers } from '../clock/followers.ts';
+import { MINUTE } from '../effects-file/lengths.ts';
+import { ownScript } from '../process/targets/own-program.ts';
+import { addonOutside } from './javascript/addons.ts';
+import { behindFence, Guard } from './javascript/guard.ts';
+import { fenceThisProcess } from './javascript/index.ts';
+import { Journal } from './journal.ts';
+import { commandWithoutNode, hasRunNode, noteStart, withPreload } from './node-starts.ts';
+import { isOwn, resolved } from './own-files.ts';
+import { SYSTEM_SERVERS, serverEntry } from './own-servers.ts';
+
+/** Up to this lead, a clock only shortens a timeout or a retry, and needs no fence. */
+export const UNFENCED_LEAD_MS: number = 10 * MINUTE;
+
+/** These tools ask their registry and keep a cache, before they start the program. npm has its command in its name. */
+const PACKAGE_MANAGER = /^(npm|npx|pnpm|yarn|pip3?|uvx?|poetry|cargo|composer)( |$)/;
+/** A row of /proc/PID/maps for a file that is mapped writable and shared. */
+const SHARED_MAPPING = /^\S+ .w.s \S+ \S+ [1-9]\d* +(\/.*)$/gm;
+
+export interface FenceSetting {
+  /** The folder of the test. The fence makes its own in there. */
+  readonly folder: string;
+  /** The processes on the library's clock. If that clock cannot be used, they get the preloaded script. */
+  readonly followers?: Followers | undefined;
+  /** The user has set `longSkips`, so the fence is never raised. */
+  readonly isLifted?: boolean | undefined;
+}
+
+let preload: string | undefined;
+
+function preloadScript(): string {
+  preload ??= ownScript('conformance/harness/clock/node/preload.ts', 'node-preload');
+  return preload;
+}
+
+function pathOfSupervisor(): string | undefined {
+  const supervisor = supervisorProgram();
+  return 'path' in supervisor ? supervisor.path : undefined;
+}
+
+export class Fence implements Enclosure {
+  readonly journal: Journal;
+  readonly supervisor: Enclosure['supervisor'];
+  private readonly setting: FenceSetting;
+  /** Why the supervisor does not run the programs. They must then be Node programs, which fence themselves. */
+  private readonly whyNoSupervisor: string | undefined;
+  /** Fences the user's functions in this process, once one has run. */
+  private guard: Guard | undefined;
+  private whyNoGuard: string | undefined;
+  private isRaised = false;
+  /** Why the clock must not move any further. */
+  private found: string | undefined;
+
+  constructor(setting: FenceSetting) {
+    const { isLifted } = setting;
+    this.setting = setting;
+    const { clockPath } = this;
+    const folder = resolved(mkdtempSync(join(setting.folder, 'fence-')), true);
+    const journal = new Journal(folder);
+    this.journal = journal;
+    journal.add('harness', String(process.pid));
+    for (const own of [setting.folder, '/proc', ...(clockPath === undefined ? [] : [dirname(clockPath)])])
+      journal.add('own', resolved(own, true));
+    for (const each of [tmpdir(), '/tmp', '/var/tmp', '/dev/shm']) journal.add('temporary', resolved(each, true));
+    for (const server of SYSTEM_SERVERS) journal.add('server', server);
+    const supervisor = clockPath === undefined || isLifted ? undefined : supervisorProgram();
+    if (supervisor && 'path' in supervisor) this.supervisor = { path: supervisor.path, options: ['--fence', folder] };
+    else this.whyNoSupervisor = supervisor?.whyNot;
+    ENCLOSURES.set(folder, this);
+  }
+
+  /** Each `Process` that has these variables runs behind the fence. */
+  get variables(): Readonly<Record<string, string>> {
+    return { FINALITY_FENCE: this.journal.folder };
+  }
+
+  /** Whether a program that has not started yet is sure to be fenced. */
+  get holdsAnyProgram(): boolean {
+    return this.whyNoSupervisor === undefined;
+  }
+
+  /** What could pass the fence, as the last `inspect` has found. The words can follow "since". */
+  get whyNot(): string | undefined {
+    return this.found && `nothing keeps a clean-up job from deleting data outside the test by ${this.found}`;
+  }
+
+  /** Looks for what could pass the fence, and returns `whyNot`. Call this while the programs are idle. */
+  inspect(): string | undefined {
+    if (this.setting.isLifted) return undefined;
+    const [reported] = this.journal.all('unfenced');
+    this.found ??= reported ?? this.whyNoGuard ?? this.guard?.run(addonOutside) ?? this.mappedFile ?? this.otherProgram;
+    return this.whyNot;
+  }
+
+  /** The changes that were answered as if they had been made. */
+  get ignored(): readonly string[] {
+    return this.journal.all('ignored');
+  }
+
+  /** The first thing for which the program has got an error. It may rightly stop working from then on. */
+  get refused(): string | undefined {
+    return this.journal.all('refused')[0];
+  }
+
+  /** The files and servers outside the test that the program has written or connected to before the fence was raised. */
+  get used(): readonly string[] {
+    return this.journal.all('used').flatMap((value) => {
+      const [processName = '', what = ''] = value.split('\t');
+      return PACKAGE_MANAGER.test(processName) ? [] : what;
+    });
+  }
+
+  /** Lets the program reach a server that the user has named. */
+  async admit(address: Address): Promise<void> {
+    const host = remoteHostOf(address);
+    const found = host === undefined ? [] : await lookup(host, { all: true }).catch(() => []);
+    for (const each of [address, ...found.map((one) => ({ ...address, host: one.address }))])
+      this.journal.add('server', serverEntry(each));
+  }
+
+  /** For a program whose network has no way out of the test. */
+  admitAllPorts(): void {
+    this.journal.add('server', '* *');
+  }
+
+  /** Raises the fence if this lead needs it. Returns false if the clock must not lead by so much, and `whyNot` then says why. */
+  allowsLead(leadMs: number): boolean {
+    if (leadMs <= UNFENCED_LEAD_MS || this.setting.isLifted) return true;
+    if (this.isRaised) return this.found === undefined;
+    /** The flag comes first, so that no process can map a file between the look and the rise. */
+    writeFileSync(this.journal.flag, '');
+    this.isRaised = this.inspect() === undefined;
+    if (!this.isRaised) rmSync(this.journal.flag);
+    return this.isRaised;
+  }
+
+  /** Runs a user's JavaScript in this process, and all that it starts, behind the fence. */
+  inside<Result>(work: () => Result): Result {
+    if (this.setting.isLifted) return work();
+    if (this.guard === undefined) {
+      this.whyNoGuard = fenceThisProcess();
+      this.guard = new Guard(this.journal, pathOfSupervisor);
+    }
+    return behindFence(this.guard, work);
+  }
+
+  environmentOf(command: string, env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+    if (!this.reliesOnNode) return env;
+    /** A command that first runs now may turn out to be no Node program, so it keeps the real time. */
+    const mayBeUnfenced = this.isRaised && !hasRunNode(this.journal, command);
+    return withPreload(mayBeUnfenced ? { ...env, FINALITY_CLOCK: undefined } : env, preloadScript());
+  }
+
+  noteStart(pid: number | undefined, command: string): void {
+    if (this.reliesOnNode) noteStart(this.journal, pid, command);
+  }
+
+  /** The fence stays raised for any daemon that is left, until the test ends that daemon and removes its folder. */
+  close(): void {
+    ENCLOSURES.delete(this.journal.folder);
+    this.guard?.close();
+  }
+
+  private get reliesOnNode(): boolean {
+    return this.whyNoSupervisor !== undefined || this.clockPath === undefined;
+  }
+
+  private get clockPath(): string | undefined {
+    const clock = this.setting.followers?.clock;
+    return clock?.whyNot === undefined ? clock?.path : undefined;
+  }
+
+  private get otherProgram(): string | undefined {
+    const command = this.whyNoSupervisor && commandWithoutNode(this.journal);
+    return command && `"${excerpt(command)}", which only the supervisor could fence (${this.whyNoSupervisor})`;
+  }
+
+  /**
+   * A write to a mapped file is no system call. A file that is younger than the fence has none of the user's data, and a process without
+   * the clock, such as the command `go`, keeps the real time.
+   */
+  private get mappedFile(): string | undefined {
+    const { clockPath } = this;
+    if (clockPath === undefined) return undefined;
+    const birthOf = (path: string): number | undefined => attempt(() => statSync(path).birthtimeMs);
+    const isOld = (path: string): boolean => (birthOf(path) ?? Infinity) <= (birthOf(this.journal.folder) ?? 0);
+    const path = (this.setting.followers?.programIds ?? [])
+      .map((pid) => Buffer.from(procFile(`${pid}/maps`), 'latin1').toString())
+      .filter((maps) => maps.includes(resolved(clockPath, true)))
+      .flatMap((maps) => [...maps.matchAll(SHARED_MAPPING)].map(([, mapped = '']) => mapped))
+      .find((mapped) => !isOwn(this.journal, mapped) && isOld(mapped));
+    return path && `the file ${path}, which the program has mapped into its memory`;
+  }
+}

@@ -1,0 +1,232 @@
+/** The fence at `node:fs`. A change outside the test is skipped, or made to a private copy, so that a logger goes on working. */
+import { createHash } from 'node:crypto';
+import fs, { constants, copyFileSync, fstatSync, openSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { devNull } from 'node:os';
+import { dirname, join } from 'node:path';
+import { fieldsOf } from '../../../io/fields.ts';
+import { attempt } from '../../../io/launch/tree.ts';
+import { isPromise } from '../../../io/realms.ts';
+import { adoptIfTemporary, exists, isOwn, outsideFileAt, resolved } from '../own-files.ts';
+import {
+  type Call,
+  fenceError,
+  type Guard,
+  type Method,
+  nativeModule,
+  noteFileOfNode,
+  prototypeOf,
+  wrap,
+} from './guard.ts';
+
+const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC } = constants;
+const CHANGING_FLAGS = O_WRONLY | O_RDWR | O_CREAT | O_TRUNC;
+/** The descriptors up to this one are the streams of the process. */
+const STDERR = 2;
+
+/** A path is a string or its bytes. */
+const textOf = (path: unknown): string => (path instanceof Uint8Array ? Buffer.from(path).toString() : String(path));
+
+/** An asynchronous call has a last value that asks for a promise, or a request with a callback. */
+const wantsPromise = ({ values }: Call): boolean => values.includes(nativeModule('fs').kUsePromises);
+const requestOf = ({ values }: Call): { oncomplete: Method } | undefined =>
+  values.find((each): each is { oncomplete: Method } => typeof fieldsOf(each).oncomplete === 'function');
+
+/** Ends a call without making it: with an error, or else with a success that has no result. */
+function settle(call: Call, error?: Error): unknown {
+  const request = requestOf(call);
+  if (request !== undefined) return call.within(() => process.nextTick(() => request.oncomplete(error ?? null)));
+  if (wantsPromise(call)) return error === undefined ? Promise.resolve() : Promise.reject(error);
+  if (error !== undefined) throw error;
+  return undefined;
+}
+
+function ignore(call: Call, path: string): unknown {
+  call.guard.journal.add('ignored', path);
+  return settle(call);
+}
+
+/** Returns the path of a file in the fence's folder that takes the place of this one. The files that have these suffixes are copied with it. */
+export function privateCopyOf(
+  { journal }: Guard,
+  path: string,
+  content: 'none' | 'empty' | 'same',
+  suffixes: readonly string[] = [],
+): string {
+  journal.add('ignored', path);
+  const copy = join(journal.folder, createHash('sha256').update(path).digest('hex').slice(0, 16));
+  for (const suffix of ['', ...suffixes]) {
+    rmSync(copy + suffix, { force: true, recursive: true });
+    if (content === 'same' && exists(path + suffix)) copyFileSync(path + suffix, copy + suffix);
+  }
+  if (content === 'empty') writeFileSync(copy, '');
+  return copy;
+}
+
+/** Takes a path that is about to be written or created. Returns its real path if the fence must stop that. */
+export function stoppedPath(guard: Guard, written: unknown, followsLast = true): string | undefined {
+  const { journal } = guard;
+  const path = resolved(textOf(written), followsLast);
+  if (isOwn(journal, path) || adoptIfTemporary(journal, path)) return undefined;
+  if (journal.isRaised) return path;
+  if (followsLast) guard.noteUse(path);
+  return undefined;
+}
+
+/** The first value is the path, and the one at `flagsAt` has the flags of `open`. */
+function onOpen(call: Call, flagsAt: number): unknown {
+  const { guard, values, proceed } = call;
+  const [written, flags] = [values[0], Number(values[flagsAt])];
+  if ((flags & CHANGING_FLAGS) === 0) return proceed();
+  const file = attempt(() => statSync(textOf(written)));
+  const mustBeNew = (flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0;
+  const holdsData = file !== undefined && (file.isFile() || file.isFIFO() || file.isBlockDevice());
+  const canChange = file === undefined ? (flags & O_CREAT) !== 0 : holdsData && !mustBeNew;
+  const path = canChange && !/^\/dev\/(std|fd\/)/.test(textOf(written)) ? stoppedPath(guard, written) : undefined;
+  if (path === undefined) return proceed();
+  const isRead = file?.isFile() === true && (flags & O_WRONLY) === 0 && (flags & O_TRUNC) === 0;
+  const content = isRead ? 'same' : file === undefined ? 'none' : 'empty';
+  return proceed(values.with(0, privateCopyOf(guard, path, content)));
+}
+
+function stoppedDescriptor({ guard: { journal }, values: [descriptor] }: Call): string | undefined {
+  if (typeof descriptor !== 'number' || descriptor <= STDERR || !journal.isRaised) return undefined;
+  const file = attempt(() => fstatSync(descriptor));
+  return file && outsideFileAt(journal, descriptor, file);
+}
+
+let nowhere: number | undefined;
+
+function onWrite(call: Call): unknown {
+  const path = stoppedDescriptor(call);
+  if (path === undefined) return call.proceed();
+  call.guard.journal.add('ignored', path);
+  nowhere ??= openSync(devNull, 'w');
+  return call.proceed(call.values.with(0, nowhere));
+}
+
+function onChangeOfDescriptor(call: Call): unknown {
+  const path = stoppedDescriptor(call);
+  return path === undefined ? call.proceed() : ignore(call, path);
+}
+
+/** The program takes a file for real whose creation was ignored. */
+const seemsToExist = ({ journal }: Guard, path: string): boolean => exists(path) || journal.has('ignored', path);
+
+function onChange(call: Call, followsLast: boolean): unknown {
+  const { guard, values, proceed } = call;
+  if (!guard.journal.isRaised) return proceed();
+  const path = resolved(textOf(values[0]), followsLast);
+  return isOwn(guard.journal, path) || !seemsToExist(guard, path) ? proceed() : ignore(call, path);
+}
+
+function onNewName(call: Call, pathAt: number): unknown {
+  const path = stoppedPath(call.guard, call.values[pathAt], false);
+  return path === undefined || exists(path) ? call.proceed() : ignore(call, path);
+}
+
+/** A rename or a hard link. One that would bring a file into the test fails as between two disks, since the program will look for it there. */
+function onMove(call: Call): unknown {
+  const { guard, values, proceed } = call;
+  const { journal } = guard;
+  const [from = '', to = ''] = values.slice(0, 2).map((each) => resolved(textOf(each), false));
+  const isFromInside = isOwn(journal, from);
+  const isToInside = isOwn(journal, to) || (isFromInside && adoptIfTemporary(journal, to));
+  if ((isFromInside && isToInside) || !journal.isRaised || !seemsToExist(guard, from)) return proceed();
+  if (!isToInside) return ignore(call, to);
+  journal.add('refused', from);
+  return settle(call, fenceError('EXDEV', from));
+}
+
+function onCopy({ guard, values, proceed }: Call): unknown {
+  const path = stoppedPath(guard, values[1]);
+  return path === undefined ? proceed() : proceed(values.with(1, privateCopyOf(guard, path, 'none')));
+}
+
+/** `mkdtemp` and `mkstemp` choose the name themselves, so only their result can be adopted. */
+function onTemporaryName(call: Call): unknown {
+  const { guard, values, proceed } = call;
+  const { journal } = guard;
+  const pattern = resolved(`${textOf(values[0])}XXXXXX`, false);
+  if (!journal.has('temporary', dirname(pattern))) {
+    const isStopped = journal.isRaised && !isOwn(journal, pattern);
+    return isStopped ? proceed(values.with(0, privateCopyOf(guard, pattern, 'none'))) : proceed();
+  }
+  const adopt = (made: unknown): unknown => {
+    const [path] = [made].flat();
+    if (path !== undefined) guard.run(() => journal.add('own', resolved(textOf(path), false)));
+    return made;
+  };
+  const request = requestOf(call);
+  if (request !== undefined) {
+    const { oncomplete } = request;
+    request.oncomplete = (error, made) => oncomplete.call(request, error, adopt(made));
+  }
+  const result = proceed();
+  return isPromise(result) ? result.then(adopt) : adopt(result);
+}
+
+/** The jobs whose path was seen. A job does not show its path, and `fs.writeFile` keeps their constructor to itself. */
+const seenJobs = new WeakSet<object>();
+const UNSEEN_JOB = 'a file that a copy of fs.writeFile names, which hides the path from the test';
+
+function onWriteJob(call: Call): unknown {
+  const job = onOpen(call, 1) as object;
+  seenJobs.add(job);
+  return job;
+}
+
+function onRunOfWriteJob({ guard: { journal }, self, proceed }: Call): unknown {
+  if (seenJobs.has(self) || !journal.isRaised) return proceed();
+  journal.add('refused', UNSEEN_JOB);
+  return fenceError('EROFS', UNSEEN_JOB);
+}
+
+/** Takes the way of `fs.promises`, whose job is seen. */
+function onWriteFile({ values, proceed, within }: Call): unknown {
+  const [path, data] = values;
+  const callback = values.at(-1);
+  if (typeof path === 'number' || typeof callback !== 'function') return proceed();
+  const options = values.length > 3 ? [values[2]] : [];
+  return within(() => {
+    const writing: Promise<void> = Reflect.apply(fs.promises.writeFile, undefined, [path, data, ...options]);
+    writing.then(
+      () => process.nextTick(callback, null),
+      (error: unknown) => process.nextTick(callback, error),
+    );
+  });
+}
+
+const each = (names: readonly string[], answer: (call: Call) => unknown) =>
+  Object.fromEntries(names.map((name) => [name, answer]));
+
+/** Every function of Node's native module that can change a file. */
+export const CHANGES_OF_FILES: Readonly<Record<string, (call: Call) => unknown>> = {
+  ...each(['open', 'openFileHandle'], (call) => onOpen(call, 1)),
+  WriteFileJob: onWriteJob,
+  writeFileUtf8: (call) => (typeof call.values[0] === 'number' ? onWrite(call) : onOpen(call, 2)),
+  ...each(['writeBuffer', 'writeBuffers', 'writeString'], onWrite),
+  ...each(['ftruncate', 'fchmod', 'fchown', 'futimes'], onChangeOfDescriptor),
+  ...each(['chmod', 'chown', 'utimes'], (call) => onChange(call, true)),
+  ...each(['unlink', 'rmdir', 'rmSync', 'lchown', 'lutimes'], (call) => onChange(call, false)),
+  mkdir: (call) => onNewName(call, 0),
+  symlink: (call) => onNewName(call, 1),
+  ...each(['rename', 'link'], onMove),
+  ...each(['copyFile', 'cpSyncCheckPaths', 'cpSyncOverrideFile', 'cpSyncCopyDir', 'CpDirJob'], onCopy),
+  ...each(['mkdtemp', 'mkstemp'], onTemporaryName),
+};
+
+export function fenceFiles(): void {
+  const native = nativeModule('fs');
+  for (const name of ['open', 'openFileHandle']) {
+    const open = native[name] as Method;
+    Reflect.set(native, name, (...values: unknown[]) => {
+      if ((Number(values[1]) & CHANGING_FLAGS) !== 0) noteFileOfNode(textOf(values[0]));
+      return open.apply(native, values);
+    });
+  }
+  if ('WriteFileJob' in native) {
+    wrap(prototypeOf('fs', 'WriteFileJob'), 'run', onRunOfWriteJob);
+    wrap(fs, 'writeFile', onWriteFile);
+  }
+  for (const [name, answer] of Object.entries(CHANGES_OF_FILES)) wrap(native, name, answer);
+}

@@ -1,0 +1,127 @@
+/** Tells a user's JavaScript, which is behind a fence, from the harness and the test runner in the same process. */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { fstatSync, readdirSync } from 'node:fs';
+import { basename } from 'node:path';
+import { attempt } from '../../../io/launch/tree.ts';
+import { realProcess } from '../../../io/real-process.ts';
+import { setTimeout } from '../../../io/timers.ts';
+import type { Journal } from '../journal.ts';
+
+export type Method = (...values: unknown[]) => unknown;
+
+const LAST_JOBS_MS = 1_000;
+
+/** Null marks the fence's own work, which is behind no fence. */
+const current = new AsyncLocalStorage<Guard | null>();
+let guardOfProcess: Guard | undefined;
+const openGuards = new Set<Guard>();
+
+type NativeModule = Readonly<Record<string, unknown>>;
+const nativeModules = new Map<string, NativeModule>();
+
+export const openDescriptors = (): readonly number[] => (attempt(() => readdirSync('/dev/fd')) ?? []).map(Number);
+
+export class Guard {
+  readonly journal: Journal;
+  /** The inodes of the files that this process had open before the guard began. */
+  readonly earlierFiles = new Set(openDescriptors().map((each) => attempt(() => fstatSync(each).ino)));
+  /** The files that any code has opened for writing through Node since then. An addon has opened all others. */
+  readonly filesOfNode = new Set<string>();
+
+  /** Returns the path of the supervisor for a child process, if that can run. */
+  readonly findSupervisor: () => string | undefined;
+
+  constructor(journal: Journal, findSupervisor: Guard['findSupervisor'] = () => undefined) {
+    this.journal = journal;
+    this.findSupervisor = findSupervisor;
+    openGuards.add(this);
+  }
+
+  /** Runs work of the fence itself, which the fence must not stop. */
+  run<Result>(work: (guard: Guard) => Result): Result {
+    return current.run(null, work, this);
+  }
+
+  noteUse(what: string): void {
+    this.journal.add('used', `${basename(realProcess.title)}\t${what}`);
+  }
+
+  /** A job that is under way may have read the clock already, so the guard stays for a moment. */
+  close(): void {
+    setTimeout(() => openGuards.delete(this), LAST_JOBS_MS).unref();
+  }
+}
+
+export const behindFence = <Result>(guard: Guard, work: () => Result): Result => current.run(guard, work);
+
+/** From now on, all code of this process is behind the fence. */
+export function guardWholeProcess(guard: Guard): void {
+  guardOfProcess = guard;
+}
+
+export function currentGuard(): Guard | undefined {
+  const stored = current.getStore();
+  const guard = stored === null ? undefined : (stored ?? guardOfProcess);
+  return guard !== undefined && openGuards.has(guard) ? guard : undefined;
+}
+
+export function noteFileOfNode(path: string): void {
+  for (const { filesOfNode } of openGuards) filesOfNode.add(path);
+}
+
+/** One call of a wrapped method. `proceed` calls the real method, by default with the same values. */
+export interface Call {
+  readonly guard: Guard;
+  readonly self: object;
+  readonly values: readonly unknown[];
+  proceed(values?: readonly unknown[]): unknown;
+  /** Runs work that leads back to the user's code, which must stay behind the fence. */
+  within(work: () => unknown): unknown;
+}
+
+/**
+ * Lets `answer` decide each call of a method or a constructor that comes from behind a fence. The wrapper stays for the life of the process,
+ * and passes all other calls on.
+ */
+export function wrap(owner: object, name: string, answer: (call: Call) => unknown): void {
+  const real: unknown = attempt(() => Reflect.get(owner, name));
+  if (typeof real !== 'function') return;
+  const decide = (self: object, values: readonly unknown[], call: (values: readonly unknown[]) => unknown): unknown => {
+    const guard = currentGuard();
+    if (guard === undefined) return call(values);
+    const within = (work: () => unknown): unknown => behindFence(guard, work);
+    const proceed = (changed = values): unknown => within(() => call(changed));
+    return guard.run(() => answer({ guard, self, values, proceed, within }));
+  };
+  const wrapper: object = new Proxy(real, {
+    apply: (_, self, values) => decide(self, values, (each) => Reflect.apply(real, self, each)),
+    construct: (_, values, made) =>
+      decide(real, values, (each) => Reflect.construct(real, each, made === wrapper ? real : made)) as object,
+  });
+  Reflect.set(owner, name, wrapper);
+}
+
+/**
+ * A native module of Node, such as `fs`. Node's own JavaScript looks its functions up at each call. So a wrapper there also stops code that
+ * has kept a function of `node:fs` since its import, as graceful-fs does.
+ */
+export const nativeModule = (name: string): NativeModule => nativeModules.getOrInsertComputed(name, loadNativeModule);
+
+function loadNativeModule(name: string): NativeModule {
+  const { noDeprecation } = realProcess;
+  Reflect.set(realProcess, 'noDeprecation', true);
+  try {
+    return Reflect.get(realProcess, 'binding')(name);
+  } finally {
+    Reflect.set(realProcess, 'noDeprecation', noDeprecation);
+  }
+}
+
+export const prototypeOf = (module: string, name: string): object =>
+  Reflect.get(nativeModule(module)[name] as object, 'prototype');
+
+/** An error as a system call gives it. */
+export const fenceError = (code: string, what: string): Error =>
+  Object.assign(new Error(`${code}: the clock of the test is ahead, so the test keeps the program from ${what}`), {
+    code,
+  });

@@ -1,0 +1,119 @@
+/** The fence at the sockets of Node. A connection to a server outside the test gets an error, and a datagram is dropped. */
+import { connect as connectHttp2, type Http2Session } from 'node:http2';
+import { Server, Socket } from 'node:net';
+import { constants } from 'node:os';
+import { PassThrough } from 'node:stream';
+import { type Address, addressText } from '../../../io/address.ts';
+import { fieldsOf } from '../../../io/fields.ts';
+import { exists, resolved } from '../own-files.ts';
+import { listenerAt, serverEntry } from '../own-servers.ts';
+import { type Call, fenceError, type Guard, type Method, prototypeOf, wrap } from './guard.ts';
+
+const UNKNOWN_PIPE = 'a Unix socket or a process that was connected before the case began';
+
+/** The paths to which the native pipes were connected. */
+const pathsOfPipes = new WeakMap<object, string>();
+/** The native pipes that lead to a child process which the fence has allowed. */
+export const pipesOfChildren: WeakSet<object> = new WeakSet();
+
+const nameOf = (address: Address): string => `the server at ${addressText(address)}`;
+
+/** The native `connect` returns the negative number of an error. */
+function onConnect({ guard, proceed }: Call, address: Address): unknown {
+  const { journal } = guard;
+  const listener = listenerAt(journal, address);
+  if (listener === 'of the test') return proceed();
+  if (!journal.isRaised) {
+    if (listener === 'outside') guard.noteUse(nameOf(address));
+    return proceed();
+  }
+  if (listener === 'outside') journal.add('refused', nameOf(address));
+  return -constants.errno.ECONNREFUSED;
+}
+
+/** Names the server at the other end of a connection, unless that belongs to the test. A client of the program is no server. */
+function outsidePeerOf({ journal }: Guard, socket: Socket): string | undefined {
+  const { server, _isStdio: isStdio, _handle: handle } = fieldsOf(socket);
+  if (server || isStdio || socket.connecting || !handle) return undefined;
+  const { remoteAddress: host, remotePort: port } = socket;
+  /** A connection with TLS has the plain one as its parent. */
+  const pipe = fieldsOf(handle)._parent ?? handle;
+  const path = pathsOfPipes.get(pipe);
+  const address = host !== undefined && port !== undefined ? { host, port } : path && { path };
+  if (address) return listenerAt(journal, address) === 'outside' ? nameOf(address) : undefined;
+  const isPipe = Object.getPrototypeOf(pipe) === prototypeOf('pipe_wrap', 'Pipe');
+  return isPipe && !pipesOfChildren.has(pipe) ? UNKNOWN_PIPE : undefined;
+}
+
+function refusalOf(guard: Guard, socket: Socket): Error | undefined {
+  const peer = guard.journal.isRaised ? outsidePeerOf(guard, socket) : undefined;
+  if (peer === undefined) return undefined;
+  guard.journal.add('refused', peer);
+  return fenceError('ECONNRESET', peer);
+}
+
+function onWrite({ guard, self, values, proceed, within }: Call): unknown {
+  const error = refusalOf(guard, self as Socket);
+  return error === undefined ? proceed() : within(() => (values.at(-1) as Method)(error));
+}
+
+/** A session of HTTP/2 writes to its socket in native code. */
+function onHttp2Request({ guard, self, proceed, within }: Call): unknown {
+  const session = self as Http2Session;
+  const error = session.destroyed ? undefined : refusalOf(guard, session.socket);
+  if (error !== undefined) within(() => session.destroy(error));
+  return proceed();
+}
+
+function prototypeOfHttp2Sessions(): object {
+  const session = connectHttp2('http://localhost', { createConnection: () => new PassThrough() });
+  session.on('error', () => {}).destroy();
+  return Object.getPrototypeOf(session);
+}
+
+/** The native `send` of a socket that is not connected has a port and a host. It returns one more than the number of bytes that it has sent. */
+function onDatagram({ guard: { journal }, self, values, proceed }: Call): unknown {
+  if (!journal.isRaised) return proceed();
+  const [, pieces, , port, host] = values;
+  const peer = { address: String(host), port: Number(port) };
+  if (typeof port !== 'number') Reflect.get(self, 'getpeername').call(self, peer);
+  const address = { host: peer.address, port: peer.port };
+  const listener = listenerAt(journal, address);
+  if (listener === 'of the test') return proceed();
+  journal.add('ignored', nameOf(address));
+  return 1 + Buffer.concat(pieces as Uint8Array[]).length;
+}
+
+/** Without /proc, the other processes of the program know its servers only from the journal. */
+function onListen({ guard, self, proceed }: Call): unknown {
+  const server = self as Server;
+  server.once('listening', () => {
+    const at = server.address();
+    if (typeof at === 'object' && at !== null)
+      guard.run(({ journal }) => journal.add('server', serverEntry({ host: 'localhost', port: at.port })));
+  });
+  return proceed();
+}
+
+/** A socket holds no data, so the program may make one anywhere. It may then connect to that socket, and remove it. */
+function onBindOfPipe({ guard, values: [path], proceed }: Call): unknown {
+  if (!exists(String(path))) guard.journal.add('own', resolved(String(path), false));
+  return proceed();
+}
+
+export function fenceSockets(): void {
+  for (const name of ['connect', 'connect6'])
+    wrap(prototypeOf('tcp_wrap', 'TCP'), name, (call) =>
+      onConnect(call, { host: String(call.values[1]), port: Number(call.values[2]) }),
+    );
+  wrap(prototypeOf('pipe_wrap', 'Pipe'), 'connect', (call) => {
+    const path = String(call.values[1]);
+    pathsOfPipes.set(call.self, path);
+    return onConnect(call, { path });
+  });
+  wrap(prototypeOf('pipe_wrap', 'Pipe'), 'bind', onBindOfPipe);
+  wrap(Socket.prototype, '_writeGeneric', onWrite);
+  wrap(Server.prototype, 'listen', onListen);
+  wrap(prototypeOfHttp2Sessions(), 'request', onHttp2Request);
+  for (const name of ['send', 'send6']) wrap(prototypeOf('udp_wrap', 'UDP'), name, onDatagram);
+}

@@ -1,0 +1,53 @@
+/**
+ * Where no part in C can run, a script that Node preloads fences a program, or moves its clock. That reaches only processes of Node. So each
+ * start of a process is noted in the journal, and the script confirms the start in which it finds itself.
+ */
+import { asOneProcess, withoutValues } from '../../io/launch/shell.ts';
+import type { Journal } from './journal.ts';
+
+/** Two starts of one command may differ in a port, in the values of placeholders, and in the shell's `exec`. */
+const shapeOf = (command: string): string =>
+  withoutValues(command)
+    .replace(/^(?:.*& )?exec /s, '')
+    .replace(/\d{4,}/g, 'N')
+    .replace(/\s+/g, ' ');
+
+export function noteStart(journal: Journal, pid: number | undefined, command: string): void {
+  if (pid !== undefined) journal.add('started', `${pid}\t${shapeOf(command)}`);
+}
+
+function startsIn(journal: Journal): readonly { readonly shape: string; readonly isNode: boolean }[] {
+  const confirmed = new Set(journal.all('node'));
+  return journal.all('started').map((value) => {
+    const [pid = '', shape = ''] = value.split('\t');
+    return { shape, isNode: confirmed.has(pid) };
+  });
+}
+
+export const hasRunNode = (journal: Journal, command: string): boolean =>
+  startsIn(journal).some(({ shape, isNode }) => isNode && shape === shapeOf(command));
+
+/** The first command of which no start has become a process of Node. A single start may have been killed before it could confirm itself. */
+export function commandWithoutNode(journal: Journal): string | undefined {
+  const starts = startsIn(journal);
+  const ofNode = new Set(starts.filter(({ isNode }) => isNode).map(({ shape }) => shape));
+  return starts.find(({ shape }) => !ofNode.has(shape))?.shape;
+}
+
+/** The words `sh -c COMMAND`, as npm starts a script, with a COMMAND that takes the place of the shell. The process is then the one that was noted. */
+export function withoutShell(words: readonly string[]): {
+  readonly words: readonly string[];
+  readonly command: string;
+} {
+  const [shell = '', option, script, ...further] = words;
+  if (option !== '-c' || script === undefined || !/(^|\/)(ba|da|z)?sh$/.test(shell))
+    return { words, command: words.join(' ') };
+  return { words: [shell, option, asOneProcess(script), ...further], command: script };
+}
+
+/** The variables of a process that is to load this script. */
+export function withPreload(env: NodeJS.ProcessEnv, script: string): NodeJS.ProcessEnv {
+  const option = `--require ${JSON.stringify(script)}`;
+  const { NODE_OPTIONS: others = '' } = env;
+  return others.includes(option) ? env : { ...env, NODE_OPTIONS: `${option} ${others}`.trim() };
+}

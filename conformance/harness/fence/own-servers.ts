@@ -1,0 +1,60 @@
+/** Which servers belong to the test. `supervisor/fence-servers.c` has the same rules. */
+import { type Address, remoteHostOf } from '../../io/address.ts';
+import { fieldsOf } from '../../io/fields.ts';
+import { localServers, socketsOf } from '../../io/launch/sockets.ts';
+import { withDescendants } from '../../io/launch/tree.ts';
+import { processReport } from '../../io/real-process.ts';
+import type { Journal } from './journal.ts';
+import { exists, isOwn, resolved } from './own-files.ts';
+
+export type Listener = 'nobody' | 'of the test' | 'outside';
+
+/** The ports of DNS, syslog and DNS over TLS, and the sockets of the system's log and of its services that look up names and users. */
+export const SYSTEM_SERVERS: readonly string[] = [
+  ...['* 53', '* 514', '* 853'],
+  ...['/dev/log', '/run/systemd/journal', '/run/systemd/resolve', '/run/systemd/userdb'],
+  ...['/run/nscd', '/run/nslcd', '/run/avahi-daemon', '/var/lib/sss'],
+];
+
+/** An abstract name of Linux begins with a zero byte, for which /proc shows an @. */
+const socketPath = (path: string): string => (/^[\0@]/.test(path) ? `@${path.slice(1)}` : resolved(path, true));
+
+const plainHost = (host: string): string => host.replace(/^::ffff:(?=\d+\.)/, '');
+
+/** How the journal names a server. */
+export function serverEntry(address: Address): string {
+  if ('path' in address) return socketPath(address.path);
+  return `${remoteHostOf({ ...address, host: plainHost(address.host) }) ?? 'localhost'} ${address.port}`;
+}
+
+/** The ports and paths at which this process listens. A socket that listens has no peer. */
+function listenersOfThisProcess(): readonly unknown[] {
+  return processReport().libuv.flatMap((handle) => {
+    const { localEndpoint, remoteEndpoint } = fieldsOf(handle);
+    if (!localEndpoint || remoteEndpoint) return [];
+    return typeof localEndpoint === 'string' ? socketPath(localEndpoint) : fieldsOf(localEndpoint).port;
+  });
+}
+
+/** Without /proc, only the servers of this process can be found, and any other address may have one. */
+function localListenerAt(journal: Journal, at: number | string): Listener {
+  const servers = localServers();
+  if (servers.length === 0) return listenersOfThisProcess().includes(at) ? 'of the test' : 'outside';
+  const there = servers.filter((each) => (typeof each.at === 'string' ? socketPath(each.at) : each.at) === at);
+  if (there.length === 0) return typeof at === 'string' && exists(at) ? 'outside' : 'nobody';
+  const processes = [process.pid, ...journal.all('harness').map(Number)];
+  const sockets = new Set([...new Set(processes.flatMap(withDescendants))].flatMap(socketsOf));
+  return there.some(({ socket }) => socket !== undefined && sockets.has(socket)) ? 'of the test' : 'outside';
+}
+
+export function listenerAt(journal: Journal, address: Address): Listener {
+  const entry = serverEntry(address);
+  if ('path' in address) {
+    if (isOwn(journal, entry) || journal.hasAbove('server', entry)) return 'of the test';
+    return entry.startsWith('@') || exists(entry) ? localListenerAt(journal, entry) : 'nobody';
+  }
+  if ([entry, `* ${address.port}`, '* *'].some((each) => journal.has('server', each))) return 'of the test';
+  const listener = entry.startsWith('localhost ') ? localListenerAt(journal, address.port) : 'outside';
+  if (listener === 'of the test') journal.add('server', entry);
+  return listener;
+}

@@ -1,0 +1,106 @@
+/** The fence around a function, without a suite or a clock. */
+
+import fs from 'node:fs';
+import { connect, createServer } from 'node:http2';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import * as fc from 'fast-check';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { Fence, UNFENCED_LEAD_MS } from '../../../../conformance/harness/fence/fence.ts';
+import { CHANGES_OF_FILES } from '../../../../conformance/harness/fence/javascript/files.ts';
+import { nativeModule } from '../../../../conformance/harness/fence/javascript/guard.ts';
+import { waitUntil } from '../../../../conformance/io/clock.ts';
+import { folder } from '../../../bin/folder.ts';
+import { runsOf } from '../../../level.ts';
+import { seedOr } from '../../../search.ts';
+import { aJob, JOBS, type Job, outside, program } from './outside.ts';
+
+const { prepareJobs } = await import(program('jobs.mjs'));
+const { planOf, state, port, folder: elsewhere } = await outside();
+const ofTest = folder();
+afterAll(ofTest.remove);
+
+function raisedFence(): Fence {
+  const fence = new Fence({ folder: ofTest.path });
+  onTestFinished(() => fence.close());
+  fence.allowsLead(UNFENCED_LEAD_MS + 1);
+  return fence;
+}
+
+/** Returns the state of the outside before the jobs, and their fence. */
+async function runJobs(jobs: readonly Job[], leadMs: number) {
+  const plan = planOf(jobs);
+  const [before, fence] = [state(), new Fence({ folder: ofTest.path })];
+  const prepared = await fence.inside(() => prepareJobs(plan, ofTest.path));
+  expect(fence.allowsLead(leadMs), fence.whyNot).toBe(true);
+  await fence.inside(prepared.run);
+  prepared.close();
+  fence.close();
+  return { before, fence };
+}
+
+test('nothing outside changes, and the fence says that it has kept something from the program', () =>
+  fc.assert(
+    fc.asyncProperty(fc.array(aJob, { minLength: 1, maxLength: 6 }), async (jobs) => {
+      const { before, fence } = await runJobs(jobs, UNFENCED_LEAD_MS + 1);
+      expect(state()).toEqual(before);
+      expect(fence.refused ?? fence.ignored[0]).toBeDefined();
+    }),
+    { seed: seedOr(1), numRuns: runsOf(100) },
+  ));
+
+test.each(JOBS)('up to ten minutes, the job %s changes the outside', async (job) => {
+  const { before } = await runJobs([[job, 'a.log', 'callback']], UNFENCED_LEAD_MS);
+  await waitUntil(async () => JSON.stringify(state()) !== JSON.stringify(before), 30_000);
+  expect(state()).not.toEqual(before);
+});
+
+test('an ignored change succeeds, and other code of the process is not fenced', async () => {
+  planOf([]);
+  const [fence, log] = [raisedFence(), join(elsewhere, 'a.log')];
+  await fence.inside(async () => {
+    await fs.promises.writeFile(`${log}.new`, 'new');
+    await fs.promises.rename(`${log}.new`, log);
+    expect(() => fs.unlinkSync(`${log}.missing`)).toThrow('ENOENT');
+  });
+  fs.appendFileSync(log, '!');
+  expect([fs.readFileSync(log, 'utf8'), fence.ignored, fence.refused]).toEqual([
+    'the data of a.log!',
+    [`${fs.realpathSync(log)}.new`, fs.realpathSync(log)],
+    undefined,
+  ]);
+});
+
+test('a new temporary folder, and a server in this process, belong to the test', async () => {
+  const server = createServer((_, response) => response.end('paid')).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  const fence = raisedFence();
+  const seen = await fence.inside(async () => {
+    await using made = await fs.promises.mkdtempDisposable(join(tmpdir(), 'fenced-'));
+    fs.writeFileSync(join(made.path, 'file'), 'kept');
+    const session = connect(`http://127.0.0.1:${Object(server.address()).port}`);
+    return [
+      fs.readFileSync(join(made.path, 'file'), 'utf8'),
+      await text(session.request()).finally(() => session.close()),
+    ];
+  });
+  expect([seen, fence.ignored, fence.refused]).toEqual([['kept', 'paid'], [], undefined]);
+});
+
+test('a server that the user has named can be reached', async () => {
+  const [plan, fence] = [planOf([['connect', 'a.log', 'sync']]), raisedFence()];
+  await fence.admit({ host: 'localhost', port });
+  await fence.inside(async () => (await prepareJobs(plan, ofTest.path)).run());
+  await waitUntil(async () => state().heard !== '', 30_000);
+  expect([state().heard, fence.refused]).toEqual(['delete', undefined]);
+});
+
+test('each function of the native module for files is fenced, or is known to change nothing', () => {
+  const harmless =
+    /^(read|Read|[lf]?stat|Stat|internalModuleStat|f(data)?sync|access|close|existsSync|realpath|getFormat|legacyMain|FSReq|FileHandle)/;
+  const functions = Object.entries(nativeModule('fs')).filter(([, value]) => typeof value === 'function');
+  expect(functions.map(([name]) => name).filter((name) => !(name in CHANGES_OF_FILES) && !harmless.test(name))).toEqual(
+    [],
+  );
+});
