@@ -1,5 +1,5 @@
 /** Style and script of pages: built with the package, and in a clone bundled from their sources each time. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type * as Esbuild from 'esbuild';
@@ -8,7 +8,7 @@ import type { PageAssets } from '../reports/index.ts';
 
 export function pageAssets(): PageAssets {
   const [script, style] = IS_SOURCE ? bundled() : built();
-  return { script, style, scriptDigest: `sha256-${createHash('sha256').update(script).digest('base64')}` };
+  return { script, style, scriptDigest: `sha256-${hash('sha256', script, 'base64')}` };
 }
 
 type Texts = readonly [script: string, style: string];

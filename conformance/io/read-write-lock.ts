@@ -19,10 +19,7 @@ export class ReadWriteLock {
 
   /** Waits for the lock, and resolves with the function that releases it. A second call of that function does nothing. */
   async acquire(isExclusive: boolean): Promise<() => void> {
-    let notifyLaterRequests = (): void => {};
-    const released = new Promise<void>((resolve) => {
-      notifyLaterRequests = resolve;
-    });
+    const { promise: released, resolve: notifyLaterRequests } = Promise.withResolvers<void>();
     const request: Request = { isExclusive, released };
     const conflicting = [...this.requests].filter((earlier) => isExclusive || earlier.isExclusive);
     this.requests.add(request);

@@ -1,7 +1,7 @@
 /** In the sandbox of Jest, what Node makes belongs to another realm, and is no instance of our `Error`, `Object` or `Set`. */
 import { types } from 'node:util';
 
-export const isError = (value: unknown): value is Error => value instanceof Error || types.isNativeError(value);
+export const isError = (value: unknown): value is Error => value instanceof Error || Error.isError(value);
 
 export const isPromise = (value: unknown): value is Promise<unknown> =>
   value instanceof Promise || types.isPromise(value);

@@ -1,5 +1,5 @@
 /** How the sidecar, the log server and the coordinator know who calls them: by the tokens in a file of callers. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { isObject } from '../../conformance/io/values.ts';
 
 const CALLERS = ['coordinator', 'service'] as const;
@@ -16,7 +16,7 @@ export interface Callers {
 const TOKEN = /^[!-~]{16,}$/;
 
 /** Digests are compared, so the time of a comparison tells nothing about a token. */
-const digestOf = (token: string): string => createHash('sha256').update(token).digest('base64');
+const digestOf = (token: string): string => hash('sha256', token, 'base64');
 
 /** `file` is the JSON of a file of callers, which must list those in `required`. No error quotes a token. */
 export function callersIn(file: unknown, required: readonly Caller[]): Callers {

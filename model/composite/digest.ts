@@ -2,7 +2,7 @@
  * Act digests and the composite digest d(C). CEF-DIG-06, CEF-DIG-07, CEF-DIG-08, CEF-DIG-09; AMB-30 (d(C) covers what
  * the formula lists and nothing else).
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { canonicalJson } from '../json/canonical-json.ts';
 import { type BindingRules, REFERENCE_BINDING } from './binding-rules.ts';
 
@@ -20,7 +20,7 @@ export function actDigest(act: unknown): string {
 }
 
 function hashOf(text: string): string {
-  return `sha256:${createHash('sha256').update(text, 'utf8').digest('hex')}`;
+  return `sha256:${hash('sha256', text)}`;
 }
 
 /**

@@ -1,5 +1,5 @@
 /** The normal forms of files that describe a test. A member is in the form unless it is named here, so a new one is too. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { isObject } from '../../model/input.ts';
 import { pathsLike, type TestForm } from '../../properties/results/test-form.ts';
 
@@ -15,7 +15,7 @@ export function shortDigest(value: unknown): string {
   const text = JSON.stringify(value, (_, each) =>
     isObject(each) ? Object.fromEntries(Object.entries(each).sort(byName)) : each,
   );
-  return createHash('sha256').update(String(text)).digest('hex').slice(0, 12);
+  return hash('sha256', String(text)).slice(0, 12);
 }
 
 /** Layout, the order of members and of a set of words, and a list of one in place of its item make no difference. */

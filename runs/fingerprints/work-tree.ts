@@ -1,5 +1,5 @@
 /** The code in a repository, as git sees it: a commit, and the files that differ from it. Nothing here writes into `.git`. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { accessSync, constants, existsSync, lstatSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { attempt } from '../../conformance/io/launch/tree.ts';
@@ -14,7 +14,7 @@ const STATUS = ['status', '--porcelain', '-z', '--untracked-files=all', '--no-re
 /** This entry stands for the changes beyond those that a record lists. */
 const FURTHER_FILES = '(further uncommitted files)';
 
-const digestOfJson = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex');
+const digestOfJson = (value: unknown): string => hash('sha256', JSON.stringify(value));
 const quotedForGit = (path: string): string => `"${path.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`;
 
 /** Undefined if git is not installed, refuses the repository, or ignores the whole folder. */

@@ -10,7 +10,7 @@
  * | a run that a person has interrupted | the same plan is complete |
  * | an interrupted run of a few cases | all cases of its suite have run |
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { closeSync, existsSync, lstatSync, readFileSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isObject } from '../../conformance/io/values.ts';
@@ -54,7 +54,7 @@ export function fileCompleteRecord(path: string, header: RunHeader, text: string
  * bytes and one file, and no other run has that name.
  */
 function renameByContent(path: string, header: RunHeader, text: string | Uint8Array): string {
-  const content = createHash('sha256').update(text).digest('hex').slice(0, 10);
+  const content = hash('sha256', text).slice(0, 10);
   const named = join(dirname(path), `${nameOf(header)}.${content}${EVENTS}`);
   renameSync(path, named);
   return named;

@@ -2,7 +2,7 @@
  * Where the records of runs lie, and which are there. Nothing here reads one: a command needs this before anything else is loaded, so that
  * it leaves a trace even if it is killed at once.
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -13,7 +13,7 @@ export const RUNS = join('.finality', 'runs');
 export const RUNS_OF_THIS_USER = join(`.finality-${process.getuid?.() ?? 'user'}`, 'runs');
 const FOLDER = /^\.finality(-\w+)?$/;
 /** For records of a user who may not write into the working directory either: one folder for each directory and user. */
-const ELSEWHERE = `finality-${createHash('sha256').update(process.cwd()).digest('hex').slice(0, 16)}-`;
+const ELSEWHERE = `finality-${hash('sha256', process.cwd()).slice(0, 16)}-`;
 export const RUNS_ELSEWHERE = join(tmpdir(), `${ELSEWHERE}${process.getuid?.() ?? 'user'}`, 'runs');
 
 export const EVENTS = '.events.ndjson';

@@ -90,9 +90,7 @@ export function parametersOf(
   for (const [index, segment] of wanted.entries()) {
     const value = given[index] ?? '';
     const names = segment.match(PARAMETER) ?? [];
-    const parts = segment
-      .split(PARAMETER)
-      .map((part, at) => (at % 2 === 1 ? '(.*)' : decoded(part).replace(/\W/g, '\\$&')));
+    const parts = segment.split(PARAMETER).map((part, at) => (at % 2 === 1 ? '(.*)' : RegExp.escape(decoded(part))));
     const found = new RegExp(`^${parts.join('')}$`, 's').exec(decoded(value));
     if (found === null) return undefined;
     for (const [at, name] of names.entries()) parameters.push([name.replace(/\W/g, ''), found[at + 1] ?? '']);

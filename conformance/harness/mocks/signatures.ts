@@ -1,5 +1,5 @@
 /** How a provider signs a webhook, and with which secret. */
-import { createHash, createHmac } from 'node:crypto';
+import { createHmac, hash } from 'node:crypto';
 import { jsonText } from '../../io/exact-json.ts';
 import type { Signing } from '../effects-file/provider-schema.ts';
 import type { Spec } from '../effects-file/spec.ts';
@@ -21,8 +21,7 @@ export const hmac = (key: string | Buffer, text: string, encoding: 'hex' | 'base
   createHmac('sha256', key).update(text).digest(encoding);
 
 /** The same for every delivery of one event. */
-export const digestOf = (json: unknown): string =>
-  createHash('sha256').update(jsonText(json)).digest('hex').slice(0, 24);
+export const digestOf = (json: unknown): string => hash('sha256', jsonText(json)).slice(0, 24);
 
 export const MADE_UP = `whsec_${Buffer.from('made up for this test run').toString('base64')}`;
 

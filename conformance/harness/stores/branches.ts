@@ -2,7 +2,7 @@
  * The *branches* of distributed transactions: what `PREPARE TRANSACTION` or `XA PREPARE` has made durable, and what a later statement,
  * perhaps on another connection, commits or rolls back. A branch is named by its *xid*.
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { Branch } from '../events/events.ts';
 
 const VERB = /\b(?:(prepare)\s+transaction|(commit|rollback)\s+prepared|xa\s+(start|begin|prepare|commit|rollback))\b/i;
@@ -48,7 +48,7 @@ function bytesOf(literal: string): Buffer {
 
 function digestOf(xid: string, partCount: number): string {
   const parts = (xid.match(LITERAL) ?? []).slice(0, partCount).map(bytesOf);
-  return createHash('sha256').update(Buffer.concat(parts)).digest('hex').slice(0, 16);
+  return hash('sha256', Buffer.concat(parts)).slice(0, 16);
 }
 
 /** Equal for two spellings of one xid, since a recovery may write in hexadecimal what was prepared as text. */

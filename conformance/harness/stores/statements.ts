@@ -2,7 +2,7 @@
  * What the text of an SQL statement shows: its shape, a name that is the same in every run, its kind, and its tables.
  * All functions but `shapeOf` take a shape. They are heuristics, and in doubt they take a statement for a write.
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { DatabaseKind } from '../effects-file/flow-schema.ts';
 import type { StatementKind } from '../events/events.ts';
 
@@ -80,7 +80,7 @@ const COLUMN_LIST = /^(select) .*? (?<!extract\(\S+ )(from )/i;
 /** A short shape is its own name. A long one loses its list of columns, is cut off, and gets a digest: `select … from t wh… (3fa81c)`. */
 export function nameOf(shape: string): string {
   if (shape.length <= MAX_NAME) return shape;
-  const digest = createHash('sha256').update(shape).digest('hex').slice(0, 6);
+  const digest = hash('sha256', shape).slice(0, 6);
   return `${shape.replace(COLUMN_LIST, '$1 … $2').slice(0, MAX_NAME)}… (${digest})`;
 }
 

@@ -6,7 +6,7 @@
  *
  * The text does not show a name that is computed. So the harness never goes from the first mode to the second by itself.
  */
-import { createHash, randomBytes } from 'node:crypto';
+import { hash, randomBytes } from 'node:crypto';
 import { excerpt } from '../../../model/excerpt.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { isObject } from '../../io/values.ts';
@@ -19,7 +19,7 @@ import { SYSTEM_DATABASE, trespassIn } from './trespass.ts';
 
 /** The start of the names of one tenancy. It ends with a checksum, so that nobody else's name is taken for one of the harness. */
 export const prefixOf = (random: string): string =>
-  `finality_${random}${createHash('sha256').update(`finality ${random}`).digest('hex').slice(0, 8)}`;
+  `finality_${random}${hash('sha256', `finality ${random}`).slice(0, 8)}`;
 
 const namesBy = async (link: Link, sql: string): Promise<string[]> =>
   (await link.rows(sql)).map(({ name }) => String(name));

@@ -2,7 +2,7 @@
  * Tells transactions apart by their statements. Every transaction ends with the same `COMMIT`, so only what came before it
  * shows whether it belongs to a request or to a poller, a loop of the program that looks for work while nothing happens.
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { StatementResponse } from '../events/events.ts';
 import { hasReturnedRows, reportsChangedRows } from '../events/events.ts';
 import type { Statement } from './engine.ts';
@@ -20,7 +20,7 @@ const RESPONSES = /(?<=[0-9a-f]{16})=[0-9a-f]{16}/;
 export const hasResponses = (fingerprint: string): boolean => RESPONSES.test(fingerprint);
 export const withoutResponses = (fingerprint: string): string => fingerprint.replace(RESPONSES, '');
 
-export const digestOf = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex').slice(0, 16);
+export const digestOf = (data: string | Buffer): string => hash('sha256', data).slice(0, 16);
 
 interface Sent {
   readonly text: string;

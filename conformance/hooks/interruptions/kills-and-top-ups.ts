@@ -28,10 +28,7 @@ type Kill = (whileDead: () => Promise<void>) => Promise<void>;
 
 /** Kills the program while its step is held, or once the store has carried that step out. The relay then cuts the connection. */
 export async function killAtStep(pause: Pause, fault: Fault, kill: Kill): Promise<void> {
-  let noteDeath = (): void => {};
-  const death = new Promise<void>((resolve) => {
-    noteDeath = resolve;
-  });
+  const { promise: death, resolve: noteDeath } = Promise.withResolvers<void>();
   const readyForKill = new Promise<void>((noteReady) => {
     const beforeCut = (): Promise<void> => {
       noteReady();

@@ -1,5 +1,5 @@
 /** The boot id that the target sees after a cut. `supervisor/boot-id.c` lays it over the kernel's. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { chmodSync, existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 export function bootIdFile(supervisor: string, cuts: number): string {
   const path = join(dirname(supervisor), `boot-id-${cuts}`);
   if (existsSync(path)) return path;
-  const digits = createHash('sha256').update(`boot ${cuts}`).digest('hex');
+  const digits = hash('sha256', `boot ${cuts}`);
   writeFileSync(path, `${digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')}\n`);
   chmodSync(path, 0o644);
   return path;

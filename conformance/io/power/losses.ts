@@ -1,5 +1,5 @@
 /** What a cut leaves of a watched folder, and what it loses. It reads the folder, and changes nothing. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { InodeId } from './calls.ts';
 import { differingBytes, type Pick, tornContent } from './durable-bytes.ts';
 import { type Binding, type Change, pathsIn, type Tree } from './durable-names.ts';
@@ -45,7 +45,7 @@ const SQLITE_SUFFIX = /-(wal|journal|shm)$/;
  */
 function picker(seed: string, subject: string): Pick {
   let draws = 0;
-  const share = () => createHash('sha256').update(`${seed}\n${subject}\n${draws++}`).digest().readUInt32BE() / 2 ** 32;
+  const share = () => hash('sha256', `${seed}\n${subject}\n${draws++}`, 'buffer').readUInt32BE() / 2 ** 32;
   return (count) => Math.floor(share() * count);
 }
 

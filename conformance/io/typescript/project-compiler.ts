@@ -3,7 +3,7 @@
  * types of other files. That takes seconds, and a module starts anew after every kill, so the output is kept in `node_modules/.cache`.
  */
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import {
   existsSync,
   mkdirSync,
@@ -114,7 +114,7 @@ function cacheFileOf(project: Project, typescript: string): string {
   /** It says whether the files are CommonJS. */
   const manifest = nearest('package.json', project.path);
   const key = JSON.stringify([project, version, ONLY_CODE, manifest && textOf(manifest)]);
-  const name = createHash('sha256').update(key).digest('hex').slice(0, 16);
+  const name = hash('sha256', key).slice(0, 16);
   return join(dirname(typescript), '.cache', 'composite-finality', `${name}.json`);
 }
 

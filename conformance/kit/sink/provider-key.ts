@@ -1,11 +1,11 @@
 /** The `key` by which hooks over HTTP and stdio, and so their provider, know a child. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { HookCall } from './hooks.ts';
 
 /** One name for all calls about a reservation and its effect, which fits into any path, header or column. */
 export function keyOf({ reservationId, idempotencyKey }: Pick<HookCall, 'reservationId' | 'idempotencyKey'>): string {
   const id = reservationId || idempotencyKey;
-  return /^[0-9a-f]{32}$/.test(id) ? id : createHash('sha256').update(id).digest('hex').slice(0, 32);
+  return /^[0-9a-f]{32}$/.test(id) ? id : hash('sha256', id).slice(0, 32);
 }
 
 /** The key of a post is the id of its handle. */

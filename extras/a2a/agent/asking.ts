@@ -23,8 +23,8 @@ const BARRIER_MS = 500;
 /** Each of `count` requests waits for the others. */
 function barrier(count: number): () => Promise<void> {
   let left = count;
-  let open = (): void => {};
-  const opened = Promise.race([new Promise<void>((resolve) => (open = resolve)), sleep(BARRIER_MS)]);
+  const { promise: allHaveCome, resolve: open } = Promise.withResolvers<void>();
+  const opened = Promise.race([allHaveCome, sleep(BARRIER_MS)]);
   return () => {
     if (--left === 0) open();
     return opened;

@@ -1,6 +1,6 @@
 /** Looks at an agent. Cards, codes and the form of statements are checked here; the monitors judge all else. */
 
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun, NotReached } from '../../../conformance/io/could-not-run.ts';
 import type { Statement } from '../../../model/delegation/extension.ts';
@@ -330,7 +330,7 @@ export class Sights {
       this.stated ??= { statement: read.statement, text };
       const says = SAYS[read.statement.type];
       const effects = effectsIn(read.statement).map(({ reference, outcome }) => ({ reference, outcome }));
-      const payload = createHash('sha256').update(text).digest('hex');
+      const payload = hash('sha256', text);
       const evidence = says === 'nothing' ? 'declaration' : 'acknowledgement';
       if (lane.breaks({ type: 'evidence.sent', evidence, says, key: 1, payload, effects }))
         return wrong(`its statement has changed: ${changed(this.stated.text, text)}`, {

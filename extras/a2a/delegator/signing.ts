@@ -1,5 +1,5 @@
 /** Signed cards and statements of the played agent, with `node:crypto` alone. The keys are the same in every run. */
-import { createHash, createPrivateKey, createPublicKey, type KeyObject, sign } from 'node:crypto';
+import { createPrivateKey, createPublicKey, hash, type KeyObject, sign } from 'node:crypto';
 import { canonicalJson } from '../../../model/json/canonical-json.ts';
 
 /** What stands before the 32 bytes of an Ed25519 key in PKCS #8. */
@@ -12,7 +12,7 @@ export interface Key {
 }
 
 export function keyNamed(kid: string): Key {
-  const seed = createHash('sha256').update(kid).digest();
+  const seed = hash('sha256', kid, 'buffer');
   const secret = createPrivateKey({ key: Buffer.concat([PKCS8, seed]), format: 'der', type: 'pkcs8' });
   const { x = '' } = createPublicKey(secret).export({ format: 'jwk' });
   return { kid, secret, published: { kty: 'OKP', crv: 'Ed25519', kid, x } };

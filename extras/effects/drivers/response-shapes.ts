@@ -6,7 +6,7 @@
  * So responses are compared by their *shape*: what they say, without ids, times and counts. A *usual* response has a shape that
  * the run without faults has seen for the same request.
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { KeyForm } from '../../../conformance/harness/effects-file/answer-schema.ts';
 import {
   type CallEvent,
@@ -81,7 +81,7 @@ export function shapeOf(
     { gist: isStatusTelling ? String(status) : '', matcher: { status } },
     { gist: json === undefined ? wordsIn(scrubbed(text)) : '', matcher: { text: '…' } },
   ];
-  const digestOf = (gist: string) => createHash('sha256').update(gist).digest('hex').slice(0, 8);
+  const digestOf = (gist: string) => hash('sha256', gist).slice(0, 8);
   return Object.fromEntries(
     parts.filter(({ gist }) => gist !== '').map(({ gist, matcher }) => [digestOf(gist), matcher]),
   );

@@ -2,7 +2,7 @@
  * Makes a message of what one service sends to another, or exchanges with a broker. Its *sort* chooses its faults, whatever its
  * protocol. What a service sends again and again before the first request is its routine, and gets none.
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { CallEvent, Field, MessageSort } from '../../../conformance/harness/events/events.ts';
 import type { MessageFault } from '../../../conformance/harness/search/faults.ts';
 import { WAITS, type Wait } from '../clock/time.ts';
@@ -101,9 +101,10 @@ export async function passOnEdge(host: Host, message: EdgeMessage): Promise<void
 
 /** Equal for two heartbeats, which differ only in their numbers and ids. */
 const formOf = ({ content = '' }: EdgeMessage): string =>
-  createHash('sha1')
-    .update(content.replace(/[\w.:+-]+/g, (word) => (/\d/.test(word) ? '?' : word)))
-    .digest('hex');
+  hash(
+    'sha1',
+    content.replace(/[\w.:+-]+/g, (word) => (/\d/.test(word) ? '?' : word)),
+  );
 
 function placeOf({ caller: { service }, callee, sort, label }: EdgeMessage): string {
   return sort === 'deliver' ? onEdge(callee, service.name, label) : onEdge(service.name, callee, label);

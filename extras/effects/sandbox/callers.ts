@@ -1,6 +1,6 @@
 /** Which process is at the other end of a connection to the harness. Only Linux tells, by /proc. */
 
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { readdirSync, readlinkSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { attempt, procFile } from '../../../conformance/io/launch/tree.ts';
@@ -35,7 +35,7 @@ export const hasConnection = (pids: readonly number[], socket: Socket): boolean 
 /** A digest of its command, without the paths and numbers that are new in each run or each fork. */
 function _nameOfProcess(pid: number): string {
   const command = procFile(`${pid}/cmdline`).replace(/\/(finality|site|run)-\w+|order-\w+|\d+/g, '');
-  return createHash('sha256').update(command).digest('hex').slice(0, 8);
+  return hash('sha256', command).slice(0, 8);
 }
 
 /** Whether a connection to this port waits to be accepted, or has bytes that nobody has read. `pid` is any process in its network. */

@@ -41,10 +41,8 @@ export class Program {
       size += length;
     };
     this.process = new Process({ ...launch, kind: 'program', answers: true, printed });
-    let noteLingering = () => {};
-    this.lingering = new Promise((resolve) => {
-      noteLingering = resolve;
-    });
+    const { promise: lingering, resolve: noteLingering } = Promise.withResolvers<void>();
+    this.lingering = lingering;
     this.exited = this.process.exited.then(async ({ code, text }) => {
       if (linger !== undefined && !this.isKilled && this.hasLeftProcesses)
         await new Promise<void>((resolve) => {

@@ -1,5 +1,5 @@
 /** Makes the result of a case that has failed, such as `SAGA-DOUBLE.charge`: its shortest schedule, cause, fix and trace. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { scheduleText } from '../../../conformance/harness/search/faults.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import { followsFrom } from '../advice/reasons.ts';
@@ -14,9 +14,7 @@ import type { TreeFailure } from './tree/tree-search.ts';
 
 /** It names the file of a saved failure. Two rules that one schedule breaks share that file. */
 export function failureIdOf({ schedule, run }: Node<Run>, target: string): string {
-  const digest = createHash('sha256')
-    .update(JSON.stringify([target, schedule]))
-    .digest('hex');
+  const digest = hash('sha256', JSON.stringify([target, schedule]));
   return `${parseCaseId(run.broken[0] ?? ROLE).rule}-${digest.slice(0, 10)}`;
 }
 

@@ -2,7 +2,7 @@
  * Keeps the coordinator from overloading a party. After a pause, a party finds a backlog of calls. If it were given all
  * of them again at each timeout, every response would come too late, and the retries would keep it so for ever.
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { Slots } from '../../../conformance/kit/slots.ts';
 import type { Ports } from './ports.ts';
 
@@ -55,7 +55,7 @@ interface Party {
  */
 export function backoffMs(call: string, failures: number): number {
   const longest = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** (failures - 1));
-  const jitter = createHash('sha256').update(`${failures} ${call}`).digest().readUInt16BE() / 2 ** 16;
+  const jitter = hash('sha256', `${failures} ${call}`, 'buffer').readUInt16BE() / 2 ** 16;
   return Math.ceil(longest * (1 - jitter / 2));
 }
 

@@ -1,5 +1,5 @@
 /** Plays a case: starts the sagas of its scenario, waits for their ends, does what comes afterwards, and judges each end. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { sleep } from '../../../conformance/io/clock.ts';
 import { NotReached } from '../../../conformance/io/could-not-run.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
@@ -94,7 +94,7 @@ export class Play {
       const document = trial.hasVirtualClock ? each : slowed(each, trial.timeoutFactor);
       if (each.workflow_version !== '1') return document;
       /** An orchestrator may take documents of one name and version for equal. */
-      const digest = createHash('sha256').update(JSON.stringify(document)).digest('hex');
+      const digest = hash('sha256', JSON.stringify(document));
       return { ...document, workflow_version: digest.slice(0, 8) };
     });
     const sagas = plans.flatMap((plan) => {

@@ -38,11 +38,6 @@ interface Rest {
   readonly waitsForHoldLimit: boolean;
 }
 
-function remembered<Key, Value>(known: Map<Key, Value>, key: Key, compute: () => Value): Value {
-  if (!known.has(key)) known.set(key, compute());
-  return known.get(key) as Value;
-}
-
 const setOf = (numbers: Iterable<number>): Numbers => [...new Set(numbers)].sort((a, b) => a - b);
 
 /** The numbers that `from` has, and all that `next` leads to from them. */
@@ -76,15 +71,16 @@ export class Possibilities {
   }
 
   afterStep(possible: Possible, step: VectorStep): Possible {
-    const ofSets = remembered(this.setsAfterSteps, step, () => new Map<Possible, Possible>());
-    const ofSituations = remembered(this.afterSteps, step, () => new Map<number, Numbers>());
-    const after = (number: number): Numbers => remembered(ofSituations, number, () => this.afterStepFrom(number, step));
-    return remembered(ofSets, possible, () => this.possibleOf(setOf(possible.numbers.flatMap(after))));
+    const ofSets = this.setsAfterSteps.getOrInsertComputed(step, () => new Map<Possible, Possible>());
+    const ofSituations = this.afterSteps.getOrInsertComputed(step, () => new Map<number, Numbers>());
+    const after = (number: number): Numbers =>
+      ofSituations.getOrInsertComputed(number, () => this.afterStepFrom(number, step));
+    return ofSets.getOrInsertComputed(possible, () => this.possibleOf(setOf(possible.numbers.flatMap(after))));
   }
 
   /** The sink may use its permissions for as long as it likes. From some moment on it only does what it must, and so comes to rest. */
   endingOf(possible: Possible): Ending {
-    return remembered(this.endings, possible, () => {
+    return this.endings.getOrInsertComputed(possible, () => {
       const successors = (number: number) => [
         ...this.ownMovesOf(number),
         ...this.ticksOf(number).map(({ next }) => next),
@@ -151,19 +147,19 @@ export class Possibilities {
   }
 
   private ownMovesOf(number: number): readonly number[] {
-    return remembered(this.ownMoves, number, () =>
+    return this.ownMoves.getOrInsertComputed(number, () =>
       permittedAtAnyTime(this.child, this.situationOf(number)).map((each) => this.numberOf(each)),
     );
   }
 
   private ticksOf(number: number): readonly { readonly ms: number; readonly next: number }[] {
-    return remembered(this.ticks, number, () =>
+    return this.ticks.getOrInsertComputed(number, () =>
       nextTicks(this.child, this.situationOf(number)).map(({ ms, after }) => ({ ms, next: this.numberOf(after) })),
     );
   }
 
   private possibleOf(numbers: Numbers): Possible {
-    return remembered(this.sets, numbers.join(), () => ({ id: this.sets.size, numbers }));
+    return this.sets.getOrInsertComputed(numbers.join(), () => ({ id: this.sets.size, numbers }));
   }
 
   private situationOf(number: number): Situation {
@@ -171,7 +167,7 @@ export class Possibilities {
   }
 
   private numberOf(situation: Situation): number {
-    return remembered(this.numbers, keyOf(situation), () => {
+    return this.numbers.getOrInsertComputed(keyOf(situation), () => {
       if (this.situations.length >= MOST_SITUATIONS) throw new TooManySituations();
       return this.situations.push(situation) - 1;
     });

@@ -142,10 +142,8 @@ export async function startSidecar(target: string, options: SidecarOptions, writ
     for (const each of opened.splice(0))
       await each().catch((error) => write('warn', 'closing failed', { error: conceal(messageOf(error)) }));
   };
-  let fail: (error: Error) => void = () => {};
-  const failed = new Promise<Error>((resolve) => {
-    fail = resolve;
-  }).then((error) => write('error', 'the journal has failed', { error: conceal(error.message) }));
+  const { promise: failure, resolve: fail } = Promise.withResolvers<Error>();
+  const failed = failure.then((error) => write('error', 'the journal has failed', { error: conceal(error.message) }));
 
   let canAlert = true;
   const alert = ({ message, ...about }: kit.Alert): Promise<void> =>

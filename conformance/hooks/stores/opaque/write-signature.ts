@@ -5,7 +5,7 @@
  *
  * Of the bytes, only the names of Redis commands reach a report.
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { StepInJob } from '../../pause-points/pause-points.ts';
 
 /** Later words may be those of a payload, which differs from job to job. */
@@ -41,7 +41,7 @@ export function asStepInJob(bytes: Buffer, names: readonly string[]): StepInJob 
   const essence = isEncrypted ? String(bytes.length) : words.slice(0, WORDS_OF_SIGNATURE).join();
   const shown = commands.length > MOST_COMMANDS_SHOWN ? [...commands.slice(0, MOST_COMMANDS_SHOWN), '…'] : commands;
   return {
-    signature: createHash('sha256').update(essence).digest('hex'),
+    signature: hash('sha256', essence),
     isWrite: true,
     text: commands.length === 0 ? `a write of ${bytes.length} bytes to the store` : `"${shown.join(', ')}" at Redis`,
   };

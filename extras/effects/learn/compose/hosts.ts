@@ -12,7 +12,7 @@ const HOST_VARIABLE = /host|addr|server|broker|endpoint|ur[il]|service$|nodes?$/
 
 /** Finds a host name in a URL, before a port, or after `host=` or `-h`. */
 function patternOf(host: string): RegExp {
-  const name = host.replace(/\W/g, '\\$&');
+  const name = RegExp.escape(host);
   const afterSign = String.raw`(?<=//|@|\b(?:host|server)=|\s(?:-h|--host) )${name}(?![\w.@-]|:[^\s/@,]*@)`;
   const beforePort = String.raw`(?<![\w./-])${name}(?=:\d+(?![\w@]))`;
   return new RegExp(`${afterSign}|${beforePort}`, 'gi');

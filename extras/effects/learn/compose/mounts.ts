@@ -56,7 +56,7 @@ function matchesOf(path: string, files: Files): readonly string[] {
   if (!basename(path).includes('*')) return [resolve(path)];
   const literals = basename(path)
     .split(/\*+/)
-    .map((part) => part.replace(/\W/g, '\\$&'));
+    .map((part) => RegExp.escape(part));
   const pattern = new RegExp(`^${literals.join('.*')}$`);
   const names = (files.names(dirname(path)) ?? []).filter((name) => pattern.test(name));
   return names.map((name) => join(dirname(path), name));

@@ -1,5 +1,5 @@
 /** A process of its own for SQLite, so that it can be killed: `sqlite-process.ts FOLDER [MISTAKE]`, spoken to by lines. */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -10,10 +10,7 @@ import { LogObject } from '../log-target.ts';
 
 const [, , folder = '', mistake] = process.argv;
 /** The same after a crash, and another one for every case. */
-const name = createHash('sha256')
-  .update(process.env.FINALITY_DATA_DIR ?? '')
-  .digest('hex')
-  .slice(0, 12);
+const name = hash('sha256', process.env.FINALITY_DATA_DIR ?? '').slice(0, 12);
 
 const log = new LogObject(async () => {
   const opened = await openSqlite(join(folder, `${name}.db`), mistake);
