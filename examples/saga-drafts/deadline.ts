@@ -3,6 +3,8 @@ import { defineDraft, outputs } from 'composite-finality';
 
 export default defineDraft({
   extends: 'saga-reference',
+  /** The prover does not take sagas. */
+  acceptWarnings: ['lost-proof'],
   timers: { deadline: 500 },
   machines: {
     orchestrator: ({ redraw }) =>

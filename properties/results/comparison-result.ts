@@ -98,7 +98,7 @@ const claimAnswerSchema = z.object({
   lostProof: z
     .string()
     .optional()
-    .describe('If the claim has only passed, and is proved of the first draft: what blocks the proof.'),
+    .describe('If the claim has only passed: what blocks its proof, or why none can be attempted.'),
   required: z.boolean().describe('Whether this answer can set the exit code.'),
   excuse: z.string().optional().describe('Why the draft need not keep the claim.'),
   inBaseline: z.boolean().optional().describe('The first draft was seen to break it too.'),

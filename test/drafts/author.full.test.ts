@@ -17,7 +17,7 @@ const example = (name: string) => packaged(`examples/drafts/${name}.ts`);
 const words = (line: string) => line.split(' ').filter(Boolean);
 const compare = (draft: string, more = '', baseline = 'reference') =>
   finality(['compare', baseline, draft, '--workers', '1', ...words(more)]);
-const verdictsIn = (out: string) => out.match(/^(proved|passed|broken|undecided)\b/gm) ?? [];
+const verdictsIn = (out: string) => out.match(/^(proved|proof lost|passed|broken|undecided)\b/gm) ?? [];
 const LOST_TO_LIES = /^broken +Theorem 1, dishonest coordinator/m;
 
 describe('children that trust the coordinator', () => {
@@ -50,11 +50,17 @@ describe('children that trust the coordinator', () => {
     [
       'the first draft has lost it',
       `${relay}+drive_all=false`,
-      '--allow rogue',
+      '--allow rogue --accept-warnings lost-proof:dishonest-coordinator',
       relay,
       'the first draft breaks it too',
     ],
-    ['no log decides', example('two-phase-commit'), '', 'reference', 'only if a log decides'],
+    [
+      'no log decides',
+      example('two-phase-commit'),
+      '--accept-warnings lost-proof:T2',
+      'reference',
+      'only if a log decides',
+    ],
     [
       'atomicity is not claimed',
       written('modest.json', JSON.stringify({ extends: relay, claims: ['effects'] })),
@@ -107,13 +113,9 @@ describe('a safe change', () => {
     expect(compare(input(file), '--allow log-outage').out).toMatch(/^(proved|passed) +Theorem 1 \(T1\)/m);
   });
 
-  test('whose searches are cut short is undecided in every claim, and says why', () => {
+  test('keeps its proofs although its searches are cut short', () => {
     const { code, out } = compare('reference+drive_all=true', '--max-states 20');
-    expect([code, verdictsIn(out), out.match(/did not end: it needs a higher --max-states/g)?.length]).toEqual([
-      2,
-      Array(5).fill('undecided'),
-      5,
-    ]);
+    expect([code, verdictsIn(out)]).toEqual([2, Array(5).fill('proved')]);
   });
 });
 

@@ -3,7 +3,7 @@ import { note, notTested, type RemarkTable, warning } from './definition.ts';
 
 export const MODEL_REMARKS = {
   'lost-proof': warning(
-    'A property is proved of the first draft, and not of the changed draft. The subject is the property, or `dishonest-coordinator`.',
+    'A claim of the changed draft has no proof, or another property is proved only of the first draft. The subject is the property, or `dishonest-coordinator`.',
   ),
   'violated-unclaimed': warning(
     'A property is violated, and does not count only because a switch of the draft drops its assumption. The subject is the property.',

@@ -21,15 +21,8 @@ export function engineRemarks(
   return remarks.length === 0 ? {} : { warnings: textsOf(remarks), remarks };
 }
 
-/** `name` is how the report names the property, and `subject` how a user accepts the warning. */
-export const lostProofRemark = (
-  property: string,
-  baseline: string,
-  obstacle: string,
-  name = property,
-  subject = property,
-): Remark =>
-  remark('lost-proof', `${name} is proved of ${baseline}, and the change has lost that proof; ${obstacle}`, {
-    subject,
+export const lostProofRemark = (property: string, baseline: string, obstacle: string): Remark =>
+  remark('lost-proof', `${property} is proved of ${baseline}, and the change has lost that proof; ${obstacle}`, {
+    subject: property,
     rules: [property],
   });

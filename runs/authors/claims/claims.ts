@@ -1,6 +1,6 @@
 /**
  * The claims of `finality compare` as a view of the judge. The judge answers them for the changed draft. Where that draft breaks a
- * claim or lacks its proof, the judge is asked the same of the baseline, and the difference is what the change is to blame for.
+ * claim, the judge is asked the same of the baseline. A claim that is neither proved nor broken has lost its proof.
  */
 
 import type { PropertyId } from '../../../properties/property.ts';
@@ -9,7 +9,7 @@ import type { Theorem } from '../../../properties/theorems.ts';
 import { neverRanText } from '../../../reports/proof-checks.ts';
 import type { Provable } from '../../../sims/prover/provable.ts';
 import type { ComparisonOptions } from '../comparison/options.ts';
-import { judge, judgeBy, lostProofs } from '../judge/judge.ts';
+import { judge, judgeBy } from '../judge/judge.ts';
 import type { Answer, Question, Standing } from '../judge/plan.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
 import type { WrittenTransitions } from '../judge/written-transitions.ts';
@@ -22,6 +22,8 @@ export interface ClaimPlan {
   bounds(claim: Question): string;
   /** Why the changed draft need not keep a claim. */
   excuse?(claim: Question): string | undefined;
+  /** Why no proof of a claim can be attempted. */
+  whyNoProof?(claim: Question): string | undefined;
   /** Why a claim cannot pass, whatever the searches find. */
   doubt?(claim: Question): string | undefined;
   /** If the baseline survives the search that has broken this claim, these searches are tried on the baseline too. */
@@ -51,13 +53,17 @@ export class ClaimChecks {
     }));
   }
 
-  /** `standing` is `proved` for a proof under more faults than an earlier one. */
-  proof(provableOf: (side: Side) => Provable, scope: string, standing: Standing = 'open'): ComparisonCheck {
+  /** `standings` is `proved` for a proof under more faults than an earlier one. */
+  proof(
+    provableOf: (side: Side) => Provable,
+    scope: string,
+    standings: readonly Standing[] = ['open', 'cut off'],
+  ): ComparisonCheck {
     const { role, run } = proofCheck<Side, ComparedViolation>(provableOf);
     return {
       role,
       scope: () => scope,
-      takes: this.taking([standing]),
+      takes: this.taking(standings),
       run: (...given) => {
         this.show?.('Proving the claims');
         return run(...given);
@@ -70,7 +76,7 @@ export class ClaimChecks {
     return {
       ...checkOfSearches('extra search', searches, this.showSearch),
       scope: () => `with ${covers}`,
-      takes: this.taking(['open', 'unproved'], searches),
+      takes: this.taking(['open', 'unproved', 'cut off'], searches),
     };
   }
 
@@ -97,11 +103,10 @@ export async function answerClaims(
   };
   async function onAnswers(answers: readonly ClaimJudged[]): Promise<void> {
     const brokenToo = await brokenInBaseline(answers, plan, options);
-    const lost = await lostProofs<Side, ComparedViolation>(BASELINE, answers, options);
     for (const answer of answers) {
       const { name: claim, statement, property, coordinator } = answer.question as Theorem;
       const excuse = plan.excuse?.(answer.question);
-      const lostProof = lost.get(answer.question);
+      const lostProof = lostProofOf(answer, plan);
       tell({
         claim,
         statement,
@@ -110,7 +115,7 @@ export async function answerClaims(
         required: excuse === undefined,
         ...findingOf(answer, plan, neverRanText(written?.untakenNames)),
         ...(answer.verdict === 'broken' && { inBaseline: brokenToo.includes(answer.question) }),
-        ...(lostProof && { lostProof }),
+        ...(lostProof && { verdict: 'passed', required: excuse === undefined, lostProof }),
         ...(excuse && { excuse }),
       });
     }
@@ -123,6 +128,13 @@ export async function answerClaims(
     options,
   );
   return claims;
+}
+
+/** Searches have only a few children, so a claim that never comes up in them needs its proof too. */
+function lostProofOf(answer: ClaimJudged, plan: ClaimPlan): string | undefined {
+  const restsOnSearches =
+    answer.verdict === 'passed' || (answer.verdict === 'undecided' && answer.why === 'never comes up');
+  return restsOnSearches ? (answer.failedProof?.obstacle ?? plan.whyNoProof?.(answer.question)) : undefined;
 }
 
 /** `caveat` names the written transitions that never ran. */

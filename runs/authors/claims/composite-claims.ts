@@ -6,8 +6,7 @@
  * | honest | each kind of fault, and seeded runs | a proof under the usual faults and those of the change, or else larger searches |
  * | dishonest | one or two lies | the same |
  *
- * If a written transition is still untaken after that, the claims are proved or searched again with all faults. The prover does not
- * take a draft that needs the generic engine, so such a draft goes straight to the larger searches.
+ * If a written transition is still untaken after that, the claims are proved or searched again with all faults.
  */
 
 import { withDishonestCoordinator } from '../../../model/composite/dishonest.ts';
@@ -104,7 +103,6 @@ const EXERCISED_BY_A_POST = 'I3';
 
 /** Whether a child of the baseline can post in a run without faults, and no child of the changed draft can. */
 export async function preventsEveryCommit(drafts: Pair<Draft>, options: CompositeOptions): Promise<boolean> {
-  if (needsGenericEngine(drafts)) return false;
   const setting = { name: 'a commit', judgedBy: 'steps', act: plainAct(options.children), bounds: FAULT_FREE } as const;
   const check = checkOfSearches('search', searchesIn(drafts, [setting], options));
   const answerOf = async (side: Side) => (await judgeBy(side, check, [EXERCISED_BY_A_POST], options)).answers[0];
@@ -124,14 +122,16 @@ function faultWords(options: CompositeOptions): string {
   return `the allowed faults (${allowedNames(allowed).join(', ') || 'none'})`;
 }
 
-/** Gives each setting to the engine that can run both drafts. The generic engine calls its check of liveness `ends`. */
+const hasOneComposite = ({ bounds }: CompositeSetting): boolean => bounds.composites === 1;
+
+/** Gives each setting to the engine that can run both drafts. The generic engine has one composite, and calls its check of liveness `ends`. */
 function searchesIn(
   drafts: Pair<Draft>,
   settings: readonly CompositeSetting[],
   options: CompositeOptions,
 ): readonly ClaimSearch[] {
   if (needsGenericEngine(drafts))
-    return settings.map(({ name, judgedBy, act, bounds }) => {
+    return settings.filter(hasOneComposite).map(({ name, judgedBy, act, bounds }) => {
       const mode = judgedBy === 'steps' ? 'search' : 'ends';
       return genericIn(options).search(
         drafts,
@@ -152,13 +152,8 @@ function groupsWithoutProof(drafts: Pair<Draft>, options: CompositeOptions): rea
   const { allowed } = options;
   const faults = allowed ?? faultsAround(changed, []);
   const withLosses = allowed ?? { ...faults, losses: 1 };
-  const aroundChange = groupsAround(changed, focusOf(options), faults);
-  if (needsGenericEngine(drafts))
-    return allowed === undefined
-      ? [...aroundChange, ...safetyGroups(changed, faults).slice(0, 1), ...combinedFaults(withLosses, 2)]
-      : [];
   return [
-    ...aroundChange,
+    ...groupsAround(changed, focusOf(options), faults),
     ...safetyGroups(changed, faults),
     ...groupsByKindOfChild(changed, withLosses),
     ...(allowed === undefined ? combinedFaults(withLosses) : []),
@@ -173,15 +168,13 @@ function beyondTheBounds(
   options: CompositeOptions,
   checks: ClaimChecks,
 ): readonly ComparisonCheck[] {
-  const isGeneric = needsGenericEngine(drafts);
-  const { least, share } = LIMITS_WITHOUT_PROOF[isGeneric ? 'generic' : 'specialised'];
+  const { least, share } = LIMITS_WITHOUT_PROOF[needsGenericEngine(drafts) ? 'generic' : 'specialised'];
   const mostStates = Math.min(options.mostStates, Math.max(least, Math.round(share * options.mostStates)));
   const larger: ComparisonCheck[] = [];
   for (const { settings, covers, hasWholeLimit = false, isWider = false } of groupsWithoutProof(drafts, options)) {
     const searches = searchesIn(drafts, settings, hasWholeLimit ? options : { ...options, mostStates });
     larger.push({ ...checks.larger(searches, covers), widens: isWider ? larger.at(-1) : undefined });
   }
-  if (isGeneric) return larger;
   const provableOf = (side: Side): Provable =>
     provableComposite(drafts[side], anyNumberOfChildren(), setsToProve(drafts[side], faultsOf(drafts[side], options)));
   const atomicLog = drafts[CHANGED].rules.coordinator === 'rogue' ? ', with an atomic log' : '';
@@ -194,10 +187,9 @@ function withAllFaults(
   options: CompositeOptions,
   checks: ClaimChecks,
 ): readonly ComparisonCheck[] {
-  if (needsGenericEngine(drafts)) return [];
   const provableOf = (side: Side): Provable =>
     provableComposite(drafts[side], anyNumberOfChildren(), everyFaultOf(drafts[side]));
-  const proof = { ...checks.proof(provableOf, proofScope('all faults'), 'proved'), isForUntaken: true };
+  const proof = { ...checks.proof(provableOf, proofScope('all faults'), ['proved']), isForUntaken: true };
   const searches = checks.larger(
     refutationsOf(drafts, options, everyFaultOf(drafts[CHANGED])),
     'few children and any kind of fault',
@@ -213,6 +205,14 @@ function doubtAbout(drafts: Pair<Draft>, id: PropertyId): string | undefined {
   const [, changed] = drafts;
   const whyHandlerIsUnchecked = changed.written?.unchecked?.[0];
   return whyHandlerIsUnchecked ?? (needsGenericEngine(drafts) ? whyNotJudged('generic', changed, id) : undefined);
+}
+
+/** The prover takes every claim of a draft but this one. */
+function whyNoProof(draft: Draft, id: PropertyId): string | undefined {
+  const countsPosts = id === closure.property && isRequired(property(id), draft) && draft.switches.profile !== 'strict';
+  return countsPosts
+    ? 'under mitigation, closure counts the children that have posted, which the prover cannot do'
+    : undefined;
 }
 
 /** This profile of the protocol has no decision log, so its children must trust the coordinator. */
@@ -277,6 +277,7 @@ export function compositeClaimPlan(drafts: Pair<Draft>, runs: ComparedRuns, opti
     bounds: (claim) => (isAboutLies(claim) ? lies : first).scope(claim.property),
     excuse: (claim) =>
       (isAboutLies(claim) ? excuseForLies() : undefined) ?? unclaimed(changed, claim.property as PropertyId),
+    whyNoProof: (claim) => whyNoProof(changed, claim.property as PropertyId),
     doubt: (claim) => (isAboutLies(claim) ? whyNoLies : undefined) ?? doubtAbout(drafts, claim.property as PropertyId),
     // The comparison of all properties later says whether the baseline keeps a claim in the other settings. It has no lies.
     searchesOfBaseline: (claim) => (isAboutLies(claim) ? lies.searches : []),

@@ -98,11 +98,11 @@ export function safetyGroups(draft: Draft, faults: CompositeBounds): readonly Se
 }
 
 /**
- * Checks liveness with two children, under every two of the faults, then every three, and so on up to `mostTogether`.
+ * Checks liveness with two children, under every two of the faults, then every three, and so on.
  */
-export function combinedFaults(faults: CompositeBounds, mostTogether = Infinity): readonly SettingGroup[] {
+export function combinedFaults(faults: CompositeBounds): readonly SettingGroup[] {
   const names = allowedNames(faults);
-  const sizes = names.map((_, index) => index + 1).filter((size) => size >= 2 && size <= mostTogether);
+  const sizes = names.map((_, index) => index + 1).filter((size) => size >= 2);
   return sizes.map((size) => ({
     covers: `2 children and any ${size} of ${names.join(', ')} together`,
     settings: faultSets(faults, size).map((bounds) => settingOf('closure', 2, bounds)),

@@ -56,7 +56,12 @@ export function familyStages(
       const made = new ClaimChecks(options);
       const proofs = provables === undefined ? [] : [made.proof((side) => provables[side], proofCovers)];
       const checks = [...made.first(searches, bounds), ...proofs];
-      return answerClaims({ theorems, checks, bounds: ({ property }) => bounds(property), doubt }, options, written);
+      const whyNoProof = () => (provables === undefined ? 'the prover does not take this kind of model' : undefined);
+      return answerClaims(
+        { theorems, checks, bounds: ({ property }) => bounds(property), doubt, whyNoProof },
+        options,
+        written,
+      );
     },
     async properties() {
       const results = await searchBoth(runner, drafts, settings, options);

@@ -5,14 +5,30 @@ import { lostProofRemark } from '../../../properties/results/remarks/of-models.t
 import {
   BASELINE,
   CHANGED,
+  type ClaimAnswer,
   type ComparisonResult,
   isUnderHonestCoordinator,
 } from '../../../properties/results/result.ts';
+import { isBrokenByDishonesty } from '../../../reports/comparison-checks.ts';
 import { NO_COMMIT, neverTakenText, withoutObviousLosses } from '../../../reports/text/change-notes.ts';
 import { DISHONEST_COORDINATOR } from '../../../reports/text/claims.ts';
+import { isWorse } from '../../../reports/text/comparison.ts';
 import type { ComparisonOptions } from './options.ts';
 
 const about = (property: string) => ({ subject: property, rules: [property] });
+
+/** A claim that both drafts break is no fault of the change, but it has no proof either. */
+function missingProofOf(claim: ClaimAnswer, { drafts, properties }: ComparisonResult): readonly Remark[] {
+  const { claim: name, property, verdict, lostProof } = claim;
+  const isHonest = isUnderHonestCoordinator(claim);
+  const failsComparison = isHonest
+    ? properties.some((each) => each.property === property && isWorse(each))
+    : isBrokenByDishonesty(claim);
+  const why = verdict === 'broken' ? `it is broken, as it is in ${drafts[BASELINE]}` : lostProof;
+  if (why === undefined || failsComparison) return [];
+  const subject = isHonest ? property : DISHONEST_COORDINATOR;
+  return [remark('lost-proof', `${name} (${property}) has no proof; ${why}`, { subject, rules: [property] })];
+}
 
 export function comparisonRemarks(
   result: ComparisonResult,
@@ -23,13 +39,7 @@ export function comparisonRemarks(
   const unclaimed = properties.filter(({ change, verdicts }) => change === 'broken' && !verdicts[CHANGED].claimed);
   return [
     ...(result.preventsEveryCommit === true ? [remark('no-commit', NO_COMMIT)] : []),
-    ...claims.flatMap((claim) => {
-      const { claim: name, property, required, lostProof } = claim;
-      const subject = isUnderHonestCoordinator(claim) ? property : DISHONEST_COORDINATOR;
-      return lostProof === undefined || !required
-        ? []
-        : [lostProofRemark(property, drafts[BASELINE], lostProof, `${name} (${property})`, subject)];
-    }),
+    ...claims.filter(({ required }) => required).flatMap((claim) => missingProofOf(claim, result)),
     ...lostProofs
       .filter(
         ({ property }) =>

@@ -24,12 +24,12 @@ export class Evidence<Draft, Shown extends Counterexample> {
     this.question = question;
   }
 
-  /** A counterexample outranks a proof, since it would show a bug of the prover. */
+  /** A counterexample outranks a proof, which may have had fewer faults. A proof outranks an unfinished search. */
   get standing(): Standing {
     if (this.violation !== undefined) return 'broken';
+    if (this.proof !== undefined) return 'proved';
     if (this.limit !== undefined) return 'cut off';
-    if (this.failedProof !== undefined) return 'unproved';
-    return this.proof === undefined ? 'open' : 'proved';
+    return this.failedProof === undefined ? 'open' : 'unproved';
   }
 
   /** A later proof has other faults, and a later counterexample was sought because it is shorter. So each replaces the earlier one. */
@@ -54,11 +54,12 @@ export class Evidence<Draft, Shown extends Counterexample> {
 
   answer({ doubt, untaken, isInterrupted }: Reservations): Answer<Draft, Shown> {
     const { question, violation, limit, proof, failedProof } = this;
-    const undecided = (why: WhyUndecided, detail = '') => ({ question, verdict: 'undecided', why, detail }) as const;
+    const undecided = (why: WhyUndecided, detail = '') =>
+      ({ question, verdict: 'undecided', why, detail, failedProof }) as const;
     if (violation !== undefined) return { question, verdict: 'broken', ...violation };
     if (isInterrupted && (proof === undefined || untaken !== undefined)) return undecided('interruption');
     if (doubt !== undefined) return undecided('doubt', doubt);
-    if (limit !== undefined) return undecided('limit', limit);
+    if (limit !== undefined && proof === undefined) return undecided('limit', limit);
     if (proof === undefined && !this.isExercisedInSearch) {
       const wasSearched = [...this.searches.keys()].some(({ role }) => role === 'search');
       if (failedProof !== undefined && !wasSearched) return undecided('no proof', failedProof.obstacle);

@@ -93,7 +93,12 @@ export type Answer<Draft, Shown extends Counterexample> = { readonly question: Q
       readonly failedProof: FailedProof<Draft, Shown> | undefined;
     }
   | { readonly verdict: 'broken'; readonly counterexample: Shown; readonly by: Check<Draft, Shown> }
-  | { readonly verdict: 'undecided'; readonly why: WhyUndecided; readonly detail: string }
+  | {
+      readonly verdict: 'undecided';
+      readonly why: WhyUndecided;
+      readonly detail: string;
+      readonly failedProof: FailedProof<Draft, Shown> | undefined;
+    }
 );
 
 export interface Judgment<Draft, Shown extends Counterexample> extends Progression<Shown> {

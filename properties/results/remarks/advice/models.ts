@@ -4,7 +4,7 @@ import type { AdviceTable } from '../definition.ts';
 export const MODEL_ADVICE = {
   'lost-proof': {
     tried:
-      'The prover tried a property on the first draft and on the changed draft. It proved the property only of the first draft, and the message says what stopped the other proof.',
+      'The prover was asked for a property of the changed draft. The message says what stopped the proof, or why none could be attempted.',
     why: 'The property is then known to hold at most within the bounds of the searches. It may fail with more children or more faults.',
     repair:
       'Run `finality prove --draft FILE` to see where the proof fails, and look for a violation with `finality verify` and more `--children` or faults. Accept the id with its subject if the bounded result is enough for you.',

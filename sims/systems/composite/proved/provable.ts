@@ -76,6 +76,9 @@ export function provableComposite(
     ...(mixesComposites(draft) && {
       beyond: { why: 'under this draft one composite can decide another, and a view has only one', view: null },
     }),
+    ...(draft.written?.isOpen === true && {
+      beyond: { why: 'the prover does not take a draft with roles or with messages between children', view: null },
+    }),
     unclaimed: (each) => (isRequired(each, draft) ? null : whyNotClaimed(each, draft)),
     // The properties that a user's draft file adds are left to `finality verify`.
     own: Object.keys(draft.open?.properties ?? {}),

@@ -12,6 +12,7 @@ import { type CompositeBounds, FAULT_FREE } from '../model-checked/bounds.ts';
 import { faultSets } from '../model-checked/fault-sets.ts';
 import { boundsOfSetting, searchableComposite } from '../model-checked/searchable.ts';
 import { mixesComposites, SETTINGS } from '../model-checked/settings.ts';
+import { countSpecialChildren } from '../model-checked/small-closure.ts';
 import { eachUpTo, pairsAround, USUAL } from './faults.ts';
 
 const MAX_CHILDREN = 8;
@@ -80,7 +81,7 @@ export function searchesFor(
     ...BOUND_NAMES.flatMap((name) => faults.map((allowed) => ({ ...FAULT_FREE, [name]: allowed[name] }))),
   ].flatMap(restrictedTo);
   /** A draft file may give the first or the last child a machine of its own, and each of those needs a child. */
-  const fewestChildren = Math.max(1, Object.keys(draft.written?.starts ?? {}).length);
+  const fewestChildren = Math.max(1, countSpecialChildren(draft));
   /** A fold that counts to k may go wrong only with k + 1 children. */
   const sizesBeyondCounts = (draft.written?.folds ?? []).flatMap(({ quantifier }) =>
     'count' in quantifier && quantifier.count < MAX_CHILDREN ? [quantifier.count + 1] : [],
