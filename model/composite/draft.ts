@@ -12,6 +12,7 @@ import type { EventObject } from '../machine/setup.ts';
 import type { Unreachable } from '../machine/unreachable.ts';
 import { TIMERS, type Timer } from '../names.ts';
 import { expectedVerdict } from '../registry/index.ts';
+import type { CalledRoles } from './called-roles.ts';
 import type { ClaimName } from './claims.ts';
 import type { Fold } from './coordinator.ts';
 import { type ChildStarts, leftOutOf, type MachineKind, type OwnMachines } from './machines.ts';
@@ -48,6 +49,8 @@ export interface Draft {
    * properties, or messages that name their receivers.
    */
   readonly open?: OpenPart;
+  /** The file's roles, if this is the form of the draft that the prover takes (`tables-for-proof.ts`). */
+  readonly calledRoles?: CalledRoles;
   /** What a lying coordinator can send besides the built-in messages (`dishonest.ts`). */
   readonly lies?: readonly Lie[];
 }

@@ -23,9 +23,21 @@ export interface DraftNetwork extends Omit<NonNullable<SystemDefinition['network
   readonly calls?: readonly string[];
 }
 
+/** What a role of a draft may know of its composite. It is the third argument of the role's `input`. */
+export interface CompositeFacts {
+  /** The number of children that must prepare. */
+  readonly children: number;
+}
+
+export type DraftRole<Machine extends AnyStateMachine = AnyStateMachine, State = never> = RoleDefinition<
+  Machine,
+  State,
+  [composite: CompositeFacts]
+>;
+
 export interface OpenPart {
   readonly charts: OwnCharts;
-  readonly roles: Readonly<Record<string, RoleDefinition>>;
+  readonly roles: Readonly<Record<string, DraftRole>>;
   readonly properties: Readonly<Record<string, SystemProperty>>;
   readonly network?: DraftNetwork | undefined;
   readonly faults?: Omit<NonNullable<SystemDefinition['faults']>, 'partition'> | undefined;

@@ -22,7 +22,7 @@ import type { Unreachable } from '../machine/unreachable.ts';
 import { aboutMachine, type ModelRemark, remarksNamed, withoutRepeats } from '../model-remark.ts';
 import { TIMERS } from '../names.ts';
 import { misspeltName, nearestText } from '../nearest-name.ts';
-import { LOG_REPLIES, type Output } from '../outputs.ts';
+import { LOG_REPLIES, type Message, type Output } from '../outputs.ts';
 import { prunedChart } from '../plain/pruned.ts';
 import { type Fold, foldsOf } from './coordinator.ts';
 import { lostInCrash, withEffectiveOutputs } from './crash.ts';
@@ -79,6 +79,10 @@ export interface Surroundings {
    * where the work is, and one with `+` which event is tried there.
    */
   readonly say: (line: string) => void;
+  /** Only tables for a proof can have a message that names its receiver. This returns its event, if the children get it. */
+  readonly eventAtChildren?: (sender: MachineKind, to: string, message: Message) => EventObject | undefined;
+  /** Is given each chart once all its events are known. */
+  readonly onClosed?: (chart: RoleMachine) => void;
 }
 
 /** Does the work, and puts the name of the machine before the message of a `NameRefused` that it throws. */
@@ -116,7 +120,9 @@ class Closing {
   constructor(own: OwnCharts, surroundings: Surroundings) {
     this.surroundings = surroundings;
     const given = (kind: MachineKind) => BUILT[kind](surroundings.rules);
-    this.alphabets = Object.fromEntries(MACHINES.map((kind) => [kind, [...given(kind).alphabet]])) as never;
+    this.alphabets = Object.fromEntries(
+      MACHINES.map((kind) => [kind, [...(own[kind] ?? given(kind)).alphabet]]),
+    ) as never;
     // If one child differs, the others need a table too, since all children will share one.
     const childrenDiffer = own.firstChild !== undefined || own.lastChild !== undefined;
     const all = { ...(childrenDiffer && { child: given('child') }), ...own };
@@ -127,6 +133,7 @@ class Closing {
   closed(): ClosedCharts {
     for (const fold of this.surroundings.folds) this.addFold(fold);
     const tables = this.tablesWithAllEvents();
+    for (const chart of this.charts.values()) this.surroundings.onClosed?.(chart);
 
     const builtInChart = (name: ChartName) => BUILT[kindOfChart(name)](this.surroundings.rules).machine;
     this.surroundings.say('@repeating the steps of the machines');
@@ -207,18 +214,25 @@ class Closing {
         // The head passes its own CRASH on to the legs, which know that event already.
         if (output.type === 'tell' && output.order !== 'CRASH') this.addMessage('leg', { type: output.order });
         if (output.type !== 'send') continue;
-        if (output.to !== undefined)
-          throw new NameRefused(
-            'sendTo',
-            'a function hides that it names the receiver of a message',
-            'write outputs.sendTo in the action itself',
-          );
+        if (output.to !== undefined) this.addAddressed(kind, output.to, output.message);
+        else if (kind === 'child') this.addMessage('leg', legEvent(output.message));
         // The engines build the child's events for PREPARE themselves, so that message adds none.
-        if (kind === 'child') this.addMessage('leg', legEvent(output.message));
         else if (output.message.type !== 'PREPARE') this.addToChild(heardByChild(output.message));
         else if (kind === 'operator')
           throw new NameRefused('PREPARE', 'only a leg sends PREPARE', 'leave it to the leg');
       }
+  }
+
+  private addAddressed(sender: MachineKind, to: string, message: Message): void {
+    const { eventAtChildren } = this.surroundings;
+    if (eventAtChildren === undefined)
+      throw new NameRefused(
+        'sendTo',
+        'a function hides that it names the receiver of a message',
+        'write outputs.sendTo in the action itself',
+      );
+    const event = eventAtChildren(sender, to, message);
+    if (event !== undefined) this.addMessage('child', event);
   }
 
   /** An engine may also deliver a retry as the first message, or let the child refuse, so those forms are added too. */

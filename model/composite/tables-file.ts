@@ -11,6 +11,7 @@ import { foldsIn } from './coordinator.ts';
 import type { Draft } from './draft.ts';
 import type { JoinRule } from './join-rule.ts';
 import { type MachineKind, machineOf } from './machines.ts';
+import { hasUnnamedSender } from './unnamed-senders.ts';
 
 const index = z.int().min(0);
 const event = z.looseObject({ type: z.string() });
@@ -57,6 +58,8 @@ const foldSchema = z.strictObject({
 export interface TabledComposite {
   readonly joinRule: JoinRule;
   readonly hasUnpreparedChild: boolean;
+  /** The draft's file adds roles, of which the tables show at most the calls. */
+  readonly hasRoles?: boolean;
 }
 
 /** The ways in which a draft or a composite can differ from the plain model, and that no table shows. */
@@ -71,6 +74,8 @@ const HAS_FEATURE = {
   'interacting composites': ({ rules }) => rules.cdlKey === 'id' || rules.decisionFor === 'whatever_is_pending',
   firstChild: ({ written }) => written?.starts?.firstChild !== undefined,
   lastChild: ({ written }) => written?.starts?.lastChild !== undefined,
+  'messages to all children': ({ written }) => written?.machines.child?.alphabet.some(hasUnnamedSender) === true,
+  roles: (_, { hasRoles }) => hasRoles === true,
 } as const satisfies Readonly<Record<string, (draft: Draft, composite: TabledComposite) => boolean>>;
 
 const FORMAT = 'composite-finality/tables';

@@ -133,6 +133,11 @@ export class Chart {
     return this.handlers.has(type) || [...this.handlers.keys()].some((handler) => isHandledBy(handler, type));
   }
 
+  /** False only if no step can send a message. */
+  get maySend(): boolean {
+    return this.actions.some(({ type, collect }) => type === 'xstate.emit' || collect !== undefined);
+  }
+
   /** The code of all its guards. */
   get guardSource(): string {
     const transitions = this.nodes.flatMap(transitionsOf);

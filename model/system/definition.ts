@@ -38,13 +38,18 @@ type Happens<Machine extends AnyStateMachine, State> =
       readonly readsOthers?: true;
     };
 
-export interface RoleDefinition<Machine extends AnyStateMachine = AnyStateMachine, State = never> {
+/** `More` has the further arguments of `input`. */
+export interface RoleDefinition<
+  Machine extends AnyStateMachine = AnyStateMachine,
+  State = never,
+  More extends readonly unknown[] = [],
+> {
   /** The XState machine that each party of this role runs. */
   readonly machine: Machine;
   /** The number of parties. Their ids are `acceptor 1`, `acceptor 2`, and so on. By default there is one party, whose id is the name of the role. */
   readonly count?: number;
   /** `(index, id) => input` gives the input of each party's machine, which is how a party learns its own id. `index` counts from 0. */
-  readonly input?: (index: number, id: string) => InputFrom<Machine>;
+  readonly input?: (index: number, id: string, ...more: More) => InputFrom<Machine>;
   /** `true` says that the parties are interchangeable, so `verify` need not try each order of them. The engine tests that they are. */
   readonly symmetric?: boolean;
   /** What survives a crash: a list of fields of the context, with `'$state'` for the current state, or `true` for everything. By default nothing survives. */

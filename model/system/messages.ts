@@ -96,8 +96,12 @@ function send(to: string | ((given: Given) => Addressees), message: string, data
   return withWarning(action, `the data of ${message} is no object, so it does not arrive: write { value: … }`);
 }
 
+/** Where the prover watches who reads the field `from`, an event has its sender under this key too. */
+export const FOR_REPLY = Symbol.for('composite-finality/sender');
+
 function senderOf({ event }: Given): string {
-  if (typeof event.from === 'string') return event.from;
+  const sender: unknown = Reflect.get(event, FOR_REPLY) ?? event.from;
+  if (typeof sender === 'string') return sender;
   throw new TypeError(`reply() needs a message to answer, and ${event.type} has no sender: use send()`);
 }
 

@@ -4,9 +4,10 @@ import { startOf } from '../../model/composite/changed-transitions.ts';
 import type { Draft } from '../../model/composite/draft.ts';
 import { faultsOfTransition } from '../../model/composite/faults-of-change.ts';
 import { parseJoinRule } from '../../model/composite/join-rule.ts';
-import { tablesFileOf } from '../../model/composite/tables-file.ts';
+import { type TablesFile, tablesFileOf } from '../../model/composite/tables-file.ts';
 import { type Parsed, parsed } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
+import { MachineRefused } from '../../model/machine/machine-refused.ts';
 import type { OutlineChange } from '../../model/machine/outline-changes.ts';
 import { PROPERTIES } from '../../properties/registry.ts';
 import { classified } from '../../reports/policy/plan-members.ts';
@@ -46,7 +47,7 @@ import { FILE_DETAILS } from '../inputs/drafts/file-details.ts';
 import { STRICT_EXAMPLE } from '../inputs/examples.ts';
 import { boundsFrom, exploredAct, refuseBesideTwoComposites, refuseUnknownFaults } from '../inputs/exploration.ts';
 import { type Given, refuseIdle } from '../library/given.ts';
-import { type ProveOptions, refuseProof } from '../library/prove-options.ts';
+import type { ProveOptions } from '../library/prove-options.ts';
 import { mostGraphStatesOf, ORDERS, VERIFY_DEFAULTS, type VerifySettings } from '../library/verify-options.ts';
 import { notice, withoutNotices } from '../notices.ts';
 import {
@@ -76,7 +77,7 @@ export const compositeSearches = (generic: LoadGeneric): Searches => ({
       };
     };
   },
-  proof: compositeProof,
+  proof: (asked, options) => compositeProof(asked, options, generic),
   walkable: async (saved, system) =>
     isOfGenericEngine(saved) ? (await generic()).walkable(saved, system) : compositeWalkable(saved, system),
   genericComparison: async () => (await generic()).comparison,
@@ -106,7 +107,7 @@ async function compositeSearch(
   const sized = isOpen && options.file === STRICT_EXAMPLE ? { children: 2, ...options } : options;
   const { act, draft } = exploredAct(options.file, asked, sized);
   const ofStart = hasChosenFaults ? undefined : changeOfStart(asked);
-  // The prover does not take a draft with roles, so the search itself gets the faults of the change.
+  // A draft with roles gets no proofs here, so the search itself gets the faults of the change.
   const bounds = withFaults(boundsFrom(options, draft), isOpen ? (ofStart?.focus ?? []) : []);
   const settings = {
     order: ORDERS[choiceFrom('--order', options.order, ['steps', 'registry', 'depth'])],
@@ -172,13 +173,12 @@ function closureFrom({ liveness, closure, without }: VerifySettings, composites:
   return { kind: 'within the bounds', fairness };
 }
 
-function compositeProof({ file, draft: name, inline }: Given, options: ProveOptions): AskedProof {
+async function compositeProof(
+  { file, draft: name, inline }: Given,
+  options: ProveOptions,
+  loadGeneric: LoadGeneric,
+): Promise<AskedProof> {
   const read = draftFrom(name, inline.definition);
-  if (read.written?.isOpen === true)
-    refuseProof(
-      `${name}: a draft with roles, with data or with messages between children`,
-      'a view holds only the coordinator, the log and one child, each as a finite table',
-    );
   const { act, draft } =
     options.document === undefined
       ? { act: plainAct(1), draft: read }
@@ -193,16 +193,27 @@ function compositeProof({ file, draft: name, inline }: Given, options: ProveOpti
     return logAccess === undefined ? withBothAccesses(bounds, draft) : [bounds];
   };
   const faults = allow === undefined ? defaultFaults(draft, logAccess) : allowed(allow);
+  const generic = draft.written?.isOpen === true ? await loadGeneric() : undefined;
+  const focus = allow === undefined ? changeOfStart(read)?.focus : [];
+  function tables(): TablesFile {
+    const tabled = generic?.draftForProof(draft) ?? draft;
+    if (tabled instanceof MachineRefused) throw usageError(`--tables: ${tabled.message}`, 'Leave the option out.');
+    return tablesFileOf(tabled, {
+      joinRule: parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' },
+      hasUnpreparedChild: act.children.some((child) => groupOf(child) === 'unprepared'),
+      hasRoles: Object.keys(draft.open?.roles ?? {}).length > 0,
+    });
+  }
   return {
     test: formOfDraft(draft, options.document === undefined ? undefined : act),
     file: FILE_DETAILS.get(draft) ?? FILE_DETAILS.get(read),
-    provable: provableComposite(draft, act, faults, allow === undefined ? changeOfStart(read)?.focus : []),
-    change: { ...changeOf(draft, options, allow !== undefined), missingFaultsOf: missingFaultsIn(draft, faults) },
-    tables: () =>
-      tablesFileOf(draft, {
-        joinRule: parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' },
-        hasUnpreparedChild: act.children.some((child) => groupOf(child) === 'unprepared'),
-      }),
+    provable: (generic?.comparison.provable ?? provableComposite)(draft, act, faults, focus),
+    change: {
+      ...changeOf(draft, options, allow !== undefined),
+      ...(generic && { written: generic.comparison.written(draft) }),
+      missingFaultsOf: missingFaultsIn(draft, faults),
+    },
+    tables,
     faults: faults.flatMap((bounds, index) => (index === 0 ? faultNames(bounds) : [faultsText(bounds)])),
   };
 }

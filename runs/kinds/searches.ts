@@ -5,6 +5,7 @@ import type { Draft } from '../../model/composite/draft.ts';
 import type { TablesFile } from '../../model/composite/tables-file.ts';
 import { type Parsed, parsed, refused } from '../../model/input.ts';
 import { problemsOf } from '../../model/json/schema-problems.ts';
+import type { MachineRefused } from '../../model/machine/machine-refused.ts';
 import type { Observation } from '../../model/observation.ts';
 import type { Remark } from '../../properties/results/remarks/index.ts';
 import type { ReplayResult } from '../../properties/results/result.ts';
@@ -93,7 +94,7 @@ export interface Searches {
   /** Refuses the options that would do nothing for this kind. */
   verifier(asked: Given, options: VerifyOptions): Verifier;
   /** Refuses a model that cannot be proved. */
-  proof(asked: Given, options: ProveOptions): AskedProof;
+  proof(asked: Given, options: ProveOptions): AskedProof | Promise<AskedProof>;
   /** `system` is the one that was asked for, which may be of another kind. */
   walkable(saved: SavedPath, system: System): Parsed<Walkable> | Promise<Parsed<Walkable>>;
   /** For a kind with a family of drafts. */
@@ -113,6 +114,8 @@ export interface GenericSearches {
     specialised: Verified | undefined,
   ): Slices<Verified>;
   walkable(saved: SavedPath, system: System): Parsed<Walkable>;
+  /** The draft as tables, or the reason why the prover does not take it. */
+  draftForProof(draft: Draft): Draft | MachineRefused;
   readonly comparison: GenericComparison;
 }
 

@@ -9,6 +9,7 @@ import { type Draft, timersOf } from '../../model/composite/draft.ts';
 import { heardByChild, legEvent } from '../../model/composite/heard-events.ts';
 import { type MachineKind, machineOf } from '../../model/composite/machines.ts';
 import { ROLE_OF } from '../../model/composite/own-outputs.ts';
+import { hasUnnamedSender } from '../../model/composite/unnamed-senders.ts';
 import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
 import {
   PRESENTATIONS,
@@ -211,6 +212,8 @@ export function receivedBody(event: EventObject): ObservationBody | undefined {
     readonly verification?: Verification;
     readonly presented?: Presentation;
   };
+  // A message of `sendTo` is not the coordinator's decision or prepare, even if it has that type.
+  if (hasUnnamedSender(event)) return undefined;
   if (type === 'DECISION' && (value === 'COMMIT' || value === 'ABORT')) return { type: 'decision.received', value };
   if (type !== 'PREPARE' || verification === undefined || presented === undefined) return undefined;
   // The `truth` is what a correct verification gives, whatever the child makes of the prepare.

@@ -3,6 +3,7 @@
  * message becomes an event at its receiver, and which events and faults may happen by themselves. `sims/systems/` builds
  * the assemblies of composites and delegated tasks, and `successors/` computes their steps.
  */
+import type { CalledRoles } from '../../model/composite/called-roles.ts';
 import { absent } from '../../model/machine/absent.ts';
 import type { RoleSource } from '../../model/machine/closed-machine.ts';
 import type { EventObject } from '../../model/machine/setup.ts';
@@ -20,6 +21,8 @@ export interface Assembly {
   readonly child: RoleSource;
   readonly log: RoleSource;
   readonly operator?: RoleSource;
+  /** Further parties, which the head and the children call. Only a proof has them, and adds their crashes itself. */
+  readonly calledRoles?: CalledRoles;
   /** The monitors, which check every step. Without them, only the facts of states can be checked. */
   readonly observer?: Observer;
 
@@ -50,6 +53,9 @@ export interface Assembly {
   readonly triggers: readonly { readonly fact: string; readonly event: EventObject }[];
   /** Returns the groups of children whose legs receive this order from their head. */
   readonly recipientsOf: (order: string) => readonly Group[];
+
+  /** The global state remembers which of these were ever sent. That changes no step, and lets a proof tell more states apart. */
+  readonly remembered?: readonly Sending[];
 
   readonly spontaneous: readonly Spontaneous[];
   /** How often each kind of fault may happen on one path, at all parties together. */
@@ -95,6 +101,12 @@ export interface Assembly {
 
   /** Bounds a search that would be too large (`reductions/busy-children.ts`). */
   readonly busyChildren?: BusyChildrenBound;
+}
+
+/** A head gives its legs an order of this type, or a child sends all children a message of this type. */
+export interface Sending {
+  readonly by: 'head' | 'child';
+  readonly type: string;
 }
 
 /**

@@ -3,6 +3,7 @@
  * search fails for some properties, it removes them from the problem and starts again with the others.
  */
 import type { Tables } from '../../model/composite/changed-transitions.ts';
+import { MachineRefused } from '../../model/machine/machine-refused.ts';
 import { counting, type Slices } from '../model-checker/slices.ts';
 import { checking } from './checker/invariant.ts';
 import { type Claim, type Problem, propertyIdsOf, type Situation } from './problem.ts';
@@ -117,7 +118,8 @@ function* solving(moves: Moves, maxViews: number): Slices<Outcome, number> {
     for (const checked of checking(moves, fixpoint.views, rankings)) if ((yield checked) === true) return 'interrupted';
     return fixpoint;
   } catch (error) {
-    if (error instanceof BeyondViews) return { ids, why: error.message };
+    // A view may be unreachable, so a machine that fails in one has no mistake yet.
+    if (error instanceof BeyondViews || error instanceof MachineRefused) return { ids, why: error.message };
     throw error;
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { Group } from '../../model/outputs.ts';
 import type { Property } from '../../properties/property.ts';
-import type { Assembly } from '../model-checker/assembly.ts';
+import type { Assembly, ChildKind } from '../model-checker/assembly.ts';
 
 export interface Problem {
   /**
@@ -16,6 +16,13 @@ export interface Problem {
   readonly conditions: readonly Condition[];
   /** The model has exactly one child, as a delegated task has. No other child can then interfere. */
   readonly hasOneChild: boolean;
+  /** Whether at most one child is of this kind, as the last child is. Such a child cannot interfere with another of its kind. */
+  readonly isOnlyOneOf?: (kind: ChildKind) => boolean;
+  /**
+   * This has an entry at the index of each message in `Assembly.remembered`: all states of the child's machine that its sender can have
+   * afterwards. Once the message was sent, some child is in one of those states.
+   */
+  readonly statesOfSenders?: readonly ReadonlySet<number>[];
   /** No step may violate these monitors. They must not count children, since the prover would meet ever new states. */
   readonly monitors: readonly Property[];
   /** The ghost is a monitor that checks nothing. It remembers the history that the claims and the goal are about. */

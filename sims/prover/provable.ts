@@ -13,8 +13,8 @@ export interface Provable extends Pick<ProofResult, 'subject' | 'assumptions'> {
   readonly system: Parameters<typeof refuting>[0];
   /** A property is proved if it is proved in every setting that has it. A property that no setting has is left to `verify`. */
   readonly settings: readonly ProofSetting[];
-  /** If this is given, views cannot model the draft, and this says why. No proof is attempted then. */
-  readonly beyond?: Unproved;
+  /** If this is given, views cannot model the draft, and this says why. No proof is attempted then, or none of the properties in `only`. */
+  readonly beyond?: Unproved & { readonly only?: readonly string[] };
   /** Says why the draft does not claim a property, or returns null if it does. */
   readonly unclaimed: (property: Property) => string | null;
   /** These are the names of the properties that a user's draft file adds. They are all left to `verify`. */
@@ -22,6 +22,8 @@ export interface Provable extends Pick<ProofResult, 'subject' | 'assumptions'> {
   readonly summarize: Summary;
   /** These are the rounds of bounded searches for a counterexample, from the smallest to the largest. */
   readonly searches: readonly (readonly BoundedSearch[])[];
+  /** Takes the place of those searches if another engine runs the draft. */
+  readonly refuting?: (properties: readonly Property[]) => ReturnType<typeof refuting>;
   readonly crossCheck: CrossCheck;
   /** These mistakes in a user's file keep some event handler from being checked. They are passed on to the result. */
   readonly unchecked?: readonly string[] | undefined;
@@ -30,6 +32,9 @@ export interface Provable extends Pick<ProofResult, 'subject' | 'assumptions'> {
 /** The settings in which no problem has the property. */
 export const settingsWithout = ({ settings }: Pick<Provable, 'settings'>, id: string): readonly ProofSetting[] =>
   settings.filter(({ problems }) => !problems.flatMap(propertyIdsOf).includes(id));
+
+export const isBeyondViews = ({ beyond }: Pick<Provable, 'beyond'>, id: string): boolean =>
+  beyond !== undefined && (beyond.only?.includes(id) ?? true);
 
 export const isAttempted = (provable: Pick<Provable, 'settings'>, id: string): boolean =>
   settingsWithout(provable, id).length < provable.settings.length;

@@ -1,5 +1,5 @@
 /** The roles that a draft file adds, as parties beside the composite's own. */
-import { CALLER, LOG_CLIENT, type OpenPart } from '../../../model/composite/open-part.ts';
+import { CALLER, type CompositeFacts, LOG_CLIENT, type OpenPart } from '../../../model/composite/open-part.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import {
   type Behaviour,
@@ -51,7 +51,7 @@ export class AddedRoles {
   }
 
   /** `faults`: those that are numbered already. */
-  cast(faults: readonly Fault[], mayCrash: boolean, keepsOrder: boolean): Cast {
+  cast(faults: readonly Fault[], mayCrash: boolean, keepsOrder: boolean, composite: CompositeFacts): Cast {
     const roles = { ...this.roles };
     for (const [role, own] of Object.entries(this.roles)) {
       if (role !== LOG_CLIENT && !this.open?.network?.calls?.length) continue;
@@ -63,7 +63,7 @@ export class AddedRoles {
         );
     }
     const others = { ...this.builtIn, ...(LOG_CLIENT in this.roles && { [CALLER]: [CALLER] }) };
-    const cast = castOf(roles, { crashes: mayCrash ? this.open?.faults : {}, others, faults, keepsOrder });
+    const cast = castOf(roles, { crashes: mayCrash ? this.open?.faults : {}, others, faults, keepsOrder, composite });
     const parties = cast.parties.map((party): Party => {
       const caller =
         party.role === LOG_CLIENT ? this.callers[this.ids[LOG_CLIENT]?.indexOf(party.id) ?? -1] : undefined;

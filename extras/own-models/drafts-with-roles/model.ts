@@ -159,7 +159,8 @@ class Composition {
           { type: '$mark', mark: 'gone' },
           { fault: 'coordinator gone', when: draft.switches.A7 === 'on' ? isStarted : undefined },
         );
-    const cast = this.added.cast(happenings.faults, setting.ownFaults ?? true, keepsOrder);
+    const composite = { children: children.filter(({ group }) => group === 'preparing').length };
+    const cast = this.added.cast(happenings.faults, setting.ownFaults ?? true, keepsOrder, composite);
     const { order = 'none', loses = true, repeats = true, capacity = usualCapacity(order) } = open?.network ?? {};
     const links = { order, loses, ...repeatsOf(order, repeats, open?.network?.redelivers) };
     const { warnings, blindSpot } = caveatsOf(cast.sightings, open?.properties ?? {}, links);

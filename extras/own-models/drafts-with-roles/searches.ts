@@ -34,6 +34,10 @@ export interface OpenSearch extends Setting {
 export const hasOwnFaults = ({ open }: Draft): boolean =>
   Object.values({ ...open?.faults?.crash, ...open?.faults?.stop }).some((times) => times !== undefined && times > 0);
 
+/** A violation of one of those would end a search before it has checked the built-in properties. */
+export const withoutOwnProperties = (draft: Draft): Draft =>
+  draft.open === undefined ? draft : { ...draft, open: { ...draft.open, properties: {} } };
+
 /** Small composites in which what must end is judged, each with one kind of fault, since its graph keeps every step. */
 export function endScenes(
   act: Act,

@@ -29,7 +29,7 @@ function isPromise(logic: unknown): boolean {
 /** A promise is called by its `id`, by its name in `setup()`, or by the state that invokes it. Throws `SystemRefused`. */
 export function endingsOf(
   role: string,
-  { machine, invokes = {} }: RoleDefinition<AnyStateMachine>,
+  { machine, invokes = {} }: Pick<RoleDefinition<AnyStateMachine>, 'machine' | 'invokes'>,
   nodes: readonly AnyStateNode[],
 ): readonly Ending[] {
   const known: string[] = [];

@@ -1,13 +1,14 @@
 /** The parties of roles that are XState machines, and what happens to them by itself. Every name in them is checked. */
 
 import type { AnyStateNode } from 'xstate';
+import type { CompositeFacts, DraftRole } from '../../../model/composite/open-part.ts';
 import { watchingAmbient } from '../../../model/machine/ambient.ts';
 import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
 import { isMarked, orMark, type Unreachable, unknownMark } from '../../../model/machine/unreachable.ts';
 import { misspeltName, nearestText } from '../../../model/nearest-name.ts';
 import { Chart, pathOf, RESTART } from '../../../model/system/chart.ts';
 import { dataText, eventText, sealed } from '../../../model/system/data.ts';
-import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
+import type { SystemDefinition } from '../../../model/system/definition.ts';
 import {
   type Fault,
   type Happening,
@@ -49,13 +50,15 @@ export interface Surroundings {
   readonly isMutant?: boolean;
   readonly keepsOrder?: boolean;
   readonly unreachable?: Unreachable | undefined;
+  /** Only the roles of a draft have a composite. */
+  readonly composite?: CompositeFacts;
 }
 
-type Roles = Readonly<Record<string, RoleDefinition>>;
+type Roles = Readonly<Record<string, DraftRole>>;
 
 /** Throws `SystemRefused`. */
 export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
-  const { crashes = {}, others = {}, isMutant = false, keepsOrder = false, unreachable } = surroundings;
+  const { crashes = {}, others = {}, isMutant = false, keepsOrder = false, unreachable, composite } = surroundings;
   const charts = new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
   const book = new AddressBook(roles, others, isMutant ? new Map() : charts);
   const faults = [...(surroundings.faults ?? [])];
@@ -117,7 +120,8 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
       ? definition.atomic
       : true;
     for (const [index, id] of idsOf(role, definition).entries()) {
-      const behaviour = behaviourOf({ id, chart, seen, atomic, keepsOrder }, index, definition, book);
+      const input = () => definition.input?.(index, id, composite as CompositeFacts);
+      const behaviour = behaviourOf({ id, chart, seen, atomic, keepsOrder }, input, definition, book);
       parties.push({ id, role, behaviour, letsMessagesWait: definition.unhandled === 'wait', ends });
       if (own.some(({ what }) => typeof what === 'string'))
         seen.crashing ??= crashingRole(role, chart, definition, behaviour);
@@ -141,7 +145,7 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
 function crashingRole(
   role: string,
   chart: Chart,
-  { durable = [] }: RoleDefinition,
+  { durable = [] }: DraftRole,
   behaviour: MachineBehaviour,
 ): CrashingRole {
   const first = behaviour.view(behaviour.start().state);
@@ -151,14 +155,14 @@ function crashingRole(
 
 function behaviourOf(
   party: Pick<MachineParty, 'id' | 'chart' | 'seen' | 'atomic' | 'keepsOrder'>,
-  index: number,
-  role: RoleDefinition,
+  input: () => unknown,
+  role: DraftRole,
   book: AddressBook,
 ): MachineBehaviour {
   const { id, seen } = party;
-  const { input, durable = [], unhandled } = role;
+  const { durable = [], unhandled } = role;
   const addressees = (address: string, message: string): readonly string[] => book.addressees(address, message, id);
-  const given = watchingAmbient(() => input?.(index, id));
+  const given = watchingAmbient(input);
   /** A time in the input is a constant, which does harm only if a step compares it with the clock. */
   const chance = given.read.find((source) => source !== 'the clock');
   if (chance !== undefined)
@@ -221,7 +225,7 @@ class AddressBook {
 }
 
 /** The events that happen to a role without a message. */
-const ownEventsOf = ({ spontaneous = [], faults = [] }: RoleDefinition, chart: Chart): readonly string[] => [
+const ownEventsOf = ({ spontaneous = [], faults = [] }: DraftRole, chart: Chart): readonly string[] => [
   ...[...spontaneous, ...faults].map((each) => happeningOf(each).what.type),
   ...chart.raises,
 ];
@@ -229,7 +233,7 @@ const ownEventsOf = ({ spontaneous = [], faults = [] }: RoleDefinition, chart: C
 /** The events that visibly come to a role, and its handlers that none of them triggers. */
 function unsentHandlers(
   role: string,
-  definition: RoleDefinition,
+  definition: DraftRole,
   charts: ReadonlyMap<string, Chart>,
   book: AddressBook,
 ): { readonly coming: readonly string[]; readonly handlers: readonly string[] } {
@@ -246,7 +250,7 @@ function unsentHandlers(
 /** A message or event that is not heard, or a handler that nothing can trigger. */
 function strayName(
   role: string,
-  definition: RoleDefinition,
+  definition: DraftRole,
   charts: ReadonlyMap<string, Chart>,
   book: AddressBook,
   unreachable: Unreachable | undefined,

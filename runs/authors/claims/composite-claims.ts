@@ -11,24 +11,23 @@
 
 import { withDishonestCoordinator } from '../../../model/composite/dishonest.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
+import { withTables } from '../../../model/composite/tables-for-proof.ts';
 import type { PropertyId } from '../../../properties/property.ts';
 import { property } from '../../../properties/registry.ts';
 import { BASELINE, CHANGED, type Side } from '../../../properties/results/result.ts';
 import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
-import type { Act } from '../../../sims/composite/act.ts';
 import type { Provable } from '../../../sims/prover/provable.ts';
 import { REFUTATION_STATES } from '../../../sims/prover/refutation.ts';
 import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { eachUpTo, everyFaultOf } from '../../../sims/systems/composite/proved/faults.ts';
-import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import type { ComparedRuns } from '../comparison/compared-runs.ts';
 import { compositeSettings, needsGenericEngine } from '../comparison/composite-settings.ts';
-import { type CompositeOptions, genericIn } from '../comparison/generic-comparison.ts';
+import { type CompositeOptions, genericIn, provableUnder } from '../comparison/generic-comparison.ts';
 import type { Pair } from '../comparison/options.ts';
 import { faultsAround, faultsAroundText, proofScope, setsToProve } from '../judge/faults-of-proofs.ts';
 import { judgeBy } from '../judge/judge.ts';
@@ -77,14 +76,12 @@ const LIMITS_WITHOUT_PROOF = {
   generic: { least: 15_000, share: 0.075 },
 } as const;
 
-/** The prover generalises from one child to any number of children. */
-const anyNumberOfChildren = (): Act => plainAct(1);
 /** The prover reads a budget of 1 as any number of faults of that kind. */
 const anyNumberOf = (faults: CompositeBounds): CompositeBounds => eachUpTo(faults, 1);
 
 /** The prover's input, with atomic accesses to the log. */
 export const provableIn = (draft: Draft, options: CompositeOptions): Provable =>
-  provableComposite(draft, anyNumberOfChildren(), [anyNumberOf(faultsOf(draft, options))]);
+  provableUnder(draft, [anyNumberOf(faultsOf(draft, options))], options);
 
 /** The prover's searches for a counterexample in the changed draft. By default they have the faults of `provableIn`. */
 export function refutationsOf(
@@ -176,7 +173,7 @@ function beyondTheBounds(
     larger.push({ ...checks.larger(searches, covers), widens: isWider ? larger.at(-1) : undefined });
   }
   const provableOf = (side: Side): Provable =>
-    provableComposite(drafts[side], anyNumberOfChildren(), setsToProve(drafts[side], faultsOf(drafts[side], options)));
+    provableUnder(drafts[side], setsToProve(drafts[side], faultsOf(drafts[side], options)), options);
   const atomicLog = drafts[CHANGED].rules.coordinator === 'rogue' ? ', with an atomic log' : '';
   return [checks.proof(provableOf, `${proofScope(faultWords(options))}${atomicLog}`), ...larger];
 }
@@ -187,8 +184,7 @@ function withAllFaults(
   options: CompositeOptions,
   checks: ClaimChecks,
 ): readonly ComparisonCheck[] {
-  const provableOf = (side: Side): Provable =>
-    provableComposite(drafts[side], anyNumberOfChildren(), everyFaultOf(drafts[side]));
+  const provableOf = (side: Side): Provable => provableUnder(drafts[side], everyFaultOf(drafts[side]), options);
   const proof = { ...checks.proof(provableOf, proofScope('all faults'), ['proved']), isForUntaken: true };
   const searches = checks.larger(
     refutationsOf(drafts, options, everyFaultOf(drafts[CHANGED])),
@@ -203,7 +199,7 @@ const unclaimed = (draft: Draft, id: PropertyId): string | undefined =>
 /** Returns a reason why the claim cannot pass, even if no search finds a violation. */
 function doubtAbout(drafts: Pair<Draft>, id: PropertyId): string | undefined {
   const [, changed] = drafts;
-  const whyHandlerIsUnchecked = changed.written?.unchecked?.[0];
+  const whyHandlerIsUnchecked = withTables(changed).written?.unchecked?.[0];
   return whyHandlerIsUnchecked ?? (needsGenericEngine(drafts) ? whyNotJudged('generic', changed, id) : undefined);
 }
 

@@ -29,10 +29,9 @@ import {
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { USUAL, withBothAccesses } from '../../../sims/systems/composite/proved/faults.ts';
-import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import { needsGenericEngine } from '../comparison/composite-settings.ts';
-import { type CompositeOptions, genericIn } from '../comparison/generic-comparison.ts';
+import { type CompositeOptions, genericIn, provableUnder } from '../comparison/generic-comparison.ts';
 import type { Pair } from '../comparison/options.ts';
 import { judgeBy } from '../judge/judge.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
@@ -89,9 +88,11 @@ class RepairCheck {
 
   async finding(): Promise<Finding> {
     const reading = this.withoutFirst(this.takenBack.length);
+    const bothAccesses = withBothAccesses(ALL_TOGETHER, reading);
+    const isProved = await this.isProved(reading, bothAccesses);
+    // With all faults together, a search of the generic engine would not end.
     const isGeneric = needsGenericEngine([this.changed, reading]);
-    const together = isGeneric ? [] : withBothAccesses(ALL_TOGETHER, reading);
-    const isProved = !isGeneric && (await this.isProved(reading, together));
+    const together = isGeneric ? [] : bothAccesses;
     const searches = [...ONE_AT_A_TIME, ...together.map((bounds) => ({ name: 'the usual faults together', bounds }))];
     for (const faults of isProved ? [] : searches) {
       const violation = await this.violationIn([this.changed, reading], faults, CLAIMS);
@@ -119,7 +120,7 @@ class RepairCheck {
   }
 
   private async isProved(reading: Draft, faults: readonly CompositeBounds[]): Promise<boolean> {
-    const proof = proofCheck((draft: Draft) => provableComposite(draft, plainAct(1), faults));
+    const proof = proofCheck((draft: Draft) => provableUnder(draft, faults, this.options));
     const { answers } = await judgeBy(reading, proof, CLAIMS, this.options);
     return answers.every(({ verdict }) => verdict === 'proved');
   }

@@ -46,7 +46,7 @@ export function compositeStages(
       const withSeededRuns = searched && (await seededRuns.addedTo(withClaims(searched, claims)));
       return withSeededRuns && withOwnProperties(withSeededRuns, drafts, options);
     },
-    provables: isGeneric ? undefined : [provableIn(baseline, options), provableIn(changed, options)],
+    provables: [provableIn(baseline, options), provableIn(changed, options)],
     refutations: () => refutationsOf(drafts, options),
   };
 }

@@ -3,7 +3,10 @@
 import type { Draft } from '../../../model/composite/draft.ts';
 import type { ComparisonResult } from '../../../properties/results/result.ts';
 import type { Act } from '../../../sims/composite/act.ts';
+import type { Provable } from '../../../sims/prover/provable.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
+import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import type { ClaimSearch } from '../claims/search.ts';
 import type { WrittenTransitions } from '../judge/written-transitions.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
@@ -30,6 +33,8 @@ export interface Setup {
 export interface GenericComparison {
   /** Begins to track which of the transitions of the draft's file the generic engine takes. */
   written(draft: Draft): WrittenTransitions;
+  /** Describes a draft to the prover, as `provableComposite` does for one that has tables. */
+  readonly provable: typeof provableComposite;
   /** Lists the searches to make, for safety and for liveness. Each is made on both drafts. */
   setups(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): readonly Setup[];
   /**
@@ -60,4 +65,14 @@ export interface CompositeOptions extends ComparisonOptions {
 export function genericIn({ generic }: Pick<CompositeOptions, 'generic'>): GenericComparison {
   if (generic === undefined) throw new RangeError('these drafts need the generic engine');
   return generic;
+}
+
+/** The prover generalises from one child to any number of children. */
+export function provableUnder(
+  draft: Draft,
+  faults: readonly CompositeBounds[],
+  options: Pick<CompositeOptions, 'generic'>,
+): Provable {
+  const provable = draft.written?.isOpen === true ? genericIn(options).provable : provableComposite;
+  return provable(draft, plainAct(1), faults);
 }

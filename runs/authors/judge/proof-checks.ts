@@ -2,7 +2,7 @@
 
 import type { ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
 import { type Attempt, attempting, type Unproved } from '../../../sims/prover/attempt.ts';
-import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
+import { isAttempted, isBeyondViews, type Provable } from '../../../sims/prover/provable.ts';
 import { refuting } from '../../../sims/prover/refutation.ts';
 import { type Check, type Counterexample, type Findings, interruptibly } from './plan.ts';
 
@@ -39,11 +39,10 @@ export function proofCheck<Draft, Shown extends Counterexample>(
       const provable = provableOf(draft);
       const { settings, beyond, summarize } = provable;
       const attempted = properties.filter((id) => isAttempted(provable, id));
-      const attempt = await interruptibly(
-        attempting(settings, beyond === undefined ? attempted : [], maxViews, summarize),
-        control,
-      );
-      if (beyond !== undefined) for (const id of attempted) attempt.unproved.set(id, beyond);
+      const refused = attempted.filter((id) => isBeyondViews(provable, id));
+      const taken = attempted.filter((id) => !refused.includes(id));
+      const attempt = await interruptibly(attempting(settings, taken, maxViews, summarize), control);
+      if (beyond !== undefined) for (const id of refused) attempt.unproved.set(id, beyond);
       const gaps = new Map([...attempt.unproved].map(([id, unproved]) => [id, obstacleText(unproved)]));
       return { attempt, gaps, exercised: [...attempt.exercised], tables: attempt.tables };
     },
@@ -57,9 +56,13 @@ export function refutationCheck<Draft>(
   return {
     role: 'extra search',
     async run(draft, ids, control) {
-      const { system, searches } = provableOf(draft);
+      const provable = provableOf(draft);
+      const { system, searches } = provable;
       const properties = system.properties.filter(({ id }) => ids.includes(id));
-      const found = await interruptibly(refuting(system, properties, searches), control);
+      const found = await interruptibly(
+        provable.refuting?.(properties) ?? refuting(system, properties, searches),
+        control,
+      );
       return { counterexamples: [...found.values()].map(shown) };
     },
   };

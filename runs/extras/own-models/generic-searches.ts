@@ -1,6 +1,6 @@
 /** The searches for the claims of a composite whose draft needs the generic engine. */
 
-import { systemOfSearch } from '../../../extras/own-models/drafts-with-roles/searches.ts';
+import { systemOfSearch, withoutOwnProperties } from '../../../extras/own-models/drafts-with-roles/searches.ts';
 import { actUnder, OpenCompositeSystem, scenariosFor } from '../../../extras/own-models/drafts-with-roles/system.ts';
 import { OPEN_SCENARIOS } from '../../../extras/own-models/engine/scenario.ts';
 import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
@@ -23,10 +23,6 @@ import { interruptibly } from '../../authors/judge/plan.ts';
 import { telling } from './compared-systems.ts';
 
 const RUNS = 1_000;
-
-/** A violation of one of those would end a search before it has answered the claims. */
-const withoutOwnProperties = (draft: Draft): Draft =>
-  draft.open === undefined ? draft : { ...draft, open: { ...draft.open, properties: {} } };
 
 export function genericSearch(
   drafts: Pair<Draft>,

@@ -1,5 +1,6 @@
 /** The searches of a system or a protocol of one's own, and of a draft that adds roles or properties. */
 
+import { draftForProof, provableWithRoles } from '../../../extras/own-models/drafts-with-roles/provable.ts';
 import { systemOfSaved } from '../../../extras/own-models/drafts-with-roles/searches.ts';
 import { OpenCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
 import { verifyingOpenDraft } from '../../../extras/own-models/drafts-with-roles/verification.ts';
@@ -60,8 +61,10 @@ export const GENERIC_SEARCHES: GenericSearches = {
   verifying: (draft, act, bounds, options, specialised) =>
     verifyingOpenDraft(draft, act, bounds, { ...options, madeUpTries: someTrySucceeds }, specialised),
   walkable: openWalkable,
+  draftForProof,
   comparison: {
     written: writtenHandlersOf,
+    provable: provableWithRoles,
     setups: setupsOf,
     search: genericSearch,
     seededRuns: genericRuns,

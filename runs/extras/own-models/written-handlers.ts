@@ -1,12 +1,15 @@
 /**
  * Tracks what a draft with roles has written into the built-in machines. Without tables, nothing tells which branches of a handler
  * belong to other switches. So a handler counts as taken once one of its written branches is, in any chart of that kind of machine.
+ * A search marks the transitions of the chart, and a proof the rows of its tables.
  */
 
 import { wasTaken } from '../../../extras/own-models/drafts-with-roles/steps.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
-import { BUILT, CHARTS, kindOfChart } from '../../../model/composite/machines.ts';
-import { writtenTransitionsOf } from '../../../model/machine/outline.ts';
+import { BUILT, CHARTS, kindOfChart, type MachineKind } from '../../../model/composite/machines.ts';
+import { tablesForProof } from '../../../model/composite/tables-for-proof.ts';
+import { MachineRefused } from '../../../model/machine/machine-refused.ts';
+import { type OutlinedTransition, writtenTransitionsOf } from '../../../model/machine/outline.ts';
 import type { OutlineChange } from '../../../model/machine/outline-changes.ts';
 import { WrittenTransitions } from '../../authors/judge/written-transitions.ts';
 
@@ -17,7 +20,17 @@ interface Branch {
   readonly change: OutlineChange;
 }
 
-function writtenBranchesOf({ open, rules }: Draft): readonly Branch[] {
+/** The rows of the handler's written branches, in the tables that a proof uses. */
+function rowsOf(draft: Draft, kind: MachineKind, { from, trigger }: OutlinedTransition): readonly string[] {
+  const tables = tablesForProof(draft);
+  if (tables instanceof MachineRefused) return [];
+  return CHARTS.filter((chart) => kindOfChart(chart) === kind)
+    .flatMap((chart) => tables.outlines[chart] ?? [])
+    .flatMap((each) => (each.from === from && each.trigger === trigger ? (each.rows ?? []) : []));
+}
+
+function writtenBranchesOf(draft: Draft): readonly Branch[] {
+  const { open, rules } = draft;
   return CHARTS.flatMap((chart) => {
     const edited = open?.charts[chart];
     if (edited === undefined) return [];
@@ -26,7 +39,14 @@ function writtenBranchesOf({ open, rules }: Draft): readonly Branch[] {
       ([transition, outlined]): Branch => ({
         handler: `${kind} ${outlined.from} ${outlined.trigger}`,
         transition,
-        change: { ...outlined, rows: [], machine: chart, change: 'added', formerTo: '', formerActions: '' },
+        change: {
+          ...outlined,
+          rows: rowsOf(draft, kind, outlined),
+          machine: chart,
+          change: 'added',
+          formerTo: '',
+          formerActions: '',
+        },
       }),
     );
   });

@@ -5,6 +5,7 @@ import { faultsOfChange } from '../../../model/composite/faults-of-change.ts';
 import { BUILT, builtInMachine, CHARTS, type ChartName, kindOfChart } from '../../../model/composite/machines.ts';
 import { RULES } from '../../../model/composite/rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../../model/composite/switches.ts';
+import { withTables } from '../../../model/composite/tables-for-proof.ts';
 import type { Family, FamilyDraft } from '../../../model/family/family.ts';
 import { type OutlinedTransition, type Outlines, outlineOf, wholeOutline } from '../../../model/machine/outline.ts';
 import { outlineChanges } from '../../../model/machine/outline-changes.ts';
@@ -97,7 +98,7 @@ export function familyChange(family: Family, drafts: Pair<FamilyDraft>, acts: re
 export const focusOfChange = (
   drafts: Pair<Draft>,
   { transitions }: DraftChange = compositeChange(drafts),
-): readonly string[] => beyondTheUsual(faultsOfChange(...drafts, transitions));
+): readonly string[] => beyondTheUsual(faultsOfChange(withTables(drafts[0]), withTables(drafts[1]), transitions));
 
 /** What `verify` and `prove` must know of the transitions that the draft's file has written. */
 export function changeOf(draft: Draft | FamilyDraft, options: WarningOptions, hasChosenFaults = false): Change {

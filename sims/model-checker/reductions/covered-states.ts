@@ -107,9 +107,19 @@ export class CoveredStates {
   private splitNewGlobalsAndLocals(): void {
     const { space, globalHalves, localHalves, machineHalfIds } = this;
     for (let id = globalHalves.machines.length; id < space.globals.size; id++) {
-      const { heads, composites, operator, orphanedWrites, budgetsUsed, logDown } = space.globals.get(id);
+      const { heads, composites, operator, orphanedWrites, budgetsUsed, logDown, roles, history } =
+        space.globals.get(id);
       const forgetful = composites.map(({ log, revoked }) => ({ log, revoked, memory: 0 }));
-      const withoutMemory = { heads, composites: forgetful, operator, orphanedWrites, budgetsUsed, logDown };
+      const withoutMemory = {
+        heads,
+        composites: forgetful,
+        operator,
+        orphanedWrites,
+        budgetsUsed,
+        logDown,
+        roles,
+        history,
+      };
       globalHalves.machines.push(keyOfGlobalState(withoutMemory, machineHalfIds).number());
       globalHalves.memories.push(composites[0]?.memory as number);
     }

@@ -23,6 +23,10 @@ export interface GlobalState {
   readonly budgetsUsed: readonly number[];
   /** No party can reach the log. */
   readonly logDown: boolean;
+  /** The states of `Assembly.calledRoles`. */
+  readonly roles: number;
+  /** This set has one bit for each of `Assembly.remembered` that has happened. */
+  readonly history: number;
 }
 
 export interface HeadState {
@@ -77,9 +81,11 @@ export interface PendingAccess {
    * - `request`: the request has not reached the log yet.
    * - `write`: a faulty log, whose compare-and-swap is not atomic, has compared and has still to write.
    * - `reply`: the access has taken effect, and `reply` is in transit.
+   * - `client`: a log client has begun the access, and is in the state `client`.
    */
-  readonly stage: 'request' | 'write' | 'reply';
+  readonly stage: 'request' | 'write' | 'reply' | 'client';
   readonly reply?: LogReply;
+  readonly client?: number;
   /** The composite whose register is accessed. */
   readonly composite: number;
   /** An orphaned write of COMMIT has this flag if a child sent it, since a draft may let only the coordinator write COMMIT. */
@@ -99,10 +105,10 @@ export function keyOfHeads(heads: readonly HeadState[], ints: IntLists): IntList
 }
 
 export function keyOfGlobalState(global: GlobalState, ints: IntLists): IntLists {
-  const { heads, composites, operator, orphanedWrites, budgetsUsed, logDown } = global;
+  const { heads, composites, operator, orphanedWrites, budgetsUsed, logDown, roles, history } = global;
   keyOfHeads(heads, ints);
   for (const { log, revoked, memory } of composites) ints.add(log).add(Number(revoked)).add(memory);
-  return ints.add(operator).addAll(orphanedWrites).addAll(budgetsUsed).add(Number(logDown));
+  return ints.add(operator).addAll(orphanedWrites).addAll(budgetsUsed).add(Number(logDown)).add(roles).add(history);
 }
 
 export function keyOfLocalState(local: LocalState, ints: IntLists): IntLists {
@@ -111,5 +117,5 @@ export function keyOfLocalState(local: LocalState, ints: IntLists): IntLists {
   return ints.add(timers).add(pending).add(Number(down)).add(Number(revoked)).add(memory);
 }
 
-export const keyOfPendingAccess = ({ access, stage, reply, composite, isFromChild }: PendingAccess): string =>
-  `${JSON.stringify(access)} ${stage} ${reply ?? ''} ${composite} ${isFromChild ?? false}`;
+export const keyOfPendingAccess = ({ access, stage, reply, client, composite, isFromChild }: PendingAccess): string =>
+  `${JSON.stringify(access)} ${stage} ${reply ?? client ?? ''} ${composite} ${isFromChild ?? false}`;

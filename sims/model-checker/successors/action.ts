@@ -38,6 +38,7 @@ const NEXT_STAGE: Readonly<Record<PendingAccess['stage'], string>> = {
   request: 'reaches the log',
   write: 'is written',
   reply: 'is answered',
+  client: 'goes on at its client',
 };
 
 /** Returns the action in which the access that a party waits for takes its next step. */

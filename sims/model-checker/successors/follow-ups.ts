@@ -2,6 +2,8 @@
  * A reaction sees only the global state and one child. Whatever it does to other children is noted as a follow-up. The
  * code that has the full state vector then applies the follow-ups to each child in turn, within the same step.
  */
+import { messageText } from '../../../model/composite/heard-events.ts';
+import type { Message } from '../../../model/outputs.ts';
 import { type IntLists, Memo } from '../../../properties/int-tables.ts';
 import type { ObservationId } from '../observer.ts';
 import { FIRST_CHILD_FIELD, type StateVector } from '../state/state-vector.ts';
@@ -14,6 +16,8 @@ export type FollowUp = Readonly<
   | { id: number; kind: 'observation'; observation: ObservationId; composite: number }
   /** A faulty sink has got a decision for `composite` as `event`, and gives it to its child of the other composite too. */
   | { id: number; kind: 'misapplied decision'; event: number; sink: number; composite: number }
+  /** The head or a child has sent this message to the children. */
+  | { id: number; kind: 'message'; message: Message }
 >;
 
 /** Creates each distinct follow-up once. */
@@ -21,6 +25,7 @@ export class FollowUps {
   private readonly orders = new Memo<FollowUp>();
   private readonly observations = new Memo<FollowUp>();
   private readonly decisions = new Memo<FollowUp>();
+  private readonly messages = new Map<string, FollowUp>();
   private count = 0;
 
   order(head: number, event: number): FollowUp {
@@ -30,6 +35,14 @@ export class FollowUps {
   observation(observation: ObservationId, composite: number): FollowUp {
     const create = (): FollowUp => ({ id: this.count++, kind: 'observation', observation, composite });
     return this.observations.of(observation, composite, 0, create);
+  }
+
+  message(message: Message): FollowUp {
+    return this.messages.getOrInsertComputed(messageText(message), () => ({
+      id: this.count++,
+      kind: 'message',
+      message,
+    }));
   }
 
   misappliedDecision(event: number, sink: number, composite: number): FollowUp {

@@ -44,8 +44,9 @@ export class Monitoring {
     const { observer, machines } = this;
     if (observer === undefined || id === undefined || id === NOT_OBSERVED) return step;
     const { composite, local } = step;
-    // The legs have not carried out an earlier order yet, and their observations must come first.
-    if (step.followUps.length > 0) return withFollowUp(step, machines.followUps.observation(id, composite));
+    // The legs have not carried out an earlier order yet, and their observations must come first. A message only enters the network.
+    if (step.followUps.some(({ kind }) => kind !== 'message'))
+      return withFollowUp(step, machines.followUps.observation(id, composite));
 
     const observed = isAboutChild ? observer.forGroup(id, machines.groupOf(local)) : id;
     const result = observer.step(compositeStateOf(step).memory, isAboutChild ? local.memory : 0, observed);

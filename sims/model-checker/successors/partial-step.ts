@@ -4,6 +4,7 @@
  *
  * The copies list every member instead of using a spread. That gives them all one shape, which is several times faster.
  */
+import type { RoleStep } from '../../../model/composite/called-roles.ts';
 import type { MachineTable } from '../../../model/machine/table.ts';
 import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
 import type { MachineRole } from '../assembly.ts';
@@ -103,6 +104,8 @@ export function withGlobal(step: PartialStep, change: Partial<GlobalState>): Par
     orphanedWrites: change.orphanedWrites ?? step.global.orphanedWrites,
     budgetsUsed: change.budgetsUsed ?? step.global.budgetsUsed,
     logDown: change.logDown ?? step.global.logDown,
+    roles: change.roles ?? step.global.roles,
+    history: change.history ?? step.global.history,
   };
   return withStates(step, global, step.local);
 }
@@ -150,6 +153,10 @@ export function withCompositeState(step: PartialStep, change: Partial<CompositeS
   if (log === old.log && revoked === old.revoked && memory === old.memory) return step;
   return withGlobal(step, { composites: step.global.composites.with(step.composite, { log, revoked, memory }) });
 }
+
+/** A call that a role has missed is a fault, like an access that the log has not answered. */
+export const withRoleStep = (step: PartialStep, { roles, missesCall }: RoleStep): PartialStep =>
+  changed(withGlobal(step, { roles }), { isUnanswered: step.isUnanswered || missesCall });
 
 export const withFollowUp = (step: PartialStep, followUp: FollowUp): PartialStep =>
   changed(step, { followUps: [...step.followUps, followUp] });

@@ -145,6 +145,8 @@ function initialGlobalState({ assembly, compositeCount, head, log, operator }: M
     orphanedWrites: [],
     budgetsUsed: Object.keys(assembly.budgets).map(() => 0),
     logDown: false,
+    roles: 0,
+    history: 0,
   };
 }
 

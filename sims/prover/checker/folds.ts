@@ -17,6 +17,7 @@ export interface FoldMove {
 export function possibleFoldMoves(moves: Moves, views: readonly View[]): readonly FoldMove[] {
   const { states, problem } = moves;
   const found: FoldMove[] = [];
+  const senders = states.sendersIn((views[0] as View).shared);
   for (let head = 0; head < states.machines.assembly.heads; head++) {
     /** A head takes the first fold that holds. These are the views whose child does not make an earlier fold hold. */
     let remaining = views;
@@ -27,8 +28,9 @@ export function possibleFoldMoves(moves: Moves, views: readonly View[]): readonl
       const hasAllNeededChildren = (problem.conditions[fact] as Condition).some.every((pattern) =>
         possible.some(({ local }) => states.matches(local, pattern, head)),
       );
+      const hasAllSenders = senders.every((isSender) => possible.some(({ local }) => isSender(local)));
       const possibleIn = new Set(possible);
-      if (hasAllNeededChildren) for (const move of reactions) found.push({ move, possibleIn });
+      if (hasAllNeededChildren && hasAllSenders) for (const move of reactions) found.push({ move, possibleIn });
       remaining = remaining.filter(({ local }) => !states.establishes(local, fact, head));
     }
   }

@@ -6,6 +6,7 @@
 import type { Moves } from '../views/moves.ts';
 import { viewInSituation } from '../views/situations.ts';
 import { type ChildMove, type Move, NO_BROADCAST, NO_MONITORS, type Rankings, type View } from '../views/view.ts';
+import { MANY } from '../views/view-states.ts';
 import { possibleFoldMoves } from './folds.ts';
 import { type Edge, rankChecker } from './ranks.ts';
 import { demand } from './wrong-proof.ts';
@@ -51,7 +52,12 @@ export function* checking(moves: Moves, views: readonly View[], rankings?: Ranki
     const ownMoves = peers.map((view) =>
       ([] as ChildMove[]).concat(...moves.ofChild(view)).filter((move) => mayHappenIn(view, move)),
     );
-    const movesOfOthers = problem.hasOneChild ? [] : interferingMoves(ownMoves, (peers[0] as View).shared);
+    const kinds = peers.map(({ local }) => states.singleKindOf(local));
+    const movesBeside = (kind: number): readonly Move[] => {
+      const ofOthers = ownMoves.filter((_, position) => kind === MANY || kinds[position] !== kind);
+      return problem.hasOneChild ? [] : interferingMoves(ofOthers, (peers[0] as View).shared);
+    };
+    const movesOfOthers = new Map([...new Set(kinds)].map((kind) => [kind, movesBeside(kind)]));
     const foldMoves = possibleFoldMoves(moves, peers);
     for (const { id, excluded } of problem.exclusions ?? [])
       demand(viewInSituation(moves, peers, excluded) === undefined, `the views of a whole break ${id}`);
@@ -67,8 +73,9 @@ export function* checking(moves: Moves, views: readonly View[], rankings?: Ranki
       for (const move of ownMoves[position] ?? []) follow(move, view.heads, move);
       // Rule 2: a head or the log moves.
       for (const move of moves.ofGlobalState(view)) follow(move, move.heads, view);
-      // Rule 3: another child moves. It may have any view of this global state, even the same one.
-      for (const move of movesOfOthers) follow(move, view.heads, view, OF_ANOTHER_CHILD);
+      // Rule 3: another child moves. It may have any view of this global state, even the same one, unless there is only one such child.
+      for (const move of movesOfOthers.get(kinds[position] as number) as readonly Move[])
+        follow(move, view.heads, view, OF_ANOTHER_CHILD);
       // Rule 4: a head reacts to a fold.
       for (const { move, possibleIn } of foldMoves) if (possibleIn.has(view)) follow(move, move.heads, view);
       checkRanks?.(indexes[position] as number, edges);

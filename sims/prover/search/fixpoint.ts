@@ -19,6 +19,7 @@ import {
   type Obstacle,
   type View,
 } from '../views/view.ts';
+import { MANY } from '../views/view-states.ts';
 import { type HandledFold, KnownFacts } from './known-facts.ts';
 
 interface FoundView extends View {
@@ -37,7 +38,7 @@ interface ExternalMove {
   /** These are the heads after the move. */
   readonly heads: number;
   readonly isOfAnotherChild: boolean;
-  /** The move of a fold applies only to the local states that the fold admits. */
+  /** The move applies only to these local states: those that its fold admits, or those of another kind than its only child. */
   readonly admits?: (local: number) => boolean;
 }
 
@@ -167,10 +168,14 @@ export class Fixpoint {
         this.complete(view, move, heads, move.local, view.toChild | move.toChild, view.toLeg | move.toLeg, visitor);
         const interferes = move.shared !== shared || move.broadcast !== NO_BROADCAST;
         if (!interferes || this.moves.problem.hasOneChild) continue;
-        const key = interferenceKeyOf(move);
+        const { states } = this.moves;
+        const kind = states.singleKindOf(local);
+        const key = interferenceKeyOf(move) * (states.machines.kinds.length + 1) + kind - MANY;
         if (this.knownInterferences.get(bucket.firstIndex, move.shared, key) !== ABSENT) continue;
         this.knownInterferences.set(bucket.firstIndex, move.shared, key, 1);
-        bucket.externalMoves.push({ move, heads, isOfAnotherChild: true });
+        const external: ExternalMove = { move, heads, isOfAnotherChild: true };
+        const isOfOtherKind = (other: number): boolean => states.singleKindOf(other) !== kind;
+        bucket.externalMoves.push(kind === MANY ? external : { ...external, admits: isOfOtherKind });
       }
   }
 

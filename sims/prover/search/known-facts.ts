@@ -43,6 +43,7 @@ export class KnownFacts {
   handledFoldsIn(view: View): readonly HandledFold[] {
     const { moves } = this;
     const { states, problem } = moves;
+    const senders = states.sendersIn(view.shared);
     return states.heads.get(view.heads).flatMap((_, head) => {
       let handledFacts: FactSet = 0;
       return moves.folds.flatMap(({ fact }, fold) => {
@@ -57,7 +58,7 @@ export class KnownFacts {
         const isPossibleAmong = (views: readonly View[]): boolean =>
           (problem.conditions[fact]?.some ?? []).every((pattern) =>
             views.some(({ local }) => admits(local) && states.matches(local, pattern, head)),
-          );
+          ) && senders.every((isSender) => views.some(({ local }) => admits(local) && isSender(local)));
         return [{ moves: reactions, admits, isPossibleAmong }];
       });
     });

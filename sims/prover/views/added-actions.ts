@@ -1,12 +1,17 @@
 /**
- * A proof needs three kinds of global actions that the model checker does not list. Each function gets a step that has just begun in some
+ * A proof needs four kinds of global actions that the model checker does not list. Each function gets a step that has just begun in some
  * global state, and returns the actions from that state.
  */
 import { END_WITH_COORDINATOR, partyOfHead } from '../../model-checker/observer.ts';
 import { type Action, plainAction } from '../../model-checker/successors/action.ts';
 import { applyEffect } from '../../model-checker/successors/faults.ts';
 import { isIgnored } from '../../model-checker/successors/machines.ts';
-import { compositeStateOf, type PartialStep, withHead } from '../../model-checker/successors/partial-step.ts';
+import {
+  compositeStateOf,
+  type PartialStep,
+  withHead,
+  withRoleStep,
+} from '../../model-checker/successors/partial-step.ts';
 import type { StateSpace } from '../../model-checker/successors/state-space.ts';
 import { FIRST_HEAD } from './view-states.ts';
 
@@ -48,6 +53,18 @@ export function ignoredCrashes(
       !down && isIgnored(machines.head, state, machines.head.event(event)) ? observedOnly(head) : [],
     );
   });
+}
+
+/** What happens to a called role without a message. A proof never counts on any of it. */
+export function eventsAtRoles({ machines }: StateSpace, step: PartialStep): readonly Action[] {
+  const events = machines.assembly.calledRoles?.eventsIn(step.global.roles) ?? [];
+  return events.map(({ name, isFault, results }) =>
+    plainAction(
+      name,
+      results.map((result) => withRoleStep(step, result)),
+      isFault,
+    ),
+  );
 }
 
 /** Some monitors also check the end of a run, which may come at any moment. It counts as a fault, so liveness cannot rely on it. */

@@ -22,7 +22,7 @@ import type { PartialStep } from '../../model-checker/successors/partial-step.ts
 import { StateSpace } from '../../model-checker/successors/state-space.ts';
 import { StepOutputs } from '../../model-checker/successors/step-outputs.ts';
 import type { Problem } from '../problem.ts';
-import { endOfRun, ignoredCrashes, repeatedOrphanedWrites } from './added-actions.ts';
+import { endOfRun, eventsAtRoles, ignoredCrashes, repeatedOrphanedWrites } from './added-actions.ts';
 import { type Broadcast, type ChildMove, type GlobalMove, type Move, NO_BROADCAST, type View } from './view.ts';
 import { ViewStates } from './view-states.ts';
 
@@ -123,7 +123,7 @@ export class Moves {
       const others = actions.filter(({ name }) => !isOrphanedWriteAction(name));
       return [
         ...this.movesOf(others, 'may be fair'),
-        ...this.movesOf([...orphanedWrites, ...repeatedWrites], 'never fair'),
+        ...this.movesOf([...orphanedWrites, ...repeatedWrites, ...eventsAtRoles(space, step)], 'never fair'),
       ];
     });
   }

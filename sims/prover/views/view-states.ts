@@ -3,6 +3,7 @@
  * the questions that the prover asks about a numbered part.
  */
 import type { Group } from '../../../model/outputs.ts';
+import type { ChildKind } from '../../model-checker/assembly.ts';
 import { NO_MESSAGES } from '../../model-checker/state/channel.ts';
 import { Interner } from '../../model-checker/state/interner.ts';
 import {
@@ -18,6 +19,9 @@ import type { View } from './view.ts';
 
 /** A model may have two coordinators. Guards and situations are about the first. */
 export const FIRST_HEAD = 0;
+
+/** Any number of children may be of the same kind as this one. */
+export const MANY = -1;
 
 export class ViewStates {
   readonly problem: Problem;
@@ -38,7 +42,8 @@ export class ViewStates {
    * Returns the view of one child. The shared state forgets how many faults have happened, so no budget is ever used up. It also forgets
    * how many copies it has of an *orphaned write*, which is a pending write to the log whose caller has crashed.
    */
-  viewOf({ heads, composites, operator, orphanedWrites, logDown }: GlobalState, local: LocalState): View {
+  viewOf(global: GlobalState, local: LocalState): View {
+    const { heads, composites, operator, orphanedWrites, logDown, roles, history } = global;
     const { kind, legs, child, toChild, toLeg, timers, pending, down, revoked, memory } = local;
     return {
       heads: this.heads.idOf(heads),
@@ -50,6 +55,8 @@ export class ViewStates {
         orphanedWrites: orphanedWrites.length < 2 ? orphanedWrites : [...new Set(orphanedWrites)],
         budgetsUsed: this.initial.budgetsUsed,
         logDown,
+        roles,
+        history,
       }),
       local: this.locals.idOf({
         kind,
@@ -70,6 +77,20 @@ export class ViewStates {
 
   groupOf(local: number): Group {
     return this.machines.groupOf(this.locals.get(local));
+  }
+
+  /** Returns the child's kind if no other child is of that kind, and otherwise `MANY`. */
+  singleKindOf(local: number): number {
+    const { kind } = this.locals.get(local);
+    return this.problem.isOnlyOneOf?.(this.machines.kinds[kind] as ChildKind) === true ? kind : MANY;
+  }
+
+  /** Returns a test of local states for each child that must exist, because the shared state remembers a message of that child. */
+  sendersIn(shared: number): readonly ((local: number) => boolean)[] {
+    const { history } = this.shared.get(shared);
+    return (this.problem.statesOfSenders ?? [])
+      .filter((_, index) => ((history >> index) & 1) === 1)
+      .map((states) => (local) => states.has(this.locals.get(local).child));
   }
 
   /** A child has one leg at each head, and `head` says whose leg counts. */

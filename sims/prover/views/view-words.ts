@@ -42,6 +42,7 @@ export function viewText(states: ViewStates, view: View): string {
   const globalTexts = [
     ...(hasLog ? states.shared.get(view.shared).composites : []).map(({ log }) => partyText('log', machines.log, log)),
     ...states.heads.get(view.heads).map(({ state }) => partyText('coordinator', machines.head, state)),
+    ...(machines.assembly.calledRoles?.describe(states.shared.get(view.shared).roles) ?? []),
   ];
   const group = states.groupOf(view.local);
   const inFlight = new Set([

@@ -5,6 +5,7 @@
  */
 import { heardByChild, refusalOf } from '../../../../model/composite/heard-events.ts';
 import { isRetry } from '../../../../model/composite/retries.ts';
+import { hasUnnamedSender } from '../../../../model/composite/unnamed-senders.ts';
 import type { EventObject } from '../../../../model/machine/setup.ts';
 import { PRESENTATIONS, type Presentation, type Verification, WRONG_PRESENTATIONS } from '../../../../model/names.ts';
 import type { LogAccess, Message } from '../../../../model/outputs.ts';
@@ -26,6 +27,7 @@ export function eventsAtChild(
   handle: Verification | 'revoked',
   isChildEdited: boolean,
 ): readonly EventObject[] {
+  if (hasUnnamedSender(message)) return [message];
   if (message.type === 'PREPARE') return prepareEvents(isRetry(message), bounds, handle, isChildEdited);
   const accepted = heardByChild(message);
   if (message.type !== 'ATTEMPT' && message.type !== 'COMPENSATE') return [accepted];

@@ -12,6 +12,7 @@ import { leastOf, parseJoinRule } from '../../../../model/composite/join-rule.ts
 import { editedMachines, machineOf, startOfChild } from '../../../../model/composite/machines.ts';
 import { PROMISED } from '../../../../model/composite/promise-status.ts';
 import { chartTellsRetriesApart, firstAttemptOf, tableTellsRetriesApart } from '../../../../model/composite/retries.ts';
+import { hasUnnamedSender } from '../../../../model/composite/unnamed-senders.ts';
 import { eventKey } from '../../../../model/machine/setup.ts';
 import { addresseesOf, type Group, type Message } from '../../../../model/outputs.ts';
 import type { Property } from '../../../../properties/property.ts';
@@ -45,6 +46,7 @@ export function compositeAssembly(
     leg: narratedMachineOf(draft, 'leg'),
     child: narratedMachineOf(draft, 'child'),
     log: machineOf(draft, 'log'),
+    ...(draft.calledRoles && { calledRoles: draft.calledRoles }),
     ...(hasOperator(draft, bounds) ? { operator: narratedMachineOf(draft, 'operator') } : {}),
   };
 }
@@ -72,7 +74,8 @@ export function compositeRules(
   const logChecksVotes = rules.commitGuard === 'log_checks_votes' || edited.includes('log');
   // Where no child can tell a retry from the first message, the two count as one message, which saves states.
   const keepsRetries = tellsRetriesApart(draft);
-  const asSeenByChild = (message: Message): Message => (keepsRetries ? message : firstAttemptOf(message));
+  const asSeenByChild = (message: Message): Message =>
+    keepsRetries || hasUnnamedSender(message) ? message : firstAttemptOf(message);
   return {
     children: kinds.length,
     heads: bounds.secondCoordinator || bounds.composites === 2 ? 2 : 1,

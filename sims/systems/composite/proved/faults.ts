@@ -63,9 +63,11 @@ export function defaultFaults({ rules }: Draft, logAccess?: CompositeBounds['log
   return all.map((bounds) => ({ ...bounds, rogueActs: Number(rules.coordinator === 'rogue') }));
 }
 
-/** An edited machine may go wrong only if a request outlives its caller, or if a message overtakes a reply, so it also gets split accesses. */
+/** An edited machine may go wrong only if a request outlives its caller, or if a message overtakes a reply, so it also gets split accesses. So does a draft with roles. */
 export const withBothAccesses = (bounds: CompositeBounds, draft: Draft): readonly CompositeBounds[] =>
-  editedMachines(draft).length > 0 ? [bounds, { ...bounds, logAccess: 'split' }] : [bounds];
+  editedMachines(draft).length > 0 || draft.written?.isOpen === true
+    ? [bounds, { ...bounds, logAccess: 'split' }]
+    : [bounds];
 
 /**
  * Replaces faults by those that have the same effect on views. A view never promises that a message arrives, so no loss is needed. An outage

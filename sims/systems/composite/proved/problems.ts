@@ -16,6 +16,7 @@ import { plainAct } from '../model-checked/searchable.ts';
 import { isRequired } from '../required.ts';
 import { conditionsOf } from './conditions.ts';
 import { forViews } from './faults.ts';
+import { historyOf } from './history.ts';
 
 /** A claim states a property of one child and the ghost, without counting children. */
 const claim = (id: keyof typeof OF_EVERY_CHILD): Claim => ({ id, holds: OF_EVERY_CHILD[id] as Claim['holds'] });
@@ -45,10 +46,14 @@ export function everyKindOf({ joinRule, children }: Act): Act {
 
 export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): readonly Problem[] {
   const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
+  const { remembered, statesOfSenders } = historyOf(draft);
   const modelWith = (faults: CompositeBounds): Problem => ({
-    assembly: (monitors) => compositeAssembly(draft, act, forViews(faults, draft), monitors),
+    assembly: (monitors) => ({ ...compositeAssembly(draft, act, forViews(faults, draft), monitors), remembered }),
     conditions: conditionsOf(draft, joinRule),
     hasOneChild: false,
+    statesOfSenders,
+    // Only the first and the last child can begin in a state of their own.
+    isOnlyOneOf: ({ start }) => start !== undefined,
     monitors: [],
     claims: [],
   });

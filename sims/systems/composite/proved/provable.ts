@@ -77,7 +77,7 @@ export function provableComposite(
       beyond: { why: 'under this draft one composite can decide another, and a view has only one', view: null },
     }),
     ...(draft.written?.isOpen === true && {
-      beyond: { why: 'the prover does not take a draft with roles or with messages between children', view: null },
+      beyond: { why: 'the machines of this draft are no tables', view: null },
     }),
     unclaimed: (each) => (isRequired(each, draft) ? null : whyNotClaimed(each, draft)),
     // The properties that a user's draft file adds are left to `finality verify`.

@@ -1,0 +1,109 @@
+/**
+ * Describes a draft with roles or with messages between children to the prover. The proof uses tables, which allow more than the draft
+ * does. Counterexamples come from the generic engine alone, which runs the charts themselves and names every sender.
+ */
+
+import { ProofRefused } from '../../../model/composite/called-roles.ts';
+import type { Draft } from '../../../model/composite/draft.ts';
+import type { OpenPart } from '../../../model/composite/open-part.ts';
+import { tablesForProof } from '../../../model/composite/tables-for-proof.ts';
+import { MachineRefused } from '../../../model/machine/machine-refused.ts';
+import type { Property } from '../../../properties/property.ts';
+import type { Act } from '../../../sims/composite/act.ts';
+import type { ReportedFailure } from '../../../sims/model-checker/counterexamples/failure.ts';
+import type { Slices } from '../../../sims/model-checker/slices.ts';
+import { crossCheckOf } from '../../../sims/prover/cross-check.ts';
+import type { Provable } from '../../../sims/prover/provable.ts';
+import { REFUTATION_STATES } from '../../../sims/prover/refutation.ts';
+import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
+import { everyKindOf } from '../../../sims/systems/composite/proved/problems.ts';
+import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
+import { type CompositeSearch, searchesFor } from '../../../sims/systems/composite/proved/searches.ts';
+import { OPEN_SCENARIOS } from '../engine/scenario.ts';
+import { verifyingOpen } from '../engine/verification.ts';
+import { RoleTable } from './role-table.ts';
+import { systemOfSearch, withoutOwnProperties } from './searches.ts';
+import { actUnder, OpenCompositeSystem, scenariosFor } from './system.ts';
+
+const CHILDREN_IN_RUNS = 3;
+
+function roleTableOf(open: OpenPart): RoleTable | MachineRefused {
+  try {
+    return new RoleTable(open);
+  } catch (error) {
+    if (error instanceof MachineRefused) return error;
+    throw error;
+  }
+}
+
+/** Returns the draft as tables, or the reason why the prover does not take it. */
+export function draftForProof(draft: Draft): (Draft & { readonly calledRoles: RoleTable }) | MachineRefused {
+  const open = draft.open as OpenPart;
+  const calledRoles = roleTableOf(open);
+  if (calledRoles instanceof MachineRefused) return calledRoles;
+  const tables = tablesForProof(draft);
+  return tables instanceof MachineRefused ? tables : { ...tables.draft, calledRoles };
+}
+
+/** A proof of closure assumes that every party comes back, and that no sender ever waits. */
+function refusalOfClosure({ network }: OpenPart, { mayStop }: RoleTable): Provable['beyond'] {
+  if (network?.capacity === undefined && !mayStop) return undefined;
+  const { message } = new ProofRefused(`closure under ${mayStop ? 'faults.stop' : 'network.capacity'}`);
+  return { why: message, view: null, only: ['T2'] };
+}
+
+/** Each search ends at its first violation, so it is repeated for the other properties. */
+function* refuting(
+  draft: Draft,
+  properties: readonly Property[],
+  searches: readonly CompositeSearch[],
+): Slices<ReadonlyMap<string, ReportedFailure>> {
+  const found = new Map<string, ReportedFailure>();
+  for (const { act, bounds, fairness } of searches)
+    for (const kind of fairness === undefined ? (['safety'] as const) : (['safety', 'liveness'] as const))
+      for (let foundBefore = -1; foundBefore < found.size;) {
+        foundBefore = found.size;
+        const open = properties.filter((each) => each.kind === kind && !found.has(each.id));
+        if (open.length === 0) break;
+        const liveness = kind === 'liveness';
+        const system = systemOfSearch(draft, { act, bounds, mode: liveness ? 'ends' : 'search', onlyOwn: false }, open);
+        const limits = { mostStates: REFUTATION_STATES[kind], mostBytes: Infinity, symmetry: true, ample: 0, liveness };
+        const { result, traces, files, interrupted } = yield* verifyingOpen(system, limits);
+        for (const [index, summary] of result.failures.entries())
+          found.set(summary.property, { summary, trace: traces[index], file: files[index] } as ReportedFailure);
+        if (interrupted) return found;
+      }
+  return found;
+}
+
+/** The arguments are those of `provableComposite`. */
+export function provableWithRoles(
+  draft: Draft,
+  like: Act,
+  faults: readonly CompositeBounds[],
+  focus: readonly string[] = [],
+): Provable {
+  const tabled = draftForProof(draft);
+  const isRefused = tabled instanceof MachineRefused;
+  const provable = provableComposite(isRefused ? draft : tabled, like, faults, focus);
+  const beyond = isRefused
+    ? { why: tabled.message, view: null }
+    : (provable.beyond ?? refusalOfClosure(draft.open as OpenPart, tabled.calledRoles));
+  const searched = withoutOwnProperties(draft);
+  const searches = searchesFor(draft, everyKindOf(like), faults, focus)
+    .flat()
+    .filter(({ bounds }) => bounds.composites === 1);
+  const plans = faults.map((bounds) => {
+    const act = actUnder({ ...plainAct(CHILDREN_IN_RUNS), joinRule: like.joinRule }, bounds);
+    return { act, scenarios: scenariosFor(draft, act, OPEN_SCENARIOS.slice(1)) };
+  });
+  return {
+    ...provable,
+    ...(beyond && { beyond }),
+    own: Object.keys(draft.open?.properties ?? {}),
+    searches: [],
+    refuting: (properties) => refuting(searched, properties, searches),
+    crossCheck: (runs) => crossCheckOf(new OpenCompositeSystem(searched), plans, draft)(runs),
+  };
+}

@@ -1,0 +1,267 @@
+/**
+ * The called roles of a draft as one table for the prover, which grows as the prover meets new states. The roles react as they do on
+ * the generic engine, except that they cannot tell who calls them. Whatever else would make a proof unsound is refused.
+ *
+ * A crash is two things here. A call to a party that may crash can be missed, and such a party can restart at any moment.
+ */
+import {
+  type CalledRoles,
+  type ClientStep,
+  ProofRefused,
+  type RoleEvent,
+  type RoleStep,
+} from '../../../model/composite/called-roles.ts';
+import { CALLER, LOG_CLIENT, type OpenPart } from '../../../model/composite/open-part.ts';
+import { isSilent, refuseReadOfSender, roleIn } from '../../../model/composite/tables-for-proof.ts';
+import { hasUnnamedSender, readsSender, UNNAMED } from '../../../model/composite/unnamed-senders.ts';
+import type { LogAccess, Message } from '../../../model/outputs.ts';
+import { Chart } from '../../../model/system/chart.ts';
+import { dataText } from '../../../model/system/data.ts';
+import { type Happening, idsOf, type Party, type PartyEvent, type Reaction } from '../../../model/system/model.ts';
+import { Interner } from '../../../sims/model-checker/state/interner.ts';
+import type { State } from '../system/machine-state.ts';
+import { castOf } from '../system/roles.ts';
+
+/** The id of the client whose access is under way. No draft knows this id, so only a reply reaches that client. */
+const CLIENT = 'any log client';
+const ANSWERS = ['EMPTY', 'COMMIT', 'ABORT', 'unknown'] as const;
+
+/** Beyond these limits, a role is taken to count without end, and two roles to call each other without end. */
+const MOST_STATES = 20_000;
+const MOST_CALLS = 200;
+
+interface Call {
+  readonly to: string;
+  readonly event: PartyEvent;
+}
+
+/** A step in the middle of its calls. Each call is carried out whole before the next one. */
+interface Chain {
+  /** The state of each party, in the order of `parties`. */
+  readonly states: readonly State[];
+  readonly client: State | undefined;
+  readonly waiting: readonly Call[];
+  readonly callsSoFar: number;
+  readonly answer: ClientStep['answer'];
+  readonly missesCall: boolean;
+}
+
+const NO_NUMBER_OF_CHILDREN = {
+  get children(): number {
+    throw new ProofRefused('a role that knows the number of children, since a proof is for any number');
+  },
+};
+
+/** Refuses what the definitions show without being run. */
+function refuseUnfitRoles({ roles, network }: OpenPart, sending: readonly string[]): void {
+  for (const role of sending) {
+    const { machine, input, faults = [], spontaneous = [] } = roles[role] as OpenPart['roles'][string];
+    const { sends, nodes } = new Chart(machine);
+    const isClient = role === LOG_CLIENT;
+    if (!isClient && network?.calls?.includes(role) !== true)
+      throw new ProofRefused(`the role ${role}, which sends messages and is not under network.calls`);
+    const address = sends.find(({ to }) => to !== undefined && ['head', 'child'].includes(roleIn(to)))?.to;
+    if (address !== undefined) throw new ProofRefused(`a message from the role ${role} to "${address}"`);
+    const waitsForOutside = spontaneous.some((each) => 'when' in each) || nodes.some(({ invoke }) => invoke.length > 0);
+    if (isClient && (input !== undefined || faults.length > 0 || waitsForOutside))
+      throw new ProofRefused(`a ${LOG_CLIENT} with an input, with faults, with \`when\` or with \`invoke\``);
+  }
+}
+
+export class RoleTable implements CalledRoles {
+  readonly hasLogClient: boolean;
+  /** Some role may stay down for ever. */
+  readonly mayStop: boolean;
+  private readonly open: OpenPart;
+  /** The parties of the roles that send, without the log client. */
+  private readonly parties: readonly Party[];
+  private readonly client: Party | undefined;
+  private readonly happenings: readonly Happening[];
+  private readonly states = new Interner<readonly State[]>((states) => JSON.stringify(states.map(({ key }) => key)));
+  private readonly clientStates = new Interner<State>(({ key }) => key);
+  private readonly reactions = new Map<string, Reaction<unknown> | undefined>();
+  private readonly results = new Map<string, readonly ClientStep[]>();
+
+  /** Throws `MachineRefused`. */
+  constructor(open: OpenPart) {
+    const names = Object.keys(open.roles);
+    const sending = names.filter((role) => !isSilent(open, role));
+    refuseUnfitRoles(open, sending);
+    const entries = Object.entries(open.roles);
+    const roles = entries
+      .filter(([role]) => sending.includes(role))
+      .map(([role, definition]) => [role === LOG_CLIENT ? CLIENT : role, { ...definition, atomic: true }]);
+    const silent = entries.filter(([role]) => !sending.includes(role)).map(([role, each]) => [role, idsOf(role, each)]);
+    const outside = ['head', 'child', CALLER, LOG_CLIENT, ...Object.values(UNNAMED)].map((id) => [id, [id]]);
+    const ofSending = (times: object = {}) =>
+      Object.fromEntries(Object.entries(times).filter(([role]) => sending.includes(role)));
+    const { parties, happenings } = castOf(Object.fromEntries(roles), {
+      crashes: { crash: ofSending(open.faults?.crash), stop: ofSending(open.faults?.stop) },
+      others: Object.fromEntries([...outside, ...silent]),
+      keepsOrder: true,
+      composite: NO_NUMBER_OF_CHILDREN,
+    });
+    this.open = open;
+    this.parties = parties.filter(({ id }) => id !== CLIENT);
+    this.client = parties.find(({ id }) => id === CLIENT);
+    this.happenings = happenings;
+    this.hasLogClient = this.client !== undefined;
+    this.mayStop = happenings.some(({ what }) => what === 'stop');
+    this.states.idOf(this.parties.map(startOf));
+    if (this.client === undefined) return;
+    this.clientStates.idOf(startOf(this.client));
+    if (this.continueAccess(0, 0).length > 0) throw new ProofRefused(`a ${LOG_CLIENT} that acts between two accesses`);
+  }
+
+  send(roles: number, to: string, message: Message): readonly RoleStep[] {
+    return this.remembered(`${roles} ${to} ${dataText(message, true)}`, () => {
+      const definition = this.open.roles[to];
+      const calls = (definition === undefined ? [to] : idsOf(to, definition)).map((id) => ({ to: id, event: message }));
+      return this.finished({ ...this.chainIn(roles), waiting: calls });
+    });
+  }
+
+  /** A client that does not take the access has answered "unknown". */
+  beginAccess(roles: number, access: LogAccess): readonly ClientStep[] {
+    const event = access.operation === 'read' ? { type: 'READ' } : { type: 'CAS', value: access.value };
+    return this.remembered(`${roles} ${dataText(event)}`, () => {
+      const chain = this.chainIn(roles, 0);
+      return this.finished(this.reacting(chain, this.client as Party, event) ?? { ...chain, answer: 'unknown' });
+    });
+  }
+
+  continueAccess(roles: number, client: number): readonly ClientStep[] {
+    return this.remembered(`${roles} ${client}`, () =>
+      this.happenings
+        .filter(({ party }) => party === CLIENT)
+        .flatMap(
+          ({ what }) => this.reacting(this.chainIn(roles, client), this.client as Party, what as PartyEvent) ?? [],
+        )
+        .flatMap((chain) => this.finished(chain)),
+    );
+  }
+
+  /** An event may happen whether or not its condition `when` holds, which only adds steps. */
+  eventsIn(roles: number): readonly RoleEvent[] {
+    return this.happenings.flatMap(({ name, party: id, what, fault }, index) => {
+      const party = this.parties.find((each) => each.id === id);
+      if (party === undefined || what === 'stop') return [];
+      const results = this.remembered(`${roles} event ${index}`, () => {
+        const before = this.chainIn(roles);
+        const after =
+          what === 'crash'
+            ? this.withReaction(before, party, restarted(party, this.stateOf(before, party)))
+            : this.reacting(before, party, what);
+        return after === undefined ? [] : this.finished(after);
+      });
+      return [{ name: `${name} at ${id}`, isFault: fault !== undefined, results }];
+    });
+  }
+
+  describe(roles: number): readonly string[] {
+    return this.states.get(roles).map((state, index) => {
+      const { id, behaviour } = this.parties[index] as Party;
+      return [id, behaviour.view(state).name, dataText(state.fields)].filter(Boolean).join(' ');
+    });
+  }
+
+  private remembered(key: string, compute: () => readonly ClientStep[]): readonly ClientStep[] {
+    return this.results.getOrInsertComputed(key, () => [
+      ...new Map(compute().map((step) => [JSON.stringify(step), step])).values(),
+    ]);
+  }
+
+  /** Without `client`, no access is under way. */
+  private chainIn(roles: number, client?: number): Chain {
+    return {
+      states: this.states.get(roles),
+      client: client === undefined ? undefined : this.clientStates.get(client),
+      waiting: [],
+      callsSoFar: 0,
+      answer: undefined,
+      missesCall: false,
+    };
+  }
+
+  private stateOf({ states, client }: Chain, party: Party): State {
+    return (party === this.client ? client : states[this.parties.indexOf(party)]) as State;
+  }
+
+  /** Undefined if the party does not take the event. */
+  private reacting(chain: Chain, party: Party, event: PartyEvent): Chain | undefined {
+    const state = this.stateOf(chain, party);
+    const reaction = this.reactions.getOrInsertComputed(`${party.id} ${state.key} ${dataText(event, true)}`, () => {
+      const computed = party.behaviour.react(state, event);
+      const isUnnamed = hasUnnamedSender(event) || event.from === CLIENT;
+      if (isUnnamed && readsSender(state.snapshot, event)) refuseReadOfSender(nameOf(party), event);
+      return computed;
+    });
+    return reaction && this.withReaction(chain, party, reaction);
+  }
+
+  private withReaction(chain: Chain, party: Party, reaction: Reaction<unknown>): Chain {
+    const state = reaction.state as State;
+    const calls = reaction.outputs.flatMap((output): readonly Call[] => {
+      if (output.type === 'arm') throw new ProofRefused(`a timer of the role ${nameOf(party)}`);
+      return output.type === 'send' && !isSilent(this.open, roleIn(output.to)) ? [output] : [];
+    });
+    const changed =
+      party === this.client ? { client: state } : { states: chain.states.with(this.parties.indexOf(party), state) };
+    return { ...chain, ...changed, waiting: [...calls, ...chain.waiting] };
+  }
+
+  /** Carries out the waiting calls, and returns each way in which they can end. */
+  private finished(before: Chain): readonly ClientStep[] {
+    const [call, ...waiting] = before.waiting;
+    if (call === undefined) return [this.stepOf(before)];
+    const { to, event } = call;
+    const chain = { ...before, waiting, callsSoFar: before.callsSoFar + 1 };
+    if (chain.callsSoFar > MOST_CALLS) throw new ProofRefused(`a step with more than ${MOST_CALLS} calls of roles`);
+    // The caller reacts to the answer at once, so its own calls would come between those of the client.
+    if (chain.answer !== undefined)
+      throw new ProofRefused(`a ${LOG_CLIENT} that answers before its last call has ended`);
+    const answer = ANSWERS.find((value) => value === event.value);
+    if (to === CALLER && event.from === CLIENT && event.type === 'ANSWER' && answer !== undefined)
+      return this.finished({ ...chain, answer });
+    const party = to === CLIENT && chain.client !== undefined ? this.client : this.parties.find(({ id }) => id === to);
+    if (party === undefined) throw new ProofRefused(`the message ${event.type} from ${event.from} to ${to}`);
+    const mayBeDown = this.happenings.some((each) => each.party === to && typeof each.what === 'string');
+    return [
+      ...this.finished(this.reacting(chain, party, event) ?? chain),
+      ...(mayBeDown ? this.finished({ ...chain, missesCall: true }) : []),
+    ];
+  }
+
+  private stepOf({ states, client, answer, missesCall }: Chain): ClientStep {
+    if (client !== undefined) this.refuseMemory(client, answer !== undefined);
+    const step = {
+      roles: this.states.idOf(states),
+      client: client ? this.clientStates.idOf(client) : 0,
+      answer,
+      missesCall,
+    };
+    if (Math.max(step.roles, step.client) >= MOST_STATES)
+      throw new ProofRefused(`roles with more than ${MOST_STATES} states`);
+    return step;
+  }
+
+  /** A client's state is kept only while its access lasts. An access ends with an answer, or when the caller stops waiting. */
+  private refuseMemory(state: State, hasAnswered: boolean): void {
+    const left = hasAnswered ? { state, outputs: [] } : restarted(this.client as Party, state);
+    if ((left.state as State).key !== this.clientStates.get(0).key || left.outputs.length > 0)
+      throw new ProofRefused(`a ${LOG_CLIENT} that remembers something from one access to the next`);
+  }
+}
+
+const nameOf = ({ role }: Party): string => (role === CLIENT ? LOG_CLIENT : role);
+
+function startOf(party: Party): State {
+  const { state, outputs } = party.behaviour.start();
+  if (outputs.length > 0) throw new ProofRefused(`the role ${nameOf(party)}, which begins with a message or a timer`);
+  return state as State;
+}
+
+function restarted({ behaviour }: Party, state: State): Reaction<unknown> {
+  const left = behaviour.crash?.(state).state ?? state;
+  return behaviour.restart?.(left) ?? { state: left, outputs: [] };
+}

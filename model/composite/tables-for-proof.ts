@@ -1,0 +1,136 @@
+/**
+ * Makes tables of a draft that otherwise runs on the generic engine, so that the prover can take the draft. The tables allow more than
+ * the charts do: a message to `child`, and a reply to a child, reach every child, the sender included. So they serve for proofs, and
+ * never for a counterexample.
+ *
+ * Whatever the tables could not express is refused with `ProofRefused`.
+ */
+import { statesOf } from '../machine/chart-states.ts';
+import { type ClosedMachine, eventOfRow } from '../machine/closed-machine.ts';
+import { MachineRefused } from '../machine/machine-refused.ts';
+import type { Outlines } from '../machine/outline.ts';
+import type { EventObject, RoleMachine } from '../machine/setup.ts';
+import { type Message, type Output, SENDER } from '../outputs.ts';
+import { Chart } from '../system/chart.ts';
+import { ProofRefused } from './called-roles.ts';
+import { withDishonestCoordinator } from './dishonest.ts';
+import type { Draft, Written } from './draft.ts';
+import { BUILT, type MachineKind } from './machines.ts';
+import { LOG_CLIENT, type OpenPart } from './open-part.ts';
+import { closeCharts } from './own-machines.ts';
+import { hasUnnamedSender, readsSender, UNNAMED } from './unnamed-senders.ts';
+
+export const refuseReadOfSender = (party: string, { type }: EventObject): never => {
+  throw new ProofRefused(
+    `a ${party} that reads or keeps the sender of ${type}, since the parties of a proof have no names`,
+  );
+};
+
+/** The role in an address: `acceptor` for `acceptor 2`. */
+export const roleIn = (address: string): string => address.replace(/ \d+$/, '');
+
+/** A role that never sends has no effect on any other party, so a proof leaves it out, whatever else the role does. */
+export const isSilent = ({ roles }: OpenPart, role: string): boolean =>
+  role !== LOG_CLIENT && roles[role] !== undefined && !new Chart(roles[role].machine).maySend;
+
+const signed = (message: Message, sender: MachineKind): Message =>
+  ({ ...message, from: sender === 'head' ? UNNAMED.head : UNNAMED.child }) as unknown as Message;
+
+/** Returns the event that the children get, or undefined for a message to a role. */
+function eventAtChildren(open: OpenPart, sender: MachineKind, to: string, message: Message): EventObject | undefined {
+  if (to === 'child' || to === SENDER) return signed(message, sender);
+  const role = roleIn(to);
+  if (role !== LOG_CLIENT && Object.hasOwn(open.roles, role)) return undefined;
+  throw new ProofRefused(`a message from the ${sender} to "${to}", but only those to all children and to roles`);
+}
+
+/** Names the sender in each message, resolves each reply, and shows the monitors that a child has taken a message. */
+function withUnnamedSenders(open: OpenPart, kind: MachineKind, table: ClosedMachine): ClosedMachine {
+  const outputsOf = (event: EventObject & { readonly from?: unknown }, output: Output): readonly Output[] => {
+    if (output.type !== 'send' || output.to === undefined) return [output];
+    if (output.to === SENDER && event.from !== UNNAMED.child)
+      throw new ProofRefused(`a reply of the ${kind} to ${event.type}, which no child has sent`);
+    const to = output.to === SENDER ? 'child' : output.to;
+    return isSilent(open, roleIn(to)) ? [] : [{ type: 'send', to, message: signed(output.message, kind) }];
+  };
+  const rows = table.rows.map(([row, next, outputs]): ClosedMachine['rows'][number] => {
+    const event = table.alphabet[eventOfRow(table, row)] as EventObject;
+    const taken: Output = { type: 'observe', observation: { type: 'moved', event: event.type, state: '', tags: [] } };
+    return [
+      row,
+      next,
+      [...(hasUnnamedSender(event) ? [taken] : []), ...outputs.flatMap((each) => outputsOf(event, each))],
+    ];
+  });
+  return { ...table, rows };
+}
+
+/** Tries each message of `sendTo` in each state that the chart can reach. */
+function refuseReadsOfSenders(role: RoleMachine): void {
+  const chart = statesOf(role);
+  const states = new Set([chart.initial]);
+  for (const state of states)
+    for (const [number, event] of role.alphabet.entries()) {
+      if (hasUnnamedSender(event) && readsSender(state.snapshot, event)) refuseReadOfSender(role.role, event);
+      states.add(chart.reaction(state, number)?.target ?? state);
+    }
+}
+
+export interface TabledDraft {
+  readonly draft: Draft;
+  readonly outlines: Outlines;
+}
+
+function tabled(draft: Draft, open: OpenPart, { isOpen: _, ...written }: Written): TabledDraft {
+  const { open: __, ...plain } = draft;
+  // Any child may get a message, and may react to anything while it waits for a role. So the child always counts as edited.
+  const closed = closeCharts(
+    { child: BUILT.child(draft.rules), ...open.charts },
+    {
+      rules: draft.rules,
+      folds: written.folds ?? [],
+      unreachable: written.unreachable,
+      readsTag: () => true,
+      say: () => {},
+      eventAtChildren: (sender, to, message) => eventAtChildren(open, sender, to, message),
+      onClosed: refuseReadsOfSenders,
+    },
+  );
+  const machines = Object.fromEntries(
+    Object.entries(closed.machines).map(([kind, table]) => [
+      kind,
+      withUnnamedSenders(open, kind as MachineKind, table),
+    ]),
+  );
+  const { starts, unchecked = [], outlines = {} } = closed;
+  const honest = {
+    ...plain,
+    written: { ...written, machines, ...(starts && { starts }), ...(unchecked.length > 0 && { unchecked }) },
+  };
+  // A chart does not show the messages that its actions compute. The table does, and a liar may send those too.
+  return { draft: draft.lies === undefined ? honest : withDishonestCoordinator(honest), outlines };
+}
+
+const known = new WeakMap<OpenPart, TabledDraft | MachineRefused>();
+
+/** Returns the reason instead if the charts cannot be made into tables. A draft that has tables already is returned as it is. */
+export function tablesForProof(draft: Draft): TabledDraft | MachineRefused {
+  const { open, written } = draft;
+  if (open === undefined || written?.isOpen !== true) return { draft, outlines: {} };
+  return known.getOrInsertComputed(open, () => {
+    try {
+      return tabled(draft, open, written);
+    } catch (error) {
+      if (error instanceof ProofRefused) return error;
+      if (error instanceof MachineRefused)
+        return new ProofRefused(`charts that are no finite tables: ${error.message}`);
+      throw error;
+    }
+  });
+}
+
+/** The draft with tables if it can have some, and otherwise the draft as it is. */
+export function withTables(draft: Draft): Draft {
+  const tables = tablesForProof(draft);
+  return tables instanceof MachineRefused ? draft : tables.draft;
+}
