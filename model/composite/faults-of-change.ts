@@ -15,6 +15,7 @@ import { builtInMachine, CHARTS, kindOfChart, MACHINES, type MachineKind, machin
 interface Transition {
   readonly path: string;
   readonly event: string;
+  readonly type: string;
   /** The fault without which the event never comes. */
   readonly fault: string | undefined;
   /** The target and the outputs. Empty if the event is ignored. */
@@ -27,6 +28,7 @@ function transitionsOf(draft: Draft, machine: MachineKind): readonly Transition[
   const paths = table.keys.map(nameOf);
   const events = table.events.map((event) => ({
     event: eventKey(event),
+    type: event.type,
     fault: faultOfEvent(machine, event),
   }));
   return paths.flatMap((path, number) =>
@@ -55,18 +57,32 @@ function changesIn(now: readonly Transition[], before: readonly Transition[]): r
 /** The machines of a draft with roles have no tables. */
 const isWithoutTables = ({ written }: Draft): boolean => written?.isOpen === true;
 
+/**
+ * A first or last child multiplies the size of a proof, and so does each fault. So in a draft with such a child, a transition that treats
+ * every PREPARE alike is not taken to be about the many ways in which a PREPARE can be wrong. It is still about a refusal, which is common.
+ */
+const isSparing = ({ written }: Draft): boolean =>
+  (written?.starts?.firstChild ?? written?.starts?.lastChild) !== undefined;
+const isCommon = (fault: string | undefined): boolean => fault === 'refusal';
+
+function withoutIndifferent(changes: readonly Transition[]): readonly Transition[] {
+  const reactionOf = ({ path, type, effect }: Transition): string => `${path} ${type} ${effect}`;
+  const withoutFault = new Set(changes.filter(({ fault }) => fault === undefined).map(reactionOf));
+  return changes.filter((each) => isCommon(each.fault) || !withoutFault.has(reactionOf(each)));
+}
+
 function faultsOfChangedRows(baseline: Draft, changed: Draft): readonly string[] {
   if ([baseline, changed].some(isWithoutTables)) return [];
   return MACHINES.filter((machine) => machineOf(changed, machine) !== machineOf(baseline, machine))
-    .flatMap((machine) => changesIn(transitionsOf(changed, machine), transitionsOf(baseline, machine)))
+    .map((machine) => changesIn(transitionsOf(changed, machine), transitionsOf(baseline, machine)))
+    .flatMap((changes) => (isSparing(changed) ? withoutIndifferent(changes) : changes))
     .flatMap(({ fault }) => fault ?? []);
 }
 
+type Handler = Pick<OutlineChange, 'machine' | 'trigger' | 'rows'>;
+
 /** A transition handles the events of its rows. One without rows handles every event of its type. */
-export function faultsOfTransition(
-  draft: Draft,
-  { machine: name, trigger, rows }: Pick<OutlineChange, 'machine' | 'trigger' | 'rows'>,
-): readonly string[] {
+function faultsOfEvents(draft: Draft, { machine: name, trigger, rows }: Handler): readonly (string | undefined)[] {
   const chart = CHARTS.find((each) => each === name);
   if (chart === undefined) return [];
   const machine = kindOfChart(chart);
@@ -75,8 +91,11 @@ export function faultsOfTransition(
     const ending = ` ${eventKey(event)}`;
     return rows === undefined ? isHandledBy(trigger, event.type) : rows.some((row) => row.endsWith(ending));
   });
-  return [...new Set(events.flatMap((event) => faultOfEvent(machine, event) ?? []))];
+  return [...new Set(events.map((event) => faultOfEvent(machine, event)))];
 }
+
+export const faultsOfTransition = (draft: Draft, transition: Handler): readonly string[] =>
+  faultsOfEvents(draft, transition).filter((fault) => fault !== undefined);
 
 /** Returns names that `--allow` takes. `transitions` are those in which the charts of the two drafts differ. */
 export function faultsOfChange(
@@ -84,6 +103,9 @@ export function faultsOfChange(
   changed: Draft,
   transitions: readonly OutlineChange[],
 ): readonly string[] {
-  const ofCharts = transitions.flatMap((each) => faultsOfTransition(changed, each));
+  const ofCharts = transitions
+    .map((each) => faultsOfEvents(changed, each))
+    .flatMap((faults) => (isSparing(changed) && faults.includes(undefined) ? faults.filter(isCommon) : faults))
+    .filter((fault) => fault !== undefined);
   return [...new Set([...ofCharts, ...faultsOfChangedRows(baseline, changed)])].sort();
 }

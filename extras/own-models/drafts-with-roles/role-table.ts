@@ -27,7 +27,7 @@ const CLIENT = 'any log client';
 const ANSWERS = ['EMPTY', 'COMMIT', 'ABORT', 'unknown'] as const;
 
 /** Beyond these limits, a role is taken to count without end, and two roles to call each other without end. */
-const MOST_STATES = 20_000;
+const MOST_STATES = 2_000;
 const MOST_CALLS = 200;
 
 interface Call {

@@ -17,6 +17,10 @@ import { neverRanText } from '../../../reports/proof-checks.ts';
 /** Each of these charts begins as a copy of the child's. */
 const COPIES_OF_CHILD = ['firstChild', 'lastChild'];
 
+/** The built-in child has this handler for completeness, and an author copies it with the others. Only a head's write is refused so. */
+const isSpare = ({ machine, trigger }: OutlineChange): boolean =>
+  trigger === 'CAS.refused_handle' && ['child', ...COPIES_OF_CHILD].includes(machine);
+
 /** As in `child in PREPARED.casing on CAS.won`. A guard tells a branch from the others of its handler. */
 const nameOf = ({ machine, from, trigger, guard }: OutlineChange): string =>
   `${machine} in ${from} on ${trigger}${guard === '' ? '' : ` if ${guard}`}`;
@@ -43,7 +47,7 @@ export class WrittenTransitions {
     // Only a transition that a file has written has rows.
     const written = transitions.filter(({ rows }) => rows !== undefined);
     this.isEmpty = written.length === 0;
-    this.remaining = written.filter((each) => !isDeclared(each));
+    this.remaining = written.filter((each) => !isDeclared(each) && !isSpare(each));
   }
 
   /** All that a file has written, given the outlines of the machines that it edits. */

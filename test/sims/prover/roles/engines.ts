@@ -1,0 +1,48 @@
+/** What the prover and the generic engine say of the same draft. The generic engine uses none of the prover's tables or steps. */
+
+import { provableWithRoles } from '../../../../extras/own-models/drafts-with-roles/provable.ts';
+import { systemOfSearch } from '../../../../extras/own-models/drafts-with-roles/searches.ts';
+import { verifyingOpen } from '../../../../extras/own-models/engine/verification.ts';
+import type { Draft } from '../../../../model/composite/draft.ts';
+import type { PropertyId } from '../../../../properties/property.ts';
+import { property } from '../../../../properties/registry.ts';
+import { judgeBy } from '../../../../runs/authors/judge/judge.ts';
+import { proofCheck } from '../../../../runs/authors/judge/proof-checks.ts';
+import { finished } from '../../../../sims/model-checker/slices.ts';
+import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
+import { eachUpTo } from '../../../../sims/systems/composite/proved/faults.ts';
+import { allowing } from '../proofs.ts';
+
+export const CLAIMS: readonly PropertyId[] = ['T1', 'NoSplit', 'NO-TIMEOUT-RELEASE', 'T2'];
+
+export const provableUnder = (draft: Draft, faults: string) =>
+  provableWithRoles(draft, plainAct(1), [eachUpTo(allowing(faults), 1)]);
+
+/** `unblocked` also has the claims that never come up, and `obstacles` has what blocks each of the others. */
+export async function proofOf(draft: Draft, faults: string, claims = CLAIMS) {
+  const proof = proofCheck(() => provableUnder(draft, faults), 200_000);
+  const { answers } = await judgeBy(draft, proof, claims, { stop: () => false });
+  const obstacles = new Map(
+    answers.flatMap((answer) =>
+      answer.verdict === 'undecided' && answer.why === 'no proof'
+        ? [[answer.question.property, answer.detail] as const]
+        : [],
+    ),
+  );
+  const proved = answers.filter(({ verdict }) => verdict === 'proved').map(({ question }) => question.property);
+  return { proved, unblocked: claims.filter((id) => !obstacles.has(id)), obstacles };
+}
+
+/** A search ends at its first violation, and after `mostStates`. */
+export function brokenAmong(
+  draft: Draft,
+  claims: readonly PropertyId[],
+  { children, faults, mostStates }: { readonly children: number; readonly faults: string; readonly mostStates: number },
+): readonly string[] {
+  return [...Map.groupBy(claims.map(property), ({ kind }) => kind === 'liveness')].flatMap(([liveness, monitors]) => {
+    const search = { act: plainAct(children), bounds: allowing(faults), onlyOwn: false };
+    const system = systemOfSearch(draft, { ...search, mode: liveness ? 'ends' : 'search' }, monitors);
+    const limits = { mostStates, mostBytes: Infinity, symmetry: true, ample: 0, liveness };
+    return finished(verifyingOpen(system, limits)).result.failures.map((failure) => failure.property);
+  });
+}
