@@ -16,6 +16,7 @@ import type { SavedPath } from '../../../../sims/model-checker/explorer/saved-pa
 import { sampleOf, searchTest } from '../../../search.ts';
 import { simulated, systemOf, verdictsOf, verified } from './fixture.ts';
 import { paxosTwin, type Twin, twoPhaseTwin } from './models/index.ts';
+import { lamportMutex } from './models/lamport-mutex.ts';
 import { ABD, PAXOS, register } from './models/registers.ts';
 
 const PLAIN = { symmetry: false, liveness: false };
@@ -30,6 +31,11 @@ test.each([
   [6, 50_816],
 ])('TwoPhase with %i managers has %i states', (managers, states) => {
   expect(verified(twoPhase(managers), PLAIN).result).toMatchObject({ states, bounded: null });
+});
+
+test("Lamport's mutual exclusion with three nodes and clocks up to 6 has 724,274 states", () => {
+  const { result } = verified(lamportMutex(3, 6), PLAIN);
+  expect(result).toMatchObject({ states: 724_274, failures: [] });
 });
 
 test('Spin counts the same states and steps of TwoPhase', () => expectSpinAgrees(twoPhaseTwin(6)));
