@@ -43,6 +43,12 @@ export const COMPOSITE_THEOREMS = {
   },
 } as const satisfies Record<string, Theorem>;
 
+/** The harm of these is no less than that of a split, so a comparison reports a new violation as a broken claim. */
+export const FURTHER_CLAIMS: readonly Theorem[] = [
+  { name: 'No double post', statement: 'a child posts at most once, and undoes at most once', property: 'DUP' },
+  { name: 'No false receipt', statement: 'a composite receipt is true when it is issued', property: 'RCPT' },
+];
+
 export const TASK_THEOREMS = {
   budgetIsKept: {
     name: 'The delegation gate',

@@ -33,7 +33,14 @@ const evidenceSchema = z.strictObject({
   seen: z.array(text).max(10_000),
   reasons: reasonsSchema,
   schedule: z
-    .array(z.strictObject({ text, from: text, to: text.nullable() }) as unknown as z.ZodType<ScheduleStep>)
+    .array(
+      z.strictObject({
+        text,
+        from: text,
+        to: text.nullable(),
+        number: z.int().optional(),
+      }) as unknown as z.ZodType<ScheduleStep>,
+    )
     .max(100_000),
   fix: text.nullable().describe('The usual fix; null if none is known.'),
   file: text.nullable().describe("The file that the evidence is about; null for the run's own file."),

@@ -3,9 +3,11 @@
  * draft is worse than the baseline. A property that fails equally early in both drafts is no reason to fail.
  */
 
+import { stepCountOf } from '../properties/results/failure.ts';
 import {
   CHANGED,
   type ClaimAnswer,
+  type ComparedProperty,
   type ComparedVerdict,
   type ComparisonResult,
   isUnderHonestCoordinator,
@@ -45,6 +47,8 @@ function sinkChecks({ sink }: ComparisonResult): readonly Check[] {
 export const isBrokenByDishonesty = ({ coordinator, run, inBaseline }: ClaimAnswer): boolean =>
   coordinator === 'dishonest' && run !== undefined && inBaseline !== true;
 
+export const isWorse = ({ change }: ComparedProperty): boolean => change === 'broken' || change === 'sooner';
+
 /** The name of the check that has the run of a claim. */
 export const checkOfClaim = (answer: ClaimAnswer, baseline: string): string =>
   isUnderHonestCoordinator(answer) ? propertyCheckName(answer.property, baseline) : claimCheckName(answer.claim);
@@ -52,6 +56,13 @@ export const checkOfClaim = (answer: ClaimAnswer, baseline: string): string =>
 const claimCheckName = (claim: string): string => `the claim "${claim}" is kept`;
 const propertyCheckName = (property: string, baseline: string): string =>
   `${property} falls no sooner than in ${baseline}`;
+
+/**
+ * The name of a check as a report shows it. The check of a property is stored under a name such as `T1 falls no sooner than in
+ * reference`, by which policies and baselines know it.
+ */
+export const shownNameOf = ({ name }: Pick<Check, 'name'>): string =>
+  name.replace(/^(\S+) falls no sooner than in .*/, '$1');
 
 /** An interruption has come before the other properties were compared. */
 export const hasOnlyClaims = ({ claims, settings }: ComparisonResult): boolean =>
@@ -87,12 +98,6 @@ function claimChecks(result: ComparisonResult): readonly Check[] {
 /** `why` is set if the engine could not check the property, or has found it violated without a schedule. */
 export const isUnjudged = ({ verdict, why }: ComparedVerdict): boolean => why !== undefined && verdict !== 'violated';
 
-/** Says where a draft violates a property, to complete the sentence "it falls …". */
-function whereViolated({ steps, verdict, why }: ComparedVerdict): string {
-  if (why !== undefined) return `${verdict === 'violated' ? 'at once' : 'nowhere that was judged'} (${why})`;
-  return steps === null ? 'nowhere' : `after ${counted(steps, 'step')}`;
-}
-
 /** The run of a claim was printed before a shorter one could be known. It is preferred, so that all formats agree. */
 function runsThatViolate(id: string, { claims = [], schedules }: ComparisonResult): readonly SeparatingSchedule[] {
   const ofClaim = claims.find((each) => each.property === id && isUnderHonestCoordinator(each))?.run;
@@ -101,29 +106,46 @@ function runsThatViolate(id: string, { claims = [], schedules }: ComparisonResul
 }
 
 function propertyChecks(result: ComparisonResult): readonly Check[] {
-  const { drafts, properties, settings, accepted = [] } = result;
+  const { drafts, properties, accepted = [] } = result;
   const [baseline, changed] = drafts;
-  // `upTo` has the depth at which the search of each draft was cut off, or null if that search has finished.
-  const isComplete = settings.every(({ upTo }) => upTo.every((depth) => depth === null));
-  return properties.map(({ property, verdicts, change }): Check => {
-    const [before, now] = verdicts;
-    const isWorse = change === 'broken' || change === 'sooner';
-    const caveat = isComplete ? '' : ', and not every schedule was seen';
-    const isCutOffWithoutFinding =
-      !isComplete && verdicts.every(({ steps, why }) => steps === null && why === undefined);
+  return properties.map((row): Check => {
+    const { property, verdicts } = row;
+    const now = verdicts[CHANGED];
+    const runs = isWorse(row) ? runsThatViolate(property, result) : [];
     return {
       suite: 'properties',
       subject: changed,
       name: propertyCheckName(property, baseline),
       required: now.claimed && !accepted.includes(property),
-      verdict: isWorse ? 'violated' : isUnjudged(now) ? now.verdict : isComplete ? 'held' : 'not judged',
-      why: isCutOffWithoutFinding
-        ? 'no violation was found, but a search stopped at --max-states'
-        : `it falls ${whereViolated(now)}, and in ${baseline} ${whereViolated(before)}${caveat}`,
-      shows: isWorse ? runsThatViolate(property, result).map((run) => evidenceOfDifference(run, result)) : [],
+      verdict: isWorse(row) ? 'violated' : isUnjudged(now) || now.verdict === 'not judged' ? now.verdict : 'held',
+      why: changeText(row, runs[0], result),
+      shows: runs.map((run) => evidenceOfDifference(run, result)),
     };
   });
 }
+
+/** It has the words of the report, and counts the steps that the report prints. */
+function changeText(
+  { property, verdicts: [, now], change }: ComparedProperty,
+  run: SeparatingSchedule | undefined,
+  { drafts: [baseline], claims = [] }: ComparisonResult,
+): string {
+  const claim = claims.find((each) => each.property === property && isUnderHonestCoordinator(each))?.claim;
+  const does = claim === undefined ? `the change departs from ${property}` : `the change breaks "${claim}"`;
+  const where = run === undefined ? '' : ` in ${counted(stepCountOf(run.schedule), 'step')}`;
+  const how = `${where}${parenthesised(run?.setting ?? now.why)}`;
+  if (change === 'broken') return `${does}${how}`;
+  if (change === 'sooner') return `${does}${how}, sooner than ${baseline} does`;
+  if (change === 'repaired') return `only ${baseline} violates it`;
+  if (now.verdict === 'violated')
+    return `the change violates it, and ${baseline} does so ${change === 'later' ? 'sooner' : 'too'}`;
+  if (now.why !== undefined) return now.why;
+  return now.verdict === 'not judged'
+    ? 'no violation was found, but a search stopped at --max-states'
+    : 'no violation was found';
+}
+
+const parenthesised = (text: string | undefined): string => (text === undefined ? '' : ` (${text})`);
 
 export const settingText = ({ setting, composite }: SeparatingSchedule): string =>
   composite === undefined ? setting : `${setting}; of several composites, only the steps of ${composite} are shown`;

@@ -5,11 +5,13 @@
  *
  * The input is a record: its checks, and its *facts*, which are named strings. `rowsOf` reads a table from the facts.
  */
+
+import { numbersOf, stepCountOf } from '../properties/results/failure.ts';
 import type { TransitionChange } from '../properties/results/result.ts';
 import { counted } from './characters.ts';
 import type { Check, Evidence } from './check.ts';
 import { type Conclusion, conclusionOf } from './checks.ts';
-import { SINK_CHECK } from './comparison-checks.ts';
+import { SINK_CHECK, shownNameOf } from './comparison-checks.ts';
 import { tallyText } from './explanation/index.ts';
 import { openChecks } from './formats/judged-checks.ts';
 import { IN_BASELINE, IN_FIRST_DRAFT, rowsOf, transitionsIn } from './run/comparison-facts.ts';
@@ -130,13 +132,14 @@ function claimsSection(claims: readonly Claim[], facts: readonly Named[]): Secti
 }
 
 const runTitle = ({ label, schedule }: Evidence): string =>
-  `A run that violates ${label}, in ${counted(schedule.length, 'step')}`;
+  `A run that violates ${label}, in ${counted(stepCountOf(schedule), 'step')}`;
 
 /** The steps of a run, beside what the baseline does. */
 export function runTable({ label, schedule, other }: Evidence): TableBlock {
   const beside = otherColumn(schedule.length, other ?? null);
+  const numbers = numbersOf(schedule);
   const rows = schedule.map((step, index) => [
-    String(index + 1),
+    String(numbers[index] ?? ''),
     index === schedule.length - 1 ? `${step.text} ← violates ${label}` : step.text,
     beside[index] ?? '',
   ]);
@@ -145,14 +148,11 @@ export function runTable({ label, schedule, other }: Evidence): TableBlock {
 
 export const runLead = ({ rule, where }: Evidence): string => `The rule: ${rule} The search: ${where.value}.`;
 
-/** The check of a property is named like `T1 falls no sooner than in reference`. Other names stay as they are. */
-const shortNameOf = ({ name }: Check): string => name.replace(/ falls no sooner than in .*/, '');
-
 /** A check is *open* if it has not passed. Open checks with the same reason share one sentence. */
 function openNotes(open: readonly Check[]): readonly Block[] {
   return [...new Set(open.map(({ why }) => why))].map((why) => {
     const own = open.filter((check) => check.why === why);
-    const names = own.map(shortNameOf);
+    const names = own.map(shownNameOf);
     return text(`${listed(names)}: ${why}.`, own[0]?.verdict === 'violated' ? 'Failed' : 'Undecided');
   });
 }
@@ -200,23 +200,28 @@ function vectorsSections(facts: readonly Named[]): readonly Section[] {
   return [{ title: VECTORS_TITLE, blocks: [summary, ...tables, ...notes] }];
 }
 
-function headlineOf(claims: readonly Claim[], broken: readonly Claim[], departures: readonly Check[]): string {
-  const ofAll = `of the ${claims.length} claims`;
-  if (broken.length > 0)
-    return `The change breaks ${broken.length} ${ofAll}: ${broken.map(({ name }) => name).join('; ')}`;
-  /** A claim that has lost its proof has passed only small searches, so it is not called kept. */
+/** Only a comparison that passes is said to keep claims. The headline of any other begins with what is wrong. */
+function headlineOf(claims: readonly Claim[], departures: readonly Check[], passes: boolean): string {
+  const namesOf = (some: readonly Claim[]): string => some.map(({ name }) => name).join('; ');
+  const broken = claims.filter(({ verdict, scope }) => verdict === 'broken' && !scope.includes(IN_BASELINE));
+  if (broken.length > 0) return `The change breaks ${counted(broken.length, 'claim')}: ${namesOf(broken)}`;
+  // A claim that has lost its proof has passed only small searches, so it is not called kept.
   const lost = claims.filter(({ scope }) => scope.startsWith(PROOF_IS_LOST));
   const countOf = (verdict: string): number =>
     claims.filter((claim) => claim.verdict === verdict && !lost.includes(claim)).length;
-  const kept = countOf('proved') + countOf('passed');
-  const lostNames = lost.map(({ name }) => name).join('; ');
-  const losses = lost.length === 0 ? '' : `, but loses the proof of ${lostNames}, which may be broken`;
   const counts = ['proved', 'passed', 'undecided', 'broken']
     .filter((verdict) => countOf(verdict) > 0)
-    .map((verdict) => `${countOf(verdict)} ${verdict === 'broken' ? 'broken in the first draft too' : verdict}`);
-  const departs = departures.length === 0 ? '' : `, and departs from ${counted(departures.length, 'other rule')}`;
+    .map((verdict) => `${countOf(verdict)} ${verdict === 'broken' ? 'broken in the first draft too' : verdict}`)
+    .join(', ');
+  const flaws = [
+    ...(lost.length === 0 ? [] : [`loses the proof of ${namesOf(lost)}, which may be broken`]),
+    ...(departures.length === 0 ? [] : [`departs from ${counted(departures.length, 'other rule')}`]),
+  ].join(', and ');
+  const ofAll = `of the ${claims.length} claims`;
+  if (!passes) return `The change ${flaws || 'does not pass'}${counts === '' ? '' : ` (${ofAll}: ${counts})`}`;
+  const kept = countOf('proved') + countOf('passed');
   const keptClaims = kept === claims.length ? `all ${kept} claims` : `${kept} ${ofAll}`;
-  return `The change keeps ${keptClaims}${counts.length === 0 ? '' : ` (${counts.join(', ')})`}${losses}${departs}`;
+  return `The change keeps ${keptClaims}${counts === '' ? '' : ` (${counts})`}${flaws === '' ? '' : `, but ${flaws}`}`;
 }
 
 function outcomeOf(checks: readonly Check[], departures: readonly Check[], breaksClaim: boolean): string {
@@ -257,15 +262,15 @@ export function comparisonReport(facts: readonly Named[], checks: readonly Check
   const ofClaims = withRuns.filter(({ shows }) => claims.some(({ property }) => property === shows[0]?.label));
   const departures = withRuns.filter((check) => !ofClaims.includes(check));
   const run = ofClaims.find((check) => claims.some((claim) => selectsRunOf(claim, check)))?.shows[0];
-  const broken = claims.filter(({ verdict, scope }) => verdict === 'broken' && !scope.includes(IN_BASELINE));
+  const passes = conclusionOf(checks) === 'held';
   const preventsCommits = rowsOf(facts, 'note').some(([, note]) => note === NO_COMMIT);
   const breaksClaim = ofClaims.some(({ required }) => required);
   // `SINK_CHECK` says whether a real sink passes the test vectors. That is no rule of the text, so the outcome tells it.
   const open = openChecks(checks).filter((check) => !hasRun(check) && check.name !== SINK_CHECK);
   return {
-    headline: `${preventsCommits ? 'No composite can commit any more. ' : ''}${headlineOf(claims, broken, departures)}`,
+    headline: `${preventsCommits ? 'No composite can commit any more. ' : ''}${headlineOf(claims, departures, passes)}`,
     outcome: outcomeOf(checks, departures, breaksClaim),
-    tone: breaksClaim ? 'violated' : conclusionOf(checks) === 'held' ? 'held' : 'inconclusive',
+    tone: breaksClaim ? 'violated' : passes ? 'held' : 'inconclusive',
     sections: [
       changeSection(facts),
       claimsSection(claims, facts),

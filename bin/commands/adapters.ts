@@ -9,7 +9,6 @@ const OF_KINDS: Readonly<Record<string, Loaders>> = {
   'own model': {
     explore: async () => (await import('./extras/own-models/explore.ts')).OWN_EXPLORER,
     show: async () => (await import('./extras/own-models/shown-system.ts')).shownOwn,
-    compare: async () => (await import('./extras/own-models/compare-systems.ts')).compareOwn,
     mutate: async () => (await import('./extras/own-models/mutate-own.ts')).mutateOwn,
   },
 };

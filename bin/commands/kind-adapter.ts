@@ -1,7 +1,5 @@
 /** What a kind of model adds to the commands that print or serve by themselves. Each function returns undefined for another kind. */
 
-import type { Pair } from '../../runs/authors/comparison/options.ts';
-import type { WarningOptions } from '../../runs/library/warning-rules.ts';
 import type { RunPlace } from '../../runs/store/open-run.ts';
 import type { SavedPath } from '../../sims/model-checker/explorer/saved-path.ts';
 import type { Failure } from '../../sims/run/failures/failure.ts';
@@ -33,13 +31,6 @@ export interface ShownModel {
 export interface KindAdapter {
   readonly explore: Explorer;
   show(name: string): ShownModel | undefined;
-  /** Returns the exit code. `given`: the options that the user has typed. */
-  compare(
-    names: Pair<string>,
-    given: object,
-    mostStates: number | undefined,
-    options: Output & RunPlace & WarningOptions,
-  ): Promise<number | undefined>;
   /** Returns the exit code. `isPatient`: the user has said how many states a mutant may have. */
   mutate(
     file: string,

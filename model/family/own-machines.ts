@@ -14,7 +14,7 @@ import { tagsOf } from '../composite/own-outputs.ts';
 import { attested, type Cause, causeOf } from '../machine/attested.ts';
 import { NameRefused } from '../machine/chart-names.ts';
 import { refuseHiddenState } from '../machine/chart-states.ts';
-import { type ClosedMachine, eventOfRow } from '../machine/closed-machine.ts';
+import { type ClosedMachine, eventOfRow, stateOfRow } from '../machine/closed-machine.ts';
 import { handlerRemarks } from '../machine/handler-remarks.ts';
 import { type OutlinedTransition, outlineOf } from '../machine/outline.ts';
 import { eventKey, type RoleMachine } from '../machine/setup.ts';
@@ -22,6 +22,7 @@ import { MachineTable } from '../machine/table.ts';
 import { refuseUnknownMark, type Unreachable } from '../machine/unreachable.ts';
 import { aboutMachine, type ModelRemark } from '../model-remark.ts';
 import { nearestText } from '../nearest-name.ts';
+import type { Output } from '../outputs.ts';
 import { prunedChart } from '../plain/pruned.ts';
 import type { Family, FamilyDraft, OwnMachines, Party } from './family.ts';
 import { isTimerEvent, timersOf, type WiredMachine, Wiring } from './wiring.ts';
@@ -122,22 +123,46 @@ function withTrueObservations(
   const causes = alphabet.map((event) => causeOf(event, builtIn.alphabet, getsOrders && orders.has(event.type)));
   const { table: truthful, notes } = attested(table, party.observable, causes);
   note(aboutMachine(name, notes));
-  return { ...truthful, rows: rowsWithCauses(truthful, builtIn.alphabet.length, causes, party) };
+  return { ...truthful, rows: rowsWithCauses(truthful, builtIn, causes, party) };
+}
+
+/** A row in words, without the variables of its states, so that a draft with a new variable still has the rows of the built-in machine. */
+function rowText(table: ClosedMachine, [row, next, outputs]: ClosedMachine['rows'][number]): string {
+  const chartStateOf = (state: number): unknown => JSON.parse(table.states[state]?.key ?? '[]')[0];
+  const event = table.alphabet[eventOfRow(table, row)];
+  return JSON.stringify([chartStateOf(stateOfRow(table, row)), event, chartStateOf(next), outputs]);
+}
+
+/** The step that stands for an edited transition which has no observation of its own. */
+function stepOfEdit({ event }: Cause, outputs: readonly Output[]): Output {
+  const sent = outputs.flatMap((output) => (output.type === 'send' ? [`, and sends ${output.message.type}`] : []));
+  const [step, what] = isTimerEvent(event.type)
+    ? (['timer', `acts on its timer ${event.type.replace('TIMER.', '')}`] as const)
+    : (['message', `hears ${eventKey(event)}`] as const);
+  return { type: 'observe', observation: { type: 'stepped', step, text: `${what}${sent.join('')}` } };
 }
 
 /** `causes` has one entry for each event of the alphabet, which begins with the built-in events. */
 function rowsWithCauses(
   table: ClosedMachine,
-  builtInEventCount: number,
+  builtIn: RoleMachine,
   causes: readonly Cause[],
   { withCause }: Party,
 ): ClosedMachine['rows'] {
-  return table.rows.map(([row, next, outputs]) => {
+  const original = new MachineTable(builtIn).closed();
+  const builtInRows = new Set(original.rows.map((each) => rowText(original, each)));
+  return table.rows.map((whole) => {
+    const [row, next, outputs] = whole;
     const eventNumber = eventOfRow(table, row);
     const cause = causes[eventNumber] as Cause;
     const { event } = cause;
-    const isAddedMessageOrOrder = eventNumber >= builtInEventCount && !isTimerEvent(event.type);
-    if (!isAddedMessageOrOrder) return [row, next, withCause?.(cause, outputs) ?? outputs];
+    const isAddedMessageOrOrder = eventNumber >= builtIn.alphabet.length && !isTimerEvent(event.type);
+    if (!isAddedMessageOrOrder) {
+      const hasEffect = next !== stateOfRow(table, row) || outputs.length > 0;
+      const isUnseen = !outputs.some(({ type }) => type === 'observe') && !builtInRows.has(rowText(table, whole));
+      const explained = withCause?.(cause, outputs) ?? outputs;
+      return [row, next, hasEffect && isUnseen ? [stepOfEdit(cause, outputs), ...outputs] : explained];
+    }
     const observation = { type: 'stepped', step: 'message', text: `hears ${eventKey(event)}` } as const;
     return [row, next, [{ type: 'observe', observation }, ...outputs]];
   });

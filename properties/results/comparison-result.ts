@@ -104,6 +104,10 @@ const claimAnswerSchema = z.object({
   inBaseline: z.boolean().optional().describe('The first draft was seen to break it too.'),
   steps: z.int().optional().describe('The length of the run in registry steps, which leave out timers and some reads.'),
   run: separatingScheduleSchema.optional(),
+  isFurther: z
+    .literal(true)
+    .optional()
+    .describe('The claim is checked with the other properties, and is listed only because the change breaks it.'),
   isRunShown: z.literal(true).optional().describe('Every form of the report shows the run of this claim.'),
 });
 export type ClaimAnswer = Plain<typeof claimAnswerSchema>;

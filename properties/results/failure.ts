@@ -11,13 +11,24 @@ export interface ScheduleStep {
   readonly text: string;
   readonly from: string;
   readonly to: string | null;
+  /** Only a run with folded repeats has numbers. A line without one then stands for the repeats, or says how the run goes on. */
+  readonly number?: number | undefined;
   /** This step is wrong by itself, so it is probably the cause of the failed case. */
   readonly isWrong?: true | undefined;
 }
 /** The schema leaves `isWrong` out. Only the harness uses that mark, and a result names the mistake in other fields. */
 export const scheduleStepSchema = z
-  .object({ text: z.string(), from: z.string(), to: z.string().nullable() })
+  .object({ text: z.string(), from: z.string(), to: z.string().nullable(), number: z.int().optional() })
   .meta({ id: 'ScheduleStep' }) as z.ZodType<ScheduleStep>;
+
+/** The number of each line's step, as the diagram of the run has it. */
+export const numbersOf = (schedule: readonly ScheduleStep[]): readonly (number | undefined)[] =>
+  schedule.some(({ number }) => number !== undefined)
+    ? schedule.map(({ number }) => number)
+    : schedule.map((_, index) => index + 1);
+
+export const stepCountOf = (schedule: readonly ScheduleStep[]): number =>
+  numbersOf(schedule).findLast((number) => number !== undefined) ?? 0;
 
 /** One counterexample, prepared for a reader. */
 export const failureSummarySchema = z

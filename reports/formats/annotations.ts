@@ -5,6 +5,7 @@
 
 import { isWarning } from '../../properties/results/remarks/index.ts';
 import { counted, oneLine, truncated } from '../characters.ts';
+import { shownNameOf } from '../comparison-checks.ts';
 import { causesOf, isExplained } from '../explanation/index.ts';
 import { PLAIN } from '../paint.ts';
 import { warningText } from '../remarks.ts';
@@ -48,7 +49,7 @@ function errorsOf(run: RunRecord): readonly string[] {
   const causes = causesOf(checks).map((cause) => {
     const { check, evidence } = cause.example;
     const lines = causeLines([cause], PLAIN, false).slice(0, -1);
-    return command('error', evidence.file ?? artifact, `violated: ${check.name}`, lines);
+    return command('error', evidence.file ?? artifact, `violated: ${shownNameOf(check)}`, lines);
   });
   const others = open
     .filter((check) => !isExplained(check))

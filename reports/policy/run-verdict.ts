@@ -4,6 +4,7 @@ import { isAcceptedBy, isIdOfWarning, isWarning } from '../../properties/results
 import { counted } from '../characters.ts';
 import type { Check } from '../check.ts';
 import { conclusionOf } from '../checks.ts';
+import { shownNameOf } from '../comparison-checks.ts';
 import { repeatedFailures } from '../explanation/causes.ts';
 import { warningCount } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
@@ -69,7 +70,8 @@ function objectionToCheck(
   excuse: Accepted | undefined,
   { baseline, today }: Excuses,
 ): Pick<Reason, 'answer' | 'why'> | undefined {
-  const { name, verdict, why } = check;
+  const { verdict, why } = check;
+  const name = shownNameOf(check);
   if (verdict === 'held') return undefined;
   if (verdict !== 'violated') return { answer: 'missing', why: `${name} was ${verdict}: ${why}` };
   if (excuse === undefined)

@@ -13,7 +13,6 @@ import {
   neverTakenText,
   PROOF_IS_LOST,
   repairsText,
-  withoutObviousLosses,
 } from '../text/change-notes.ts';
 import type { Named } from './record.ts';
 
@@ -54,7 +53,7 @@ const row = (name: Table, ...cells: readonly string[]): Named => ({
 export function comparisonFacts(result: ComparisonResult): readonly Named[] {
   const { changedRules = [], transitions = [], claims = [], neverTaken = [], repairs, affectedClauses = [] } = result;
   const baseline = baselineNote(result);
-  const lostProofs = lostProofsText(withoutObviousLosses(result));
+  const lostProofs = lostProofsText(result);
   return [
     ...changedRules.map(({ name, about, formerValue, value }) => row('changed rule', name, about, formerValue, value)),
     ...transitions.map((transition) => row('changed transition', ...TRANSITION_CELLS.map((cell) => transition[cell]))),

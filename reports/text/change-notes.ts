@@ -46,14 +46,6 @@ export function lostProofsText({ lostProofs = [], drafts }: ComparisonResult): s
   return `LOST: ${names}. Only ${drafts[BASELINE]} has them for any size and any number of faults; finality prove says why.`;
 }
 
-/** Drops the lost proofs of properties that the change violates, newly or sooner, since those are reported anyway. */
-export function withoutObviousLosses({ lostProofs = [], ...result }: ComparisonResult): ComparisonResult {
-  const isWorse = (id: string): boolean =>
-    result.properties.some(({ property, change }) => property === id && (change === 'broken' || change === 'sooner'));
-  const lost = lostProofs.filter(({ property }) => !isWorse(property));
-  return lost.length === 0 ? result : { ...result, lostProofs: lost };
-}
-
 export function neverTakenText(transition: TransitionChange): string {
   const { machine, from, to } = transition;
   return `${machine} in ${from}, on ${triggerText(transition)}${to === '' ? '' : `, to ${to}`}. No run of these searches and proofs takes this transition, so the answers above say nothing about it.`;

@@ -11,6 +11,7 @@
  * departure from a rule, whereas a draft must give a claim up in its file.
  */
 
+import { stepCountOf } from '../../properties/results/failure.ts';
 import {
   CHANGED,
   type ChangedRule,
@@ -20,19 +21,11 @@ import {
   type TransitionChange,
 } from '../../properties/results/result.ts';
 import { counted, oneLine } from '../characters.ts';
-import { hasOnlyClaims, isBrokenByDishonesty } from '../comparison-checks.ts';
+import { hasOnlyClaims, isBrokenByDishonesty, isWorse } from '../comparison-checks.ts';
 import type { Paint } from '../paint.ts';
 import { IN_FIRST_DRAFT } from '../run/comparison-facts.ts';
-import {
-  NO_COMMIT,
-  NO_PASSAGE,
-  neverTakenText,
-  PASSAGES_TITLE,
-  repairsText,
-  transitionRow,
-  withoutObviousLosses,
-} from './change-notes.ts';
-import { comparisonText, isWorse, lastLines, limitLines, scheduleLines } from './comparison.ts';
+import { NO_COMMIT, NO_PASSAGE, neverTakenText, PASSAGES_TITLE, repairsText, transitionRow } from './change-notes.ts';
+import { comparisonText, lastLines, limitLines, scheduleLines } from './comparison.ts';
 import { elided, indented, labelled, wrapped } from './layout.ts';
 
 /** How `finality compare --accept` names the loss of Theorem 1 under a dishonest coordinator. */
@@ -96,7 +89,7 @@ export function claimLine(answer: ClaimAnswer, theorems: readonly Theorem[], pai
     broken: isExcused ? paint.yellow : paint.red,
   }[verdict];
   const remarks = [
-    run === undefined ? detail : `in ${counted(run.schedule.length, 'step')} (${detail})`,
+    run === undefined ? detail : `in ${counted(stepCountOf(run.schedule), 'step')} (${detail})`,
     ...(inBaseline === true ? [IN_FIRST_DRAFT] : []),
     ...(isBroken && excuse !== undefined ? [excuse] : []),
   ];
@@ -154,11 +147,37 @@ export function departuresText(result: ComparisonResult, paint: Paint, isVerbose
   const { claims = [], properties } = result;
   const isClaim = ({ property }: ComparedProperty): boolean => claims.some((claim) => claim.property === property);
   const departures = properties.filter((each) => isWorse(each) && !isClaim(each));
-  const lines = [...departureLines(departures, result, paint), ...adviceLines(departures, result), ''];
-  const rest = isVerbose
-    ? [comparisonText(result, paint)]
-    : [...limitLines(withoutObviousLosses(result)), ...lastLines(result)];
+  const lines = [
+    ...furtherClaimLines(result, paint),
+    ...departureLines(departures, result, paint),
+    ...(isVerbose ? [] : departureRunLines(departures, result, paint)),
+    ...adviceLines(departures, result),
+    '',
+  ];
+  const rest = isVerbose ? [comparisonText(result, paint)] : [...limitLines(result), ...lastLines(result)];
   return [...lines, ...rest, ...passageLines(result, paint)].join('\n');
+}
+
+/** These claims are answered only with the other properties, so their lines follow the notes. */
+function furtherClaimLines({ drafts, claims = [] }: ComparisonResult, paint: Paint): readonly string[] {
+  const further = claims.filter(({ isFurther }) => isFurther);
+  if (further.length === 0) return [];
+  const theorems = claims.map(({ claim: name, property }) => ({ name, property }));
+  const lines = further.map((answer) => claimLine(answer, theorems, paint));
+  return [...lines, ...claimRunLines({ drafts, claims: further }, paint, false), ''];
+}
+
+/** Every comparison that fails shows one run. If no claim has had it, the first departure that fails does. */
+function departureRunLines(
+  departures: readonly ComparedProperty[],
+  { drafts, schedules, claims = [], accepted = [] }: ComparisonResult,
+  paint: Paint,
+): readonly string[] {
+  if (claims.some(({ isRunShown }) => isRunShown)) return [];
+  const [run] = departures
+    .filter(({ property, verdicts }) => verdicts[CHANGED].claimed && !accepted.includes(property))
+    .flatMap(({ property }) => schedules.filter((each) => each.property === property));
+  return run === undefined ? [] : ['', ...scheduleLines([run], drafts, paint), ''];
 }
 
 function departureLines(

@@ -4,6 +4,7 @@
  * the changed draft.
  */
 
+import { numbersOf } from '../../properties/results/failure.ts';
 import {
   BASELINE,
   CHANGED,
@@ -16,7 +17,7 @@ import {
 } from '../../properties/results/result.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import { checksOf } from '../checks.ts';
-import { isBrokenByDishonesty, isUnjudged, settingText } from '../comparison-checks.ts';
+import { isBrokenByDishonesty, isUnjudged, isWorse, settingText } from '../comparison-checks.ts';
 import { type Paint, verdictText } from '../paint.ts';
 import { remarksOf, rulesInDoubt } from '../remarks.ts';
 import { type Cell, table } from '../table.ts';
@@ -37,20 +38,22 @@ const SCHEDULE_LABEL_WIDTH = 9;
 const LENGTHS =
   'This table counts registry steps. A run below may have more lines, such as its timers and its violation.';
 
-export const isWorse = ({ change }: ComparedProperty): boolean => change === 'broken' || change === 'sooner';
 const isJudgedInOneOnly = ({ verdicts: [first, second] }: ComparedProperty): boolean =>
   isUnjudged(first) !== isUnjudged(second);
 
 /** Whether a search has stopped at --max-states, at the depth `upTo`, without finding a violation. */
 const isUnfinished = ({ verdict, upTo }: ComparedVerdict): boolean => upTo !== null && verdict !== 'violated';
 /** A violation of the second draft counts however far the searches got. Any other outcome needs finished searches. */
-const isUndecided = (each: ComparedProperty): boolean => !isWorse(each) && each.verdicts.some(isUnfinished);
+const isUndecided = (each: ComparedProperty): boolean => !isWorse(each) && isUnfinished(each.verdicts[CHANGED]);
+
+const mayBeRepaired = (each: ComparedProperty): boolean =>
+  isUndecided(each) && each.verdicts[BASELINE].verdict === 'violated';
 
 /** What differs comes first; the properties with one verdict in both drafts follow in a few lines. */
 export function comparisonText(result: ComparisonResult, paint: Paint): string {
   const { drafts, children, settings, properties, schedules } = result;
   const [first, second] = drafts.map(oneLine) as [string, string];
-  const changed = properties.filter((each) => each.change !== 'same' || isJudgedInOneOnly(each));
+  const changed = properties.filter((each) => each.change !== 'same' || isJudgedInOneOnly(each) || mayBeRepaired(each));
   const rows = changed.map((each): readonly Cell[] => [
     each.property,
     verdictCell(each.verdicts[0]),
@@ -100,7 +103,7 @@ export function limitLines(result: ComparisonResult): readonly string[] {
     ...labelled('Proofs', LABEL_WIDTH, proofLines(result)),
     ...labelled('Draft A', LABEL_WIDTH, baselineLines(result)),
     ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, oneLine(drafts[BASELINE]), children > 0)),
-    ...labelled('Incomplete', LABEL_WIDTH, incompleteLines(settings)),
+    ...labelled('Incomplete', LABEL_WIDTH, properties.some(isUndecided) ? incompleteLines(settings) : []),
   ];
 }
 
@@ -133,7 +136,7 @@ function proofLines(result: ComparisonResult): readonly string[] {
   return result.lostProofs === undefined ? [] : wrapped(lostProofsText(result) ?? 'none is lost');
 }
 
-const isRepair = (each: ComparedProperty): boolean => each.change === 'repaired' && !isUndecided(each);
+const isRepair = (each: ComparedProperty): boolean => each.change === 'repaired';
 
 const namesOf = (properties: readonly { readonly property: string }[]): string =>
   properties.map(({ property }) => property).join(', ') || 'nothing that was seen';
@@ -210,7 +213,8 @@ export function scheduleLines(group: Group, drafts: ComparisonResult['drafts'], 
   const { falls: failingSide, schedule, parting, marked = [] } = run;
   const breaking = oneLine(drafts[failingSide]);
   const other = oneLine(drafts[otherSide(failingSide)]);
-  const steps = schedule.map(({ text }, index) => ({ number: index + 1, text, isMarked: marked.includes(index) }));
+  const numbers = numbersOf(schedule);
+  const steps = schedule.map(({ text }, index) => ({ number: numbers[index], text, isMarked: marked.includes(index) }));
   const titles = group.map(
     ({ property, rule }) =>
       `${paint.bold(paint.red(`${breaking} violates ${oneLine(property)}.`))} The rule: ${oneLine(rule)}`,

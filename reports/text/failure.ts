@@ -39,11 +39,11 @@ function headline({ harm, rules }: Explanation, paint: Paint, isVerbose: boolean
 
 /** `beside`: a second column, with one text for each step. No line is wrapped then, so that the columns stay apart. */
 export function stepLines(
-  steps: readonly Pick<Step, 'number' | 'text' | 'isMarked'>[],
+  steps: readonly (Pick<Step, 'text' | 'isMarked'> & { readonly number: number | undefined })[],
   paint: Paint,
   beside?: SecondColumn,
 ): readonly string[] {
-  const margin = String(steps.at(-1)?.number).length + 4;
+  const margin = String(steps.findLast(({ number }) => number !== undefined)?.number).length + 4;
   const leftWidths =
     beside === undefined
       ? []
@@ -53,7 +53,7 @@ export function stepLines(
     `${oneLine(left).padEnd(leftWidth)}  ${oneLine(right)}`.trimEnd();
   const lines = steps.flatMap(({ number, text, isMarked }, index) =>
     labelled(
-      `${isMarked ? '>' : ' '} ${String(number).padStart(margin - 4)}`,
+      `${isMarked ? '>' : ' '} ${String(number ?? '').padStart(margin - 4)}`,
       margin,
       beside === undefined ? wrapped(text, widthOf(paint) - margin) : [inColumns(text, beside.texts[index])],
     ).map((line) => (isMarked ? paint.bold(line) : line)),

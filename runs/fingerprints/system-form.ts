@@ -1,5 +1,6 @@
 /** The normal form of the test in a system, a protocol or a draft: all but the design, which is what is tested. */
 
+import type { AnyStateMachine } from 'xstate';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
 import { isObjectPrototype } from '../../model/json/plain-object.ts';
@@ -52,13 +53,16 @@ export const withoutMark = (happening: object): object =>
     ? Object.fromEntries(Object.entries(happening).filter(([field]) => field !== 'readsOthers'))
     : happening;
 
-function ofRole(name: string, role: RoleDefinition, file: string): object {
+/** The role of a draft learns the number of children, which is no part of the draft. So its input is digested for this one. */
+const COMPOSITE = { children: 2 };
+
+function ofRole(name: string, role: RoleDefinition<AnyStateMachine, never, [typeof COMPOSITE]>, file: string): object {
   const { count = 1, input, spontaneous = [], faults = [] } = role;
   const byType = (each: object) => [String(Object(each).type ?? Object(each).event?.type), withoutMark(each)] as const;
   return {
     ...role,
     count,
-    input: digestsByName(idsOf(name, role), (id, index) => [`${index + 1}`, input?.(index, id)], file),
+    input: digestsByName(idsOf(name, role), (id, index) => [`${index + 1}`, input?.(index, id, COMPOSITE)], file),
     invokes: digestsByName(Object.entries(role.invokes ?? {}), (entry) => entry, file),
     spontaneous: digestsByName(spontaneous, byType, file),
     faults: digestsByName(faults, byType, file),

@@ -1,6 +1,6 @@
 /** `finality compare --accept`: the departures that an author means. */
 import { nearestText } from '../../model/nearest-name.ts';
-import type { Theorem } from '../../properties/theorems.ts';
+import { FURTHER_CLAIMS, type Theorem } from '../../properties/theorems.ts';
 import { DISHONEST_COORDINATOR } from '../../reports/text/claims.ts';
 import { usageError } from '../input-error.ts';
 
@@ -16,7 +16,7 @@ export function acceptedFrom(
   for (const name of names) {
     if (!known.includes(name))
       throw usageError(`--accept: these drafts have no rule "${name}"; ${nearestText(name, known)}`);
-    const theorem = theorems.find(({ property }) => property === name);
+    const theorem = [...theorems, ...FURTHER_CLAIMS].find(({ property }) => property === name);
     if (theorem === undefined) continue;
     const remedy = isOfComposites
       ? 'a draft that gives it up lists what it keeps under `claims`'

@@ -21,12 +21,14 @@ import type { System } from '../../sims/system.ts';
 import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
 import type { VerificationOptions } from '../../sims/systems/composite/model-checked/verification-options.ts';
 import type { DraftChange } from '../authors/comparison/comparison.ts';
-import type { FamilyComparison } from '../authors/comparison/family-stages.ts';
+import type { FamilyComparison } from '../authors/comparison/family-plan.ts';
 import type { GenericComparison } from '../authors/comparison/generic-comparison.ts';
+import type { Pair } from '../authors/comparison/options.ts';
 import type { Control } from '../authors/judge/plan.ts';
 import type { Change } from '../authors/verification/change.ts';
 import type { Proved } from '../authors/verification/proof.ts';
 import type { FileWarnings } from '../inputs/drafts/file-details.ts';
+import type { CompareOptions, Comparison } from '../library/compare-options.ts';
 import type { Given } from '../library/given.ts';
 import type { ProveOptions } from '../library/prove-options.ts';
 import type { VerifyOptions, VerifySettings } from '../library/verify-options.ts';
@@ -99,6 +101,12 @@ export interface Searches {
   walkable(saved: SavedPath, system: System): Parsed<Walkable> | Promise<Parsed<Walkable>>;
   /** For a kind with a family of drafts. */
   comparison?(asked: AskedComparison): ComparedFamily;
+  /** For the kind of one's own models. Returns undefined if neither name is a system. */
+  ownComparison?(
+    names: Pair<string>,
+    mostStates: number | undefined,
+    options: CompareOptions,
+  ): Promise<Comparison> | undefined;
   /** Only for composites. */
   genericComparison?(): Promise<GenericComparison>;
 }

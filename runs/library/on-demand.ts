@@ -6,6 +6,15 @@ export const onDemand = <Loaded extends Async>(load: () => Promise<Loaded>): Loa
   (async (...args) => (await load())(...args)) as Loaded;
 
 /**
+ * Says whether a changed draft keeps the claims of a first one, and from which other rules it departs, as `finality compare` does.
+ *
+ * @example
+ * const { ok, text } = await compare('reference', 'my-change.ts', { accept: 'TB' });
+ * expect(ok, text).toBe(true);
+ */
+export const compare = onDemand(async () => (await import('./compare.ts')).compare);
+
+/**
  * Checks that a target starts and responds, without injecting faults. The text of the outcome says what to repair.
  *
  * @example

@@ -100,7 +100,9 @@ describe('a safe change', () => {
   test('has its proofs, and says how to accept its departure', () => {
     const { code, out } = compare(input('one-extension.ts'));
     expect([code, verdictsIn(out)]).toEqual([1, Array(5).fill('proved')]);
-    expect(out).toMatch(/^ {2}TB {2}A prepare is answered.*\nIf you mean this, run the command with --accept TB$/m);
+    expect(out).toMatch(
+      /^ {2}TB {2}A prepare is answered.*violates TB.*\nIf you mean this, run the command with --accept TB$/ms,
+    );
   });
 
   test('passes once that departure is accepted, and only that one', () => {
@@ -110,7 +112,7 @@ describe('a safe change', () => {
   });
 
   test.each(['follow-a-peer.ts', 'last-agent.ts'])('%s keeps Theorem 1', (file) => {
-    expect(compare(input(file), '--allow log-outage').out).toMatch(/^(proved|passed) +Theorem 1 \(T1\)/m);
+    expect(compare(input(file), '--allow log-outage').out).toMatch(/^proved +Theorem 1 \(T1\)/m);
   });
 
   test('keeps its proofs although its searches are cut short', () => {
@@ -121,6 +123,7 @@ describe('a safe change', () => {
 
 test.each([
   ['T1', 'is the claim "Theorem 1"'],
+  ['DUP', 'is the claim "No double post"'],
   ['TBB', 'no rule "TBB"'],
   ['GATE-KEY', 'no rule'],
 ])('--accept %s is refused', (id, why) => {
@@ -154,14 +157,14 @@ describe('a change of the log', () => {
 
   test('that forgets keeps Theorem 1 only under an honest coordinator', () => {
     const { out } = compare(example('log-that-forgets'), '--allow rogue=2');
-    expect(out).toMatch(/^passed +Theorem 1 \(T1\)/m);
+    expect(out).toMatch(/^proved +Theorem 1 \(T1\)/m);
     expect(out).toMatch(LOST_TO_LIES);
   });
 
   test('with epochs survives a second coordinator', () => {
     const { out } = compare(example('log-with-epochs'), '--allow second-coordinator');
     expect(out).toMatch(/^undecided +Theorem 1, dishonest coordinator .* does not name the fault "rogue"$/m);
-    expect(verdictsIn(out)).toEqual(['undecided', ...Array(4).fill('passed')]);
+    expect(verdictsIn(out)).toEqual(['undecided', ...Array(4).fill('proved')]);
   });
 });
 

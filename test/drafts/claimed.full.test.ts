@@ -104,7 +104,7 @@ test('the page of a safe change begins with its proofs, and calls nothing violat
   expect(compare(input('pipelined'), '--allow none').code).toBe(1);
   const words = wordsOfPage(report('html'));
   expect(words).toMatch(
-    /The change keeps 4 of the 5 claims \(4 proved.*--accept WIN.*DRIVE.COMMIT.*Theorem 1 \(T1\) .* proved/,
+    /The change departs from .*\(of the 5 claims: 4 proved.*--accept WIN.*DRIVE.COMMIT.*Theorem 1 \(T1\) .* proved/,
   );
   expect(words).not.toContain('Violated');
 });

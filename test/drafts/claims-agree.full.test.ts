@@ -4,7 +4,8 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { REFERENCE } from '../../model/composite/draft.ts';
 import { COMPOSITE_THEOREMS } from '../../properties/theorems.ts';
-import { compositeStages } from '../../runs/authors/comparison/composite-stages.ts';
+import { answerClaims } from '../../runs/authors/claims/claims.ts';
+import { compositePlan } from '../../runs/authors/comparison/composite-plan.ts';
 import { GENERIC_SEARCHES } from '../../runs/extras/own-models/searches.ts';
 import { draftFrom } from '../../runs/inputs/documents.ts';
 import { packaged, STRICT_EXAMPLE } from '../../runs/inputs/examples.ts';
@@ -32,10 +33,11 @@ test.each(sampleOf(FILES, 6))('%s', async (file) => {
     stop: () => false,
     progress: () => {},
   };
-  const answers = await compositeStages(inThisThread(), [REFERENCE, changed], {
+  const plan = compositePlan(inThisThread(), [REFERENCE, changed], {
     ...options,
     generic: GENERIC_SEARCHES.comparison,
-  }).claims();
+  });
+  const answers = await answerClaims(plan.claims, options);
   expect(answers.map(({ claim }) => claim).sort()).toEqual(THEOREMS.map(({ name }) => name).sort());
 
   const verified = await verificationOf(STRICT_EXAMPLE, {
@@ -47,15 +49,13 @@ test.each(sampleOf(FILES, 6))('%s', async (file) => {
     runs: 0,
     maxStates,
   });
-  const proved = changed.written?.isOpen
-    ? undefined
-    : await proofOf(
-        THEOREMS.map(({ property }) => property),
-        { draft, allow },
-      );
+  const proved = await proofOf(
+    THEOREMS.map(({ property }) => property),
+    { draft, allow },
+  );
   for (const { property, verdict, detail } of answers.filter(({ coordinator }) => coordinator === undefined)) {
     const byVerify = verified.properties.find((each) => each.property === property)?.verdict;
-    const byProve = proved?.properties.find((each) => each.property === property);
+    const byProve = proved.properties.find((each) => each.property === property);
     const where = `${property} is ${verdict}: ${detail}`;
     if (byVerify === 'violated') expect(verdict, where).toBe('broken');
     /** Seeded runs and larger searches go beyond the bounds of `verify`. */

@@ -59,9 +59,7 @@ test('a lost proof without a run begins the line of its claim, and fails under f
   const { status, stdout } = compared(`failOnWarnings: true, ${child(edit)}`, '--allow', 'none', '--accept', 'TB');
   expect(stdout).toMatch(/^proof lost Closure \(T2\) +this state blocks it: log .{0,150}$/m);
   expect([status, stdout]).toEqual([2, expect.stringMatching(/\[lost-proof:T2\].*^inconclusive: .*; 1 warning\n$/ms)]);
-  expect(markdown()).toMatch(
-    /^### .*keeps \d of the 5 claims.*but loses the proof of Closure, which may be broken.*\| proof lost \|/s,
-  );
+  expect(markdown()).toMatch(/^### .*The change loses the proof of Closure, which may be broken.*\| proof lost \|/s);
 });
 
 test('a run that breaks closure names the stuck child and its state, and says that no timer is left', KNOWN, () => {

@@ -92,4 +92,11 @@ test('a comparison draws a lost reply as lost, and defines its codes', async () 
     1, 0,
   ]);
   expect(await page.locator('#codes dt').allTextContents()).toEqual(expect.arrayContaining(['HOLD', 'EF-048']));
+
+  const tables = await page.locator('table', { hasText: '← violates' }).all();
+  const runs = await Promise.all(tables.map((table) => table.locator('tbody tr').allTextContents()));
+  expect(runs[0]?.join('\n')).toContain('enters HOLD');
+  // The steps after folded repeats keep the numbers that they have in the diagram.
+  const folded = runs.find((rows) => rows.some((row) => /^\s*\(the previous/.test(row))) ?? expect.unreachable();
+  expect(Math.max(...folded.map((row) => Number.parseInt(row, 10) || 0))).toBeGreaterThan(folded.length);
 });

@@ -72,7 +72,7 @@ export function endScenes(
 
 const isJudgedAtEnds = ({ id, kind }: Property): boolean => kind === 'liveness' && id !== 'TB';
 
-function monitorsOf(draft: Draft, { mode, onlyOwn }: OpenSearch): readonly Property[] {
+export function monitorsOf(draft: Draft, { mode, onlyOwn }: OpenSearch): readonly Property[] {
   const judged = onlyOwn ? [] : PROPERTIES.filter(mode === 'search' ? isStepProperty : isJudgedAtEnds);
   return judged.filter((each) => !isLeftOut(each, draft));
 }

@@ -4,12 +4,19 @@
  */
 
 import type { PropertyId } from '../../../properties/property.ts';
-import { BASELINE, CHANGED, type ClaimAnswer, type Side } from '../../../properties/results/result.ts';
+import {
+  BASELINE,
+  CHANGED,
+  type ClaimAnswer,
+  isUnderHonestCoordinator,
+  type Side,
+} from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
 import { neverRanText } from '../../../reports/proof-checks.ts';
 import type { Provable } from '../../../sims/prover/provable.ts';
-import type { ComparisonOptions } from '../comparison/options.ts';
-import { judge, judgeBy } from '../judge/judge.ts';
+import type { ComparedEvidence } from '../comparison/judgment.ts';
+import type { ComparisonOptions, Pair } from '../comparison/options.ts';
+import { judge } from '../judge/judge.ts';
 import type { Answer, Question, Standing } from '../judge/plan.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
 import type { WrittenTransitions } from '../judge/written-transitions.ts';
@@ -93,16 +100,17 @@ export async function answerClaims(
   plan: ClaimPlan,
   options: ComparisonOptions,
   written?: WrittenTransitions,
+  known?: Pair<ComparedEvidence>,
 ): Promise<readonly ClaimAnswer[]> {
   const claims: ClaimAnswer[] = [];
   const tell = (claim: ClaimAnswer): void => {
-    if (claims.some((known) => known.claim === claim.claim)) return;
+    if (claims.some((each) => each.claim === claim.claim)) return;
     claims.push(claim);
     options.onAnswer?.(claim);
     impliedBy(claim, plan.theorems).forEach(tell);
   };
   async function onAnswers(answers: readonly ClaimJudged[]): Promise<void> {
-    const brokenToo = await brokenInBaseline(answers, plan, options);
+    const brokenToo = await brokenInBaseline(answers, plan, options, known?.[BASELINE]);
     for (const answer of answers) {
       const { name: claim, statement, property, coordinator } = answer.question as Theorem;
       const excuse = plan.excuse?.(answer.question);
@@ -124,8 +132,16 @@ export async function answerClaims(
   const mayLeaveUntaken = () => options.hasChosenFaults === true || options.acceptsUntaken === true;
   await judge(
     CHANGED,
-    { questions, checks, doubtAbout: (claim) => doubt?.(claim), written, mayLeaveUntaken, onAnswers },
+    {
+      questions,
+      checks,
+      doubtAbout: (claim) => doubt?.(claim),
+      written,
+      mayLeaveUntaken,
+      onAnswers,
+    },
     options,
+    known?.[CHANGED],
   );
   return claims;
 }
@@ -134,7 +150,10 @@ export async function answerClaims(
 function lostProofOf(answer: ClaimJudged, plan: ClaimPlan): string | undefined {
   const restsOnSearches =
     answer.verdict === 'passed' || (answer.verdict === 'undecided' && answer.why === 'never comes up');
-  return restsOnSearches ? (answer.failedProof?.obstacle ?? plan.whyNoProof?.(answer.question)) : undefined;
+  if (!restsOnSearches) return undefined;
+  const why = answer.failedProof?.obstacle ?? plan.whyNoProof?.(answer.question);
+  const isProofInVain = answer.verdict === 'passed' && plan.excuse?.(answer.question) === undefined;
+  return why ?? (isProofInVain ? 'it never comes up under the faults of the proof' : undefined);
 }
 
 /** `caveat` names the written transitions that never ran. */
@@ -155,7 +174,7 @@ function findingOf(
     }
     case 'broken': {
       const { steps, run } = answer.counterexample;
-      return { verdict, detail: run.setting, steps, run };
+      return { verdict, detail: run?.setting ?? '', ...(steps !== null && { steps }), ...(run && { run }) };
     }
     case 'undecided':
       if (answer.why === 'interruption') return { verdict, detail: 'the comparison was interrupted' };
@@ -190,23 +209,32 @@ async function brokenInBaseline(
   answers: readonly ClaimJudged[],
   plan: ClaimPlan,
   options: ComparisonOptions,
+  known: ComparedEvidence | undefined,
 ): Promise<readonly Question[]> {
   const broken = answers.flatMap((answer) => (answer.verdict === 'broken' ? [answer] : []));
   const brokenToo: Question[] = [];
-  for (const search of new Set(broken.map(({ counterexample }) => counterexample.search))) {
+  for (const search of new Set(broken.flatMap(({ counterexample }) => counterexample.search ?? []))) {
     const claims = broken
       .filter(({ counterexample }) => counterexample.search === search)
       .map(({ question }) => question);
     const searches = new Set([search, ...claims.flatMap((claim) => plan.searchesOfBaseline?.(claim) ?? [])]);
     // The answer is printed even after an interruption, so it must be complete.
     const control = { ...options, stop: () => false };
-    const ofBaseline = await judgeBy<Side, ComparedViolation>(
-      BASELINE,
-      checkOfSearches('search', [...searches]),
-      claims.map(({ property }) => property),
-      control,
-    );
+    const checks = [{ ...checkOfSearches('extra search', [...searches]), takes: () => true }];
+    const ofBaseline = await judge(BASELINE, { questions: claims, checks }, control, known);
     brokenToo.push(...claims.filter(({ property }) => ofBaseline.answerOn(property)?.verdict === 'broken'));
   }
   return brokenToo;
+}
+
+/**
+ * Marks the first claim, in the order of the specification, that the changed draft breaks and the baseline does not.
+ * A claim that decides the exit code is preferred, and then one whose run shows harm, such as a leak.
+ */
+export function withShownRun(claims: readonly ClaimAnswer[], theorems: readonly Theorem[]): readonly ClaimAnswer[] {
+  const harmFirst = theorems.toSorted((a, b) => Number(a.isPrecaution === true) - Number(b.isPrecaution === true));
+  const inOrder = harmFirst.flatMap(({ name }) => claims.filter(({ claim }) => claim === name));
+  const broken = inOrder.filter(({ run, inBaseline }) => run !== undefined && inBaseline !== true);
+  const shown = broken.find(({ required }) => required) ?? broken.find(isUnderHonestCoordinator);
+  return claims.map((claim) => (claim === shown ? { ...claim, isRunShown: true } : claim));
 }

@@ -90,7 +90,8 @@ export function refutationsOf(
   faults: readonly CompositeBounds[] = [anyNumberOf(faultsOf(drafts[CHANGED], options))],
 ): readonly ClaimSearch[] {
   return refutationSettings(drafts[CHANGED], faults, focusOf(options)).flatMap((setting) => {
-    const mostStates = REFUTATION_STATES[setting.judgedBy === 'steps' ? 'safety' : 'liveness'];
+    const ofSpecialised = REFUTATION_STATES[setting.judgedBy === 'steps' ? 'safety' : 'liveness'];
+    const mostStates = needsGenericEngine(drafts) ? LIMITS_WITHOUT_PROOF.generic.least : ofSpecialised;
     return searchesIn(drafts, [setting], { ...options, mostStates });
   });
 }
@@ -230,7 +231,7 @@ function firstSearches(drafts: Pair<Draft>, runs: ComparedRuns, options: Composi
           ...setups.map((setup) => genericIn(options).search(drafts, setup, options)),
           genericIn(options).seededRuns(drafts, options),
         ]
-      : [...searchesIn(drafts, settings, options), runs.asSearch()],
+      : [...searchesIn(drafts, settings, options), runs],
     scope: (id: string): string => `with ${scopeOf(searchedFor(id === closure.property))}`,
   };
 }

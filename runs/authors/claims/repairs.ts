@@ -24,6 +24,7 @@ import {
   isKept,
   isUnderHonestCoordinator,
   type RepairsAnswer,
+  type SeparatingSchedule,
   type Side,
 } from '../../../properties/results/result.ts';
 import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
@@ -35,7 +36,7 @@ import { type CompositeOptions, genericIn, provableUnder } from '../comparison/g
 import type { Pair } from '../comparison/options.ts';
 import { judgeBy } from '../judge/judge.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
-import { type ComparedViolation, checkOfSearches, specialisedSearch, type Violation } from './search.ts';
+import { type ComparedViolation, checkOfSearches, specialisedSearch } from './search.ts';
 
 /** Reads the author's change again, on top of other values of the switches. */
 export interface Rereading {
@@ -130,7 +131,7 @@ class RepairCheck {
     drafts: Pair<Draft>,
     { name, bounds }: Faults,
     claims: readonly string[],
-  ): Promise<Violation | undefined> {
+  ): Promise<SeparatingSchedule | undefined> {
     const act = plainAct(2);
     const search = needsGenericEngine(drafts)
       ? genericIn(this.options).search(
@@ -150,7 +151,9 @@ class RepairCheck {
       this.options,
     );
     if (this.options.stop()) throw new Undecided('the comparison was interrupted');
-    const [violation] = answers.flatMap((answer) => (answer.verdict === 'broken' ? [answer.counterexample] : []));
+    const [violation] = answers.flatMap((answer) =>
+      answer.verdict === 'broken' ? (answer.counterexample.run ?? []) : [],
+    );
     const [limit] = answers.flatMap((answer) =>
       answer.verdict === 'undecided' && answer.why === 'limit' ? [answer.detail] : [],
     );
@@ -159,11 +162,11 @@ class RepairCheck {
   }
 
   /** Bisects the list of repairs, down to one repair with which the claim holds, and without which it breaks. */
-  private async neededRepair(reading: Draft, faults: Faults, violation: Violation): Promise<Finding> {
-    const claims = [violation.run.property];
+  private async neededRepair(reading: Draft, faults: Faults, violation: SeparatingSchedule): Promise<Finding> {
+    const claims = [violation.property];
     if ((await this.violationIn([reading, this.changed], faults, claims)) !== undefined)
       throw new Undecided(
-        `the change breaks ${violation.run.property} even with all repairs, in the search "${faults.name}"`,
+        `the change breaks ${violation.property} even with all repairs, in the search "${faults.name}"`,
       );
     let holding = { count: 0, draft: this.changed };
     let breaking = { count: this.takenBack.length, draft: reading };
@@ -173,7 +176,7 @@ class RepairCheck {
       if ((await this.violationIn([holding.draft, middle.draft], faults, claims)) === undefined) holding = middle;
       else breaking = middle;
     }
-    const { run } = (await this.violationIn([holding.draft, breaking.draft], faults, claims)) ?? violation;
+    const run = (await this.violationIn([holding.draft, breaking.draft], faults, claims)) ?? violation;
     const repair = this.takenBack[holding.count] as SwitchName;
     const { ambiguity: id } = SWITCHES[repair];
     const { clauses = [], tension: passage = '', recommendation: remedy = '' } = ambiguity(id) ?? {};

@@ -12,6 +12,8 @@ import { type NamedSetting, propertiesCheckedIn } from '../search/setting.ts';
 export interface Violation {
   readonly steps: number;
   readonly run: SeparatingSchedule;
+  /** The other draft was given the same seeded run, and violates the property too. */
+  readonly failsInBoth?: boolean;
 }
 
 export interface SearchFindings {
@@ -59,8 +61,18 @@ export const specialisedSearch = (
   },
 });
 
-/** A counterexample of a comparison, with the search that can look for the same in the other draft. */
-export type ComparedViolation = Violation & { readonly property: string; readonly search: ClaimSearch };
+/** A counterexample of a comparison. */
+export interface ComparedViolation extends Pick<Violation, 'failsInBoth'> {
+  readonly property: string;
+  /** A property that says that something can happen is violated without a run, and `why` then says how. */
+  readonly steps: number | null;
+  readonly run: SeparatingSchedule | undefined;
+  readonly why?: string | undefined;
+  /** No setting of the comparison has a shorter one. */
+  readonly isShortest?: boolean;
+  /** This search can look for the same in the other draft. */
+  readonly search?: ClaimSearch;
+}
 
 /** In a comparison, the judge knows each of the two drafts by its side. */
 export type ComparisonCheck = Check<Side, ComparedViolation>;

@@ -1,6 +1,6 @@
 /**
- * The entry of `finality compare`. It runs the stages of a comparison in their order, and joins their results. The
- * claims come first, because they matter most and can be printed while the slower stages run.
+ * A comparison is two judgments and their difference. The changed draft is asked its claims first, because they matter
+ * most and can be printed while the other properties are checked.
  */
 
 import { type OutlineChange, withoutRows } from '../../../model/machine/outline-changes.ts';
@@ -8,33 +8,28 @@ import type { Unreachable } from '../../../model/machine/unreachable.ts';
 import { property } from '../../../properties/registry.ts';
 import { remarksField } from '../../../properties/results/remarks/index.ts';
 import type { ChangedRule, ClaimAnswer, ComparisonResult, RepairsAnswer } from '../../../properties/results/result.ts';
-import { isUnderHonestCoordinator } from '../../../properties/results/result.ts';
-import type { Provable } from '../../../sims/prover/provable.ts';
-import { withClaims, withShownRun } from '../claims/merging.ts';
-import type { ClaimSearch } from '../claims/search.ts';
+import { BASELINE, CHANGED, isUnderHonestCoordinator } from '../../../properties/results/result.ts';
+import { FURTHER_CLAIMS } from '../../../properties/theorems.ts';
+import { answerClaims, type ClaimPlan, withShownRun } from '../claims/claims.ts';
+import { KnownEvidence } from '../judge/evidence.ts';
 import { WrittenTransitions } from '../judge/written-transitions.ts';
 import { affectedClauses } from './affected-clauses.ts';
-import { lostProofsOf, withRefutations } from './lost-proofs.ts';
+import { brokenFurtherClaims, differenceOf, lostProofsOf } from './difference.ts';
+import { type ComparedEvidence, type DraftJudgment, judgeDraft, type PropertyPlan } from './judgment.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 import { comparisonRemarks, PROOFS_NOT_COMPARED } from './remarks.ts';
 
-/** `composite-stages.ts` and `family-stages.ts` implement the stages for each kind of model. */
-export interface Stages {
+/** `composite-plan.ts` and `family-plan.ts` make the plan for each kind of model. */
+export interface ComparisonPlan {
   readonly about: Pick<ComparisonResult, 'drafts' | 'children'>;
   /** A change under which nothing commits keeps the claims in vain, so this is asked first. Only composites have it. */
   preventsEveryCommit?(): Promise<boolean>;
   /** Present if the engine has no tables, in which the transitions of the change could be tracked. */
   readonly written?: WrittenTransitions | undefined;
-  /** Stage 1 answers whether the changed draft keeps each claim. `written` tracks which transitions the engines take. */
-  claims(written?: WrittenTransitions): Promise<readonly ClaimAnswer[]>;
-  /** Stage 2 asks whether atomicity depends on our repairs of the specification. Only composites have this stage. */
+  readonly claims: ClaimPlan;
+  /** Whether atomicity depends on our repairs of the specification. Only composites have it. */
   repairs?(claims: readonly ClaimAnswer[]): Promise<RepairsAnswer | undefined>;
-  /** Stage 3 compares both drafts in every property. It returns undefined if it was stopped. */
-  properties(claims: readonly ClaimAnswer[]): Promise<ComparisonResult | undefined>;
-  /** Stage 4 finds the proofs that the change loses. This is its input, if the prover accepts both drafts. */
-  readonly provables?: Pair<Provable> | undefined;
-  /** The searches for a counterexample to a property whose proof is lost. */
-  refutations?(): readonly ClaimSearch[];
+  readonly properties: PropertyPlan;
 }
 
 /** What the changed draft does differently from the baseline, as read from the two definitions. */
@@ -48,24 +43,52 @@ export interface DraftChange {
 /** A changed transition lists its rows in the machine's transition table, which a result does not need. */
 const forResult = (transitions: readonly OutlineChange[]) => transitions.map(withoutRows);
 
-/** After an interruption, the result has what was decided until then. */
-export async function compareInStages(
-  stages: Stages,
+/** After an interruption, the result has the answers on the claims. */
+export async function compareDrafts(
+  plan: ComparisonPlan,
   change: DraftChange,
   options: ComparisonOptions,
 ): Promise<ComparisonResult> {
-  const result = await runStages(stages, change, options);
-  const skipsProofs = stages.provables !== undefined && !options.comparesProofs;
+  const known: Pair<ComparedEvidence> = [new KnownEvidence(), new KnownEvidence()];
+  const answered = await judgeClaims(plan, change, known, options);
+  options.onClaims?.(answered);
+
+  const judgments = await judgeBoth(plan.properties, answered.claims, known, options);
+  const isWhole = !options.stop();
+  const broken = answered.claims.filter((claim) => isUnderHonestCoordinator(claim) && claim.verdict === 'broken');
+  const difference = isWhole
+    ? differenceOf(judgments, plan.properties.properties)
+    : { ...differenceOf(judgments, idsOf(broken)), settings: [] };
+
+  const further = brokenFurtherClaims(difference);
+  const hasRun = answered.claims.some(({ isRunShown }) => isRunShown);
+  const hasProofs = plan.properties.provableOf !== undefined;
+  const result = {
+    ...answered,
+    ...difference,
+    claims: [...answered.claims, ...(hasRun ? further : withShownRun(further, FURTHER_CLAIMS))],
+    transitions: forResult(change.transitions),
+    changedRules: change.rules,
+    ...(isWhole && hasProofs && options.comparesProofs && { lostProofs: lostProofsOf(judgments, answered.claims) }),
+  };
+  const skipsProofs = hasProofs && !options.comparesProofs;
   const remarks = [...comparisonRemarks(result, options), ...(skipsProofs ? [PROOFS_NOT_COMPARED] : [])];
-  return { ...result, ...remarksField(remarks) };
+  return { ...result, affectedClauses: affectedClauses(result), ...remarksField(remarks) };
 }
 
-async function runStages(stages: Stages, change: DraftChange, options: ComparisonOptions): Promise<ComparisonResult> {
-  const preventsEveryCommit = (await stages.preventsEveryCommit?.()) === true;
+const idsOf = (claims: readonly ClaimAnswer[]): readonly string[] => claims.map((claim) => claim.property);
+
+async function judgeClaims(
+  plan: ComparisonPlan,
+  change: DraftChange,
+  known: Pair<ComparedEvidence>,
+  options: ComparisonOptions,
+) {
+  const preventsEveryCommit = (await plan.preventsEveryCommit?.()) === true;
   if (preventsEveryCommit) options.onNoCommit?.();
 
-  const written = stages.written ?? new WrittenTransitions(change.transitions, change.unreachable);
-  const claims = withShownRun(await stages.claims(written));
+  const written = plan.written ?? new WrittenTransitions(change.transitions, change.unreachable);
+  const claims = withShownRun(await answerClaims(plan.claims, options, written, known), plan.claims.theorems);
   // The searches end early once every claim of safety is broken, and then show nothing about what can be reached.
   const isSomeClaimUnbroken =
     !options.stop() &&
@@ -73,31 +96,38 @@ async function runStages(stages: Stages, change: DraftChange, options: Compariso
       (claim) =>
         isUnderHonestCoordinator(claim) && claim.verdict !== 'broken' && property(claim.property).kind === 'safety',
     );
-
-  const repairs = await stages.repairs?.(claims);
-  const notes = { neverTaken: isSomeClaimUnbroken ? forResult(written.untaken) : [], ...(repairs && { repairs }) };
-  options.onClaims?.({ ...stages.about, claims, ...notes });
-
-  const compared = options.stop() ? undefined : await stages.properties(claims);
-  const answered = {
-    ...withClaims(compared ?? { ...stages.about, settings: [], properties: [], schedules: [] }, claims),
-    transitions: forResult(change.transitions),
-    changedRules: change.rules,
+  const repairs = await plan.repairs?.(claims);
+  return {
+    ...plan.about,
+    claims,
+    neverTaken: isSomeClaimUnbroken ? forResult(written.untaken) : [],
+    ...(repairs && { repairs }),
     ...(preventsEveryCommit && { preventsEveryCommit }),
-    ...notes,
   };
-  const result = await withLostProofs(answered, stages, options);
-  return { ...result, affectedClauses: affectedClauses(result) };
 }
 
-async function withLostProofs(
-  result: ComparisonResult,
-  stages: Stages,
+/** Proofs are costly, so the baseline is tried only on the properties that the changed draft has no proof of. */
+async function judgeBoth(
+  plan: PropertyPlan,
+  claims: readonly ClaimAnswer[],
+  known: Pair<ComparedEvidence>,
   options: ComparisonOptions,
-): Promise<ComparisonResult> {
-  if (stages.provables === undefined || !options.comparesProofs) return result;
-  options.show?.('Comparing the proofs');
-  const lostProofs = await lostProofsOf(result, stages.provables, options);
-  if (options.stop()) return result;
-  return withRefutations({ ...result, lostProofs }, stages.refutations?.() ?? [], options);
+): Promise<Pair<DraftJudgment>> {
+  const isOther = (id: string): boolean => !idsOf(claims).includes(id);
+  const changed = await judgeDraft(
+    CHANGED,
+    plan,
+    {
+      proves: isOther,
+      refutes: (id) => isOther(id) && plan.isClaimed(CHANGED, id),
+      repeatsSurveys: options.comparesProofs && !claims.some((claim) => claim.required && claim.verdict === 'broken'),
+    },
+    known[CHANGED],
+    options,
+  );
+  const refutes = (id: string): boolean => changed.properties.get(id)?.isRefuted === true;
+  const proves = (id: string): boolean =>
+    isOther(id) && (refutes(id) || changed.properties.get(id)?.whyNoProof !== undefined);
+  const effort = { proves, refutes, repeatsSurveys: false };
+  return [await judgeDraft(BASELINE, plan, effort, known[BASELINE], options), changed];
 }

@@ -1,7 +1,6 @@
 /** What a comparison needs of the generic engine, which runs the drafts that add roles or properties. The caller brings it. */
 
 import type { Draft } from '../../../model/composite/draft.ts';
-import type { ComparisonResult } from '../../../properties/results/result.ts';
 import type { Act } from '../../../sims/composite/act.ts';
 import type { Provable } from '../../../sims/prover/provable.ts';
 import type { CompositeBounds } from '../../../sims/systems/composite/model-checked/bounds.ts';
@@ -9,7 +8,9 @@ import { plainAct } from '../../../sims/systems/composite/model-checked/searchab
 import { provableComposite } from '../../../sims/systems/composite/proved/provable.ts';
 import type { ClaimSearch } from '../claims/search.ts';
 import type { WrittenTransitions } from '../judge/written-transitions.ts';
+import type { PropertyPlan } from './judgment.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
+import type { Survey } from './surveys.ts';
 
 /** A setup is the generic engine's form of a setting. Its `mode` takes the place of the setting's `judgedBy`. */
 export interface Setup {
@@ -26,10 +27,10 @@ export interface Setup {
   };
 }
 
-/**
- * The last method is the stage of all properties, and the others serve the stage of the claims. A
- * `ClaimSearch` is a way to look for violations that has not run yet: the caller runs it for one draft at a time.
- */
+/** The generic engine has no clock, and runs only the properties that a draft has and claims. */
+export type GenericSurvey = Survey & Required<Pick<PropertyPlan, 'isClaimed' | 'whyUnjudged'>>;
+
+/** A `ClaimSearch` is a way to look for violations that has not run yet: the caller runs it for one draft at a time. */
 export interface GenericComparison {
   /** Begins to track which of the transitions of the draft's file the generic engine takes. */
   written(draft: Draft): WrittenTransitions;
@@ -48,12 +49,8 @@ export interface GenericComparison {
   ): ClaimSearch;
   /** Prepares simulated runs, which mix the faults that the searches take one kind at a time. */
   seededRuns(drafts: Pair<Draft>, options: ComparisonOptions): ClaimSearch;
-  /** Searches both drafts in every setup, and compares their verdicts. Returns undefined if the comparison was stopped. */
-  allProperties(
-    drafts: Pair<Draft>,
-    options: ComparisonOptions,
-    onlyOwn: boolean,
-  ): Promise<ComparisonResult | undefined>;
+  /** Prepares the search of all properties, in every setup. */
+  survey(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): GenericSurvey;
 }
 
 export interface CompositeOptions extends ComparisonOptions {

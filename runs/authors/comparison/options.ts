@@ -18,7 +18,7 @@ export interface ComparisonOptions extends Concurrency {
   readonly acceptsUntaken?: boolean;
   /** The limit of one search. */
   readonly mostStates: number;
-  /** Whether the last stage runs, which finds the properties that only the baseline has a proof of. */
+  /** Whether the properties that are no claims are proved too, which finds those that only the baseline has a proof of. */
   readonly comparesProofs: boolean;
   /** The author accepts that Theorem 1 needs an honest coordinator. */
   readonly trustsCoordinator?: boolean;

@@ -8,11 +8,11 @@ import {
   type ClaimAnswer,
   type ComparisonResult,
   isUnderHonestCoordinator,
+  type LostProof,
 } from '../../../properties/results/result.ts';
-import { isBrokenByDishonesty } from '../../../reports/comparison-checks.ts';
-import { NO_COMMIT, neverTakenText, withoutObviousLosses } from '../../../reports/text/change-notes.ts';
+import { isBrokenByDishonesty, isWorse } from '../../../reports/comparison-checks.ts';
+import { NO_COMMIT, neverTakenText } from '../../../reports/text/change-notes.ts';
 import { DISHONEST_COORDINATOR } from '../../../reports/text/claims.ts';
-import { isWorse } from '../../../reports/text/comparison.ts';
 import type { ComparisonOptions } from './options.ts';
 
 const about = (property: string) => ({ subject: property, rules: [property] });
@@ -30,22 +30,32 @@ function missingProofOf(claim: ClaimAnswer, { drafts, properties }: ComparisonRe
   return [remark('lost-proof', `${name} (${property}) has no proof; ${why}`, { subject, rules: [property] })];
 }
 
+/** An obstacle that blocks more proofs than this gets one warning for all of them. */
+const MOST_WARNINGS_OF_OBSTACLE = 3;
+
+function lostProofRemarks(lost: readonly LostProof[], baseline: string): readonly Remark[] {
+  return [...Map.groupBy(lost, ({ why }) => why)].flatMap(([why, group]) => {
+    const rules = group.map(({ property }) => property);
+    if (rules.length <= MOST_WARNINGS_OF_OBSTACLE) return rules.map((id) => lostProofRemark(id, baseline, why));
+    const text = `${rules.join(', ')} are proved of ${baseline}, and the change has lost those proofs; ${why}`;
+    return [remark('lost-proof', text, { subject: 'other-rules', rules })];
+  });
+}
+
 export function comparisonRemarks(
   result: ComparisonResult,
   { hasChosenFaults = false, isGivenUp = () => false }: Pick<ComparisonOptions, 'hasChosenFaults' | 'isGivenUp'>,
 ): readonly Remark[] {
-  const { drafts, properties, claims = [], neverTaken = [] } = result;
-  const { lostProofs = [] } = withoutObviousLosses(result);
+  const { drafts, properties, claims = [], neverTaken = [], lostProofs = [] } = result;
+  const lostOthers = lostProofs.filter(
+    ({ property }) =>
+      !isGivenUp(property) && !claims.some((claim) => claim.property === property && claim.lostProof !== undefined),
+  );
   const unclaimed = properties.filter(({ change, verdicts }) => change === 'broken' && !verdicts[CHANGED].claimed);
   return [
     ...(result.preventsEveryCommit === true ? [remark('no-commit', NO_COMMIT)] : []),
     ...claims.filter(({ required }) => required).flatMap((claim) => missingProofOf(claim, result)),
-    ...lostProofs
-      .filter(
-        ({ property }) =>
-          !isGivenUp(property) && !claims.some((claim) => claim.property === property && claim.lostProof !== undefined),
-      )
-      .map(({ property, why }) => lostProofRemark(property, drafts[BASELINE], why)),
+    ...lostProofRemarks(lostOthers, drafts[BASELINE]),
     ...unclaimed
       .filter(({ property }) => !isGivenUp(property))
       .map(({ property }) =>

@@ -8,6 +8,7 @@ import type { Timeline } from '../../../properties/results/timeline.ts';
 import { type Step, timelineSteps } from '../../../properties/results/timeline-steps.ts';
 import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
 import { violationTimeline } from '../../../properties/timeline.ts';
+import { clientTrafficIn, withFoldedTraffic } from './client-traffic.ts';
 import { withFoldedRepeats } from './folded-repeats.ts';
 import { endOfRun, type RunEnd, stuckText } from './stuck-children.ts';
 import { touchedBy } from './touched-events.ts';
@@ -34,7 +35,7 @@ export interface Replayed {
 /** Without its place in the trace. A step of the generic engine counts by its words, since its other fields may differ where both drafts do the same. */
 function contentOf(observation: Observation | undefined): string {
   if (observation?.type === 'stepped') return JSON.stringify([observation.party, observation.text]);
-  return JSON.stringify({ ...observation, seq: 0, at: 0, cause: 0 });
+  return JSON.stringify({ ...observation, seq: undefined, at: undefined, cause: undefined });
 }
 
 const WITHOUT_VERDICTS = {
@@ -65,19 +66,24 @@ function touchedAfter(
   return touchedBy([...here.slice(from), ...there.slice(from)]);
 }
 
-type Line = Pick<Step, 'text' | 'from' | 'to' | 'isMarked'>;
+type Line = Pick<Step, 'text' | 'from' | 'to' | 'isMarked'> & Partial<Pick<Step, 'number'>>;
 
 const remark = (text: string): Line => ({ text, from: 'engine', to: null, isMarked: false });
 const folded = (lines: readonly Line[]): readonly Line[] => withFoldedRepeats(lines, remark);
 
-/** The event at which the drafts part is a step, even if a run would leave it out otherwise, as it does an alert. */
-function showing(seq: number, timeline: Timeline): Timeline {
+/** These events are steps, even if a run would leave them out otherwise, as it does an alert. */
+function showing(seqs: readonly number[], timeline: Timeline): Timeline {
   const events = timeline.events.map((event) => {
     // A schedule leaves out the events that have the flag `isDetail`.
     const { isDetail: _, ...step } = event;
-    return event.seq === seq ? step : event;
+    return seqs.includes(event.seq) ? step : event;
   });
   return { ...timeline, events };
+}
+
+function comparable(trace: readonly Observation[], composite: string): readonly Observation[] {
+  const traffic = clientTrafficIn(trace);
+  return trace.filter((each) => each.composite === composite && !traffic.has(each.seq));
 }
 
 /**
@@ -89,12 +95,12 @@ export function sideBySide(
   other: Replayed,
 ): Pick<SeparatingSchedule, 'schedule' | 'marked' | 'parting' | 'timeline' | 'composite' | 'touched'> {
   const composite = trace.at(-1)?.composite ?? '';
-  const here = trace.filter((each) => each.composite === composite);
-  const there = other.trace.filter((each) => each.composite === composite);
+  const [here, there] = [comparable(trace, composite), comparable(other.trace, composite)];
   const firstDifference = here.findIndex((each, index) => contentOf(each) !== contentOf(there[index]));
   const sharedEvents = firstDifference < 0 ? here.length : firstDifference;
   const firstOwnSeq = here[sharedEvents]?.seq ?? Number.POSITIVE_INFINITY;
-  const shown = showing(firstOwnSeq, timeline);
+  const holds = here.filter(({ type }) => type === 'held').map(({ seq }) => seq);
+  const shown = showing([firstOwnSeq, ...holds], withFoldedTraffic(timeline, trace));
   const steps = timelineSteps(shown);
   const sharedSteps = steps.filter(({ events }) => events.every((seq) => seq < firstOwnSeq)).length;
   const leading = [...steps, ...endless.map(remark)];
@@ -104,14 +110,20 @@ export function sideBySide(
     .map((line) => (stuck === undefined ? line : { ...line, text: `${line.text}. In the end, ${stuck}` }));
   const shared = folded(leading.slice(0, sharedSteps));
   const lines = [...shared, ...folded(leading.slice(sharedSteps)), ...violation];
+  const isFolded = lines.length <= leading.length;
   const showsViolation = (line: Line): boolean => violation.includes(line) || (line.isMarked && endless.length === 0);
   const instead = [...stepsFrom(sharedEvents, there), ...(other.ending === undefined ? [] : [other.ending])];
   return {
-    schedule: lines.map(({ text, from, to }) => ({ text, from, to })),
+    schedule: lines.map(({ text, from, to, number }) => ({
+      text,
+      from,
+      to,
+      ...(isFolded && number !== undefined && { number }),
+    })),
     marked: lines.flatMap((line, index) => (showsViolation(line) ? [index] : [])),
     touched: touchedAfter(sharedEvents, here, there),
     parting: sharedSteps > leading.length ? null : { common: shared.length, instead },
     timeline: endless.length === 0 ? shown : { ...shown, goesOn: true },
-    ...(here.length < trace.length && { composite }),
+    ...(trace.some((each) => each.composite !== composite) && { composite }),
   };
 }

@@ -10,9 +10,10 @@ export interface Reservations {
 }
 
 export class Evidence<Draft, Shown extends Counterexample> {
-  private readonly question: Question;
+  private readonly property: string;
   private violation: { readonly counterexample: Shown; readonly by: Check<Draft, Shown> } | undefined;
-  private limit: string | undefined;
+  /** Each search that had to end and has not, with the limit that it has met. */
+  private readonly limits = new Map<object, string>();
   private proof: Check<Draft, Shown> | undefined;
   private failedProof: FailedProof<Draft, Shown> | undefined;
   private isChecked = false;
@@ -20,21 +21,21 @@ export class Evidence<Draft, Shown extends Counterexample> {
   /** Each search that has taken the question, with whether it has ended. */
   private readonly searches = new Map<Check<Draft, Shown>, boolean>();
 
-  constructor(question: Question) {
-    this.question = question;
+  constructor(property: string) {
+    this.property = property;
   }
 
   /** A counterexample outranks a proof, which may have had fewer faults. A proof outranks an unfinished search. */
   get standing(): Standing {
     if (this.violation !== undefined) return 'broken';
     if (this.proof !== undefined) return 'proved';
-    if (this.limit !== undefined) return 'cut off';
+    if (this.limits.size > 0) return 'cut off';
     return this.failedProof === undefined ? 'open' : 'unproved';
   }
 
   /** A later proof has other faults, and a later counterexample was sought because it is shorter. So each replaces the earlier one. */
   add(by: Check<Draft, Shown>, { counterexamples = [], exercised = [], gaps }: Findings<Shown>): void {
-    const { property } = this.question;
+    const { property } = this;
     const counterexample = counterexamples.find((each) => each.property === property);
     const gap = gaps?.get(property);
     const isExercised = exercised.includes(property);
@@ -49,11 +50,13 @@ export class Evidence<Draft, Shown extends Counterexample> {
     }
     this.searches.set(by, gap === undefined);
     this.isExercisedInSearch ||= isExercised;
-    if (by.role === 'search') this.limit ??= gap;
+    if (by.repeats !== undefined) this.limits.delete(by.repeats);
+    if (by.role === 'search' && gap !== undefined) this.limits.set(by, gap);
   }
 
-  answer({ doubt, untaken, isInterrupted }: Reservations): Answer<Draft, Shown> {
-    const { question, violation, limit, proof, failedProof } = this;
+  answer(question: Question, { doubt, untaken, isInterrupted }: Reservations): Answer<Draft, Shown> {
+    const { violation, proof, failedProof } = this;
+    const [limit] = this.limits.values();
     const undecided = (why: WhyUndecided, detail = '') =>
       ({ question, verdict: 'undecided', why, detail, failedProof }) as const;
     if (violation !== undefined) return { question, verdict: 'broken', ...violation };
@@ -74,6 +77,15 @@ export class Evidence<Draft, Shown extends Counterexample> {
   private scopes(hasEnded: boolean): readonly string[] {
     const searches = [...this.searches].flatMap(([search, ended]) => (ended === hasEnded ? [search] : []));
     const widest = searches.filter((search) => !hasEnded || !searches.some(({ widens }) => widens === search));
-    return [...new Set(widest.flatMap(({ scope }) => scope?.(this.question.property) ?? []))];
+    return [...new Set(widest.flatMap(({ scope }) => scope?.(this.property) ?? []))];
+  }
+}
+
+/** The evidence on one draft. A plan that is given it goes on where an earlier plan has ended. */
+export class KnownEvidence<Draft, Shown extends Counterexample> {
+  private readonly byQuestion = new Map<string, Evidence<Draft, Shown>>();
+
+  about({ property, coordinator }: Question): Evidence<Draft, Shown> {
+    return this.byQuestion.getOrInsertComputed(`${coordinator ?? 'honest'} ${property}`, () => new Evidence(property));
   }
 }

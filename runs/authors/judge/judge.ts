@@ -1,15 +1,16 @@
 /** The one place where the prover, the model checker and seeded runs are combined into an answer on each property of a draft. */
 
-import { Evidence } from './evidence.ts';
+import { type Evidence, KnownEvidence } from './evidence.ts';
 import type { Answer, Check, Control, Counterexample, Findings, Judgment, Plan, Question, Standing } from './plan.ts';
 
-/** Every question gets one answer, also after an interruption. */
+/** Every question gets one answer, also after an interruption. `known` has what earlier plans have shown of the draft, and this one adds to it. */
 export async function judge<Draft, Shown extends Counterexample>(
   draft: Draft,
   plan: Plan<Draft, Shown>,
   control: Control,
+  known = new KnownEvidence<Draft, Shown>(),
 ): Promise<Judgment<Draft, Shown>> {
-  const trial = new Trial(plan, control);
+  const trial = new Trial(plan, control, known);
   for (const [index, check] of plan.checks.entries()) {
     await trial.run(draft, check);
     await trial.answerWhatIsFinal(plan.checks.slice(index + 1));
@@ -25,10 +26,10 @@ class Trial<Draft, Shown extends Counterexample> implements Judgment<Draft, Show
   private readonly evidence: ReadonlyMap<Question, Evidence<Draft, Shown>>;
   private readonly findings = new Map<object, Findings<Shown>>();
 
-  constructor(plan: Plan<Draft, Shown>, control: Control) {
+  constructor(plan: Plan<Draft, Shown>, control: Control, known: KnownEvidence<Draft, Shown>) {
     this.plan = plan;
     this.control = control;
-    this.evidence = new Map(plan.questions.map((question) => [question, new Evidence(question)]));
+    this.evidence = new Map(plan.questions.map((question) => [question, known.about(question)]));
   }
 
   standingOf(question: Question): Standing {
@@ -65,7 +66,7 @@ class Trial<Draft, Shown extends Counterexample> implements Judgment<Draft, Show
     const answers = this.unanswered()
       .filter(([question, { standing }]) => isFinal(question, standing))
       .map(([question, evidence]) =>
-        evidence.answer({ doubt: plan.doubtAbout?.(question), untaken, isInterrupted: control.stop() }),
+        evidence.answer(question, { doubt: plan.doubtAbout?.(question), untaken, isInterrupted: control.stop() }),
       );
     this.answers.push(...answers);
     if (answers.length > 0) await plan.onAnswers?.(answers);

@@ -38,6 +38,8 @@ export interface Check<Draft, Shown extends Counterexample, Found extends Findin
   takes(question: Question, standing: Standing): boolean;
   /** The check covers all that this earlier one does. It is tried only if that one has ended. */
   readonly widens?: object | undefined;
+  /** The check finishes this earlier search, so the limit that the earlier one has met no longer counts. */
+  readonly repeats?: object | undefined;
   /** The check has further faults, and is tried only if a written transition is still untaken. */
   readonly isForUntaken?: boolean;
   isSkipped?(soFar: Progression<Shown>): boolean;

@@ -15,7 +15,7 @@ import type {
 } from '../../../properties/results/result.ts';
 import type { SavedPath } from '../../../sims/model-checker/explorer/saved-path.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
-import { changeOf } from '../../authors/comparison/compared-searches.ts';
+import { changeBetween } from '../../authors/comparison/difference.ts';
 import { withFile } from '../../authors/comparison/failure-files.ts';
 import type { Pair } from '../../authors/comparison/options.ts';
 import { type Replayed, sideBySide } from '../../authors/comparison/side-by-side.ts';
@@ -37,7 +37,8 @@ export async function comparisonOfSystems(
   const all = new Map(systems.flatMap(({ properties }) => properties.map((each) => [each.id, each] as const)));
   const properties = [...all.values()].map(({ id, kind }): ComparedProperty => {
     const verdicts = [verdictOf(id, a, b), verdictOf(id, b, a)] as const;
-    return { property: id, verdicts, change: changeBetween(verdicts, kind === 'liveness') };
+    // The length of a way that never ends says nothing.
+    return { property: id, verdicts, change: changeBetween(verdicts, kind !== 'liveness') };
   });
   const upTo = ({ bounded, depth }: VerificationResult): number | null => (bounded === null ? null : depth);
   const [before, after] = [boundsText(a), boundsText(b)];
@@ -76,13 +77,6 @@ function verdictOf(id: string, own: VerificationResult, other: VerificationResul
   const why =
     verdict === 'held' || steps !== null ? null : (own.bounded ?? excuse ?? (isLost ? 'it cannot come up' : null));
   return { ...none, verdict, claimed, steps, ...(why !== null && { why }) };
-}
-
-/** A `sometimes` is violated without a schedule, and the length of a way that never ends says nothing. */
-export function changeBetween([first, second]: Pair<ComparedVerdict>, isLiveness: boolean): ComparedProperty['change'] {
-  if (first.verdict !== 'violated') return second.verdict === 'violated' ? 'broken' : 'same';
-  if (second.verdict !== 'violated') return second.verdict === 'held' ? 'repaired' : 'same';
-  return isLiveness || first.steps === null || second.steps === null ? 'same' : changeOf(first, second);
 }
 
 export function telling(

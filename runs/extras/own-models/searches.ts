@@ -37,8 +37,9 @@ import { type Given, refuseIdle } from '../../library/given.ts';
 import { OF_COMPOSITES, type ProveOptions, refuseProof } from '../../library/prove-options.ts';
 import { refuseAllBut, SYSTEM_RUNS, type VerifySettings } from '../../library/verify-options.ts';
 import { someTrySucceeds } from './bounded-tries.ts';
+import { ownComparison } from './compare-systems.ts';
 import { genericRuns, genericSearch } from './generic-searches.ts';
-import { compareOpenDrafts, setupsOf } from './open-comparison.ts';
+import { genericSurvey, setupsOf } from './generic-survey.ts';
 import { ownFrom, ownSystemFrom } from './own-system.ts';
 import { formOfSystem } from './system-form.ts';
 import { writtenHandlersOf } from './written-handlers.ts';
@@ -54,6 +55,7 @@ export const OWN_SEARCHES: Searches = {
     return (settings, limits) => protocolSearch(own, settings, limits);
   },
   proof: protocolProof,
+  ownComparison,
   walkable: (saved, system) => (isOfGenericEngine(saved) ? openWalkable : protocolWalkable)(saved, system),
 };
 
@@ -68,7 +70,7 @@ export const GENERIC_SEARCHES: GenericSearches = {
     setups: setupsOf,
     search: genericSearch,
     seededRuns: genericRuns,
-    allProperties: compareOpenDrafts,
+    survey: genericSurvey,
   },
 };
 

@@ -13,7 +13,7 @@ import { classified } from '../../../reports/policy/plan-members.ts';
 import type { Slices } from '../../../sims/model-checker/slices.ts';
 import type { Limits } from '../../../sims/model-checker/verification-result.ts';
 import { type CrossChecked, crossCheckOf } from '../../../sims/prover/cross-check.ts';
-import type { FamilyComparison } from '../../authors/comparison/family-stages.ts';
+import type { FamilyComparison } from '../../authors/comparison/family-plan.ts';
 import { verificationBy } from '../../authors/verification/one-engine.ts';
 import { formOfDraft } from '../../fingerprints/system-form.ts';
 import { changeOf, familyChange } from '../../inputs/drafts/draft-change.ts';

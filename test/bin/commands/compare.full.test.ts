@@ -36,9 +36,7 @@ describe('finality compare', () => {
       parting: { common: 3, instead: ['child 1 reads the log: EMPTY', 'child 1 tries to write ABORT'] },
     });
     const kept = finality('report', 'latest', '--format', 'annotations');
-    expect(kept.stdout, 'the worst harm first').toMatch(
-      /^::error title=violated%3A T1 falls no sooner than in reference::/,
-    );
+    expect(kept.stdout, 'the worst harm first').toMatch(/^::error title=violated%3A T1::/);
     expect(finality('report', 'latest', '--format', 'junit').stdout).toMatch(/name="I2w falls[^>]*>\s*<failure/);
   });
 

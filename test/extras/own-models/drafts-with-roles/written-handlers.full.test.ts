@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { verify } from '../../../../index.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
-import { compareInStages } from '../../../../runs/authors/comparison/comparison.ts';
-import { compositeStages } from '../../../../runs/authors/comparison/composite-stages.ts';
+import { compareDrafts } from '../../../../runs/authors/comparison/comparison.ts';
+import { compositePlan } from '../../../../runs/authors/comparison/composite-plan.ts';
 import { GENERIC_SEARCHES } from '../../../../runs/extras/own-models/searches.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { compositeChange } from '../../../../runs/inputs/drafts/draft-change.ts';
@@ -49,7 +49,8 @@ test('compare names the transitions that the allowed faults do not reach', async
     progress: () => {},
     generic: GENERIC_SEARCHES.comparison,
   };
-  const stages = { ...compositeStages(inThisThread(), drafts, options), properties: async () => undefined };
-  const { neverTaken } = await compareInStages(stages, compositeChange(drafts), options);
+  const properties = { properties: [], isClaimed: () => true, surveys: [] };
+  const plan = { ...compositePlan(inThisThread(), drafts, options), properties };
+  const { neverTaken } = await compareDrafts(plan, compositeChange(drafts), options);
   expect(neverTaken).toMatchObject([{ from: 'PREPARED.HOLD', trigger: 'REVOKED' }]);
 });

@@ -2,14 +2,15 @@
 
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { comparedFamilies } from '../../../../bin/commands/compared-families.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { CHANGED } from '../../../../properties/results/result.ts';
 import { SAGA_THEOREMS } from '../../../../properties/theorems.ts';
+import { answerClaims } from '../../../../runs/authors/claims/claims.ts';
 import { specialisedSearch } from '../../../../runs/authors/claims/search.ts';
-import { compositeStages } from '../../../../runs/authors/comparison/composite-stages.ts';
-import { type FamilyComparison, familyStages } from '../../../../runs/authors/comparison/family-stages.ts';
+import { compositePlan } from '../../../../runs/authors/comparison/composite-plan.ts';
+import { type FamilyComparison, familyPlan } from '../../../../runs/authors/comparison/family-plan.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
+import { comparedFamilies } from '../../../../runs/library/compared-families.ts';
 import { FAULT_FREE } from '../../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { USUAL } from '../../../../sims/systems/composite/proved/faults.ts';
@@ -38,8 +39,8 @@ test.each([
   ],
 ])('closure of %s is checked after a restart', async (file, answer) => {
   const comparison = (await comparedFamilies('saga-reference', fromRoot(file), undefined)) as FamilyComparison;
-  const stages = familyStages(NO_RUNNER, { ...comparison, theorems: [SAGA_THEOREMS.closure] }, OPTIONS);
-  expect(await stages.claims()).toMatchObject([answer]);
+  const plan = familyPlan(NO_RUNNER, { ...comparison, theorems: [SAGA_THEOREMS.closure] }, OPTIONS);
+  expect(await answerClaims(plan.claims, OPTIONS)).toMatchObject([answer]);
 });
 
 test.each([
@@ -68,7 +69,7 @@ test('if the baseline breaks Theorem 1, both of its lines say so', async () => {
     isAnswered = true;
   };
   const options = { ...OPTIONS, allowed: FAULT_FREE, onAnswer, stop: () => isAnswered };
-  const claims = await compositeStages(NO_RUNNER, [draft, draft], options).claims();
+  const claims = await answerClaims(compositePlan(NO_RUNNER, [draft, draft], options).claims, options);
   const broken = { verdict: 'broken', inBaseline: true };
   expect(claims.filter(({ property }) => property === 'T1')).toMatchObject([broken, broken]);
 });

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { branchesOf, outputs } from '../../../../index.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import type { ClaimAnswer } from '../../../../properties/results/result.ts';
-import { compositeStages } from '../../../../runs/authors/comparison/composite-stages.ts';
+import { answerClaims } from '../../../../runs/authors/claims/claims.ts';
+import { compositePlan } from '../../../../runs/authors/comparison/composite-plan.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
 import { STRICT_EXAMPLE } from '../../../../runs/inputs/examples.ts';
 import { boundsFrom } from '../../../../runs/inputs/exploration.ts';
@@ -55,7 +56,7 @@ async function honestAnswers(draft: object, allow: string | undefined): Promise<
     onAnswer: (answer: ClaimAnswer) => void (answer.coordinator ?? answers.push(answer)),
     stop: () => answers.length === 4,
   };
-  await compositeStages(inThisThread(), [REFERENCE, changed], options).claims();
+  await answerClaims(compositePlan(inThisThread(), [REFERENCE, changed], options).claims, options);
   return answers;
 }
 

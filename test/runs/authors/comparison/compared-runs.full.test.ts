@@ -1,7 +1,11 @@
 /** What `finality compare` says of properties that need a clock or the end of a run. */
 import { expect, test } from 'vitest';
 import { parseDraft } from '../../../../model/composite/draft.ts';
+import { BASELINE, CHANGED, type Side } from '../../../../properties/results/result.ts';
 import { ComparedRuns } from '../../../../runs/authors/comparison/compared-runs.ts';
+import { differenceOf } from '../../../../runs/authors/comparison/difference.ts';
+import { judgeDraft, type PropertyPlan } from '../../../../runs/authors/comparison/judgment.ts';
+import { KnownEvidence } from '../../../../runs/authors/judge/evidence.ts';
 import { inThisThread } from '../../../../runs/workers/jobs.ts';
 
 async function compared(a: string, b: string, passedBySearch: readonly string[] = []) {
@@ -15,13 +19,18 @@ async function compared(a: string, b: string, passedBySearch: readonly string[] 
     stop: () => false,
     progress: () => {},
   };
-  const held = { verdict: 'held', claimed: true, steps: null, upTo: null, runs: null } as const;
-  const properties = passedBySearch.map((property) => ({ property, verdicts: [held, held], change: 'same' }) as const);
-  const searched = { drafts: [a, b], children: 2, settings: [], properties, schedules: [] } as const;
-  const runs = await new ComparedRuns(inThisThread(), [first.value, second.value], options).addedTo(searched);
-  if (runs === undefined) throw new Error('stopped');
-  const isAsked = ({ property }: { property: string }) => ['CLOSE', 'TB', ...passedBySearch].includes(property);
-  return { properties: runs.properties.filter(isAsked), schedules: runs.schedules.filter(isAsked) };
+  const properties = [...passedBySearch, 'CLOSE', 'TB'];
+  const plan: PropertyPlan = {
+    properties,
+    isClaimed: () => true,
+    surveys: [
+      { checks: (id) => passedBySearch.includes(id), run: async (_side, exercised) => ({ exercised, settings: [] }) },
+    ],
+    seededRuns: new ComparedRuns(inThisThread(), [first.value, second.value], options),
+  };
+  const effort = { proves: () => false, refutes: () => false, repeatsSurveys: false };
+  const judged = (side: Side) => judgeDraft(side, plan, effort, new KnownEvidence(), options);
+  return differenceOf([await judged(BASELINE), await judged(CHANGED)], properties);
 }
 
 test('one lock for all composites breaks TB in one of two drafts, and the other keeps it on the same schedule', async () => {

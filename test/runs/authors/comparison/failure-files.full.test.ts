@@ -5,7 +5,8 @@ import { createMachine } from 'xstate';
 import { replay } from '../../../../index.ts';
 import { REFERENCE } from '../../../../model/composite/draft.ts';
 import { CHANGED, type SeparatingSchedule } from '../../../../properties/results/result.ts';
-import { compositeStages } from '../../../../runs/authors/comparison/composite-stages.ts';
+import { answerClaims } from '../../../../runs/authors/claims/claims.ts';
+import { compositePlan } from '../../../../runs/authors/comparison/composite-plan.ts';
 import { failureFilesIn } from '../../../../runs/authors/comparison/failure-files.ts';
 import { GENERIC_SEARCHES } from '../../../../runs/extras/own-models/searches.ts';
 import { draftFrom } from '../../../../runs/inputs/documents.ts';
@@ -51,7 +52,8 @@ test.each([
   ['a dishonest coordinator in a draft with roles', { ...TRUSTING, ...ROLE }, 'rogue=2', 'dishonest'],
 ])('the search that breaks Theorem 1 with %s', KNOWN, async (_name, definition, allow, coordinator) => {
   const drafts = [REFERENCE, draftFrom('wrong.ts', definition)] as const;
-  const claims = await compositeStages(inThisThread(), drafts, optionsUnder(allow)).claims();
+  const options = optionsUnder(allow);
+  const claims = await answerClaims(compositePlan(inThisThread(), drafts, options).claims, options);
   const broken = claims.find((each) => each.property === 'T1' && each.coordinator === coordinator);
   expect(broken?.verdict).toBe('broken');
   await expectReplays(broken?.run, definition);

@@ -67,7 +67,7 @@ async function isCaughtBySeededRuns(original: Draft, mutant: Draft): Promise<boo
     stop: () => false,
     progress: () => {},
   };
-  const search = new ComparedRuns(inThisThread(), [original, mutant], options).asSearch();
+  const search = new ComparedRuns(inThisThread(), [original, mutant], options);
   const { violations } = await search.run(CHANGED, [mutant.mutation?.caughtBy ?? '']);
   for (const { run } of violations) {
     const { events, properties } = run.timeline ?? expect.unreachable();

@@ -1,12 +1,12 @@
 /** What `finality compare` searches if its drafts are of the delegation gate, or of sagas. */
 
 import type { Family } from '../../model/family/family.ts';
-import { usageError } from '../../runs/input-error.ts';
-import { isDraftFile } from '../../runs/inputs/drafts/draft-file.ts';
-import { familyFrom } from '../../runs/inputs/drafts/family-draft.ts';
-import { familyOf } from '../../runs/kinds/definitions.ts';
-import { kindRecordedAs, modelKindOf } from '../../runs/kinds/index.ts';
-import type { ComparedFamily } from '../../runs/kinds/searches.ts';
+import { usageError } from '../input-error.ts';
+import { isDraftFile } from '../inputs/drafts/draft-file.ts';
+import { familyFrom } from '../inputs/drafts/family-draft.ts';
+import { familyOf } from '../kinds/definitions.ts';
+import { kindRecordedAs, modelKindOf } from '../kinds/index.ts';
+import type { ComparedFamily } from '../kinds/searches.ts';
 
 /** A file is run only if neither a name nor the document tells the family. */
 function familyAsked(a: string, b: string, on: string | undefined): Family | undefined {

@@ -1,21 +1,22 @@
 /**
- * The stages of a comparison for two drafts of a *family*, which is a built-in model other than the commit protocol:
+ * Plans a comparison of two drafts of a *family*, which is a built-in model other than the commit protocol:
  * delegated tasks, or sagas. The family brings its claims and its settings, and the specialised checker searches them.
  */
 
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { FamilyDraft } from '../../../model/family/family.ts';
 import { judgementFor } from '../../../properties/property.ts';
+import type { Side } from '../../../properties/results/result.ts';
 import type { Theorem } from '../../../properties/theorems.ts';
 import type { Provable } from '../../../sims/prover/provable.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
-import { answerClaims, ClaimChecks } from '../claims/claims.ts';
+import { ClaimChecks } from '../claims/claims.ts';
 import { specialisedSearch } from '../claims/search.ts';
 import { type NamedSetting, propertiesCheckedIn } from '../search/setting.ts';
-import { compareSearches, searchBoth } from './compared-searches.ts';
-import type { Stages } from './comparison.ts';
+import type { ComparisonPlan } from './comparison.ts';
 import type { ComparisonOptions, Pair } from './options.ts';
 import type { ComparedDraft } from './separating-schedule.ts';
+import { specialisedSurvey } from './surveys.ts';
 
 export interface FamilyComparison {
   readonly drafts: Pair<FamilyDraft>;
@@ -35,11 +36,11 @@ export interface FamilyComparison {
 /** A result counts the children of a composite, and a family has none. */
 const NO_CHILDREN = 0;
 
-export function familyStages(
+export function familyPlan(
   runner: JobRunner,
   { drafts, theorems, settings, settingsOfClaims = [], bounds, proofCovers = '', provables }: FamilyComparison,
   options: ComparisonOptions,
-): Stages {
+): ComparisonPlan {
   const [baseline, changed] = drafts;
   const properties = [...new Set(settings.flatMap(propertiesCheckedIn))];
   // These are the options of the monitors. They come from switches of the commit protocol, so a family has the
@@ -49,24 +50,23 @@ export function familyStages(
   const sides = [sideOf(baseline), sideOf(changed)] as const;
   // No claim can pass if a mistake in the draft's file keeps one of its handlers from being checked.
   const doubt = (): string | undefined => changed.written?.unchecked?.[0];
+  const searches = [...settings, ...settingsOfClaims].map((setting) => specialisedSearch(sides, setting, options));
+  const made = new ClaimChecks(options);
+  const provableOf = provables && ((side: Side) => provables[side]);
   return {
     about: { drafts: [baseline.name, changed.name], children: NO_CHILDREN },
-    claims(written) {
-      const searches = [...settings, ...settingsOfClaims].map((setting) => specialisedSearch(sides, setting, options));
-      const made = new ClaimChecks(options);
-      const proofs = provables === undefined ? [] : [made.proof((side) => provables[side], proofCovers)];
-      const checks = [...made.first(searches, bounds), ...proofs];
-      const whyNoProof = () => (provables === undefined ? 'the prover does not take this kind of model' : undefined);
-      return answerClaims(
-        { theorems, checks, bounds: ({ property }) => bounds(property), doubt, whyNoProof },
-        options,
-        written,
-      );
+    claims: {
+      theorems,
+      checks: [...made.first(searches, bounds), ...(provableOf ? [made.proof(provableOf, proofCovers)] : [])],
+      bounds: ({ property }) => bounds(property),
+      doubt,
+      whyNoProof: () => (provableOf === undefined ? 'the prover does not take this kind of model' : undefined),
     },
-    async properties() {
-      const results = await searchBoth(runner, drafts, settings, options);
-      return results && { ...compareSearches(sides, settings, results), children: NO_CHILDREN };
+    properties: {
+      properties: properties.map(({ id }) => id),
+      isClaimed: () => true,
+      surveys: [specialisedSurvey(runner, { sides, sent: (side) => drafts[side], settings }, options)],
+      provableOf,
     },
-    provables,
   };
 }

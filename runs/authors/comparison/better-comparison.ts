@@ -1,9 +1,9 @@
 /** A published text breaks claims by itself, so a comparison with it cannot show that a change breaks them too. This finds one that can. */
-import { BASIC_REPAIRS, suffixFor } from '../../model/composite/repairs.ts';
-import { REFERENCE_SWITCHES } from '../../model/composite/switches.ts';
-import { draftWord } from '../../model/shell-word.ts';
-import type { ComparisonResult } from '../../properties/results/result.ts';
-import type { Pair } from '../../runs/authors/comparison/options.ts';
+import { BASIC_REPAIRS, suffixFor } from '../../../model/composite/repairs.ts';
+import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
+import { draftWord } from '../../../model/shell-word.ts';
+import type { ComparisonResult } from '../../../properties/results/result.ts';
+import type { Pair } from './options.ts';
 
 interface NamedDraft {
   readonly name: string;

@@ -1,0 +1,173 @@
+/** The judgment of one draft of a comparison: what the judge answers on each property, whichever engines the draft needs. */
+
+import type { ComparedVerdict, Side } from '../../../properties/results/result.ts';
+import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
+import { type ClaimSearch, type ComparedViolation, type ComparisonCheck, checkOfSearches } from '../claims/search.ts';
+import type { KnownEvidence } from '../judge/evidence.ts';
+import { judge } from '../judge/judge.ts';
+import type { Answer, Check, Progression } from '../judge/plan.ts';
+import { proofCheck } from '../judge/proof-checks.ts';
+import type { ComparisonOptions } from './options.ts';
+import type { Survey, SurveyedSetting, SurveyFindings } from './surveys.ts';
+
+/** How the properties of either draft are checked. The coordinator is an honest one, unless the draft says otherwise. */
+export interface PropertyPlan {
+  /** The properties of both drafts. */
+  readonly properties: readonly string[];
+  /** Those that a draft's file defines. */
+  readonly own?: readonly string[];
+  isClaimed(side: Side, property: string): boolean;
+  /** Why a property cannot pass, whatever the checks find. */
+  whyUnjudged?(side: Side, property: string): string | undefined;
+  readonly surveys: readonly Survey[];
+  /** They judge the properties that need a clock, and mix the faults that a survey takes one kind at a time. */
+  readonly seededRuns?: (ClaimSearch & { runsOf(side: Side): number | undefined }) | undefined;
+  /** Absent if the prover does not take this kind of model. */
+  readonly provableOf?: ((side: Side) => Provable) | undefined;
+  /** The searches for a counterexample to a property whose proof has failed. */
+  readonly refutations?: readonly ClaimSearch[];
+}
+
+export interface JudgedProperty {
+  readonly verdict: ComparedVerdict;
+  readonly isOwn: boolean;
+  readonly violation?: ComparedViolation | undefined;
+  /** Only a search for a counterexample to a failed proof has found the violation. */
+  readonly isRefuted?: boolean;
+  readonly isProved?: boolean;
+  /** What blocks the proof of a property that is not violated. */
+  readonly whyNoProof?: string | undefined;
+}
+
+export interface DraftJudgment {
+  readonly properties: ReadonlyMap<string, JudgedProperty>;
+  readonly settings: readonly SurveyedSetting[];
+}
+
+/** The costly checks, and the properties for which each is worth its time. */
+export interface Effort {
+  proves(property: string): boolean;
+  refutes(property: string): boolean;
+  /** Whether a survey that was cut off is made again, without the monitors of the properties that are settled. */
+  readonly repeatsSurveys: boolean;
+}
+
+export type ComparedEvidence = KnownEvidence<Side, ComparedViolation>;
+type SurveyCheck = Check<Side, ComparedViolation, SurveyFindings>;
+
+/** `known` has what the claims have shown of this draft, so that nothing is proved twice, and no violation is forgotten. */
+export async function judgeDraft(
+  side: Side,
+  plan: PropertyPlan,
+  effort: Effort,
+  known: ComparedEvidence,
+  options: ComparisonOptions,
+): Promise<DraftJudgment> {
+  const surveys = plan.surveys.map(surveyCheck);
+  const repeats = effort.repeatsSurveys ? plan.surveys.map((each, index) => repeatCheck(each, surveys[index])) : [];
+  const provable = options.comparesProofs ? plan.provableOf?.(side) : undefined;
+  const refutation = refutationCheck(plan, effort, options);
+  const checks = [
+    ...surveys,
+    ...seededRunChecks(plan),
+    ...(provable === undefined ? [] : [proofOfProperties(provable, effort, options)]),
+    ...repeats,
+    refutation,
+  ];
+  const questions = plan.properties.map((property) => ({ property }));
+  const doubtAbout = ({ property }: { readonly property: string }) => plan.whyUnjudged?.(side, property);
+  const judged = await judge(side, { questions, checks, doubtAbout }, options, known);
+  const findings = [...repeats, ...surveys].flatMap((check) => judged.findingsOf(check) ?? []);
+
+  function judgedProperty(answer: Answer<Side, ComparedViolation>): JudgedProperty {
+    const { property } = answer.question;
+    const isSurveyed = plan.surveys.some((survey) => survey.checks(property));
+    const verdict = verdictOf(answer, {
+      claimed: plan.isClaimed(side, property),
+      upTo: findings.map(({ depths }) => depths?.get(property)).find((depth) => depth !== undefined) ?? null,
+      runs: isSurveyed ? null : (plan.seededRuns?.runsOf(side) ?? null),
+    });
+    const common = { verdict, isOwn: plan.own?.includes(property) === true };
+    if (answer.verdict === 'proved') return { ...common, isProved: true };
+    if (answer.verdict === 'broken')
+      return { ...common, violation: answer.counterexample, isRefuted: answer.by === refutation };
+    return { ...common, whyNoProof: answer.failedProof?.obstacle ?? (provable && whyNotAttempted(provable, property)) };
+  }
+
+  const byProperty = new Map(judged.answers.map((answer) => [answer.question.property, judgedProperty(answer)]));
+  return { properties: byProperty, settings: surveys.flatMap((check) => judged.findingsOf(check)?.settings ?? []) };
+}
+
+/** It also takes what is broken already, since its counterexample is a shortest one. */
+const surveyCheck = (survey: Survey): SurveyCheck => ({
+  role: 'search',
+  takes: ({ property }) => survey.checks(property),
+  run: (side, properties) => survey.run(side, properties, []),
+});
+
+function repeatCheck(survey: Survey, first: SurveyCheck | undefined): SurveyCheck {
+  const settingsOf = (soFar: Progression<ComparedViolation>) => (first && soFar.findingsOf(first)?.settings) ?? [];
+  return {
+    role: 'search',
+    repeats: first,
+    isSkipped: (soFar) => settingsOf(soFar).every(({ upTo }) => upTo === null),
+    takes: ({ property }, standing) => standing === 'cut off' && survey.checks(property),
+    run: (side, properties, _control, soFar) =>
+      survey.run(
+        side,
+        properties,
+        settingsOf(soFar).flatMap(({ name, upTo }) => (upTo === null ? [name] : [])),
+      ),
+  };
+}
+
+const seededRunChecks = ({ seededRuns }: PropertyPlan): readonly ComparisonCheck[] =>
+  seededRuns === undefined
+    ? []
+    : [
+        {
+          ...checkOfSearches('search', [seededRuns]),
+          takes: (_question, standing) => standing !== 'broken',
+        },
+      ];
+
+function proofOfProperties(provable: Provable, { proves }: Effort, { show }: ComparisonOptions): ComparisonCheck {
+  const { role, run } = proofCheck<Side, ComparedViolation>(() => provable);
+  return {
+    role,
+    takes: ({ property }, standing) => (standing === 'open' || standing === 'cut off') && proves(property),
+    run: (...given) => {
+      show?.('Comparing the proofs');
+      return run(...given);
+    },
+  };
+}
+
+/** A property without a proof has passed the surveys, and may fail with other children or more faults. */
+function refutationCheck({ refutations = [] }: PropertyPlan, { refutes }: Effort, { show }: ComparisonOptions) {
+  const onSearch = (name: string): void => show?.(`Looking for a run that explains a lost proof (${name})`);
+  const takes: ComparisonCheck['takes'] = ({ property }, standing) => standing === 'unproved' && refutes(property);
+  return { ...checkOfSearches('extra search', refutations, onSearch), takes };
+}
+
+/** The prover is not given a property that the draft does not claim. */
+function whyNotAttempted(provable: Provable, id: string): string | undefined {
+  const property = provable.system.properties.find((each) => each.id === id);
+  return property === undefined || isAttempted(provable, id) ? undefined : (provable.unclaimed(property) ?? undefined);
+}
+
+function verdictOf(
+  answer: Answer<Side, ComparedViolation>,
+  { claimed, upTo, runs }: Pick<ComparedVerdict, 'claimed' | 'upTo' | 'runs'>,
+): ComparedVerdict {
+  const bare = { claimed, steps: null, upTo: null, runs: null };
+  if (answer.verdict === 'broken') {
+    const { steps, why } = answer.counterexample;
+    return { verdict: 'violated', ...bare, steps, ...(why !== undefined && { why }) };
+  }
+  if (answer.verdict !== 'undecided') return { verdict: 'held', ...bare, runs };
+  if (answer.why === 'never comes up') return { verdict: 'not exercised', ...bare, runs };
+  if (answer.why === 'interruption') return { verdict: 'not judged', ...bare, upTo: 0 };
+  if (answer.why === 'limit' && upTo !== null) return { verdict: 'not judged', ...bare, upTo };
+  return { verdict: 'not judged', ...bare, why: answer.detail || 'no search checks it' };
+}

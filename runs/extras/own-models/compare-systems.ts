@@ -1,0 +1,95 @@
+/** `compare` of two systems of one's own. They have no claims and no prover, so each is verified whole. */
+
+import type { OpenSystem } from '../../../extras/own-models/engine/system.ts';
+import type { ComparisonResult } from '../../../properties/results/result.ts';
+import { comparisonText, type Paint, withOptions } from '../../../reports/index.ts';
+import { withRemarkLines } from '../../../reports/text/comparison.ts';
+import { failureFilesIn } from '../../authors/comparison/failure-files.ts';
+import type { Pair } from '../../authors/comparison/options.ts';
+import { filesOfOptions } from '../../fingerprints/asked-files.ts';
+import { orThrow, usageError } from '../../input-error.ts';
+import { isOwnModel } from '../../inputs/drafts/draft-file.ts';
+import type { CompareOptions, Comparison } from '../../library/compare-options.ts';
+import { refuseIdle, refuseVectors } from '../../library/given.ts';
+import { finish, openRun } from '../../library/outcome.ts';
+import { underWarningRules, warningRulesFrom, withWarningRules } from '../../library/warning-rules.ts';
+import { underControl } from '../../library/work.ts';
+import { notice } from '../../notices.ts';
+import { saveFailures } from '../../store/results.ts';
+import { headerOf } from '../../store/run-header.ts';
+import { comparisonOfSystems } from './compared-systems.ts';
+import { openSystemOf, ownFrom, systemDefinitionIn } from './own-system.ts';
+import { formOfSystem } from './system-form.ts';
+
+/** A system has one search, and no settings to share the time with. */
+const MAX_STATES = 50_000_000;
+
+export function ownComparison(
+  [a, b]: Pair<string>,
+  mostStates: number | undefined,
+  options: CompareOptions,
+): Promise<Comparison> | undefined {
+  const systems = comparedSystems(a, b, options);
+  if (systems === undefined) return undefined;
+  refuseIdle(options, 'systems of your own', (option) => option === 'accept');
+  refuseVectors(options, 'systems of your own');
+  return compareSystems(systems, mostStates, options);
+}
+
+/** Undefined if neither is a system of one's own. */
+function comparedSystems(a: string, b: string, options: object): Pair<OpenSystem> | undefined {
+  const [first, second] = [a, b].map((name) => {
+    const own = systemDefinitionIn(name);
+    return own && orThrow(name, openSystemOf(own, own.more));
+  });
+  if (first === undefined && second === undefined) return undefined;
+  if (first === undefined || second === undefined) {
+    const other = first === undefined ? a : b;
+    /** This says what is wrong with a file that cannot be read. */
+    if (isOwnModel(other)) ownFrom(other);
+    throw usageError(`${other} is no system of one's own: compare two systems, or two drafts`);
+  }
+  refuseIdle(options, "systems of one's own", (option) => ['children', 'on', 'allow'].includes(option));
+  return [first, second];
+}
+
+async function compareSystems(
+  systems: Pair<OpenSystem>,
+  asked: number | undefined,
+  options: CompareOptions,
+): Promise<Comparison> {
+  const mostStates = asked ?? MAX_STATES;
+  const files = systems.toReversed().flatMap(({ name }) => filesOfOptions({ draft: name }));
+  const drafts = systems.map(({ name, sent }) => ({ draft: name, written: sent.digest }));
+  const test = formOfSystem(systems[1]);
+  const header = withWarningRules(
+    { ...headerOf('comparison', files, { drafts, mostStates }), test },
+    warningRulesFrom(options),
+  );
+  const run = openRun(header, options);
+  const limits = { symmetry: true, mostStates, mostBytes: 2 ** 32, refusesHiddenState: true };
+  const { value, seconds } = await underControl(
+    (control) => comparisonOfSystems(systems, limits, control),
+    ({ states }) => `${states} states`,
+    options,
+  );
+  const interrupted = value === undefined;
+  if (!interrupted) notice(`compared in ${seconds.toFixed(1)} s`);
+  const compared = value ?? nothingCompared(systems);
+  const failures = failureFilesIn(compared);
+  if (run.isStored) saveFailures(failures.map((failure) => ({ failure })));
+  const result = underWarningRules({ ...compared, ...withOptions({ 'max-states': asked?.toString() }) }, header);
+  const text = (paint: Paint): string =>
+    interrupted
+      ? 'interrupted: two systems can be compared only once both have been seen'
+      : withRemarkLines(comparisonText(result, paint), result, paint);
+  return { ...finish(run, { kind: 'comparison', result, interrupted }, text, options), failures };
+}
+
+const nothingCompared = ([first, second]: Pair<OpenSystem>): ComparisonResult => ({
+  drafts: [first.name, second.name],
+  children: 0,
+  settings: [],
+  properties: [],
+  schedules: [],
+});

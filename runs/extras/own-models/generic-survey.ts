@@ -1,0 +1,169 @@
+/** Searches a draft that has roles or properties of its own for all its properties, as a system of the generic engine. */
+
+import { NO_CLOCK } from '../../../extras/own-models/drafts-with-roles/model.ts';
+import {
+  endScenes,
+  hasOwnFaults,
+  monitorsOf,
+  systemOfSearch,
+} from '../../../extras/own-models/drafts-with-roles/searches.ts';
+import { OpenCompositeSystem } from '../../../extras/own-models/drafts-with-roles/system.ts';
+import { isSought, verdictIn } from '../../../extras/own-models/drafts-with-roles/verification.ts';
+import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
+import type { Draft } from '../../../model/composite/draft.ts';
+import type { Property } from '../../../properties/property.ts';
+import { PROPERTIES } from '../../../properties/registry.ts';
+import { BASELINE, CHANGED, otherSide, type Side } from '../../../properties/results/result.ts';
+import type { Verified } from '../../../sims/model-checker/verification-result.ts';
+import { FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import { boundsOfSetting, plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
+import { settingsFor } from '../../../sims/systems/composite/model-checked/settings.ts';
+import { isLeftOut } from '../../../sims/systems/composite/required.ts';
+import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
+import { type ComparedViolation, TOO_MANY_STATES } from '../../authors/claims/search.ts';
+import type { GenericSurvey, Setup } from '../../authors/comparison/generic-comparison.ts';
+import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
+import { interruptibly } from '../../authors/judge/plan.ts';
+import { telling } from './compared-systems.ts';
+
+/** A wrong draft may have endlessly many states that show nothing new. */
+const AMPLE_STATES = 50_000;
+
+export function setupsOf(
+  drafts: Pair<Draft>,
+  { children, allowed }: ComparisonOptions,
+  onlyOwn: boolean,
+): readonly Setup[] {
+  const act = plainAct(children);
+  const about = { act, mode: 'search', onlyOwn, ownFaults: false } as const;
+  const settings = settingsFor(drafts, allowed).filter(
+    (each) => each.children === undefined && each.bounds.composites !== 2,
+  );
+  const areOwed =
+    !onlyOwn || drafts.some(({ open }) => Object.values(open?.properties ?? {}).some(({ kind }) => kind === 'leadsTo'));
+  const ownFaults = drafts.some(hasOwnFaults);
+  const ends =
+    allowed === undefined
+      ? endScenes(plainAct(Math.max(2, children)), drafts)
+      : [{ name: 'with the allowed faults', act: plainAct(2), bounds: allowed, ownFaults }];
+  return [
+    ...settings.map((setting) => ({ name: setting.name, search: { ...about, bounds: boundsOfSetting(setting) } })),
+    ...(ownFaults
+      ? [{ name: "the faults of the draft's roles", search: { ...about, bounds: FAULT_FREE, ownFaults } }]
+      : []),
+    ...(areOwed ? ends : []).map(({ name, ...scene }) => ({
+      name: `how it ends, ${name}`,
+      search: { ...scene, mode: 'ends', onlyOwn } as const,
+    })),
+  ];
+}
+
+/** `onlyOwn`: the built-in properties are left to the specialised engines. */
+export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): GenericSurvey {
+  const systems = drafts.map((draft) => new OpenCompositeSystem(draft));
+  const propertyIn = (side: Side, id: string): Property | undefined =>
+    systems[side]?.properties.slice(onlyOwn ? PROPERTIES.length : 0).find((each) => each.id === id);
+  const isRequired = (side: Side, id: string): boolean | undefined => {
+    const property = propertyIn(side, id);
+    return property && systems[side]?.isRequired(property);
+  };
+  return {
+    checks: (id) => id !== NEEDS_CLOCK && (propertyIn(BASELINE, id) ?? propertyIn(CHANGED, id)) !== undefined,
+    // A property that a draft has dropped counts as claimed if the other draft claims it.
+    isClaimed: (side, id) => id !== NEEDS_CLOCK && (isRequired(side, id) ?? isRequired(otherSide(side), id)) === true,
+    whyUnjudged(side, id) {
+      const property = propertyIn(side, id);
+      if (property === undefined) return 'it has no such property';
+      if (id === NEEDS_CLOCK) return NO_CLOCK;
+      const isBuiltIn = PROPERTIES.includes(property);
+      if (isBuiltIn && isLeftOut(property, drafts[side])) return 'it is not claimed';
+      return whyNotJudged('generic', drafts[side], property.id);
+    },
+    async run(side, ids, ended) {
+      const properties = ids.flatMap((id) => propertyIn(side, id) ?? []);
+      const setups = setupsOf(drafts, options, onlyOwn)
+        .map((setup) => (onlyOwn ? { ...setup, name: `own properties: ${setup.name}` } : setup))
+        .filter((setup) => !ended.includes(setup.name) && properties.some((each) => isCheckedIn(setup, each)));
+      const searched: Searched[] = [];
+      for (const setup of setups) {
+        if (options.stop()) return { settings: [] };
+        searched.push({ setup, verified: await searchOf(drafts[side], setup, ids, options) });
+        options.progress(searched.length, setups.length);
+      }
+      const found = properties.flatMap((property) => findingOn(property, searched, drafts[side]) ?? []);
+      return {
+        counterexamples: found.flatMap((each) =>
+          each.verdict === 'violated' ? [violationOf(each, side, drafts)] : [],
+        ),
+        exercised: found.flatMap(({ verdict, property }) => (verdict === 'held' ? [property] : [])),
+        gaps: new Map(
+          found.flatMap((each) =>
+            each.verdict === 'not judged' ? [[each.property, whyOf(each) ?? TOO_MANY_STATES]] : [],
+          ),
+        ),
+        settings: searched.map(({ setup: { name }, verified: { result } }) => ({
+          name,
+          states: result.states,
+          upTo: result.bounded === null ? null : result.depth,
+        })),
+      };
+    },
+  };
+}
+
+const NEEDS_CLOCK = 'TB';
+
+interface Searched {
+  readonly setup: Setup;
+  readonly verified: Verified;
+}
+
+const isCheckedIn = ({ search }: Setup, { kind }: Property): boolean =>
+  (search.mode === 'search') === (kind === 'safety');
+
+function searchOf(
+  draft: Draft,
+  { search }: Setup,
+  ids: readonly string[],
+  options: ComparisonOptions,
+): Promise<Verified> {
+  const monitors = monitorsOf(draft, search).filter(({ id }) => ids.includes(id));
+  const limits = { mostStates: options.mostStates, mostBytes: Number.POSITIVE_INFINITY, ample: AMPLE_STATES };
+  const settings = { ...limits, symmetry: true, liveness: search.mode === 'ends' };
+  return interruptibly(verifyingOpen(systemOfSearch(draft, search, monitors), settings), options);
+}
+
+/** What the searches say of a property together. Of several violations, it is the shortest one. */
+function findingOn(property: Property, searched: readonly Searched[], draft: Draft) {
+  const findings = searched
+    .filter(({ setup }) => isCheckedIn(setup, property))
+    .flatMap((each) => {
+      const { properties, failures } = each.verified.result;
+      const steps = failures.find((failure) => failure.property === property.id)?.steps ?? null;
+      return properties
+        .filter((judged) => judged.property === property.id)
+        .map((judged) => ({ ...judged, ...each, steps }));
+    })
+    .toSorted((a, b) => (a.steps ?? 0) - (b.steps ?? 0));
+  return verdictIn(findings, isSought(draft, property));
+}
+
+type Finding = NonNullable<ReturnType<typeof findingOn>>;
+
+const whyOf = ({ verified, excuse }: Finding): string | undefined => verified.result.bounded ?? excuse ?? undefined;
+
+/** The steps of a role are steps of a schedule too, so the length of this one says nothing beside the other draft's. */
+function violationOf(finding: Finding, side: Side, drafts: Pair<Draft>): ComparedViolation {
+  const { property, steps, setup, verified } = finding;
+  const systems = [
+    systemOfSearch(drafts[BASELINE], setup.search),
+    systemOfSearch(drafts[CHANGED], setup.search),
+  ] as const;
+  const [run] = telling(property, side, verified, systems);
+  return {
+    property,
+    steps,
+    run: run && { ...run, setting: setup.name },
+    why: steps === null ? whyOf(finding) : undefined,
+  };
+}

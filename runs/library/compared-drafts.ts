@@ -1,0 +1,118 @@
+/** Reads the two drafts of `compare`, and says what is asked of them. */
+
+import { type Draft, parseDraft } from '../../model/composite/draft.ts';
+import { PROPERTIES } from '../../properties/registry.ts';
+import type { ComparisonResult } from '../../properties/results/result.ts';
+import type { TestForm } from '../../properties/results/test-form.ts';
+import { COMPOSITE_THEOREMS, type Theorem } from '../../properties/theorems.ts';
+import { classified, type PlanOf } from '../../reports/policy/plan-members.ts';
+import { draftDigestOf } from '../../sims/run/campaign/stored-plan.ts';
+import type { CompositeBounds } from '../../sims/systems/composite/model-checked/bounds.ts';
+import { CompositeSystem } from '../../sims/systems/composite/system.ts';
+import type { Rereading } from '../authors/claims/repairs.ts';
+import { betterComparison } from '../authors/comparison/better-comparison.ts';
+import type { ComparisonPlan, DraftChange } from '../authors/comparison/comparison.ts';
+import { compositePlan, ownPropertiesOf } from '../authors/comparison/composite-plan.ts';
+import { familyPlan } from '../authors/comparison/family-plan.ts';
+import type { ComparisonOptions, Pair } from '../authors/comparison/options.ts';
+import { propertiesCheckedIn } from '../authors/search/setting.ts';
+import { formOf } from '../fingerprints/test-form.ts';
+import { draftFrom } from '../inputs/documents.ts';
+import { compositeChange, focusOfChange } from '../inputs/drafts/draft-change.ts';
+import { draftFromFile } from '../inputs/drafts/draft-file.ts';
+import { FILE_DETAILS, type FileWarnings, switchesNamedIn, withRemarks } from '../inputs/drafts/file-details.ts';
+import { boundsFrom } from '../inputs/exploration.ts';
+import { COMPOSITE_KIND } from '../kinds/index.ts';
+import { withoutNotices } from '../notices.ts';
+import type { JobRunner } from '../workers/jobs.ts';
+import type { CompareOptions } from './compare-options.ts';
+import { comparedFamilies } from './compared-families.ts';
+import { refuseIdle, refuseVectors } from './given.ts';
+
+export interface ComparedDrafts {
+  /** What the record says was asked. */
+  readonly drafts: readonly object[];
+  readonly plan: PlanOf<'comparison'>;
+  /** The task or the workflow on which the drafts are compared. */
+  readonly test?: TestForm;
+  readonly change: DraftChange;
+  /** Of the changed draft. */
+  readonly file: FileWarnings | undefined;
+  readonly better: ComparisonResult['betterComparison'];
+  readonly theorems: readonly Theorem[];
+  /** The ids of all properties that are compared. */
+  readonly properties: readonly string[];
+  /** The claims have warmed this thread up, and new threads would take longer for that than for the remaining searches. */
+  readonly isSmall: boolean;
+  /** Only drafts of composites have a child, and so can have vectors. */
+  readonly composites?: Pair<Draft>;
+  readonly checks: (runner: JobRunner, options: ComparisonOptions) => ComparisonPlan;
+}
+
+/** As in `verify`, a dishonest coordinator acts without being named. */
+function allowedFor(drafts: readonly [Draft, Draft], allow: string): CompositeBounds {
+  const rogue = drafts.find(({ rules }) => rules.coordinator === 'rogue');
+  return boundsFrom({ allow, composites: 1, logAccess: 'atomic' }, rogue ?? drafts[0]);
+}
+
+/** `name`: as the author has given it. A file is run again, since its edits apply to the charts that the switches give. */
+const rereadingOf = (name: string, draft: Draft): Rereading => ({
+  namedSwitches: [...switchesNamedIn(name), ...(FILE_DETAILS.get(draft)?.namedSwitches ?? [])],
+  withSuffix: (suffix) =>
+    draft.written === undefined
+      ? parseDraft(`${draft.name}${suffix}`)
+      : withoutNotices(() => draftFromFile(`${name}${suffix}`)),
+});
+
+export async function comparedDrafts(
+  a: string,
+  b: string,
+  children: number,
+  options: CompareOptions,
+): Promise<ComparedDrafts> {
+  const families = await comparedFamilies(a, b, options.on, options.allow);
+  if (families === undefined) {
+    const read = [draftFrom(a), draftFrom(b)] as const;
+    // Beside a draft that needs the generic engine, the other one runs there too.
+    const isOpen = read.some(({ open }) => open !== undefined);
+    const withCharts = (draft: Draft, name: string) =>
+      isOpen && draft.open === undefined && draft.written !== undefined ? draftFrom(name, undefined, true) : draft;
+    const drafts = [withCharts(read[0], a), withCharts(read[1], b)] as const;
+    const allowed = options.allow === undefined ? undefined : allowedFor(read, options.allow);
+    const generic = isOpen ? await (await COMPOSITE_KIND.searches()).genericComparison?.() : undefined;
+    const change = compositeChange(drafts);
+    const focus = allowed === undefined ? focusOfChange(drafts, change) : [];
+    return {
+      composites: read,
+      file: FILE_DETAILS.get(read[1]),
+      change,
+      better: betterComparison(drafts),
+      isSmall: children <= 2 && allowed === undefined,
+      theorems: Object.values(COMPOSITE_THEOREMS),
+      properties: [...PROPERTIES.map(({ id }) => id), ...ownPropertiesOf(read)],
+      drafts: drafts.map((draft) => ({ draft: draft.name, written: draftDigestOf(new CompositeSystem(draft)) })),
+      plan: classified('comparison', { children, ...(allowed && { bounds: allowed }) }),
+      checks: (runner, how) =>
+        compositePlan(runner, drafts, { ...how, allowed, generic, focus }, rereadingOf(b, drafts[1])),
+    };
+  }
+  refuseIdle(options, 'drafts of the delegation gate or of sagas', (option) => option === 'children');
+  refuseVectors(options, 'drafts of the delegation gate or of sagas');
+  const { drafts, settings, theorems, change } = families;
+  const { task, plan: workflow } = Object(settings[0]);
+  return {
+    change,
+    file: withRemarks(FILE_DETAILS.get(drafts[1]), families.remarks),
+    better: betterComparison(drafts),
+    isSmall: false,
+    theorems,
+    properties: settings.flatMap(propertiesCheckedIn).map(({ id }) => id),
+    drafts: drafts.map((draft) => ({
+      draft: draft.name,
+      written: draftDigestOf({ sent: draft.written ? draft : draft.name }),
+    })),
+    plan: classified('comparison', { settings }),
+    test: formOf({ '--on': options.on === undefined ? 'the built-in examples' : (task ?? workflow) }),
+    checks: (runner, how) => familyPlan(runner, families, how),
+  };
+}
