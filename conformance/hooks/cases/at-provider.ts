@@ -1,11 +1,11 @@
 /** Cases for which the harness must simulate the provider: it declines orders, or lets a day pass. */
 import { DAY } from '../../harness/effects-file/lengths.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
+import { withLostReply } from '../interruptions/transitions.ts';
 import type { Order } from '../record/facts.ts';
 import { longestHoldMs } from '../trial/hold-lengths.ts';
 import { endOrder, furtherHeldOrder, heldOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { withLostReply } from './transitions.ts';
 
 const THREE_DAYS_MS = 3 * 24 * 3_600_000;
 

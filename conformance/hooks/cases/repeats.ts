@@ -4,13 +4,13 @@
  */
 
 import { sleep } from '../../io/clock.ts';
+import { follow, lastHookOf, orderFor, orderIn, possible } from '../interruptions/transitions.ts';
 import { type State, type Transition, transitionsIn } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
 import { endOrder, expectReleased, heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { cutPowerAfterEachWrite } from './power-cuts.ts';
 import { learnWhetherServiceSurvives } from './restart-experiment.ts';
-import { follow, lastHookOf, orderFor, orderIn, possible } from './transitions.ts';
 
 /** How long `hooks-hold-lasts` waits. */
 const WAIT_MS = 4_000;

@@ -5,11 +5,15 @@
  * such calls, each waits for a connection that another has. Four concurrent calls never show that, and a kill would end the deadlock unseen.
  */
 import { sleep } from '../../io/clock.ts';
-import { type HookName, hookFor } from '../../kit/sink/hooks.ts';
+import { hookFor } from '../../kit/sink/hooks.ts';
+import type { Transition } from '../order/machine.ts';
 import type { Crowd } from '../pause-points/pause-points.ts';
-import type { Call, CallRecord, CompletedCall, Order } from '../record/facts.ts';
+import { isDefinite } from '../record/calls.ts';
+import type { Call, CallRecord, CompletedCall } from '../record/facts.ts';
+import { endOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import type { StepWithPlace } from './loop.ts';
+import { follow, orderFor } from './transitions.ts';
 
 /** The usual pools have 5 to 30 connections. */
 const CALLS = 32;
@@ -77,24 +81,29 @@ async function sendAtOnce(
 }
 
 /**
- * Tries the crowd at the first of these places that is inside a transaction, or else at the first statement. `ready` makes an order for a
- * call of the hook. Returns the calls, whose orders are still to be ended.
+ * Tries the crowd at the first of these places that is inside a transaction, or else at the first statement. Each call is then retried until
+ * it is definite, and the holds of a crowd of reserves are released. Returns whether there was a crowd.
  */
 export async function tryCrowd(
   trial: HooksTrial,
-  hook: HookName,
+  { call, path }: Transition,
   places: readonly StepWithPlace[],
-  ready: (kind: Pick<Order, 'isHelper'>) => Promise<Order>,
-): Promise<readonly CompletedCall[]> {
+): Promise<boolean> {
   const { driver } = trial;
   const statements = places.filter(({ source }) => source.holdCrowd !== undefined);
   const place = statements.find(({ inTransaction }) => inTransaction !== undefined) ?? statements[0];
   /** A call with one statement needs one connection. And without a ledger, the orders would come out of the vendor's stock. */
-  if (place === undefined || statements.length === 1 || driver.accounts === undefined) return [];
+  if (place === undefined || statements.length === 1 || driver.accounts === undefined) return false;
   trial.attempts++;
   driver.beginTrace();
   const calls: Call[] = [];
-  while (calls.length < CALLS) calls.push([hook, await ready({ isHelper: calls.length > 0 })]);
+  while (calls.length < CALLS)
+    calls.push([call, await follow(trial, orderFor(trial, path, { isHelper: calls.length > 0 }), path)]);
   await driver.prepare();
-  return driver.fixture.routed('first', () => trial.calls.together(calls, () => sendAtOnce(trial, calls, place)));
+  const send = () => trial.calls.together(calls, () => sendAtOnce(trial, calls, place));
+  for (const { order, outcome } of await driver.fixture.routed('first', send)) {
+    if (call === 'reserve') await endOrder(trial, order, 'release');
+    else if (!isDefinite(outcome)) await trial.calls.untilDefinite(call, order);
+  }
+  return true;
 }

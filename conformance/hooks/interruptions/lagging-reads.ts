@@ -7,11 +7,13 @@
 import { sleep } from '../../io/clock.ts';
 import { thrownOf } from '../../io/thrown.ts';
 import { newAccount } from '../money/accounts.ts';
+import { isCall, type Transition } from '../order/machine.ts';
 import { isDefinite } from '../record/calls.ts';
 import type { Call, CompletedCall } from '../record/facts.ts';
 import type { Snapshot } from '../stores/store.ts';
 import { competitorOf, fundsTakingHook } from '../trial/competitor.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { follow, orderFor } from './transitions.ts';
 
 /** A client may need a try or two to notice that its connections were cut. */
 const TRIES = 3;
@@ -19,18 +21,30 @@ const RETRY_MS = 50;
 const USUAL_AMOUNT = 1_800;
 
 /** Makes the write that the replica is to miss, and returns the call that follows. It returns undefined if the write was not done. */
-export type MissedWrite = () => Promise<Call | undefined>;
+type MissedWrite = () => Promise<Call | undefined>;
 
-export const usesReadReplica = ({ driver }: HooksTrial): boolean =>
+const usesReadReplica = ({ driver }: HooksTrial): boolean =>
   driver.fixture.stores.some(({ readReplica }) => readReplica?.isUsed === true);
 
 /** One order takes two thirds of the funds of an account, and a second then asks for as much. */
-export function lastFundsTaken({ driver }: HooksTrial): readonly MissedWrite[] {
+function lastFundsTaken({ driver }: HooksTrial): readonly MissedWrite[] {
   if (driver.accounts?.hasFree !== true) return [];
   const [hook, amount] = [fundsTakingHook(driver), driver.accounts.scale.amountFor(USUAL_AMOUNT)];
   const first = driver.furtherOrder({}, { amount, account: newAccount(Math.ceil(1.5 * amount)) });
   const second = competitorOf(driver, first);
   return [async () => ((await driver.untilDone(hook, first)) === 'done' ? [hook, second] : undefined)];
+}
+
+/** The replica misses the last write on the path to each state, and the write that has taken the last funds. */
+async function writesToMiss(trial: HooksTrial, transitions: readonly Transition[]): Promise<readonly MissedWrite[]> {
+  const writes = transitions[0]?.call === fundsTakingHook(trial.driver) ? [...lastFundsTaken(trial)] : [];
+  for (const { call, path } of transitions) {
+    const last = path.findLastIndex((event) => isCall(event) && event !== 'lookUp');
+    if (last === -1) continue;
+    const order = await follow(trial, orderFor(trial, path), path.slice(0, last));
+    writes.push(async () => [call, await follow(trial, order, path.slice(last))]);
+  }
+  return writes;
 }
 
 async function takeSnapshots({ driver, findings }: HooksTrial): Promise<readonly Snapshot[]> {
@@ -62,9 +76,12 @@ async function callWithRetries({ driver }: HooksTrial, [hook, order]: Call): Pro
 /** Returns the calls that have met the lag. Their orders are still to be ended. */
 export async function tryLaggingReads(
   trial: HooksTrial,
-  writes: readonly MissedWrite[],
+  transitions: readonly Transition[],
 ): Promise<readonly CompletedCall[]> {
   const { driver } = trial;
+  if (!usesReadReplica(trial)) return [];
+  driver.beginTrace();
+  const writes = await writesToMiss(trial, transitions);
   await driver.prepare();
   const snapshots = await takeSnapshots(trial);
   const endLag = () => Promise.all(snapshots.map((snapshot) => snapshot.end()));

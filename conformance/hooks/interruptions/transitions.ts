@@ -1,11 +1,11 @@
 /** Brings real orders into the states of the machine (`../order/machine.ts`). */
 import type { HookName } from '../../kit/sink/hooks.ts';
-import { applicable, REPLY_LOST } from '../interruptions/table.ts';
 import { newAccount } from '../money/accounts.ts';
 import { type Event, isCall, type Transition } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
 import { hasInvariant } from '../setup/setup.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { applicable, REPLY_LOST } from './table.ts';
 
 const USUAL_AMOUNT = 1_900;
 
