@@ -132,7 +132,10 @@ export class Followers {
   /** The processes of the program, without those of its stores. */
   get programIds(): readonly number[] {
     this.addNewProcesses();
-    return [...this.processes].filter(([, { role = 'program' }]) => role === 'program').map(([pid]) => pid);
+    /** A store starts a process for each connection, which may have no role yet. */
+    const isOfProgram = (pid: number, { role }: Follower): boolean =>
+      role === undefined ? !STORE.test(procFile(`${pid}/comm`)) : role === 'program';
+    return [...this.processes].filter((each) => isOfProgram(...each)).map(([pid]) => pid);
   }
 
   /** The sleeps of the program at the last rest, without those of its stores. */
