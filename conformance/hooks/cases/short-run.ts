@@ -3,7 +3,7 @@
  * each case catches, and by how long the case takes.
  *
  * The selection depends on where the money is. Hooks that send requests meet faults in those requests, and hooks with a store meet faults
- * in their statements. Hooks with both get fewer cases of each kind, so that their run stays short.
+ * in their statements. Hooks with both mostly have jobs, so their run leaves out the two cases that interrupt most jobs.
  */
 import type { CaseRow, Omissions } from '../../harness/role.ts';
 import type { Learnt } from '../record/learnt.ts';
@@ -11,11 +11,11 @@ import type { Learnt } from '../record/learnt.ts';
 /** What the selection depends on. The first case finds both out, since the hooks may call the test provider without any option. */
 export type Backends = Pick<Learnt, 'hasStore' | 'sendsRequests'>;
 
-const FOR_ALL_HOOKS = ['hooks-plain', 'hooks-restart-between-tries', 'hooks-overtaking', 'hooks-reverse', 'hooks-time'];
+const FOR_ALL_HOOKS = ['hooks-plain', 'hooks-restart-between-tries', 'hooks-overtaking', 'hooks-reverse'];
 
 /** The keys say whether the hooks send requests, have a store, do both, or do neither. */
 const FURTHER_CASES = {
-  neither: ['hooks-balance', 'hooks-last-funds', 'hooks-release-meets-reserve'],
+  neither: ['hooks-balance', 'hooks-last-funds', 'hooks-release-meets-reserve', 'hooks-time'],
   requests: [
     'hooks-reserve-meets-silence',
     'hooks-post-meets-silence',
@@ -24,17 +24,24 @@ const FURTHER_CASES = {
     'hooks-reserve-meets-faults',
     'hooks-post-meets-faults',
     'hooks-declined',
+    'hooks-time',
     'hooks-last-funds',
     /** These two apply to a service that the hooks reach by another protocol than HTTP/1.1, whose requests meet no other fault. */
     'hooks-reserve-statements',
     'hooks-post-statements',
   ],
-  store: ['hooks-reserve-statements', 'hooks-post-statements', 'hooks-lookup-statements', 'hooks-last-funds'],
-  both: [
+  store: [
     'hooks-reserve-statements',
     'hooks-post-statements',
+    'hooks-lookup-statements',
+    'hooks-last-funds',
+    'hooks-time',
+  ],
+  both: [
+    'hooks-reserve-statements',
     'hooks-reserve-meets-silence',
     'hooks-post-meets-silence',
+    'hooks-post-meets-faults',
   ],
 } as const;
 
@@ -54,6 +61,7 @@ export function isInShortRun({ id }: Pick<CaseRow, 'id'>, backends?: Backends): 
 
 /** The line under `Not tested` gives these examples of what is left out, unless the user has added the case. */
 const EXAMPLES = {
+  'hooks-time': 'skips of time',
   'hooks-slow-call': 'slow calls',
   'hooks-many-orders': 'many orders',
 } as const;

@@ -72,8 +72,8 @@ function isCaught(fault: Fault): boolean {
 const page = (path: string): string =>
   readFileSync(new URL(`../../../../docs/${path}`, import.meta.url), 'utf8').replace(/\s+/g, ' ');
 
-test('the short run catches at least two thirds of the faults of the corpus', () => {
-  expect(FAULTS.filter(isCaught).length / FAULTS.length).toBeGreaterThanOrEqual(2 / 3);
+test('the short run catches at least 70% of the faults of the corpus', () => {
+  expect(FAULTS.filter(isCaught).length / FAULTS.length).toBeGreaterThanOrEqual(0.7);
 });
 
 test('the tutorial and the figures state the share that the records give', () => {
