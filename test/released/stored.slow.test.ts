@@ -93,7 +93,8 @@ describe.each(RELEASES)('the shards and policies of %s', (release) => {
     const schema = name.startsWith('policy') ? policySchema : baselineSchema;
     /** The gate lets no warning pass that is not accepted by its id, which is more than either of these demanded. */
     const withoutDemands = (key: string, value: unknown) => {
-      if (key === 'maxWarnings') return undefined;
+      /** And no `timeout` leaves an attempt out any more. */
+      if (key === 'maxWarnings' || key === 'timeout (long cases get a share of it)') return undefined;
       return key === 'with' && Array.isArray(value) ? value.filter((each) => each !== '--fail-on-warnings') : value;
     };
     expect(schema.parse(json(name))).toMatchObject(JSON.parse(JSON.stringify(json(name), withoutDemands)));

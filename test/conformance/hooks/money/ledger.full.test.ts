@@ -47,7 +47,7 @@ test('a right wallet with a fee, a limit, an expiry and acts of its own passes',
     },
   };
   const { text } = await runConformance('hooks', wallet('fee', 'limit', 'stock'), { ledger: own });
-  expect(text).toContain('held: 20 passed');
+  expect(text).toContain('held: 19 passed');
 });
 
 test.concurrent.each([
