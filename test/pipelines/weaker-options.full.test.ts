@@ -46,7 +46,11 @@ const WEAKER: readonly (readonly [command: string, options: string, weaker: Reco
     },
   ],
   [`${COMPARE} --allow none`, '', { '--children 1': 'children is 1' }],
-  ['compare saga-reference saga-reference --workers 1', '--allow changes', { '--allow none': 'faults.changes' }],
+  [
+    'compare saga-reference saga-reference --workers 1 --accept-warnings lost-proof',
+    '--allow changes',
+    { '--allow none': 'faults.changes' },
+  ],
   [
     'compare gate-reference gate-reference --workers 1',
     '--on examples/a2a/hotel.task.json',

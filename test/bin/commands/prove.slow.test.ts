@@ -172,8 +172,19 @@ test('a limit or an interruption is neither a proof nor a violation', async () =
   expect([stopped.exitCode, having(stopped.result, 'proved')]).toEqual([130, []]);
 });
 
+test.each([
+  ['ask-the-peers', 'proved'],
+  ...fullRows([
+    ['ask-the-peers-releases', 'violated'],
+    ['log-that-forgets', 'proved'],
+  ]),
+])('NoSplit of %s, which needs the generic engine, is %s', (name, verdict) => {
+  const options = ['--allow', 'log-outage', '--log-access', 'atomic', '--runs', '10', '--json'];
+  const { out } = run('prove', '--draft', file(`examples/drafts/${name}.ts`), ...options);
+  expect(JSON.parse(out).properties).toContainEqual(expect.objectContaining({ property: 'NoSplit', verdict }));
+});
+
 test.each<readonly [words: readonly string[], reason: string]>([
-  ...fullRows([[['--draft', file('examples/drafts/quorum-log.ts')], 'a draft with roles']] as const),
   [[file('examples/systems/two-phase.ts')], "a system of one's own cannot be proved"],
   [['--draft', 'saga-reference'], 'a saga cannot be proved'],
   [['--allow', 'crash'], 'there is no "crash"'],

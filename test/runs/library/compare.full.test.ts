@@ -82,5 +82,5 @@ test('of the traffic between a log client and a role, a run shows only what chan
   const { text } = await until(/^broken/, input('abort-collected'), { allow: 'second-coordinator,reply-loss' });
   expect(text).toMatch(/^ +1 +child 1 answers PREPARED +the same$/m);
   expect(text).toMatch(/register receives OFFER \{value: "ABORT"\} from logClient \d: value = "ABORT" /);
-  expect(text).not.toMatch(/HOLDS|register starts/);
+  expect(text).not.toMatch(/(sends|receives) HOLDS|register starts/);
 });

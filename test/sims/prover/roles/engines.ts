@@ -15,8 +15,14 @@ import { allowing } from '../proofs.ts';
 
 export const CLAIMS: readonly PropertyId[] = ['T1', 'NoSplit', 'NO-TIMEOUT-RELEASE', 'T2'];
 
-export const provableUnder = (draft: Draft, faults: string) =>
-  provableWithRoles(draft, plainAct(1), [eachUpTo(allowing(faults), 1)]);
+/** Faults as `--allow` names them. With the ending ` split`, an access to the log has three steps. */
+export function boundsOf(faults: string) {
+  const [names = '', access] = faults.split(' ');
+  return allowing(names, access === undefined ? 'atomic' : 'split');
+}
+
+const provableUnder = (draft: Draft, faults: string) =>
+  provableWithRoles(draft, plainAct(1), [eachUpTo(boundsOf(faults), 1)]);
 
 /** `unblocked` also has the claims that never come up, and `obstacles` has what blocks each of the others. */
 export async function proofOf(draft: Draft, faults: string, claims = CLAIMS) {
@@ -40,7 +46,7 @@ export function brokenAmong(
   { children, faults, mostStates }: { readonly children: number; readonly faults: string; readonly mostStates: number },
 ): readonly string[] {
   return [...Map.groupBy(claims.map(property), ({ kind }) => kind === 'liveness')].flatMap(([liveness, monitors]) => {
-    const search = { act: plainAct(children), bounds: allowing(faults), onlyOwn: false };
+    const search = { act: plainAct(children), bounds: boundsOf(faults), onlyOwn: false };
     const system = systemOfSearch(draft, { ...search, mode: liveness ? 'ends' : 'search' }, monitors);
     const limits = { mostStates, mostBytes: Infinity, symmetry: true, ample: 0, liveness };
     return finished(verifyingOpen(system, limits)).result.failures.map((failure) => failure.property);

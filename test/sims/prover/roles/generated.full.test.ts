@@ -31,6 +31,8 @@ const drawn = fc.record({
     'child-crash',
     'coordinator-crash,refusal',
     'reply-loss',
+    'refusal split',
+    'coordinator-crash split',
   ),
 });
 

@@ -13,14 +13,15 @@ import type { Problem } from '../../../../sims/prover/problem.ts';
 import { plainAct } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { eachUpTo } from '../../../../sims/systems/composite/proved/faults.ts';
 import { everyKindOf, problemsOf } from '../../../../sims/systems/composite/proved/problems.ts';
-import { allowing, invariantOf } from '../proofs.ts';
+import { invariantOf } from '../proofs.ts';
 import { type Choices, draftWith } from './drafts.ts';
+import { boundsOf } from './engines.ts';
 
 const MOST_STATES = 6_000;
 
 /** For each child of each reached state: the chart states of the head and of that child, and the value of the register. */
 function reached(draft: Draft, faults: string): ReadonlySet<string> {
-  const search = { act: plainAct(2), bounds: allowing(faults), mode: 'search', onlyOwn: false } as const;
+  const search = { act: plainAct(2), bounds: boundsOf(faults), mode: 'search', onlyOwn: false } as const;
   const space = new Space(systemOfSearch(draft, search, []).compiled, { isExact: false, symmetry: false });
   const { tables } = space.compiled;
   const start = space.start().state;
@@ -56,7 +57,7 @@ function uncovered(choices: Choices, faults: string, { ofDraft, ofProblem }: Mut
   const [problem] = problemsOf(
     ofDraft?.(tabled) ?? tabled,
     everyKindOf(plainAct(1)),
-    eachUpTo(allowing(faults), 1),
+    eachUpTo(boundsOf(faults), 1),
   ) as [Problem];
   const { moves, views } = invariantOf({ ...(ofProblem?.(problem) ?? problem), claims: [] });
   const { machines, heads, shared, locals } = moves.states;
@@ -92,6 +93,11 @@ test.each<readonly [string, Choices, string]>([
   ['a last child that listens', { peers: { ...FOLLOWS_REFUSAL, listener: 'lastChild' } }, 'refusal'],
   ['a register that forgets in a crash', { log: VOLATILE }, 'none'],
   ['a write in two steps', { log: { write: 'after a look' } }, 'coordinator-crash'],
+  [
+    'an access in three steps',
+    { log: { write: 'later', order: { type: 'FORGET', place: 'child PREPARED' } } },
+    'none split',
+  ],
   ['votes at the register', { log: { write: 'at once', order: { type: 'TALLY', place: 'child PREPARED' } } }, 'none'],
 ])('the views cover %s', (_name, choices, faults) => {
   expect(uncovered(choices, faults)).toEqual([]);
