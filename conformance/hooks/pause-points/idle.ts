@@ -61,16 +61,17 @@ export async function untilQuiet(
 
 /** How long a background job is awaited. */
 export interface JobWait {
-  /** After this real time, a job still gets one wait of its relay, in which a short job ends. */
+  /** After this real time, a job still gets one wait of its relay, in which a short job ends. The time may move during the wait. */
   readonly deadline: number;
   /** Ends the wait at once, also in the middle of a job. */
   isOver(): boolean;
 }
 
 /** Waits for the end of a background job, which goes on for as long as its steps follow each other at once. Returns whether it has ended. */
-export async function untilJobEnds(relay: Traffic, { deadline, isOver }: JobWait): Promise<boolean> {
+export async function untilJobEnds(relay: Traffic, wait: JobWait): Promise<boolean> {
+  const { isOver } = wait;
   do {
     if (await untilQuiet(relay, 2 * POLL_MS, undefined, isOver)) return true;
-  } while (preciseTime() < deadline && !isOver());
+  } while (preciseTime() < wait.deadline && !isOver());
   return false;
 }

@@ -46,7 +46,7 @@ test('the right wallet passes, although its job and its server have different cl
     ledger,
     acceptWarnings: ['clock-not-moved:store'],
   });
-  expect([ok, text], text).toEqual([true, expect.stringContaining('26 passed')]);
+  expect([ok, text], text).toEqual([true, expect.stringContaining('27 passed')]);
   expect(result.unseen).toContainEqual(expect.stringContaining('such as now(), which was not moved'));
 });
 
@@ -83,8 +83,8 @@ test('a server that the test starts moves with the hooks, and is back in real ti
   const { ok, text } = await runConformance('hooks', createHooks, options);
   expect(ok, text).toBe(true);
   const steps = aheadHours.filter((hours, at) => hours !== aheadHours[at - 1]);
-  // Two more days pass after the case's own day, while the writes of the wallet's sweep meet their faults. The long holds follow.
-  expect(steps).toEqual([0, 1, 26, 76, 148, 268, 869, 0]);
+  // Almost three more days pass after the case's own day, while the writes of the wallet's sweep meet their faults and rivals. The long holds follow.
+  expect(steps).toEqual([0, 1, 26, 93, 165, 285, 886, 0]);
 });
 
 test('money that is missing only in the first play of a case gets a warning', KNOWN, async () => {
