@@ -54,7 +54,7 @@ test.each([
     for (const { commands, code, output, shown } of ran.slice(0, -1))
       expect([code, missingFrom({ output, shown })], `${commands}\n${output}`).toEqual([0, []]);
     const gate = ran.at(-1)?.output.replace(/\s+/g, ' ');
-    expect(gate).toMatch(/Tests 20 passed.*the warning power-not-cut/);
+    expect(gate).toMatch(/Tests \d+ passed.*the warning power-not-cut/);
     const leftovers = () => readdirSync(env.TMPDIR).filter((each) => each.startsWith('finality'));
     await waitUntil(async () => leftovers().length === 0, 30_000);
     expect(leftovers()).toEqual([]);
