@@ -156,6 +156,8 @@ const coordinator = new Coordinator({
   store,
 });
 coordinator.resume();
+if (!values['under-test'])
+  void coordinator.logIsChecked.then(() => warn('the log was compared with the recent decisions'));
 
 const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null;
 

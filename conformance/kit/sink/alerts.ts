@@ -1,12 +1,12 @@
 /** How an operator is told. */
 import type { Clock } from './clock.ts';
-import type { Notice, Reservation } from './journal.ts';
+import type { NamedReservation, Notice } from './journal.ts';
 import type { Alert, Outside } from './options.ts';
 import { Part } from './part.ts';
 import { keyOfChild } from './provider-key.ts';
 
 /** It has all that is needed to find the child at the provider. */
-export function alertAbout(child: Reservation, reasonCode: string, message: string): Notice {
+export function alertAbout(child: NamedReservation, reasonCode: string, message: string): Notice {
   const { compositeId, childId, handleId, reservationId, reservationReference } = child;
   return {
     compositeId,

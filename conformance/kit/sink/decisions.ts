@@ -5,12 +5,15 @@ import type { Entry } from './journal.ts';
 import type { LogValue } from './log-client.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
+import type { RecentDecisions } from './recent-decisions.ts';
 import type { Reservations } from './reservations.ts';
 
 /** The code of the alert about a commit that the log knows nothing of. */
 export const ANOTHER_LOG = 'ANOTHER_LOG';
 
-export class Decisions extends Part<Ports & { readonly effects: Effects; readonly reservations: Reservations }> {
+export class Decisions extends Part<
+  Ports & { readonly effects: Effects; readonly reservations: Reservations; readonly recent: RecentDecisions }
+> {
   /** The reservation timer, or the retry of a child in HOLD (CEF-HLD-06). */
   async timerFires(entry: Entry): Promise<void> {
     const logValue = await this.sink.log.read(entry);
@@ -22,6 +25,7 @@ export class Decisions extends Part<Ports & { readonly effects: Effects; readonl
   }
 
   async obey(entry: Entry, logValue: LogValue): Promise<void> {
+    if (logValue === 'COMMIT' || logValue === 'ABORT') this.sink.recent.note(entry, logValue);
     if (logValue === 'COMMIT') this.sink.unsettled.withdraw(entry, ANOTHER_LOG);
     if (logValue === 'COMMIT') await this.sink.effects.post(entry);
     else if (logValue === 'ABORT') await this.release(entry);

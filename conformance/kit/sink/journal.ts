@@ -6,7 +6,7 @@
  *
  * An entry goes RESERVING → PREPARED (→ HOLD), and then → POSTING → EFFECTUATED or CANNOT_POST, or else → RELEASED.
  */
-import type { ChildState } from '../../../model/names.ts';
+import type { ChildState, Decision } from '../../../model/names.ts';
 import type { Register } from '../contract/decision-log.ts';
 import type { HookCall } from './hooks.ts';
 import type { Alert, JournalStore } from './options.ts';
@@ -51,6 +51,19 @@ export interface OwedRelease extends Reservation {
   readonly attempts: number;
   /** When its first failed attempt began. */
   readonly failingSince?: number;
+}
+
+/** What names a child and its reservation to an operator. */
+export type NamedReservation = Pick<
+  Reservation,
+  'compositeId' | 'childId' | 'handleId' | 'reservationId' | 'reservationReference'
+>;
+
+/** A decision that the sink has read in the log of this `registerId`. `number` counts those of the journal. */
+export interface ObeyedDecision extends NamedReservation, Register {
+  readonly number: number;
+  readonly decision: Decision;
+  readonly registerId: string;
 }
 
 /** An alert about a child that only an operator can settle. */
@@ -103,6 +116,8 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
   readonly unsettled = this.rows.table<Notice>('unsettled', allAreLive);
   /** By composite and digest: the `registerId` of the log that answered first. */
   readonly registers = this.rows.table<string>('registers', noneIsLive);
+  /** The latest decisions, by the last digits of their numbers (`recent-decisions.ts`). */
+  readonly decisions = this.rows.table<ObeyedDecision>('decisions', allAreLive);
   /** By id: the handles that can never prepare again. */
   readonly consumed = this.rows.table<true>('consumed', noneIsLive);
   readonly revoked = this.rows.table<true>('revoked', noneIsLive);

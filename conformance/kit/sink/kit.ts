@@ -2,7 +2,7 @@
  * Puts the parts of a sink together, dispatches the methods of the contract, and recovers after a crash.
  *
  * To start a kit, set `handles.keys` and `clock.source`, await `open()`, and call `resume()`. In production, also call
- * `claim.begin()`. Under test, `initialize` sets the keys and resumes (`under-test.ts`).
+ * `claim.begin()` and `recent.begin()`. Under test, `initialize` sets the keys and resumes (`under-test.ts`).
  *
  * Work that can change a child's state runs in the child's turn. A query, or a change of one row, only pins its rows
  * (`rows.using`), which also delays the response until all changes are durable.
@@ -31,6 +31,7 @@ import { openChildren } from './open-children.ts';
 import type { Outside, Sink } from './options.ts';
 import { Prepare } from './prepare.ts';
 import { Provider } from './provider.ts';
+import { RecentDecisions } from './recent-decisions.ts';
 import { Reservations } from './reservations.ts';
 import { Retries } from './retries.ts';
 import { Timers } from './timers.ts';
@@ -78,6 +79,7 @@ export class Kit implements Sink {
   readonly reservations: Reservations = new Reservations(this);
   readonly effects: Effects = new Effects(this);
   readonly unposted: Unposted = new Unposted(this);
+  readonly recent: RecentDecisions = new RecentDecisions(this);
   readonly decisions: Decisions = new Decisions(this);
   readonly prepare: Prepare = new Prepare(this);
   readonly messages: Messages = new Messages(this);
@@ -135,6 +137,7 @@ export class Kit implements Sink {
   }
 
   close(): Promise<void> {
+    this.recent.stop();
     this.closing ??= this.timers.stop().then(async () => {
       await this.journal.rows.durable().catch(() => {});
       await this.outside.close();

@@ -10,6 +10,7 @@ import type { CompositeState, Decision } from '../../../model/names.ts';
 import { firstDueTime, named, preparing, promisedIn } from './children.ts';
 import { FIRST_PAUSE_MS } from './pacing.ts';
 import type { Answer, Child, Composite, Join, Listed, Ports, Receipt } from './ports.ts';
+import { recentlyDecided, restoreDecision } from './recent-decisions.ts';
 import { type Deadline, type Wait, Waits } from './waits.ts';
 
 const FINAL: readonly CompositeState[] = ['EFFECTUATED', 'ABORTED', 'STALLED', 'CONTAINED'];
@@ -17,6 +18,7 @@ const FINAL: readonly CompositeState[] = ['EFFECTUATED', 'ABORTED', 'STALLED', '
 const UNCOMMITTED: readonly CompositeState[] = ['NON_EFFECTIVE', 'ABORTED'];
 /** An effect may have been reversed, so no later answer makes the composite whole. */
 const SPLIT: readonly CompositeState[] = ['COMPENSATING', 'UNKNOWN', 'CONTAINED'];
+const CHECKS_AT_ONCE = 16;
 const PARTIAL_COMMIT = { reasonCode: 'EF-047' };
 /** Answers that no sink may give after this decision. Asking again will not mend them. */
 const CONTRADICTIONS: Readonly<Record<string, readonly string[]>> = {
@@ -28,6 +30,8 @@ const registerOf = ({ compositeId, compositeDigest }: Register): Register => ({ 
 
 export class Coordinator {
   readonly ports: Ports;
+  /** Resolves once the log is known to have the recent decisions of earlier incarnations. `resume` begins that check. */
+  logIsChecked: Promise<void> = Promise.resolve();
   private readonly joins = new Map<string, Join>();
   private readonly contradictions = new Set<string>();
   private readonly deadlines = new WeakMap<Join, Deadline>();
@@ -62,6 +66,23 @@ export class Coordinator {
       if (!join.isDone) void this.run(join, 'RESTART');
       else if (join.toSettle !== undefined) this.alert(join, join.toSettle.reasonCode, join.toSettle.message);
     }
+    this.logIsChecked = this.checkLog(recentlyDecided([...this.joins.values()]));
+  }
+
+  private async checkLog(decided: readonly Join[]): Promise<void> {
+    const { log, name } = this.ports;
+    const unchecked = decided.filter(({ isLogContrary }) => isLogContrary !== true).values();
+    const checkRest = async (): Promise<void> => {
+      for (const join of unchecked) {
+        const loss = await this.retry(() => restoreDecision(log, name, join));
+        if (loss?.isSplit === false) this.alert(join, 'LOG_LOSS', loss.message);
+        if (loss?.isSplit !== true) continue;
+        join.isLogContrary = true;
+        this.leaveToOperator(join, 'LOG_LOSS', loss.message);
+        await this.retry(async () => this.save(join));
+      }
+    };
+    await Promise.all(Array.from({ length: CHECKS_AT_ONCE }, checkRest));
   }
 
   effectuate(given: Composite): { readonly accepted: boolean; readonly reasonCode?: string } {

@@ -52,6 +52,8 @@ export interface Join {
   promises?: readonly Promised[];
   /** The identity of the log in which COMMIT was tried. No other log can say what became of that. */
   registerId?: string;
+  /** The log was found to have the opposite decision, and an operator was told. */
+  isLogContrary?: true;
   /** When it was accepted, and later when its votes were in. */
   since?: number;
   /** The alert with which it has ended, until an operator has settled it. */

@@ -98,6 +98,7 @@ export async function openSink(options: SinkOptions): Promise<Sink> {
     return made;
   });
   void kit.claim.begin();
+  void kit.recent.begin();
   if (kit.canReserve && log?.settings) kit.durability.watch('the log', log.settings, acceptSettings);
   if (journal.settings) kit.durability.watch('the journal', journal.settings.bind(journal), acceptSettings);
   void kit.resume();

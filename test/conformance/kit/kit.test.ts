@@ -55,6 +55,7 @@ describe('the journal', () => {
     expect((await store.load('live')).map(({ key }) => key)).toEqual([
       '["about","journal"]',
       '["counters","reservations"]',
+      ...children.map((_, index) => `["decisions","${index}"]`),
     ]);
     read.mockClear();
     expect(await sink.handle('sink.status', children[0])).toMatchObject({ state: 'EFFECTUATED' });

@@ -21,7 +21,7 @@ function started(hooks: (provider: Provider) => Partial<SinkOptions['hooks']>, r
       else rows.set(row.key, row);
   };
   const journal = { load: storeOver(rows).load, write };
-  return scene((provider) => ({ journal, retryMs: 1_000, hooks: { ...provider, ...hooks(provider) } }));
+  return scene((provider) => ({ journal, retryMs: 1_000, hooks: { ...provider, ...hooks(provider) } }), rows);
 }
 
 describe('one order, whose prepare is repeated every second for a minute,', () => {

@@ -12,11 +12,16 @@ import { KEYS, MemoryLog, Provider, ped, SINK_ID, storeOver } from './parties.ts
 /** Its time stands still, and none of its timers fires. */
 export const STILL: SinkClock = { now: () => 1_000, at: () => () => {} };
 
+/** A kit that starts again on the same rows finds the same decisions. */
+const decisionsByRows = new WeakMap<object, MemoryLog['decided']>();
+
 export async function scene(
   given: (provider: Provider) => Partial<SinkOptions> = () => ({}),
   rows = new Map<string, Row>(),
 ) {
   const [provider, log, alerts, issue] = [new Provider(), new MemoryLog(), [] as Alert[], ped()];
+  for (const decision of decisionsByRows.get(rows) ?? []) log.decided.set(...decision);
+  decisionsByRows.set(rows, log.decided);
   const usual = { sinkId: SINK_ID, hooks: provider, log, keys: KEYS, journal: storeOver(rows), retryMs: 5 };
   const sink = await createSink({ ...usual, alert: (alert) => void alerts.push(alert), ...given(provider) });
   onTestFinished(sink.close);

@@ -152,17 +152,14 @@ test.each([
     ['STALLED', says('CANNOT_POST'), 'STALLED'],
   ] as const) {
     fakeClock().setSystemTime(0);
-    const saved = new Map<string, Join>();
+    const [saved, log] = [new Map<string, Join>(), new MemoryLog()];
     for (const start of ['first', 'second']) {
       const told: Alert[] = [];
       const backAt = Date.now() + 70_000;
       const alert = (each: Alert) => (Date.now() < backAt ? fail() : void told.push(each));
-      const { coordinator } = life(
-        { 'sink.commit bank': says('CANNOT_POST'), 'sink.commit': commit },
-        saved,
-        undefined,
-        { alert },
-      );
+      const { coordinator } = life({ 'sink.commit bank': says('CANNOT_POST'), 'sink.commit': commit }, saved, log, {
+        alert,
+      });
       await pass(0);
       expect(coordinator.receipt(TRIP)?.state, start).toBe(state);
       await pass(80_000);

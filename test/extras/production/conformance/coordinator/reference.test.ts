@@ -66,8 +66,10 @@ test.each([
   };
   const join: Join = { composite, outcome: { state }, receipts: [], isDone: false };
   const [reversed, alerts]: [unknown[], string[]] = [[], []];
+  const log = new MemoryLog();
+  log.decided.set('trip', 'COMMIT');
   new Coordinator({
-    ...{ name: 'one', compensates: true, log: new MemoryLog() },
+    ...{ name: 'one', compensates: true, log },
     alert: ({ reasonCode }) => alerts.push(reasonCode),
     clock: { now: () => 0, until: () => new Promise(() => {}) },
     store: { all: () => [['trip', join]], save: () => {} },
