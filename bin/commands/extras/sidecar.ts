@@ -3,6 +3,7 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import { EXIT } from '../../../runs/exit.ts';
 import type { Report } from '../../../runs/extras/sidecar/server.ts';
 import { type SidecarOptions, startSidecar } from '../../../runs/extras/sidecar/sidecar.ts';
+import { usageError } from '../../../runs/input-error.ts';
 
 const between = (least: number, most: number) => (text: string) => {
   if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
@@ -70,7 +71,12 @@ export function sidecarCommand(): Command {
     .option('--quiet', 'do not log every answer')
     .addOption(underTest.choices(['sink', 'system']))
     .addHelpText('after', HELP)
-    .action(async (hooks: string, options: SidecarOptions & { readonly quiet?: true }) => {
+    .action(async (hooks: string, options: SidecarOptions & { readonly quiet?: true }, command: Command) => {
+      if (options.underTest !== undefined && command.getOptionValueSource('journal') === 'env')
+        throw usageError(
+          'FINALITY_SIDECAR_JOURNAL may name the journal of production, so a sidecar under test does not use it',
+          'Unset the variable, or give --journal.',
+        );
       const report: Report = (level, message, facts, written) => {
         if (options.quiet && message === 'answered') return;
         process.stderr.write(

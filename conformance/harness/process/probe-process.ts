@@ -38,8 +38,9 @@ export class ProbeProcess<M extends Published> {
     command: string,
     dataDir: string,
     responseTimeoutMs: number,
+    env?: NodeJS.ProcessEnv,
   ): Promise<ProbeProcess<M>> {
-    return new ProbeProcess(methods, startObserver(command, dataDir), responseTimeoutMs);
+    return new ProbeProcess(methods, startObserver(command, dataDir, env), responseTimeoutMs);
   }
 
   /** A failure of the probe is blamed on the adapter, not on the target. If an older probe refuses the `added` params, it is asked without them. */

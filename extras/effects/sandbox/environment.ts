@@ -3,6 +3,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { HARMLESS_VARIABLES, inheritedVariables } from '../../../conformance/io/launch/inherited.ts';
 import { shellWord } from '../../../conformance/io/launch/shell.ts';
 import { TRUST_STORE_PASSWORD } from './certificates.ts';
 import { BRIDGE, PRELOAD, PYTHON_PRELOAD } from './scripts.ts';
@@ -10,18 +11,6 @@ import type { Site } from './site.ts';
 
 export type Environment = Readonly<Record<string, string>>;
 
-/** They say where programs are installed and how text is encoded, and hold no credentials. */
-const INHERITED = [
-  'LANG',
-  'LC_ALL',
-  'TZ',
-  'USER',
-  'LOGNAME',
-  'JAVA_HOME',
-  'VIRTUAL_ENV',
-  'PYENV_ROOT',
-  'PYENV_VERSION',
-];
 const TRUST = ['NODE_EXTRA_CA_CERTS', 'SSL_CERT_FILE', 'REQUESTS_CA_BUNDLE', 'CURL_CA_BUNDLE', 'AWS_CA_BUNDLE'];
 
 export const urlOf = (site: Site, service: string): string => `http://127.0.0.1:${site.ports.get(service)}`;
@@ -44,10 +33,8 @@ export function environmentOf(
   own: Environment,
   { secrets, clock = {} }: { readonly secrets: Environment; readonly clock: Environment | undefined },
 ): Environment {
-  const inherited = [...INHERITED, ...(spec.passEnv ?? [])].flatMap((name) =>
-    process.env[name] === undefined ? [] : [[name, process.env[name]]],
-  );
-  const given: Environment = { ...secrets, ...Object.fromEntries(inherited), ...own };
+  const inherited = inheritedVariables([...HARMLESS_VARIABLES, ...(spec.passEnv ?? [])]);
+  const given: Environment = { ...secrets, ...inherited, ...own };
   const hasHosts = spec.services.some(({ host }) => host !== undefined);
   const { hostNames } = site.topology;
   const java = [

@@ -6,7 +6,7 @@ import { Process } from '../../../io/launch/process.ts';
 import { LineReader, lineOfJson } from '../../../io/lines.ts';
 import { Pieces } from '../wire/pieces.ts';
 import type { Wire, WireListener } from '../wire/wire.ts';
-import type { Incarnation, Target, Variables } from './target.ts';
+import type { Incarnation, Target } from './target.ts';
 
 /** How many characters of stderr are kept. */
 const LOG_KEPT = 64 * 1024;
@@ -23,19 +23,20 @@ export function stdioTarget(command: string, name = `stdio:${command}`): Target 
     needsFolder: true,
     severalAtOnce: true,
     takesVariables: true,
-    start: (dataDir, _, variables) => Promise.resolve(new ProcessIncarnation(command, dataDir, variables)),
+    start: (dataDir, _, variables) =>
+      Promise.resolve(new ProcessIncarnation(command, dataDir, { ...process.env, ...variables })),
   };
 }
 
 /** A command that only looks at the data folder of a target. */
-export const startObserver = (command: string, dataDir: string): Incarnation =>
-  new ProcessIncarnation(command, dataDir, {}, true);
+export const startObserver = (command: string, dataDir: string, env = process.env): Incarnation =>
+  new ProcessIncarnation(command, dataDir, env, true);
 
 class ProcessIncarnation implements Incarnation {
   private readonly process: Process;
 
-  constructor(command: string, dataDir: string, variables: Variables = {}, isObserver = false) {
-    this.process = new Process({ command, kind: 'peer', dataDir, isObserver, env: { ...process.env, ...variables } });
+  constructor(command: string, dataDir: string, env: NodeJS.ProcessEnv, isObserver = false) {
+    this.process = new Process({ command, kind: 'peer', dataDir, isObserver, env });
   }
 
   connect(listener: WireListener): Wire {

@@ -20,7 +20,7 @@ import { idSchema } from '../../../../model/composite/handle-format.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { nearestText } from '../../../../model/nearest-name.ts';
 import { type Answer, failure, type Members, request } from './calls.ts';
-import { PLACEHOLDER, type SinkEntry, type SystemFile, storesIn } from './file.ts';
+import { environmentOf, PLACEHOLDER, type SinkEntry, type SystemFile, storesIn } from './file.ts';
 import { Member } from './member.ts';
 import { withBuiltin } from './programs.ts';
 import { StoreLink, type StoreStrike } from './store-link.ts';
@@ -195,7 +195,16 @@ export class Deployment {
     const values = { ...urls, data: dataDir, ...(await this.linked(run, name)) };
     if (this.isOver) throw new CannotStart('the run is over');
     const command = (port: number) => filled(run, { ...values, port });
-    const member = new Member({ name, isStore, folder, dataDir, startMs: file.limits.startMs, ready, command });
+    const member = new Member({
+      name,
+      isStore,
+      folder,
+      dataDir,
+      env: environmentOf(file),
+      startMs: file.limits.startMs,
+      ready,
+      command,
+    });
     this.members.set(name, member);
     return member;
   }
@@ -271,7 +280,13 @@ export class Deployment {
     if (this.isOver) throw new CannotStart('the run is over');
     const inFolder = `cd ${shellWord(this.folder)} || exit 126; ${command}`;
     const responseTimeoutMs = Math.max(this.options.responseTimeoutMs, this.file.limits.startMs);
-    const reader = await ProbeProcess.start(PROBE_METHODS, inFolder, dataDir, responseTimeoutMs);
+    const reader = await ProbeProcess.start(
+      PROBE_METHODS,
+      inFolder,
+      dataDir,
+      responseTimeoutMs,
+      environmentOf(this.file),
+    );
     this.probes.push(reader);
     const { settleMs } = await reader.ask('probe.describe', {}).catch((error: Error) => {
       throw ofProbe(name, error);

@@ -1,5 +1,6 @@
 /** The system file: its schema, and what its parts must have in common. docs/extras/production/test-system.md explains it. */
 import * as z from 'zod';
+import { HARMLESS_VARIABLES, inheritedVariables } from '../../../../conformance/io/launch/inherited.ts';
 import { missing } from '../../../../conformance/io/libraries/optional.ts';
 import { actSchema } from '../../../../conformance/kit/contract/act.ts';
 import { bySchema, type LineOf } from '../../../../model/files/document.ts';
@@ -67,6 +68,13 @@ const systemSchema = z.strictObject({
     .record(z.string(), storeSchema)
     .default({})
     .describe('The databases that the harness starts and kills, by their names.'),
+  passEnv: z
+    .array(z.string().regex(/^[A-Za-z_]\w*$/))
+    .max(256)
+    .default([])
+    .describe(
+      'The names of your environment variables that the commands inherit, besides those of paths and languages.',
+    ),
   parallel: z
     .boolean()
     .default(false)
@@ -91,6 +99,23 @@ export type SystemFile = z.output<typeof systemSchema>;
 export type SinkEntry = z.output<typeof sinkSchema>;
 
 export const systemJsonSchema = (): object => z.toJSONSchema(systemSchema, { io: 'input' });
+
+/** Where a program finds its tools, its libraries and their caches. */
+const PATH_VARIABLES = [
+  'PATH',
+  'HOME',
+  'TMPDIR',
+  'LD_LIBRARY_PATH',
+  'PYTHONPATH',
+  'NODE_PATH',
+  'CLASSPATH',
+  'GOPATH',
+  'GOROOT',
+];
+
+/** The variables of every command. The user's shell may have a secret, or the URL of a journal in production. */
+export const environmentOf = ({ passEnv }: SystemFile): NodeJS.ProcessEnv =>
+  inheritedVariables([...PATH_VARIABLES, ...HARMLESS_VARIABLES, ...passEnv]);
 
 /** `${NAME}` belongs to the shell. */
 export const PLACEHOLDER = /(?<!\$)\{([A-Za-z][\w.-]*)\}/g;

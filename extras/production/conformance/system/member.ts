@@ -19,6 +19,7 @@ export interface MemberOptions {
   readonly isStore: boolean;
   readonly folder: string;
   readonly dataDir: string;
+  readonly env: NodeJS.ProcessEnv;
   readonly startMs: number;
   /** A text in its output that says that it serves. */
   readonly ready?: string | undefined;
@@ -61,6 +62,7 @@ export class Member {
       command: this.options.command(port),
       kind: 'program',
       cwd: folder,
+      env: this.options.env,
       dataDir,
       printed,
     });

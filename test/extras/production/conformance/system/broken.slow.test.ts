@@ -1,5 +1,5 @@
 /** A broken process of a system gets a sentence that names it. */
-import { afterAll, afterEach, expect, test } from 'vitest';
+import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { ownProgram } from '../../../../../conformance/harness/process/targets/own-program.ts';
 import { doctor } from '../../../../../runs/library/doctor.ts';
 import { folder } from '../../../../bin/folder.ts';
@@ -32,6 +32,13 @@ const BROKEN: readonly (readonly [says: RegExp, changed: Changed])[] = [
 test.each(sample(BROKEN, 7))('a broken process exits 3: %s', async (says, changed) => {
   const { exitCode, result } = await played(changed);
   expect([exitCode, result.cases[0]?.verdict]).toMatchObject([3, { why: expect.stringMatching(says) }]);
+});
+
+test('no process inherits a variable that the file does not name', async () => {
+  vi.stubEnv('OF_PRODUCTION', '5');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { result } = await played({ hotel: `sh -c 'exit 1$OF_PRODUCTION' {port}` });
+  expect(result.cases[0]?.verdict).toMatchObject({ why: expect.stringContaining('hotel exited with code 1 ') });
 });
 
 const CULPRITS: readonly (readonly [step: string, changed: Changed])[] = [
