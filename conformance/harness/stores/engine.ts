@@ -12,6 +12,8 @@ export interface Account {
   readonly user: string;
   readonly password: string;
   readonly tls?: ConnectionOptions;
+  /** Of MySQL beyond loopback: its key may be fetched without TLS, although a machine on the way could replace it. */
+  readonly allowPublicKeyRetrieval?: boolean;
 }
 
 /** A connection of the harness itself. */

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { join } from 'node:path';
+import { isBeyondLoopback } from '../../io/address.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import { optionalLibrary } from '../../io/libraries/optional.ts';
 import { isObject } from '../../io/values.ts';
@@ -107,7 +108,7 @@ export const MYSQL: Engine = {
     };
   },
   stopSignal: 'SIGKILL',
-  async connect({ address, user, password, tls }, database) {
+  async connect({ address, user, password, tls, allowPublicKeyRetrieval = false }, database) {
     const { createConnection } = await driver();
     const where = 'path' in address ? { socketPath: address.path } : address;
     /** The driver hands these on to `tls.connect`, and its own type for them is narrower. */
@@ -118,6 +119,7 @@ export const MYSQL: Engine = {
       ...where,
       ...login,
       ...ssl,
+      allowPublicKeyRetrieval: allowPublicKeyRetrieval || !isBeyondLoopback(address),
       connectTimeout: START_MS,
       supportBigNumbers: true,
     });

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import { decoded } from '../../../model/lenient.ts';
+import { isBeyondLoopback, SILENT_ON_TLS } from '../../io/address.ts';
 import { CouldNotRun } from '../../io/could-not-run.ts';
 import type { Account, Engine } from './engine.ts';
 
@@ -38,7 +39,10 @@ export function serverAt(written: string, variable: string, engine: Engine): Ser
   const port = Number(take('port') ?? (url.port || engine.port));
   const address = host.startsWith('/') ? { path: engine.socketAt(host, port) } : { host, port };
   const login = { user: take('user') ?? decoded(url.username), password: take('password') ?? decoded(url.password) };
-  const mode = (take('sslmode', 'ssl-mode', 'sslMode', 'ssl') ?? 'disable').toLowerCase();
+  const statedMode = take('sslmode', 'ssl-mode', 'sslMode', 'ssl');
+  if (statedMode === undefined && login.password !== '' && isBeyondLoopback(address))
+    throw new CouldNotRun('adapter', `${variable} cannot be used: ${SILENT_ON_TLS.reason}; ${SILENT_ON_TLS.remedy}`);
+  const mode = (statedMode ?? 'disable').toLowerCase();
   const [, tries] = MODES.find(([words]) => words.test(mode)) ?? [];
   const known = 'disable, allow, prefer, require, verify-ca or verify-full';
   if (tries === undefined) throw new CouldNotRun('adapter', `the sslmode of ${variable} is unknown: write ${known}`);
@@ -52,8 +56,10 @@ export function serverAt(written: string, variable: string, engine: Engine): Ser
       ...(!checksName && { checkServerIdentity: () => undefined }),
     };
   };
+  /** The program's driver needs this parameter too, so it is not taken. */
+  const key = parameters.get('allowPublicKeyRetrieval') === 'true' && { allowPublicKeyRetrieval: true };
   return {
-    accounts: tries.map((isTls) => ({ address, ...login, ...(isTls && 'host' in address && { tls: tls() }) })),
+    accounts: tries.map((isTls) => ({ address, ...login, ...key, ...(isTls && 'host' in address && { tls: tls() }) })),
     database: take('dbname') ?? (decoded(url.pathname.slice(1)) || undefined),
     unused: [...parameters.keys()],
   };

@@ -1,28 +1,20 @@
 /** How a running system gets to a store: by the same URLs as the suite, and with nothing in between. */
 import type { Client } from 'pg';
-import { isLoopback } from '../../../conformance/io/address.ts';
 import { Connector } from './connector.ts';
 import { ETCD } from './etcd.ts';
 import { configOf, POSTGRES, refuseStandby } from './postgres.ts';
 import { closingOnError, type Store } from './store.ts';
-import { readTls } from './tls.ts';
+import { readStatedTls } from './tls.ts';
 import { readUrl } from './url.ts';
-
-const SILENT_ON_TLS =
-  'it names another machine and says nothing of TLS, so others on the network could read the login and forge answers; add ?sslmode=verify-full, or ?sslmode=disable if only trusted machines are on that network';
 
 /** It connects to nothing yet. `what` begins the message about a URL that cannot be read. */
 function wayTo(store: Store, url: string, what: string) {
   const read = readUrl(url, store, process.env);
-  const isRemote = read.ok && read.value.endpoints.some((at) => 'host' in at && !isLoopback(at.host));
-  /** The defaults of the stores' own clients check no certificate, so there is no default for another machine. */
-  const defaults = isRemote ? { ...store, transports: [] } : store;
-  const transports = read.ok ? readTls(read.value, defaults, process.env) : read;
+  const transports = read.ok ? readStatedTls(read.value, store, process.env) : read;
   if (!transports.ok || !read.ok) {
     const [problem] = transports.ok ? [] : transports.problems;
     throw new Error(`${what}: ${problem?.reason}; ${problem?.remedy}`);
   }
-  if (transports.value.length === 0) throw new Error(`${what}: ${SILENT_ON_TLS}`);
   return { store, url: read.value, transports: transports.value };
 }
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, createSecureContext } from 'node:tls';
-import type { Address } from '../../../conformance/io/address.ts';
+import { type Address, isBeyondLoopback, SILENT_ON_TLS } from '../../../conformance/io/address.ts';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import type { Environment, StoreUrl, UrlDefaults } from './url.ts';
 
@@ -105,6 +105,18 @@ export function readTls(
     ),
   );
 }
+
+/** Like `readTls`, but there is no default for another machine. */
+export const readStatedTls: typeof readTls = (url, store, environment) => {
+  const transports = readTls(
+    url,
+    url.endpoints.some(isBeyondLoopback) ? { ...store, transports: [] } : store,
+    environment,
+  );
+  return transports.ok && transports.value.length === 0
+    ? refused('', SILENT_ON_TLS.reason, SILENT_ON_TLS.remedy)
+    : transports;
+};
 
 const KEY_REMEDY = 'name the certificate with sslcert and its key with sslkey, and give sslpassword if the key has one';
 

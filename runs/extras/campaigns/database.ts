@@ -4,6 +4,7 @@
  */
 import pg from 'pg';
 import type * as z from 'zod';
+import { isLoopback, SILENT_ON_TLS } from '../../../conformance/io/address.ts';
 import { type InputProblem, type Parsed, parsed, refused } from '../../../model/input.ts';
 import { EXIT, type ExitCode } from '../../exit-code.ts';
 import { systemReason } from '../../files.ts';
@@ -141,7 +142,10 @@ function urlOf(text: string | undefined): Parsed<string> {
     const { database, host } = new pg.Client({ connectionString: text });
     /** Cut at a character of the password, its rest is taken for something that would be shown. */
     const isCut = [database, host].some((part) => part?.includes('@')) || (text.includes('@') && !hasUser(text));
-    return isCut ? bad : parsed(text);
+    if (isCut) return bad;
+    const statesTls = /[?&]ssl(mode|rootcert)?=/.test(text) || process.env.PGSSLMODE !== undefined;
+    const isRemote = !host.startsWith('/') && !isLoopback(host.replace(/^\[|\]$/g, ''));
+    return isRemote && !statesTls ? refused('', SILENT_ON_TLS.reason, SILENT_ON_TLS.remedy) : parsed(text);
   } catch (error) {
     if ((error as { readonly code?: unknown }).code === 'ERR_INVALID_URL' || error instanceof URIError) return bad;
     return refused('', `a file that it names: ${systemReason(error)}`, 'check sslrootcert, sslcert and sslkey');

@@ -11,7 +11,7 @@ import { type Parsed, parsed, refused } from '../../../../../model/input.ts';
 import { CannotConnect, Connector } from '../../../log/connector.ts';
 import { STORES } from '../../../log/index.ts';
 import { messageOf, type Store } from '../../../log/store.ts';
-import { readTls, tlsText } from '../../../log/tls.ts';
+import { readStatedTls, readTls, tlsText } from '../../../log/tls.ts';
 import { readUrl } from '../../../log/url.ts';
 import { TcpProxy } from '../../tcp-proxy.ts';
 import { type Introduced, logTarget } from '../log-target.ts';
@@ -40,7 +40,13 @@ export function storeTarget(name: string, commands: HttpCommands): Parsed<Target
     : `${mistake === undefined && plus !== undefined ? `${kind}+${plus}` : kind}://${rest.replace(/^\/\//, '')}`;
   const url = readUrl(address, store, process.env);
   if (!url.ok) return url;
-  const transports = readTls(url.value, store, process.env);
+  /** A token may stand in the place of the user, and a client may take a password from a variable or a file. */
+  const mayLogIn = url.value.user !== '' || url.value.password !== '' || store.variables !== undefined;
+  const transports = (mayLogIn && commands.start === undefined ? readStatedTls : readTls)(
+    url.value,
+    store,
+    process.env,
+  );
   if (!transports.ok) return transports;
   const standby = commands.standby === undefined ? undefined : readUrl(commands.standby, { port: store.port }, {});
   if (standby?.ok === false || (standby === undefined && (commands.cut ?? commands.failover) !== undefined))

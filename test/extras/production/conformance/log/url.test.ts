@@ -75,10 +75,10 @@ describe('TLS', () => {
 });
 
 test.each([
-  'postgresql://h/app',
-  'postgresql+psycopg://h/app',
-  'postgres+one-statement:postgresql://h/app',
-  'postgres:postgres://h/app',
+  'postgresql://localhost/app',
+  'postgresql+psycopg://localhost/app',
+  'postgres+one-statement:postgresql://localhost/app',
+  'postgres:postgres://localhost/app',
   'rediss://h',
   'valkey://h',
   'redis:unix:///run/redis.sock',
@@ -105,3 +105,12 @@ test.each([
   const refusal = JSON.stringify(storeTarget(name, {}));
   expect([refusal.includes(said), refusal.includes('hunter2')]).toEqual([true, false]);
 });
+
+test.each(['postgres://db.example/app', 'redis://app:secret@db.example', 'mysql://app:secret@db.example/app'])(
+  '%s is a target only if it says whether it has TLS, or if the test starts it',
+  (name) => {
+    expect(JSON.stringify(storeTarget(name, {}))).toContain('says nothing of TLS');
+    expect(storeTarget(`${name}?sslmode=disable`, {})).toMatchObject({ ok: true });
+    expect(storeTarget(name, { start: 'true' })).toMatchObject({ ok: true });
+  },
+);
