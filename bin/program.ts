@@ -3,6 +3,7 @@
  * exit code and a sentence, never as a stack trace.
  */
 import { Command, CommanderError, Help, Option } from 'commander';
+import { exemptLoopbackFromProxies } from '../conformance/io/proxies.ts';
 import { removeOutputsNamedIn } from '../runs/earlier-outputs.ts';
 import { EXIT, notWritten } from '../runs/exit.ts';
 import { systemReason } from '../runs/files.ts';
@@ -113,6 +114,7 @@ process.stderr.on('error', () => {});
 process.on('uncaughtException', (error) => process.exit(exitCodeOf(error)));
 
 watchSignals();
+exemptLoopbackFromProxies();
 
 const { before, command } = commandLine(process.argv.slice(2));
 /** Loaded only for the commands that need it. */

@@ -1,6 +1,6 @@
 /**
  * A run that is refused, is killed or cannot write must not leave the green report of the run before it. So each run begins by
- * removing the reports, the page and the tables that it is asked to write. Any file that we have not written stays.
+ * removing the reports, the page, the tables and the record that it is asked to write. Any file that we have not written stays.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { normalize } from 'node:path';
@@ -16,11 +16,15 @@ const OUR_CTRF = /^\{\s*"reportFormat":\s*"CTRF",[^{]*"generatedBy":\s*"composit
 const OUR_SARIF =
   /^\{\s*"\$schema":\s*"[^"]*sarif[^[]*\[\s*\{\s*"tool":\s*\{\s*"driver":\s*\{\s*"name":\s*"composite-finality"/;
 
+/** A record without its end is green for nobody, and `--resume` may still need it. */
+const OUR_ENDED_RECORD = /^\{"format":"composite-finality\/events".*\n\{"event":"finished"[^\n]*\s*$/s;
+
 /** By option: the kinds of file that it writes. `output` is that of `finality report`, and `summary` that of `finality gate`. */
 const KINDS = {
   junit: [OUR_JUNIT],
   html: [OUR_PAGE],
   tables: [OUR_TABLES],
+  events: [OUR_ENDED_RECORD],
   output: [OUR_JUNIT, OUR_PAGE, OUR_MARKDOWN, OUR_JSON, OUR_CTRF, OUR_SARIF],
   summary: [OUR_MARKDOWN],
 } as const;
@@ -49,10 +53,13 @@ function removeOurs(path: string, kinds: readonly RegExp[]): void {
 }
 
 /** For the options of a function of the library. */
-export function removeEarlierOutputs(options: { readonly [Option in 'junit' | 'html' | 'tables']?: unknown }): void {
-  for (const option of ['junit', 'html', 'tables'] as const) {
+export function removeEarlierOutputs(
+  options: { readonly [Option in 'junit' | 'html' | 'tables' | 'events' | 'resume']?: unknown },
+): void {
+  for (const option of ['junit', 'html', 'tables', 'events'] as const) {
     const path = options[option];
-    if (typeof path === 'string') removeOurs(path, KINDS[option]);
+    const isResumed = option === 'events' && options.resume === true;
+    if (typeof path === 'string' && !isResumed) removeOurs(path, KINDS[option]);
   }
 }
 
@@ -61,7 +68,9 @@ export function removeOutputsNamedIn(line: readonly string[]): void {
   if (line.includes('--help') || line.includes('-h')) return;
   const words = line.flatMap((word) => /^(--[\w-]+)=(.*)$/s.exec(word)?.slice(1) ?? word);
   const inputs = words.filter((_, index) => !Object.keys(KINDS).some((option) => words[index - 1] === `--${option}`));
-  const isInput = (path: string): boolean => inputs.some((word) => normalize(word) === normalize(path));
+  const resumed = words.filter((_, index) => words.includes('--resume') && words[index - 1] === '--events');
+  const isInput = (path: string): boolean =>
+    [...inputs, ...resumed].some((word) => normalize(word) === normalize(path));
   for (const [option, kinds] of Object.entries(KINDS))
     for (const path of words.filter((_, index) => words[index - 1] === `--${option}`))
       if (!isInput(path)) removeOurs(path, kinds);

@@ -2,6 +2,7 @@
  * What every function of the library does first with its options. It removes the outputs of an earlier run, and refuses a misspelt
  * option, which would leave a check out in silence.
  */
+import { exemptLoopbackFromProxies } from '../../conformance/io/proxies.ts';
 import { misspeltName } from '../../model/nearest-name.ts';
 import { removeEarlierOutputs } from '../earlier-outputs.ts';
 import { usageError } from '../input-error.ts';
@@ -129,14 +130,19 @@ function refuseMisspellingsOf(own: readonly string[], caller: string, options: o
   }
 }
 
-export function beginWithOptions(caller: keyof typeof OPTIONS_OF, options: object): void {
+function begin(options: object): void {
   removeEarlierOutputs(options);
+  exemptLoopbackFromProxies();
+}
+
+export function beginWithOptions(caller: keyof typeof OPTIONS_OF, options: object): void {
+  begin(options);
   refuseMisspellingsOf(OPTIONS_OF[caller], caller, options);
 }
 
 /** The same for the options of a suite. An unknown name that is no misspelling gets a warning. */
 export function checkOptionNames(caller: string, options: object, further: readonly string[] = []): void {
-  removeEarlierOutputs(options);
+  begin(options);
   const known = [...Object.keys(SUITE_OPTIONS), ...further];
   refuseMisspellingsOf(known, caller, options);
   for (const name of Object.keys(options).filter((each) => !known.includes(each)))

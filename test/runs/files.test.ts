@@ -56,6 +56,9 @@ test.each([
   ['html', '<!doctype html>\n<body>my page</body>', true],
   ['tables', '{"format":"composite-finality/tables"}', false],
   ['tables', '{"format":"composite-finality/composite"}', true],
+  ['events', '{"format":"composite-finality/events"}\n{"event":"finished","exitCode":0}\n', false],
+  ['events', '{"format":"composite-finality/events"}\n{"event":"began"}\n', true],
+  ['events', '{"format":"mine"}\n{"event":"finished"}\n', true],
 ])('when a run with --%s begins, the file %j stays: %s', (option, text, stays) => {
   const at = folder();
   fs.symlinkSync('file', at('link'));
