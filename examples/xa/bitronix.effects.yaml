@@ -5,7 +5,7 @@ services:
   program: { run: "sh bitronix.sh", port: "env:PORT" }
   database:
     kind: mysql
-    setup: mariadb -h{database.host} -P{database.port} -u{database.user} --password={database.password} {database.name} < setup.sql
+    setup: mariadb --no-defaults --skip-ssl -h{database.host} -P{database.port} -u{database.user} --password={database.password} {database.name} < setup.sql
 env:
   JDBC_URL: "jdbc:mariadb://{database.host}:{database.port}"
   DATABASE: "{database.name}"

@@ -7,7 +7,7 @@ services:
   db:
     kind: mysql
     env: BANK_URL
-    setup: mariadb -h{db.host} -P{db.port} -u{db.user} --password={db.password} {db.name} < setup.sql
+    setup: mariadb --no-defaults --skip-ssl -h{db.host} -P{db.port} -u{db.user} --password={db.password} {db.name} < setup.sql
 actions:
   transfer: { call: "POST /transfers/{order}" }
 books:

@@ -12,6 +12,10 @@ import { actionOf, has, isLater, type Node, type Operation, parentOf, shapeOf } 
 import { listOf, Schemas } from './schemas.ts';
 import { ABORTS, COMMITS, ENVELOPE, HOLDS, MAKES, REGISTERS, UNDOES, WEBHOOK } from './words.ts';
 
+const TOKEN_HEADER = /^(authorization|(x[-_])?((access|auth|session|user)[-_]?)?(token|jwt))$/i;
+
+const plainName = (name: string): string => name.toLowerCase().replaceAll('_', '');
+
 export function openApiRecording(document: Node): Parsed<Recording> {
   const client = new MadeUpClient(document);
   const { api } = client;
@@ -57,6 +61,7 @@ class MadeUpClient {
   private readonly responses = new Map<Operation, unknown>();
   private links: readonly Link[] = [];
   private isLoggingIn = false;
+  private isLoggedIn = false;
   /** The last amount of the present order. */
   private amount: unknown = Infinity;
   private orderBegins = 0;
@@ -76,6 +81,7 @@ class MadeUpClient {
     this.isLoggingIn = true;
     for (const operation of [posts.find(has(REGISTERS)), login]) if (operation !== undefined) this.send(operation);
     this.isLoggingIn = false;
+    this.isLoggedIn = true;
   }
 
   /** What an operation undoes or commits is made first, by an operation on the same thing. Then that thing is read. */
@@ -132,7 +138,7 @@ class MadeUpClient {
     const linkedId = link && this.ids.get(link.earlier);
     const isLinked = ({ name }: Node) => name === link?.sent;
     const exampleOf = (each: Node) =>
-      String(isLinked(each) ? linkedId : this.schemas.sample(each, String(each.name), true));
+      this.tokenFor(each) ?? String(isLinked(each) ? linkedId : this.schemas.sample(each, String(each.name), true));
     const withLinkedId = (json: unknown) =>
       link && leavesOf(json).some(([name]) => isLinked({ name }))
         ? withField(json, link.sent.split('.'), linkedId)
@@ -141,7 +147,8 @@ class MadeUpClient {
       parameters
         .filter(
           (each) =>
-            each.in === place && (each.required === true || isLinked(each) || /idempoten/i.test(String(each.name))),
+            each.in === place &&
+            (each.required === true || isLinked(each) || this.tokenFor(each) || /idempoten/i.test(String(each.name))),
         )
         .map((each): [string, string] => [
           place === 'header' ? String(each.name).toLowerCase() : String(each.name),
@@ -178,6 +185,12 @@ class MadeUpClient {
       isFirst: this.exchanges.length === this.orderBegins,
     });
     return id;
+  }
+
+  /** Some documents list the header of the login's token as a parameter, and have no security scheme. */
+  private tokenFor({ name, in: place }: Node): string | undefined {
+    if (place !== 'header' || !this.isLoggedIn || !TOKEN_HEADER.test(String(name))) return undefined;
+    return /^authorization$/i.test(String(name)) ? `Bearer ${this.token}` : this.token;
   }
 
   /**
@@ -243,6 +256,7 @@ class MadeUpClient {
       this.links.find(({ earlier }) => earlier === operation)?.given ??
       names.find((each) => parameter?.endsWith(each.toLowerCase())) ??
       names.find((each) => each === 'id' && !isLogin) ??
+      names.find((each) => parameter !== 'id' && plainName(each.replace(/.*\./, '')) === plainName(parameter ?? '?')) ??
       names.find(isWrappedId) ??
       wanted.flatMap((pattern) => names.filter((each) => pattern.test(each)))[0] ??
       (isLogin ? 'token' : 'id');

@@ -63,16 +63,15 @@ export function withHostNames(containers: readonly Container[], { guess }: Proje
   });
 }
 
-function aliasesOf({ name, written }: Container, all: readonly Container[]): readonly string[] {
+export function ownAliasesOf(written: Container['written']): readonly string[] {
   const networks = Array.isArray(written.networks) ? [] : Object.values(written.networks ?? {});
-  const links = all.flatMap((other) => other.written.links ?? []).map((link) => link.split(':'));
-  const aliases = [
-    written.container_name,
-    written.hostname,
-    ...networks.flatMap((network) => network?.aliases ?? []),
-    ...links.map(([target, alias]) => (target === name ? alias : undefined)),
-  ];
+  const aliases = [written.container_name, written.hostname, ...networks.flatMap((network) => network?.aliases ?? [])];
   return aliases.flatMap((alias) => alias || []);
+}
+
+function aliasesOf({ name, written }: Container, all: readonly Container[]): readonly string[] {
+  const links = all.flatMap((other) => other.written.links ?? []).map((link) => link.split(':'));
+  return [...ownAliasesOf(written), ...links.flatMap(([target, alias]) => (target === name && alias) || [])];
 }
 
 function freeNameLike(refused: string, isFree: (name: string) => boolean): string {

@@ -78,7 +78,7 @@ function setupOf(
   const client =
     kind === 'postgres'
       ? `psql -q -v ON_ERROR_STOP=1 {${name}.url}`
-      : `mariadb -h{${name}.host} -P{${name}.port} -u{${name}.user} --password={${name}.password} {${name}.name}`;
+      : `mariadb --no-defaults --skip-ssl -h{${name}.host} -P{${name}.port} -u{${name}.user} --password={${name}.password} {${name}.name}`;
   const scripts = filesIn(INIT_FOLDER, mounts, files);
   if (scripts.length === 0 && mounts.some(({ inContainer }) => inContainer.startsWith(INIT_FOLDER)))
     guess(`${name}: no script was found for ${INIT_FOLDER}. Add a "setup" that makes the tables.`);

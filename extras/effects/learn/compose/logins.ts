@@ -68,8 +68,8 @@ export function withoutSecrets(
   if (madeUp.size > 0)
     guess(`The passwords in ${[...madeUp].join(', ')} are made up. Keep them: the harness's own servers take them.`);
   const passEnv = [...valuesByVariable.keys()];
-  for (const name of passEnv)
-    guess(`${name} stands for a secret, so it is under "passEnv". Set it when you run the test.`);
+  if (passEnv.length > 0)
+    guess(`These may be secret, so they are under "passEnv": ${passEnv.join(', ')}. Set them when you run the test.`);
   return { services, passEnv };
 }
 

@@ -11,6 +11,8 @@ export const MADE_UP_PASSWORD = 'made-up-password';
 /** A token has only letters and digits, so that it needs no quotes in a command or a URL. */
 const TOKEN = /FINALITYSECRET(\d+)X/g;
 
+export const withoutTokens = (text: string): string => text.replace(TOKEN, '');
+
 const CREDENTIAL =
   /secret|token|passw(?:or)?d|passphrase|apikey|credential|requirepass|_pwd|auth$|(?<!by|com)pass$|mnemonic|seed_?(?:phrase|words)/;
 const CREDENTIAL_WORD = /(?:^|_)(?:keys?|pass|pw|salt|pepper|creds)\d*(?:_|$)/;

@@ -1,14 +1,21 @@
-/** The values that a Compose file takes from `.env`, from `env_file` and from the environment, with tokens for their secrets. */
+/** The values that a Compose file takes from `.env`, from `env_file` and from the environment, with tokens in place of all that may be secret. */
 import { relative, resolve } from 'node:path';
 import { isObject } from '../../../../conformance/io/values.ts';
 import { type EnvEntry, readEnvFile } from './env-file.ts';
+import { ownAliasesOf } from './hosts.ts';
 import { joined, type Lookup, type Piece, piecesOf } from './interpolation.ts';
 import { mapValues, type Project, type Variables } from './project.ts';
 import { type ComposeService, composeSchema, type EnvFileField, pairsOf } from './schema.ts';
 import { isCredential, type Secrets, secretSpansIn } from './secrets.ts';
+import { isWiring } from './wiring.ts';
 
 /** A repository often has only a sample of a file with variables. */
 const SAMPLE_ENDINGS = ['.example', '.sample', '.template', '.dist'];
+
+/** Whether the text at `name`, in this field of a service, can get into the draft. */
+const isCopied = (field: string, name: string): boolean =>
+  ['environment', 'command', 'entrypoint', 'healthcheck'].includes(field) ||
+  (field === 'build' && !['build', 'context', 'dockerfile', 'target'].includes(name));
 
 export class ProjectVariables {
   private readonly project: Project;
@@ -20,6 +27,9 @@ export class ProjectVariables {
   /** Those of the environment and of `.env`. */
   readonly lookup: Lookup;
   private readonly ofIncludedServices = new Map<string, Lookup>();
+
+  /** The names of the services, and the host names that they are given. */
+  private readonly hosts = new Set<string>();
 
   constructor(project: Project, secrets: Secrets, environment: Readonly<Record<string, string | undefined>>) {
     this.project = project;
@@ -43,10 +53,15 @@ export class ProjectVariables {
     const plain = this.mapTemplates(document, (name, template, lookup) =>
       joined(this.inspected(name, template, lookup)),
     );
-    const services = Object.values(composeSchema.safeParse(plain).data?.services ?? {});
+    const byName = composeSchema.safeParse(plain).data?.services ?? {};
+    const services = Object.values(byName);
+    for (const [name, service] of Object.entries(byName))
+      for (const host of [name, ...ownAliasesOf(service)]) this.hosts.add(host);
     const entries = services.flatMap(envFilesOf).flatMap((file) => this.entriesOf(file) ?? []);
     for (const { name, template } of entries) this.inspected(name, template, this.lookup);
-    return this.mapTemplates(document, (name, template, lookup) => this.filled(name, template, lookup));
+    return this.mapTemplates(document, (name, template, lookup, field) =>
+      this.filled(name, template, lookup, !isCopied(field, name)),
+    );
   }
 
   /** What a service gets from `env_file` and `environment`. */
@@ -59,8 +74,7 @@ export class ProjectVariables {
       if (entries === undefined && String(file.required) !== 'false')
         this.project.guess(`${serviceName}: its env_file ${file.path} cannot be read. Add its variables under "env".`);
       for (const { name, template } of entries ?? []) {
-        const value = this.filled(name, template, lookup);
-        env.set(name, this.hidden(name, value));
+        env.set(name, this.hiddenUnlessWiring(name, this.filled(name, template, lookup)));
       }
     }
     for (const [name, value] of pairsOf(service.environment)) {
@@ -82,11 +96,17 @@ export class ProjectVariables {
     return lookup;
   }
 
-  private mapTemplates(document: unknown, change: (name: string, template: string, lookup: Lookup) => string): unknown {
+  private mapTemplates(
+    document: unknown,
+    change: (name: string, template: string, lookup: Lookup, field: string) => string,
+  ): unknown {
     if (!isObject(document) || !isObject(document.services) || Array.isArray(document.services)) return document;
     const services = mapValues(document.services, (service, serviceName) => {
       const lookup = this.ofIncludedServices.get(serviceName) ?? this.lookup;
-      return mapStrings(service, '', (template, name) => change(name, template, lookup));
+      if (!isObject(service) || Array.isArray(service)) return service;
+      return mapValues(service, (value, field) =>
+        mapStrings(value, field, (template, name) => change(name, template, lookup, field)),
+      );
     });
     return { ...document, services };
   }
@@ -126,16 +146,25 @@ export class ProjectVariables {
     return pieces;
   }
 
-  private filled(name: string, template: string, lookup: Lookup): string {
+  /** `isLayout`: the draft does not copy the text, but finds ports, files and images by it. */
+  private filled(name: string, template: string, lookup: Lookup, isLayout = false): string {
     const textOf = ({ text, variable, isUnset }: Piece): string => {
       if (variable === undefined) return text;
-      if (!isUnset) return this.hidden(variable, text);
+      const isFromComposeFile = lookup(variable) !== text || variable === 'PWD';
+      if (!isUnset)
+        return isLayout || isFromComposeFile ? this.hidden(variable, text) : this.hiddenUnlessWiring(variable, text);
       if (this.usedAsSecret.has(variable) || isCredential(variable, ''))
         return this.secrets.tokenFor(variable, undefined);
       this.project.guess(`${variable} is not set, so it was taken as empty. Set it in .env, and draft again.`);
       return '';
     };
     return this.inspected(name, template, lookup).map(textOf).join('');
+  }
+
+  /** No name or form tells a secret. So a value is copied only if it says how the services reach each other, and then without passwords. */
+  private hiddenUnlessWiring(name: string, value: string): string {
+    const hidden = this.hidden(name, value);
+    return isWiring(name, hidden, this.hosts) ? hidden : this.secrets.tokenFor(name, value);
   }
 
   private hidden(name: string, value: string): string {

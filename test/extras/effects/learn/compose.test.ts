@@ -120,7 +120,7 @@ it.each([
 it('runs the scripts that are copied into the image of a database', () => {
   const files = { 'db/Dockerfile': 'FROM mysql:8\nCOPY *.sql /docker-entrypoint-initdb.d/', 'db/a b.sql': '' };
   expect(draftOf({ db: { build: 'db' } }, { files }).services.db?.setup).toMatch(
-    /^mariadb -h\{db.host\} .* < 'db\/a b.sql'$/,
+    /^mariadb --no-defaults --skip-ssl -h\{db.host\} .* < 'db\/a b.sql'$/,
   );
 });
 
@@ -162,9 +162,10 @@ it('interpolates as Compose does', () => {
     '$JOINED',
     '$NO',
   ];
-  const app = { build: '.', environment: { ALL: written.join('|') } };
+  const app = { build: '.', env_file: written.join('|'), environment: { ALL: '$A|$B' } };
   const { services, guessed } = draftOf({ app }, { files, environment: { A: 'shell' } });
-  expect(services.app?.env).toEqual({ ALL: 'shell|d||file|e|$A|$A|shell-file|' });
+  expect(guessed.join()).toContain('env_file shell|d||file|e|$A|$A|shell-file| cannot');
+  expect(services.app?.env).toEqual({ ALL: '{env.A}|{env.B}' });
   expect(guessed.join()).toContain('NO is not set');
 });
 
@@ -203,14 +204,27 @@ it('says what to do about a shared volume, a call to the machine, and an empty v
     expect(guessed).toContainEqual(expect.stringMatching(line));
 });
 
+it('copies no value of an env_file or of .env, whatever its name and form', () => {
+  const files = { 'a.env': 'PEPPER=planted\nSEED=planted words\nHOOK=https://x.test/planted', '.env': 'SALT=planted' };
+  const draft = textOfDraft(
+    { services: { app: { build: '.', env_file: 'a.env', command: 'serve $SALT' } } },
+    { files },
+  );
+  expect([draft.includes('planted'), parse(draft).passEnv.toSorted()]).toEqual([
+    false,
+    ['HOOK', 'PEPPER', 'SALT', 'SEED'],
+  ]);
+});
+
 it('reads raw and optional files, escaped quotes and long numbers', () => {
   const compose = `services:
   app:
     build: .
     env_file: [a.env, { path: raw.env, format: raw }, { path: none.env, required: false }]
     environment: { LONG: 12345678901234567891, DEEP: "${'${A:-'.repeat(5_000)}${'}'.repeat(5_000)}" }`;
-  const draft = textOfDraft(compose, { files: { 'a.env': "A='it\\'s'", 'raw.env': 'B="$A" # c' } });
-  expect(parse(draft).services.app.env).toMatchObject({ A: "it's", B: '"$A" # c', LONG: '12345678901234567891' });
+  const draft = textOfDraft(compose, { files: { 'a.env': "A='it\\'s'\nPORT='80' # c", 'raw.env': 'RAW_PORT="80"' } });
+  expect(parse(draft).services.app.env).toMatchObject({ PORT: '80', LONG: '12345678901234567891' });
+  expect(parse(draft).passEnv).toEqual(['A', 'RAW_PORT']);
   expect(draft).not.toContain('none.env');
 });
 

@@ -98,3 +98,20 @@ test('a large document gives holds with their ends, and no hold without them', a
   ]);
   expect(calls).toHaveLength(6);
 });
+
+test('an id is found by the name of its parameter, inside an envelope', async () => {
+  const { actions = {} } = await draft({
+    '/bookings': post(undefined, { success: true, result: { bookingId: 'b' } }),
+    '/bookings/{bookingId}/cancel': post(),
+  });
+  expect(JSON.stringify(actions)).toContain('"/result/bookingId"');
+});
+
+test('a header that is named like a token gets that of the login', async () => {
+  const parameters = [{ name: 'Token', in: 'header', required: true, schema: { type: 'string' } }];
+  const file = await draft({
+    '/login': post({ username: 'a', password: 'b' }, { access_token: 't' }),
+    '/pay': { post: { ...post({ amount: 1 }).post, parameters } },
+  });
+  expect(JSON.stringify(file)).toContain('"/access_token"');
+});

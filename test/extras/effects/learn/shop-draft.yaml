@@ -12,10 +12,11 @@ guessed:
   - "db: postgis/postgis:16-3.4 has extensions. Install those that you use beside the machine's server."
   - 'db: sql/3-more.sh is not run. Add what it does to "setup", with: psql -q -v ON_ERROR_STOP=1 {db.url}'
   - "The passwords in BUS_URL, DB_PASSWORD, REDIS_PASSWORD are made up. Keep them: the harness's own servers take them."
-  - STRIPE_KEY stands for a secret, so it is under "passEnv". Set it when you run the test.
+  - 'These may be secret, so they are under "passEnv": STRIPE_KEY, ROUTING_KEY. Set them when you run the test.'
   - No image is built. Install the dependencies of each service, so that its "run" works in its "cwd".
 passEnv:
   - STRIPE_KEY
+  - ROUTING_KEY
 services:
   gateway:
     run: (echo 'events {} http {'; cat gateway.conf; echo; echo '}') | sed -E -e 's/(^|[;{[:space:]])((user|pid|daemon|master_process|error_log|access_log|[a-z_]+_temp_path)\s[^;]*|include\s[^;]*mime.types|listen\s+\[[^;]*);/\1/g' -e 's/(^|\s)http\s*\{/& access_log off; client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp; uwsgi_temp_path tmp; scgi_temp_path tmp;/' > {dir}/nginx.conf && exec nginx -e stderr -p {dir} -c nginx.conf -g 'daemon off; master_process off; user root root; pid nginx.pid; error_log stderr;'
@@ -30,7 +31,6 @@ services:
       MODE: live
       PYTHONPATH: ../lib
       BUS_URL: amqp://app:made-up-password@bus
-      ROUTING_KEY: order.created
       DATABASE_URL: postgres://app:made-up-password@pg:5433/orders
       WALLET_URL: http://wallet.api:7000
   wallet-api:
@@ -39,7 +39,6 @@ services:
     port: 7000
     env:
       BUS_URL: amqp://app:made-up-password@bus
-      ROUTING_KEY: order.created
       REDIS_HOST: cache
       REDIS_PASSWORD: made-up-password
     aliases:
