@@ -15,7 +15,7 @@ import {
 } from '../../../conformance/harness/effects-file/spec.ts';
 import { type CallEvent, callsIn, changesIn, type Event } from '../../../conformance/harness/events/events.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import type { History } from '../history/history.ts';
+import { type History, operationsFor } from '../history/history.ts';
 import { sentAt, timeOf } from '../history/time.ts';
 import type { Account } from './accounts.ts';
 import { type Observed, violatedBySaga } from './monitors.ts';
@@ -44,7 +44,7 @@ export function luckIn(account: Account, spec: Spec, history: History): readonly
   const withWebhooks = history.events.filter((event) => ownEvents.has(event) || isWebhookAbout(account, event));
   /** A call that the harness has held is recorded after its retry, although the program had given it up before. */
   const asSent = withWebhooks.toSorted((a, b) => sendingTimeOf(a) - sendingTimeOf(b));
-  const observations = [...observationsOf(asSent, takesKeys), ...reportedEndOf(account, spec)];
+  const observations = [...observationsOf(asSent, takesKeys), ...reportedEndOf(account, spec, history)];
   const violated = violatedBySaga(PROPERTIES, [BEGIN, COMMIT], observations);
 
   /** A fallback to another route rightly has another key. */
@@ -62,10 +62,12 @@ function isWebhookAbout({ effect, order }: Account, event: Event): boolean {
   return order.name === null || event.subject === order.name;
 }
 
-/** The end of the saga, if the program has reported an outcome. A program that has given its job up has reported none. */
-function reportedEndOf({ expected }: Account, spec: Spec): readonly Observed[] {
+/** The end of the saga, if the program has reported an outcome. A program that has given its job up, or has merely ended, has reported none. */
+function reportedEndOf({ expected, order }: Account, spec: Spec, history: History): readonly Observed[] {
+  const hasMerelyEnded =
+    expected === 'settled' && operationsFor(order, history).some(({ outcome }) => outcome === 'ended');
   const mayHaveGivenUp = expected === 'settled' && (hasWorker(spec) || spec.server !== undefined);
-  if (expected === 'open' || mayHaveGivenUp) return [];
+  if (expected === 'open' || mayHaveGivenUp || hasMerelyEnded) return [];
   return [[{ type: 'saga.closed', state: expected === 'gone' ? 'compensated' : 'success' }]];
 }
 
@@ -73,6 +75,7 @@ function observationsOf(events: readonly Event[], takesKeys: boolean): readonly 
   const knownIds = new Set<string>();
   /** The steps and keys of the calls that have succeeded so far. */
   const succeeded = new Set<string>();
+  const keyOf = keysOfTries();
   return events.flatMap((event, index): readonly Observed[] => {
     /** Each new resource at the provider means that the first step has taken effect once more. */
     const created: Observed[] = [];
@@ -96,8 +99,22 @@ function observationsOf(events: readonly Event[], takesKeys: boolean): readonly 
     /** A second worker may repeat a call that has succeeded. If that repeat gets no response, the outcome is known all the same. */
     const isKnownAnyway = event.outcome === 'unknown' && succeeded.has(`${step} ${key}`);
     if (event.outcome === 'ok' && key === event.key) succeeded.add(`${step} ${key}`);
-    return [[{ type: 'step.called', key }, step], ...created, ...(isKnownAnyway ? [] : responseTo(event, step))];
+    return [
+      [{ type: 'step.called', key: keyOf(event, step, key) }, step],
+      ...created,
+      ...(isKnownAnyway ? [] : responseTo(event, step)),
+    ];
   });
+}
+
+/** A new key is right while every earlier try of the step was refused for good. The monitor gets such a key as that of the first try. */
+function keysOfTries(): (call: CallEvent, step: string, key: string) => string {
+  const [rightKeys, mayHaveActed] = [new Set<string>(), new Set<string>()];
+  return ({ outcome }, step, key) => {
+    if (!mayHaveActed.has(step)) rightKeys.add(`${step} ${key}`);
+    if (outcome !== 'refused') mayHaveActed.add(step);
+    return rightKeys.has(`${step} ${key}`) ? `first-${step}` : key;
+  };
 }
 
 /** After a lookup or an undo that has succeeded, or a webhook that the program has acknowledged, the outcome of the step is no longer unknown. */

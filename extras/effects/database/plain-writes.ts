@@ -25,7 +25,7 @@ const VERB_OF_COMMAND: readonly (readonly [RegExp, PlainWrite['verb']])[] = [
   [/^([LR]PUSH|[SXZ]ADD|HM?SET|HSETNX|SET|P?SETEX)$/, 'adds'],
   [/^(P?EXPIRE|HINCRBY|ZINCRBY)$/, 'changes'],
   [/^(B?[LR]POP|B?ZPOPM(IN|AX)|SPOP|[LSZ]REM|XACK|[HX]DEL)$/, 'removes'],
-  [/^(DEL|UNLINK|GETDEL)$/, 'clears'],
+  [/^(DEL|DELEX|DELIFEQ|UNLINK|GETDEL)$/, 'clears'],
 ];
 
 function plainWritesOfCommand(words: Words): readonly PlainWrite[] | undefined {

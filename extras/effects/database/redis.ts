@@ -180,7 +180,9 @@ export class Redis extends Store {
   /** A key is a lock if the program removes it again in the run without faults. */
   private isLock(key: string): boolean {
     const shape = shapeOfKey(this.host?.withNames(key) ?? key);
-    const removed = (call: string) => [...call.matchAll(/(?:\(|; |>\S+ )(?:DEL|UNLINK|GETDEL|EVAL \w+) ([^ ;)]+)/g)];
+    const removed = (call: string) => [
+      ...call.matchAll(/(?:\(|; |>\S+ )(?:DEL|DELEX|DELIFEQ|UNLINK|GETDEL|EVAL \w+) ([^ ;)]+)/g),
+    ];
     return this.host?.root?.points.some(({ call }) => removed(call).some(([, each]) => each === shape)) === true;
   }
 

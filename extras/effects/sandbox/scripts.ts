@@ -1,22 +1,6 @@
 /** Small CommonJS programs that run outside the harness's process. They are written into the folder of a search. */
 
 /**
- * The parser of `fetch` is WebAssembly. At its first response V8 begins to optimize it, which takes a third of a short program's time.
- * A module keeps the budget that was set when it was compiled, so the program's own modules get the usual budget again.
- */
-const UNOPTIMIZED_FETCH = `
-if (typeof WebAssembly === 'object') {
-  const { compile } = WebAssembly;
-  const setBudget = (budget) => require('node:v8').setFlagsFromString('--wasm-tiering-budget=' + budget);
-  WebAssembly.compile = function (...given) {
-    if (!String(new Error().stack).includes('node:internal/deps/undici')) return compile.apply(this, given);
-    setBudget(2000000000);
-    return compile.apply(this, given).finally(() => setBudget(13000000));
-  };
-}
-`;
-
-/**
  * Node refuses a socket for a request if data is waiting there. A mock answers a handshake of TLS so soon that its answer may be such data,
  * if the program has opened a tunnel through the proxy, as axios does. So the handshake does not count.
  */
@@ -49,7 +33,7 @@ Socket.prototype.connect = function (...given) {
   } else if (typeof second === 'string' && !isLocal(second)) args.splice(0, 2, port, '127.0.0.1');
   return connect.apply(this, given);
 };
-${UNOPTIMIZED_FETCH}${EARLY_HANDSHAKE}`;
+${EARLY_HANDSHAKE}`;
 
 /**
  * Python's `sitecustomize`. It patches two modules when the program imports them, and then makes way for the `sitecustomize` that the
@@ -146,13 +130,15 @@ except ImportError:
 export const BRIDGE = String.raw`
 const { request } = require('node:http');
 let session = {};
-const say = (message) => process.stdout.write(JSON.stringify(message) + '\n');
+// Some readers of lines, such as Node's and Python's, also end a line at these characters.
+const escaped = (json) => json.replace(/[\x85\u2028\u2029]/g, (each) => '\\u' + each.charCodeAt(0).toString(16).padStart(4, '0'));
+const say = (message) => process.stdout.write(escaped(JSON.stringify(message)) + '\n');
 let unfinishedLine = '';
 process.stdin.setEncoding('utf8').on('data', (part) => {
   const lines = (unfinishedLine + part).split('\n');
   unfinishedLine = lines.pop();
   lines.forEach(forward);
-});
+}).on('end', () => forward(unfinishedLine));
 function forward(line) {
   if (line.trim() === '') return;
   const { id, method, params } = JSON.parse(line);
@@ -166,7 +152,7 @@ function forward(line) {
     response.setEncoding('utf8').on('data', (part) => (text += part));
     response.on('error', () => fail(-32000, 'Connection closed')).on('end', () => {
       if (response.statusCode > 299) return fail(-32603, 'HTTP ' + response.statusCode);
-      for (const data of text.startsWith('{') ? [text] : text.match(/(?<=^data:).*\S.*/gm) ?? []) say(JSON.parse(data));
+      for (const data of text.startsWith('{') ? [text] : text.match(/(?<=(?:^|[\r\n])data:)[^\r\n]*\S[^\r\n]*/g) ?? []) say(JSON.parse(data));
     });
   });
   sent.on('error', () => fail(-32000, 'Connection closed')).end(line);

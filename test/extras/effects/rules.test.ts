@@ -155,3 +155,57 @@ describe('under a clock', () => {
     },
   );
 });
+
+describe('after a provider has refused for good', () => {
+  const key = 'header:Idempotency-Key';
+  const head = { format: 'composite-finality/effects', version: 3 };
+  const file = {
+    ...head,
+    services: { api: { run: 'true', port: 'env:PORT' }, bank: { env: 'BANK_URL', key } },
+    effects: {
+      credits: { at: 'bank', prepare: 'POST /holds', commit: 'POST /holds/:id/take', abort: 'POST /holds/:id/free' },
+      work: { at: 'bank', do: 'POST /work' },
+    },
+    actions: { order: { call: 'POST /orders/{order}' } },
+  };
+  const REFUSED = { effect: 'work', outcome: 'refused', fault: 'refused' } as const;
+
+  function withCalls(operation: string, calls: readonly Partial<CallEvent>[]): History {
+    const history = historyOf(specOf(file), operation, { credits: ['held'] });
+    const hold = { ...(history.events.at(-1) as CallEvent), verb: 'prepare' as const };
+    const later = calls.map((call) => ({ ...hold, verb: 'do' as const, changes: [], ...call }));
+    return { ...history, events: [...history.events.slice(0, -1), hold, ...later] };
+  }
+
+  test.each<[string, Partial<CallEvent>[], string[]]>([
+    ['another step', [REFUSED], ['SAGA-LEAK.credits']],
+    ['its own commit', [{ ...REFUSED, effect: 'credits', verb: 'commit' }], []],
+    [
+      'another step, and its release was lost',
+      [REFUSED, { verb: 'abort', outcome: 'unknown', fault: 'request-lost' }],
+      [],
+    ],
+  ])('%s, a hold that stays without a clear answer violates what it should', (_, calls, violated) => {
+    expect(violatedBy(file, withCalls('order unknown', calls))).toEqual(violated);
+  });
+
+  test.each([
+    ['refused', false],
+    ['unknown', true],
+  ] as const)('a new key after a try that was %s gets a warning: %s', (outcome, isWarned) => {
+    const tries = [
+      { effect: 'work', key: 'a', outcome },
+      { effect: 'work', key: 'b' },
+    ];
+    const { warnings } = check(specOf(file), withCalls('order ok', tries));
+    expect(JSON.stringify(warnings).includes('retry-without-key')).toBe(isWarned);
+  });
+
+  test.each([
+    ['ended', false],
+    ['ok', true],
+  ])('a run that is %s beside an unknown call gets a warning: %s', (outcome, isWarned) => {
+    const { warnings } = check(specOf(file), withCalls(`order ${outcome}`, [{ effect: 'work', outcome: 'unknown' }]));
+    expect(JSON.stringify(warnings).includes('work was undone or reported')).toBe(isWarned);
+  });
+});

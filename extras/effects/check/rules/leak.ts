@@ -3,12 +3,20 @@
  * database counts as such a hold.
  */
 
-import type { Action, Spec } from '../../../../conformance/harness/effects-file/spec.ts';
-import { type Change, callsIn, isUnclear } from '../../../../conformance/harness/events/events.ts';
+import { type Action, isReverting, type Spec } from '../../../../conformance/harness/effects-file/spec.ts';
+import { type Change, callsIn, isCrash, isUnclear } from '../../../../conformance/harness/events/events.ts';
 import { moneyText } from '../../../../conformance/harness/events/money.ts';
 import { property } from '../../../../properties/registry.ts';
 import { isInternal } from '../../history/calls.ts';
-import { type History, hasSucceeded, type Operation, operationsFor, wasRefused } from '../../history/history.ts';
+import { stateOf } from '../../history/counts.ts';
+import {
+  type History,
+  hasSucceeded,
+  isOpen,
+  type Operation,
+  operationsFor,
+  wasRefused,
+} from '../../history/history.ts';
 import { type Account, restsOf } from '../accounts.ts';
 import { leftText, namesOf, requiredEffectsOf, violationOf } from '../counting.ts';
 import { breaks } from '../monitors.ts';
@@ -29,7 +37,9 @@ export const LEAK: Rule = {
     const isTransactionLeft = history.hasPreparedTransaction && !hasUndecidedHold(history);
     return [
       ...leaks.map((account) => violationOf(account, leftText(account))),
-      ...accounts.flatMap((account) => (leaks.includes(account) ? [] : (restLeft(account, spec, history) ?? []))),
+      ...accounts.flatMap((account) =>
+        leaks.includes(account) ? [] : (restLeft(account, spec, history) ?? strandedHold(account, history) ?? []),
+      ),
       ...(isTransactionLeft ? [PREPARED_TRANSACTION] : []),
     ];
   },
@@ -57,6 +67,35 @@ function restLeft(account: Account, spec: Spec, history: History): RuleViolation
     !taken.includes(name) && after.some((each) => taken.includes(each)) && claims.get(effect.name) !== 'gone';
   const next = expected === 'gone' ? undefined : spec.actions.find(mayDecideRest);
   return { ...violation, seen, ...(next && { doubt: `${next.name} may still take or release it` }) };
+}
+
+/**
+ * The program has made a hold, another step of the same request was refused for good, and the client got no clear answer. Nothing can
+ * complete that request, so the hold must go. After any further fault, the program may just have had no chance to release it.
+ */
+function strandedHold(account: Account, history: History): RuleViolation | undefined {
+  const { effect, order, expected, changes, events } = account;
+  if (expected !== 'open' || effect.optional === true || !account.isAtProvider || stateOf(changes) !== 'held')
+    return undefined;
+  const operations = operationsFor(order, history);
+  const needsNoHold = (operation: Operation) =>
+    operation.claims[effect.name] === undefined ||
+    (isOpen(operation) && operation.isPending !== true && operation.claims[effect.name] === 'stands');
+  const calls = callsIn(history.events);
+  const faulted = calls.filter(({ fault }) => fault !== null);
+  const [refusal] = faulted;
+  const isOnlyFault =
+    faulted.every(({ fault }) => fault === 'refused') && history.clientFault === null && !history.events.some(isCrash);
+  if (refusal === undefined || !isOnlyFault || !operations.some(isOpen) || !operations.every(needsNoHold))
+    return undefined;
+  const isOtherStep =
+    refusal.effect !== null &&
+    refusal.effect !== effect.name &&
+    (order.name === null || refusal.subject === order.name);
+  const later = calls.slice(calls.indexOf(refusal));
+  const hasGoneOn = later.some((call) => call.changes.length > 0 || (events.includes(call) && isReverting(call.verb)));
+  if (!isOtherStep || hasGoneOn) return undefined;
+  return violationOf(account, `${effect.name} is left held although ${refusal.effect} was refused for good`);
 }
 
 /**
