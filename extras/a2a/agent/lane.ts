@@ -58,6 +58,8 @@ export class Lane {
   private isCancelAccepted = false;
   /** Its tasks have a context of their own, with a long and odd id, and the longest key. */
   hasOddIds = false;
+  /** How long an earlier task has taken for its first effect. */
+  firstEffectMs = 0;
   /** Ends each line that is told about it. */
   private readonly label: string;
   private readonly context: string | undefined;

@@ -6,6 +6,9 @@ import type { Moment } from './cases/case.ts';
 import { BEGIN_MS, type Lane } from './lane.ts';
 import { LOOK_MS, WATCH_MS } from './trial.ts';
 
+/** An effect that follows a cancel so late is none of a call that was under way. */
+const MARGIN_MS = 1_000;
+
 export async function reach(lane: Lane, moment: Moment): Promise<void> {
   /** The agent has the answer to its call by then, and may or may not have made the next one. */
   const pause = () => sleep(lane.trial.longestCallMs / 4);
@@ -20,6 +23,10 @@ export async function reach(lane: Lane, moment: Moment): Promise<void> {
       return isAtWork(lane, 2);
     case 'in a call':
       return isInItsThirdCall(lane);
+    case 'at its first effect':
+      return timeFirstEffect(lane);
+    case 'before its first effect':
+      return sleep(Math.max(0, lane.firstEffectMs - 2 * lane.trial.longestCallMs - MARGIN_MS));
     case 'before its last effect':
       return hasEffectsLeft(lane, 1).then(pause);
     case 'at its last effect':
@@ -37,6 +44,13 @@ async function isInItsThirdCall(lane: Lane): Promise<void> {
   await isAtWork(lane, 2);
   const pace = trial.now() - first;
   await sleep(pace - Math.min(pace, trial.longestCallMs) / 3);
+}
+
+async function timeFirstEffect(lane: Lane): Promise<void> {
+  if (!lane.trial.hasProbe) throw new NotApplicable('only a probe sees the first effect of a task: give --probe');
+  const begun = lane.trial.now();
+  await hasEndedOr(lane, 1);
+  lane.firstEffectMs = lane.trial.now() - begun;
 }
 
 /** It may end before: a cancel that races with the end is what such a case is about. */
@@ -73,13 +87,15 @@ async function hasEndedOr(lane: Lane, effects: number): Promise<void> {
 async function isAtWork(lane: Lane, effects: number): Promise<void> {
   const until = lane.trial.now() + lane.trial.responseTimeoutMs;
   if (!lane.trial.hasProbe) await sleep(BEGIN_MS);
-  while (lane.trial.now() < until) {
+  for (let hasRun = false; lane.trial.now() < until; hasRun = true) {
     const task = await lane.look();
     if (task === undefined) throw new CouldNotRun('target', 'it does not know the task that it has just made');
     if (isTerminal(task) && lane.trial.hasProbe && (await lane.effects()).length === 0)
       throw new NotReached(
         `the task is ${task.state}, and the probe saw no effect of it: check that --probe looks where the agent acts, and that the order has an effect`,
       );
+    /** A task may end with the awaited effect. Whether the probe or the look notices that first is chance. */
+    if (isTerminal(task) && hasRun && (await lane.effects()).length === effects) return;
     if (isTerminal(task))
       throw new NotReached(`the task is ${task.state} before it can be canceled: give an --order that takes longer`);
     if (/_required$/.test(task.state))

@@ -204,6 +204,9 @@ async function checkUndone(lane: Lane): Promise<void> {
 
 async function noteWhatStands(lane: Lane): Promise<void> {
   const { trial } = lane;
+  /** An agent may forget a task that it has canceled. */
+  const { state = 'canceled' } = (await lane.look(lane.tasks[0])) ?? {};
+  if (state !== 'canceled') return;
   const left = (await standingIn(lane)).map(({ reference }) => reference);
   if (left.length === 0) return void trial.story.tell('world', 'has nothing left of the task', 'effect');
   trial.story.warn(`still has ${left.join(', ')}`);

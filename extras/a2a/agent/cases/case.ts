@@ -39,7 +39,17 @@ export const SEEN_BY_THE_PROBE: readonly Sight[] = [
 
 /** When the next step comes. With a probe, all but the first and the last wait for an effect. */
 export type Moment =
-  'before any effect' | 'at once' | 'in a pause' | 'after two effects' | 'in a call' | NearTheEnd | 'when it has ended';
+  | 'before any effect'
+  | 'at once'
+  | 'in a pause'
+  | 'after two effects'
+  | 'in a call'
+  | NearTheStart
+  | NearTheEnd
+  | 'when it has ended';
+
+/** One task shows how long the first effect of an order takes, so that the next one can be met shortly before its own. */
+type NearTheStart = 'at its first effect' | 'before its first effect';
 
 /** The task before it has shown how many effects an order has. An effect shows at the end of its call, or sooner. */
 type NearTheEnd = 'before its last effect' | 'at its last effect';

@@ -20,7 +20,7 @@ import {
   WAIT_FOR_THE_END,
 } from './case.ts';
 
-export const SUITE_VERSION = '0.9';
+export const SUITE_VERSION = '0.10';
 
 const [RUNNING, FINISHED] = [24, 110];
 const SAME = see('every statement is the same', 'GATE-29');
@@ -72,6 +72,21 @@ export const CASES: readonly AgentCase[] = [
       begin('when it has ended'),
       see('no effect of the earlier task has come since', 'A2A-QUIET'),
       { do: 'look whether a cancel stops a task' },
+    ],
+  }),
+  agentCase({
+    id: 'canceled-before-its-first-effect',
+    needsExtension: false,
+    title: 'One task completes. Another one is canceled shortly before its first effect, and watched.',
+    hint: 'pass a cancel on to everything that works for the task, also to subagents and their jobs',
+    steps: [
+      begin('at its first effect'),
+      WAIT_FOR_THE_END,
+      begin('before its first effect'),
+      ...CANCELED,
+      see('no effect has come since', 'A2A-QUIET'),
+      begin('when it has ended'),
+      see('no effect of the earlier task has come since', 'A2A-QUIET'),
     ],
   }),
   ...(['before its last effect', 'at its last effect'] as const).map((moment) =>

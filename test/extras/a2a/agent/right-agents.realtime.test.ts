@@ -38,6 +38,7 @@ test.concurrent('an agent without the extension is judged by its cancel, and the
     expect(cases.filter(({ verdict }) => verdict.verdict === 'passed').map(({ id }) => id)).toEqual([
       'cancel',
       'canceled-and-watched',
+      'canceled-before-its-first-effect',
     ]);
     expect(cases.filter(({ verdict }) => verdict.verdict === 'failed')).toEqual([]);
     const kept = clauses.filter(({ verdict }) => verdict.verdict === 'passed').map(({ clause }) => clause);
