@@ -22,6 +22,8 @@ const SCHEMA = 'https://json.schemastore.org/sarif-2.1.0.json';
 const MOST_FINDINGS = 5_000;
 /** GitHub shows this many per rule, and refuses a file with more than 20. */
 const MOST_TAGS = 10;
+/** GitHub refuses a file with more. */
+const MOST_RUNS = 20;
 const STEPS = 15;
 const LONGEST_LINE = 1_000;
 /** GitHub refuses the whole file if one finding has no location. A run without a file points to the folder of runs. */
@@ -46,7 +48,25 @@ export function sarifOfRuns(records: readonly RunRecord[], clauseText: ClauseTex
   const runs = records.map((record, index) =>
     sarifRun(record, records.slice(0, index), clauseText, categories[index] ?? ''),
   );
-  return `${JSON.stringify({ $schema: SCHEMA, version: '2.1.0', runs }, null, 2)}\n`;
+  return `${JSON.stringify({ $schema: SCHEMA, version: '2.1.0', runs: withinLimit(runs) }, null, 2)}\n`;
+}
+
+type SarifRun = ReturnType<typeof sarifRun>;
+
+/** The runs for which there is no room become one, which has all their findings and invocations. */
+function withinLimit(runs: readonly SarifRun[]): readonly SarifRun[] {
+  const rest = runs.slice(MOST_RUNS - 1);
+  const [first] = rest;
+  if (first === undefined || runs.length === MOST_RUNS) return runs;
+  const rules = new Map(rest.flatMap(({ tool }) => tool.driver.rules).map((rule) => [rule.id, rule]));
+  const ids = [...rules.keys()];
+  const joined = {
+    tool: { driver: { ...first.tool.driver, rules: [...rules.values()] } },
+    automationDetails: { id: 'composite-finality/further-runs/' },
+    invocations: rest.flatMap(({ invocations }) => invocations),
+    results: rest.flatMap(({ results }) => results).map((each) => ({ ...each, ruleIndex: ids.indexOf(each.ruleId) })),
+  };
+  return [...runs.slice(0, MOST_RUNS - 1), joined];
 }
 
 const uriOfRun = ({ header: { artifact, folder = '.' } }: RunRecord): string =>
@@ -70,7 +90,7 @@ function categoriesOf(records: readonly RunRecord[]): readonly string[] {
   });
 }
 
-function sarifRun(run: RunRecord, earlier: readonly RunRecord[], clauseText: ClauseText, id: string): object {
+function sarifRun(run: RunRecord, earlier: readonly RunRecord[], clauseText: ClauseText, id: string) {
   const { kind, release } = run.header;
   const checks = judgedChecks(run);
   const all = kind === 'conformance' ? oneForEachBug(run, earlier) : findingsOf(checks);
@@ -164,7 +184,7 @@ function invocationOf(run: RunRecord, checks: readonly Check[], left: number): o
 }
 
 /** Lint findings describe one document, so the rule is described by its clauses instead. */
-function ruleOf({ rule, check, evidence }: Finding, clauseText: ClauseText): object {
+function ruleOf({ rule, check, evidence }: Finding, clauseText: ClauseText) {
   const clauses = [...new Set(evidence?.clauses ?? [])];
   const statements = clauses.map((id) => ({ id, statement: clauseText(id) }));
   const own = evidence === null || check.suite === 'lint' ? '' : evidence.rule;

@@ -2,7 +2,9 @@
  * Makes one *trial*, which is one attempt at a case with a fresh data folder, and turns its checks and errors into a verdict.
  * This is the innermost of the layers that `one-case.ts` describes.
  */
+
 import { existsSync, readdirSync } from 'node:fs';
+import { reason } from '../../../properties/results/reasons/index.ts';
 import type { CaseResult } from '../../../properties/results/result.ts';
 import type { CheckVerdict } from '../../../properties/results/verdict.ts';
 import {
@@ -197,10 +199,14 @@ async function startAndRun(testCase: CaseRow, trial: Trial, context: CaseContext
   }
 }
 
+const ENDED_BY_ITSELF = /\bit (exited with code \d+|was \w+ by SIG\w+)/;
+
 /** Returns the verdict of a case that an error has broken off. If the error itself breaks the contract, the trial gets a failed check. */
 function judgeError(error: unknown, trial: Trial, context: CaseContext): CheckVerdict {
   const saw = contractViolationIn(error, trial, context);
-  if (saw !== undefined) trial.check({ clause: 'CONTRACT-ANSWERS', ok: false, saw, mayBeLate: true });
+  const [, how] = ENDED_BY_ITSELF.exec(saw ?? '') ?? [];
+  const why = how !== undefined && error instanceof Unanswered && { reason: reason('target/ended', { how }) };
+  if (saw !== undefined) trial.check({ clause: 'CONTRACT-ANSWERS', ok: false, saw, mayBeLate: true, ...why });
 
   // A check that failed before the error still counts.
   if (trial.failures.length > 0) return { verdict: 'failed' };

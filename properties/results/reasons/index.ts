@@ -24,6 +24,8 @@ export const REASONS = {
   ...PARTY_REASONS,
   ...SAGA_REASONS,
   ...SINK_REASONS,
+  /** Of every role: the process has ended by itself, `how` being such as "exited with code 1". */
+  'target/ended': ['how'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 
 export type ReasonCode = keyof typeof REASONS;

@@ -139,6 +139,8 @@ export const HARMS: readonly Harm[] = [
   harm('SAGA-CLOSE SAGA-26 SAGA-56', 'a saga hangs half done'),
   harm('CONTRACT-END', 'a saga was given up without a reason, or its end does not hold'),
   harmFor('SAGA-53', ['saga/pause-too-short', 'saga/before-retry-after'], 'a service in trouble is called again too soon'),
+  harmFor('SAGA-53', ['saga/ended-with-tries-left', 'saga/ended-when-busy', 'saga/ended-on-unclear', 'saga/ended-while-asking'], 'a saga is given up although it has tries left'),
+  harmFor('SAGA-71', 'saga/ended-before-a-far-limit', 'a saga is given up although it has time left'),
   harm('SAGA-53 SAGA-71', 'a saga goes on trying beyond its limit, and no person hears of it'),
   harm('GATE-08 GATE-ASK GATE-ANSWER GATE-CLOSE A2A-REQUEST', 'a canceled order is never refunded, and its budget stays blocked'),
   harm('GATE-14 GATE-02 GATE-SKIP', 'a budget stays blocked although nothing is owed'),

@@ -82,6 +82,7 @@ export const SINK_ADVICE: readonly Advice[] = [
   advice('CONTRACT-PREPARE', null, 'answer PREPARED if the handle verifies, the provider reserves and the log is empty'),
   advice('CONTRACT-STATES', 'its answer does not follow from what happened to this child', 'answer from the recorded state of the child, and change that only on what the log and the provider confirm'),
   advice('CONTRACT-ERRORS', 'an error is read as more definite than it is', 'take only a definite error to mean that nothing happened; after any other, the call may have taken effect'),
+  certain(adviceFor('CONTRACT-ANSWERS', 'target/ended', 'the program has ended: it {how}', 'look at the end of its stderr, and catch the error that ends it')),
   advice('CONTRACT-ANSWERS ANSWER', 'the call waits for something that an earlier one has not given back, or the program has died', 'answer every call with a result or an error, and give back its lock or slot however it ends'),
   advice('CONTRACT-WIRE', 'it does not read messages as the contract says', null),
   certain(advice('CONTRACT-SHUTDOWN', 'it did not end when asked', 'answer shutdown, then exit within two seconds')),

@@ -41,6 +41,16 @@ describe.each([
     expect(log.runs.map(({ results }) => results.length > 0)).toEqual(records.map((each) => each === red));
   });
 
+  test('sarif stays within 20 runs, and loses no finding', () => {
+    const many = [...Array.from({ length: 20 }, () => ({ record: green, envelope: ENVELOPE })), ...runs];
+    const [few, all] = [runs, many].map(
+      (each): { results: object[]; invocations: object[] }[] =>
+        JSON.parse(formattedTogether('sarif', each, MEANS)).runs,
+    );
+    expect([all?.length, all?.flatMap(({ invocations }) => invocations).length]).toEqual([20, 23]);
+    expect(all?.flatMap(({ results }) => results)).toEqual(few?.flatMap(({ results }) => results));
+  });
+
   test('json is an array of the single reports', () => {
     const singles = records.map((record) => JSON.parse(formatted('json', record, ENVELOPE, MEANS)));
     expect(JSON.parse(together('json'))).toEqual(singles);
