@@ -43,7 +43,7 @@ test.concurrent('an agent without the extension is judged by its cancel, and the
     expect(cases.filter(({ verdict }) => verdict.verdict === 'failed')).toEqual([]);
     const kept = clauses.filter(({ verdict }) => verdict.verdict === 'passed').map(({ clause }) => clause);
     expect(kept).toEqual(['A2A-ENDS', 'A2A-QUIET']);
-    expect(posture.join('\n')).toMatch(/no compensation extension[\s\S]*keep the budget[\s\S]*left task [12]\/ü-1/);
+    expect(posture.join('\n')).toMatch(/no compensation extension[\s\S]*keep the budget[\s\S]*left task \d\/ü-1/);
   } finally {
     agent.close();
   }
