@@ -4,8 +4,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 export NO_COLOR=1
 # With this variable, tests would start the command that it names, and not a build of these sources.
 unset FINALITY_COMMAND
-# `.ci/full --known` sets this variable.
-export KNOWN_ONLY=''
+# Only `.ci/full` sets these variables.
+export KNOWN_ONLY='' THIRD=''
 PATH="$PATH:/usr/sbin"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

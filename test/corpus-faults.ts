@@ -53,9 +53,6 @@ const FAULTS_BY_LABEL: Readonly<Record<string, (batch: string) => readonly strin
   },
   'drafts/designs': (batch) => keysWhere<string[]>(jsonIn(`${batch}/expected.json`), (claims) => claims.length > 0),
   'drafts/proposals': (batch) => keysWhere<{ safe: boolean }>(jsonIn(`${batch}/plan.json`), ({ safe }) => !safe),
-  'effects/causes-bookings': filesLike(/^(\d.*)/),
-  'effects/causes-memberships': filesLike(/^(\d.*)/),
-  'effects/causes-wallets': filesLike(/^(\d.*)/),
   /** The programs `events`, `kept` and `parked` have no fault, and `lib` and `sql` are shared modules. */
   'effects/kinds': filesLike(/^(?!(?:events|kept|parked|lib|sql)\.)(.*)\.mjs$/),
   /** The file `agent` has no fault. */

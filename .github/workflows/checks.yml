@@ -27,7 +27,8 @@ jobs:
         run: |
           commands='[".ci/run"]'
           if [ "$IS_NIGHTLY" = true ]; then
-            commands=$(jq -c 'keys_unsorted | map(".ci/full " + ., ".ci/search 180 " + .)' .ci/lanes.json)
+            full=".ci/full --third=$(($(date +%-j) % 3 + 1)) "
+            commands=$(jq -c --arg full "$full" 'keys_unsorted | map($full + ., ".ci/search 180 " + .)' .ci/lanes.json)
           fi
           echo "commands=$commands" >>"$GITHUB_OUTPUT"
 

@@ -7,7 +7,7 @@ import { dirname } from 'node:path';
 
 /** What a result depends on. */
 export interface RunScope {
-  /** A digest of the files of the repository and of Node's version. `.ci/full` computes it. */
+  /** A digest of the files of the repository, with Node's version and the third in rotation. `.ci/full` computes it. */
   readonly tree: string;
   /** True under `--known`, which runs only some tests of a file. */
   readonly isKnownOnly: boolean;

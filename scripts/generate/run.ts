@@ -31,6 +31,8 @@ const GENERATORS = new Map<string, string>([
   script('caught-hooks'),
   script('caught-effects'),
   script('caught-parties'),
+  ['recordings', `RECORD=1 CHECKS=full vitest run --testNamePattern 'its recorded outcome'`],
+  ['outcomes', snapshotsOf('test/extras/effects/known-faults/recorded.test.ts')],
 ]);
 
 process.exitCode = runNamed('generate', GENERATORS, process.argv.slice(2));

@@ -11,11 +11,9 @@ import { hasInterfered, violationBehindFence } from '../../../conformance/harnes
 import type { Point } from '../../../conformance/harness/search/injector.ts';
 import { excerpt } from '../../../model/excerpt.ts';
 import { distinctRemarks, type Remark, remark } from '../../../properties/results/remarks/index.ts';
-import { explain } from '../advice/explanation.ts';
 import { changeText } from '../advice/failure-context.ts';
 import { withClockStepsJoined, withoutQueries } from '../advice/shown-events.ts';
 import { check, type Violation } from '../check/check.ts';
-import { caseId, RULES } from '../check/rules/index.ts';
 import type { Recording } from '../drivers/driver.ts';
 import { isNeedlessSize } from '../drivers/port-messages.ts';
 import { usualAnswersIn } from '../drivers/response-shapes.ts';
@@ -31,13 +29,20 @@ import { inOrderOfReport, type Unseen, unseen } from '../history/unseen.ts';
 import { countedEffectsOf, writersOf } from '../history/writers.ts';
 import { writersIn } from './coverage.ts';
 import { withoutNeedlessFaults } from './edge-points.ts';
+import {
+  explanationOf,
+  firstOfEachCase,
+  idOf,
+  JUDGED_HISTORIES,
+  type JudgedHistory,
+  judgementOf,
+  type RunCircumstances,
+} from './judgement.ts';
 import { problemOf, reportUnnamedItems, unknownReadText } from './problems.ts';
 import type { Run } from './run.ts';
 
 /** Removes from a text the secrets, and the ids and paths that are new in every run. */
 type Scrub = (text: string) => string;
-
-const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
 
 function scrubberOf(context: RunContext): Scrub {
   const hideSecrets = context.deployment.credentials.hiding(context.nonce);
@@ -45,8 +50,10 @@ function scrubberOf(context: RunContext): Scrub {
 }
 
 /** Only a violation has a trace, so one is made up. */
-export const traceOfPass = (context: RunContext, history: History): Run['story'] =>
-  explanationOf(context, history, [{ rule: 'EFFECT-WORKS', name: null, text: '' }], scrubberOf(context)).story;
+export function traceOfPass(context: RunContext, history: History): Run['story'] {
+  const madeUp: readonly Violation[] = [{ rule: 'EFFECT-WORKS', name: null, text: '' }];
+  return explanationOf(context.spec, history, madeUp, circumstancesOf(context, madeUp)).story;
+}
 
 /** What a service has printed, or else the innermost error with which one has responded. */
 export function lastErrorIn(context: RunContext): string | undefined {
@@ -67,9 +74,10 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
   const problem = problemOf(context, history, verdict.violations);
   /** A violation is not held against a program whose run cannot be judged. */
   const violations = problem === undefined ? firstOfEachCase(verdict.violations) : [];
-  const broken = violations.map(idOf);
-  const consequences = violations.length === 0 ? [] : verdict.consequences.map(idOf);
   reportUnnamedItems(context, history, violations);
+  const circumstances = circumstancesOf(context, violations);
+  const judgement = judgementOf(spec, history, { ...verdict, violations }, circumstances);
+  if (problem === undefined) JUDGED_HISTORIES.publish({ history, circumstances, judgement } satisfies JudgedHistory);
   const warnings = violations.length > 0 ? [] : warningsOf(context, recording, verdict.warnings);
   const { found, missed } = context.lookups.all;
   const unknownTimerReads = [...context.provider.unknownReads].flatMap(([read, isOfTimer]) => (isOfTimer ? read : []));
@@ -79,11 +87,8 @@ export function summaryOf(context: RunContext, recording: Recording, history: Hi
     struck: context.faults.injector.injectedAt,
     ending: recording.ending,
     history: digestOfTries(history, recording.ending),
-    broken,
-    alsoBroken: [...new Set(consequences)].filter((id) => !broken.includes(id)),
-    exercised: [...verdict.exercised],
+    ...judgement,
     writers: writersIn(spec, history, context.faults.firstTriedAt, context.polls.isPoll),
-    ...explanationOf(context, history, violations, scrubbed),
     unjudged: problem === undefined ? null : scrubbed(problem.message),
     blame: problem?.fault ?? null,
     warnings: distinctRemarks([...databases.flatMap((each) => each.warnings), ...warnings]).map((each) => ({
@@ -138,12 +143,6 @@ function unseenIn(context: RunContext, scrubbed: Scrub): Unseen[] {
     code,
     facts: Object.fromEntries(Object.entries(facts).map(([name, fact]) => [name, scrubbed(fact)])),
   }));
-}
-
-function firstOfEachCase(violations: readonly Violation[]): readonly Violation[] {
-  return violations
-    .filter((violation) => violations.find((each) => idOf(each) === idOf(violation)) === violation)
-    .toSorted((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule));
 }
 
 /** What the search of the gaps needs to know. */
@@ -291,35 +290,16 @@ function digestOfTries({ events }: History, ending: string): string {
     .slice(0, 16);
 }
 
-function explanationOf(
-  context: RunContext,
-  history: History,
-  violations: readonly Violation[],
-  scrubbed: Scrub,
-): Pick<Run, 'harms' | 'story'> {
-  const { spec, root, tracer } = context;
-  const replay = tracer?.isSpoilt === false ? { record: tracer.record.name, sightings: tracer.sightings } : undefined;
-  const stderr = stderrOf(context, violations);
-  const usualWrites = root?.lastingWrites?.[context.action?.name ?? ''];
-  const { findings, trace } = explain(spec, history, violations, { root, stderr, replay, scrubbed, usualWrites });
-  /** The failures of a system are grouped by the edge of their last fault. */
-  const edge = edgeAt(parsePoint(context.faults.injector.injected.at(-1)?.at ?? '').place);
-  const harms = findings.map(({ rule, effect, order, harm, harmKind, cause, fix, reason, isTraceable, seen }) => {
-    const facts = Object.entries(reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]);
-    return {
-      rule,
-      effect,
-      order,
-      harm: scrubbed(harm),
-      ...(harmKind !== undefined && { harmKind: scrubbed(harmKind) }),
-      cause: scrubbed(cause),
-      fix,
-      reason: { code: reason.code, facts: { ...Object.fromEntries(facts), ...(edge && { edge }) } },
-      ...(isTraceable && { isTraceable }),
-      ...(seen && { lastChange: scrubbed(seen) }),
-    };
-  });
-  return { harms, story: [...trace] };
+function circumstancesOf(context: RunContext, violations: readonly Violation[]): RunCircumstances {
+  const { root, tracer, action, faults } = context;
+  return {
+    root,
+    stderr: stderrOf(context, violations),
+    replay: tracer?.isSpoilt === false ? { record: tracer.record.name, sightings: tracer.sightings } : undefined,
+    usualWrites: root?.lastingWrites?.[action?.name ?? ''],
+    edge: edgeAt(parsePoint(faults.injector.injected.at(-1)?.at ?? '').place),
+    scrubbed: scrubberOf(context),
+  };
 }
 
 /** Servers log much, so the end of stderr is shown only if it names an error, or if nothing else says what went wrong. */

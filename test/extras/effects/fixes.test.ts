@@ -15,7 +15,7 @@ const WITH_TWINS = [
   'database.full',
   'first-files.full',
   'kinds/reports.full',
-  'known-faults/first-batch.slow',
+  'known-faults/first-batch',
   'known-faults/payments-and-notices.full',
   'known-faults/queues.full',
   'names.full',

@@ -23,7 +23,7 @@ beforeAll(() => {
     `--json=${list}`,
     ...testFiles().filter(hasKnownTests),
   ];
-  const env = { ...process.env, CHECKS: 'full' };
+  const env = { ...process.env, CHECKS: 'full', THIRD: '' };
   execFileSync(process.execPath, ['node_modules/vitest/vitest.mjs', ...words], { cwd: ROOT, env });
   selected = JSON.parse(readFileSync(list, 'utf8'));
 });

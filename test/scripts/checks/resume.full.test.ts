@@ -100,3 +100,9 @@ test('a file that has passed under --known has not passed as a whole', async () 
   expect(await full('--resume', '--known', 'one')).toMatchObject({ status: 0, ran: '', output });
   expect(await full('--resume', 'one')).toMatchObject({ status: 0, ran: 'a' });
 });
+
+test('a file that has passed in one third of the rotation runs again in another', async () => {
+  const { full } = repositoryWith('');
+  expect(await full('--third=1', 'one')).toMatchObject({ ran: 'a', output: expect.stringContaining('--third=1') });
+  expect(await full('--resume', '--third=2', 'one')).toMatchObject({ status: 0, ran: 'a' });
+});

@@ -10,6 +10,7 @@ import { fileAt, twin as withFixed } from '../clock/files.ts';
 import { EXAMPLES, exampleInVersion2, installExamples } from '../examples.ts';
 import { fileOf, only } from '../tested.ts';
 import { QUEUES, shopOnQueue } from '../workers/files.ts';
+import { caughtBy, namesIn } from './caught-by.ts';
 
 export type Twin = 'faulty' | 'repaired';
 
@@ -25,6 +26,14 @@ export interface Batch {
   /** The folder of its `caught-by.json` in test/corpus/effects/. */
   readonly folder: string;
   readonly faults: readonly KnownFault[];
+  /** No program of the batch has a repaired twin. */
+  readonly lacksTwins?: boolean;
+  /** By the name of a program, the cases that its twin fails too. */
+  readonly wrongTwins?: Readonly<Record<string, readonly string[]>>;
+  /** All its faults are in one program, which is set up only once. */
+  readonly isOneProgram?: boolean;
+  /** By the id of a program, the codes among which a race decides. */
+  readonly codesByChance?: Readonly<Record<string, readonly string[]>>;
   /** Its programs would reach a real host if they were not contained. */
   readonly isOnlyContained?: boolean;
   /** By the port that its files and schedules name, the one at which the test has started that server. */
@@ -34,6 +43,8 @@ export interface Batch {
   /** The effects file or its path, and the variables that the file passes on to the program. */
   programOf(name: string, twin: Twin, scratch: string): { file: string | object; env?: Record<string, string> };
 }
+
+export const pathOfBatch = ({ folder }: Batch): string => join('effects', folder);
 
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
 
@@ -90,14 +101,13 @@ export const JOBS: Batch = {
   folder: 'jobs',
   /** The first file of campaign-done counts three batches as one effect, so only the corrected file can judge it. */
   faults: faultsOfFirstRun('jobs', {}).filter(({ name }) => name !== 'campaign-done'),
+  /** This twin has a defect of its own: it books an order as paid although the stock was refused. */
+  wrongTwins: { 'stock-first': ['EFFECT-BOOKS.stock'] },
   programOf: (name, twin) => ({
     file: inCorpus(`effects/jobs/${name}.effects.yaml`),
     env: { REPAIRED: twin === 'faulty' ? '0' : '1' },
   }),
 };
-
-/** The twin of stock-first has a defect of its own: it books an order as paid although the stock was refused. */
-export const JOBS_WITH_RIGHT_TWINS: readonly KnownFault[] = JOBS.faults.filter(({ name }) => name !== 'stock-first');
 
 const FIRST_RUN: Record<string, Record<string, { broke?: string }>> = jsonIn('first-run.json');
 
@@ -129,12 +139,19 @@ const WRONG_JOBS = [
   { queue: 'graphile', fault: 'rival', rule: 'SAGA-SUCCESS.charge' },
 ];
 
+const CODES_OF_CELERY = ['job/removed-early', 'job/not-redelivered'];
+
 /** The wrong job on each queue of examples/workers. A fault is named `QUEUE` or `QUEUE/clock`. */
 export const QUEUE_JOBS: Batch = {
   folder: 'queues',
   faults: WRONG_JOBS.flatMap(({ queue, fault, rule }) =>
     [queue, `${queue}/clock`].map((name) => ({ name, rules: [rule], search: { only: fault, jobs: 2 } })),
   ),
+  /**
+   * Celery acknowledges a job in one process while another runs it. In a new worker the acknowledgement may reach Redis only after the
+   * kill, and the report then says no more than that the job was not delivered again.
+   */
+  codesByChance: { celery: CODES_OF_CELERY, 'celery/clock': CODES_OF_CELERY },
   prepare: () => installIn(QUEUES),
   programOf(name, twin) {
     const [queue = '', clock] = name.split('/');
@@ -182,9 +199,11 @@ export const TIMEOUTS: Batch = {
   },
 };
 
-/** Vendure has no repaired twin. Its client of Stripe has a fixed host, so it runs only contained. */
+/** Its client of Stripe has a fixed host, so it runs only contained. */
 export const VENDURE: Batch = {
   folder: 'vendure',
+  lacksTwins: true,
+  isOneProgram: true,
   faults: [
     { name: 'payment-booked-twice', rules: ['SAGA-DOUBLE.pay'], search: { only: 'webhook-overlap' } },
     { name: 'second-refund', rules: ['SAGA-DOUBLE.refund'], search: { only: 'kill-after' } },
@@ -195,9 +214,10 @@ export const VENDURE: Batch = {
   isOnlyContained: true,
 };
 
-/** Tryton has no repaired twin. A fault is named after its file in examples/tryton. `close` was recorded for version 2, and `today/close` is the present file. */
+/** A fault is named after its file in examples/tryton. `close` was recorded for version 2, and `today/close` is the present file. */
 export const TRYTON: Batch = {
   folder: 'tryton',
+  lacksTwins: true,
   faults: [{ name: 'close', rules: ['EFFECT-INVARIANT.closed-stock-is-right'], search: { only: 'rival' } }],
   programOf: (name) => ({
     file:
@@ -258,6 +278,29 @@ export const PAYMENTS_AND_NOTICES: Batch = {
   },
 };
 
+/**
+ * The reports of these programs tell what a timer has changed, so the record must be read between the request and the timer. The clock
+ * runs on during that reading, and on a busy machine the programs' own timers of half a second would come first.
+ */
+const WITH_RARE_TIMERS = ['03-site-mail-queue', '04-miner-withdrawals'];
+const RARE_TIMERS = fileURLToPath(new URL('rare-timers.py', import.meta.url));
+
+/** Programs that test whether a report names the true cause, which their `expected.json` has. */
+const batchOfCauses = (folder: string): Batch => ({
+  folder,
+  lacksTwins: true,
+  faults: namesIn(folder).map((name) => ({ name, rules: caughtBy(folder, name).breaks })),
+  programOf(name) {
+    const path = inCorpus(`effects/${folder}/${name}/effects.yaml`);
+    if (!WITH_RARE_TIMERS.includes(name)) return { file: path };
+    return { file: JSON.parse(JSON.stringify(fileAt(path)).replace('app.py', `'${RARE_TIMERS}'`)) };
+  },
+});
+
+export const CAUSES_BOOKINGS: Batch = batchOfCauses('causes-bookings');
+export const CAUSES_MEMBERSHIPS: Batch = batchOfCauses('causes-memberships');
+export const CAUSES_WALLETS: Batch = batchOfCauses('causes-wallets');
+
 export const BATCHES: Readonly<Record<string, Batch>> = {
   first: FIRST_BATCH,
   reported: REPORTED,
@@ -270,6 +313,9 @@ export const BATCHES: Readonly<Record<string, Batch>> = {
   tryton: TRYTON,
   transactions: TRANSACTIONS,
   'payments-and-notices': PAYMENTS_AND_NOTICES,
+  'causes-bookings': CAUSES_BOOKINGS,
+  'causes-memberships': CAUSES_MEMBERSHIPS,
+  'causes-wallets': CAUSES_WALLETS,
 };
 
 export function faultIn({ faults, folder }: Batch, name: string): KnownFault {

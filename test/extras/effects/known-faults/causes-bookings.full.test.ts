@@ -1,73 +1,15 @@
-/** The reports of the failures in test/corpus/effects/causes-bookings/, whose expected.json has the true causes. */
+/** The programs of test/corpus/effects/causes-bookings/. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { testEffects } from '../../../../runs/extras/effects.ts';
 import { inCorpus } from '../../../corpus.ts';
-import { KNOWN } from '../../../known.ts';
 import { flat, tester } from '../tested.ts';
-import { reportOf } from './causes.ts';
+import { CAUSES_BOOKINGS } from './batches.ts';
+import { replayerOf } from './replay.ts';
 
 const { written } = tester();
 
-test.each([
-  ['01-returns', /Cause .*POST \/refunds was sent again, under a new idempotency key/],
-  ['02-convention-registration', /Cause .*checkout#1 then sent POST \/charges .* different idempotency keys/],
-  ['03-invoice-collection', /Cause .*POST \/charges was sent again, without an idempotency key/],
-  ['06-download-access', /mail is missing .* Cause updated answered 200/],
-  ['07-seller-payout-eligibility', /Cause older ran "UPDATE sellers/],
-  [
-    '10-culture-pass',
-    /> \d+ cancel#1 UPDATE stock .* Cause cancel#1 read "SELECT status .* cancel#1 then .*"UPDATE stock/,
-  ],
-  [
-    '11-weekend-stays',
-    /> \d+ cancel#1 UPDATE stock .* Cause cancel#1 read "SELECT status .* cancel#1 then ran "UPDATE stock/,
-  ],
-  ['12-ride-search', /Cause cancel read .* cancel then ran "UPDATE orders/],
-  ['14-swap-fulfilment', /> \d+ fulfil#2 POST \/transfers.* Cause after the restart .* under a new idempotency key/],
-  [
-    '17-credit-top-ups',
-    /Cause webhook#1 ran "INSERT INTO events .* the program was killed; then webhook#2 ran .*\(no row\)/,
-  ],
-  ['18-subscriptions', /Cause in webhook, POST \/subscriptions had no effect .* yet webhook was acknowledged/],
-  ['20-order-saga', /Cause in checkout, POST \/release did not go through/],
-])('the report of effects/causes-bookings/%s names the harmful step', KNOWN, async (program, step) => {
-  expect(await reportOf(program, 'causes-bookings')).toMatch(step);
-});
-
-test.each([
-  [
-    '04-paid-workflows',
-    /Cause run#2, a repeat of run#1, was carried out anew.* job last went from 1 to 2 during run#2 Fix/,
-  ],
-  [
-    '05-course-sales',
-    /Cause paid answered 200; then failed answered 200.* payment last went from 1 to 0 during failed Faults/,
-  ],
-  ['09-tickets', /Cause .* then cancel#2 answered 200.* from true to broken during cancel#2 Faults/],
-  [
-    '13-game-shop',
-    /Cause buy sent .* answered 409.* to broken during buy, after it sent POST \/deliveries \(it was declined/,
-  ],
-  ['19-cart-checkout', /Cause .* answered 409.* from true to broken during checkout#2 \(for another order\) Faults/],
-])(
-  'the report of effects/causes-bookings/%s, whose harmful write is in SQLite, says when the record changed',
-  KNOWN,
-  async (program, change) => {
-    expect(await reportOf(program, 'causes-bookings')).toMatch(change);
-  },
-);
-
-test.each([
-  ['15-voucher-mail', /> \d+ send#2 POST \/mail.* Cause after the restart the request was sent again/],
-  ['16-pool-payouts', /Cause payout#1 sent POST \/transfers .* killed; then payout#2 answered 409/],
-])(
-  'the report of effects/causes-bookings/%s, whose harmful write no book shows, names the requests around it',
-  KNOWN,
-  async (program, requests) => {
-    expect(await reportOf(program, 'causes-bookings')).toMatch(requests);
-  },
-);
+replayerOf(CAUSES_BOOKINGS).testReplays();
 
 test('without a key, a refusal after a kill may mean "done already", so the money that stands is a warning', async () => {
   const cwd = inCorpus('effects/causes-bookings/16-pool-payouts');

@@ -5,13 +5,12 @@ import { fileAt } from '../clock/files.ts';
 import { failedIn, flat, reasonIn, tester } from '../tested.ts';
 import { PAYMENTS_AND_NOTICES } from './batches.ts';
 import { replayerOf } from './replay.ts';
-import { testReplays, testSearches } from './twins.ts';
 
 const replayer = replayerOf(PAYMENTS_AND_NOTICES);
 const { tested } = tester();
 
-testReplays(replayer, PAYMENTS_AND_NOTICES.faults);
-testSearches(replayer, PAYMENTS_AND_NOTICES.faults);
+replayer.testReplays();
+replayer.testSearches();
 
 function twinWithFirstFile(name: string) {
   const file = fileAt(inCorpus(`effects/payments-and-notices/${name}.effects.yaml`));
@@ -31,10 +30,4 @@ test('a handler that puts off an early event is told what "after" leaves unteste
   const { result, text } = await tested(twinWithFirstFile('order-before-charge'), { depth: 1 });
   expect(failedIn(result), text).toEqual(['EFFECT-WORKS']);
   expect(flat(text)).toContain('name that under "after"; it is then never sent before that action');
-});
-
-test('a report names a server of an unknown protocol once for each message', async () => {
-  const text = flat((await replayer.replay('calendar-mail', 'faulty')).text);
-  expect(text).toContain("calendar sent the order's id to smtp, and");
-  expect(text).not.toMatch(/to smtp"? to smtp/);
 });

@@ -1,14 +1,13 @@
 /** The wrong and the right job on each queue of examples/workers, with and without a clock. */
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { pooled } from '../../../../conformance/harness/search/pooled.ts';
-import { KNOWN } from '../../../known.ts';
 import { searchTest } from '../../../search.ts';
 import { failedIn, reasonIn, tester } from '../tested.ts';
 import { shopOnQueue } from '../workers/files.ts';
 import { QUEUE_JOBS } from './batches.ts';
 import { replayerOf } from './replay.ts';
 
-const { replay, expectCaught, expectFound, expectTwinHolds } = replayerOf(QUEUE_JOBS);
+const { replay, expectFound, testReplays } = replayerOf(QUEUE_JOBS);
 const { tested } = tester();
 
 const REPLAYS = 20;
@@ -25,47 +24,32 @@ const REASONS: Readonly<Record<string, unknown>> = {
   graphile: 'job/before-commit',
 };
 
-/**
- * Celery acknowledges a job in one process while another runs it. In a new worker the acknowledgement may reach Redis only after the
- * kill, and the report then says no more than that the job was not delivered again.
- */
-const REASONS_IN_REPLAY: typeof REASONS = {
-  ...REASONS,
-  celery: expect.stringMatching(/^job\/(removed-early|not-redelivered)$/),
-};
+testReplays();
 
-for (const fault of QUEUE_JOBS.faults)
-  describe(`effects/queues/${fault.name}`, () => {
-    const [rule = ''] = fault.rules;
-    const queue = fault.name.replace('/clock', '');
+for (const fault of QUEUE_JOBS.faults) {
+  const [rule = ''] = fault.rules;
+  const queue = fault.name.replace('/clock', '');
 
-    test('the wrong job fails under its recorded schedule', KNOWN, async () => {
-      const { result, text } = await expectCaught(fault);
-      expect(reasonIn(result, rule), text).toEqual(REASONS_IN_REPLAY[queue]);
+  if (fault.name === queue)
+    test(`the wrong job on ${queue} also fails in version 3 of the file, which the example has`, async () => {
+      const { result, text } = await tested(shopOnQueue(queue, 'wrong', {}, 3), {
+        ...fault.search,
+        jobs: 1,
+        failFast: true,
+      });
+      expect(failedIn(result), text).toContain(rule);
     });
 
-    test('the right job holds under that schedule', () => expectTwinHolds(fault));
-
-    if (fault.name === queue)
-      test('the wrong job also fails in version 3 of the file, which the example has', async () => {
-        const { result, text } = await tested(shopOnQueue(queue, 'wrong', {}, 3), {
-          ...fault.search,
-          jobs: 1,
-          failFast: true,
-        });
-        expect(failedIn(result), text).toContain(rule);
+  searchTest(
+    `the search finds the wrong job of ${fault.name}, and ${REPLAYS} replays fail`,
+    async () => {
+      const { result, text } = await expectFound(fault);
+      expect(reasonIn(result, rule), text).toEqual(REASONS[queue]);
+      await pooled(Array.from({ length: REPLAYS }), REPLAYS_AT_ONCE, async () => {
+        const again = await replay(fault.name);
+        expect(failedIn(again.result), again.text).toContain(rule);
       });
-
-    searchTest(
-      `the search finds the wrong job, and ${REPLAYS} replays fail`,
-      async () => {
-        const { result, text } = await expectFound(fault);
-        expect(reasonIn(result, rule), text).toEqual(REASONS[queue]);
-        await pooled(Array.from({ length: REPLAYS }), REPLAYS_AT_ONCE, async () => {
-          const again = await replay(fault.name, 'faulty');
-          expect(failedIn(again.result), again.text).toContain(rule);
-        });
-      },
-      LIMIT_MS,
-    );
-  });
+    },
+    LIMIT_MS,
+  );
+}

@@ -1,110 +1,103 @@
-/** Replays a recorded schedule, and checks that a search would still try it. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+/** The one runner of the batches: it replays real programs under their recorded schedules, and compares only their outcomes. */
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, vi } from 'vitest';
-import { type FaultSchedule, scheduleText } from '../../../../conformance/harness/search/faults.ts';
+import { expect, test } from 'vitest';
+import { scheduleText } from '../../../../conformance/harness/search/faults.ts';
 import { currentIdOf } from '../../../../extras/effects/search/failure-migration.ts';
 import { prunedSingles } from '../../../../extras/effects/search/pruning.ts';
-import { type Run, runSchema } from '../../../../extras/effects/search/run.ts';
+import type { Run } from '../../../../extras/effects/search/run.ts';
 import { childrenOf } from '../../../../extras/effects/search/tree/tree.ts';
 import type { EffectsOptions, EffectsTested } from '../../../../runs/extras/effects.ts';
-import { EFFECTS } from '../../../../runs/roles.ts';
-import type { Journal } from '../../../../sims/run/campaign/journal.ts';
-import { failedIn, flat, tester } from '../tested.ts';
-import { type Batch, type KnownFault, namesHarmOf, type Runner, runnerOf, type Twin, withPorts } from './batches.ts';
-import { type Caught, caughtBy, savedFailureOf } from './caught-by.ts';
+import { KNOWN } from '../../../known.ts';
+import { type Outcome, objectionTo, outcomeOf, outcomesOf } from '../../../outcomes.ts';
+import { inTodaysThird } from '../../../rotation.ts';
+import { searchRows } from '../../../search.ts';
+import { failedIn, tester } from '../tested.ts';
+import { type Batch, type KnownFault, namesHarmOf, pathOfBatch, type Runner, runnerOf, withPorts } from './batches.ts';
+import { type Caught, savedFailureOf } from './caught-by.ts';
+import { type Program, programsOf } from './programs.ts';
+import { judge, record, saveRecording } from './recordings.ts';
 
-/** The key of a run in the journal of `extras/effects/search/tree/tree-search.ts`. */
-const keyOfFirstRun = (schedule: FaultSchedule): string => `play 0 of ${scheduleText(schedule)}`;
+/** `npm run generate -- recordings` sets this variable. */
+const IS_RECORDING = process.env.RECORD === '1';
 
-const journalIn = (runs: Map<string, Run>): Journal => ({
-  keep: (key, run) => void runs.set(key, runSchema.parse(run)),
-  recalled: () => undefined,
-});
+/** The first fault of each schedule must be among the single faults that a search plans from the run without faults. */
+function expectPlanned(schedules: readonly Caught[], root: Run): void {
+  const planned = prunedSingles(childrenOf({ schedule: [], run: root }), root).map((each) => scheduleText(each));
+  for (const first of schedules.flatMap(({ steps }) => steps.slice(0, 1)))
+    expect(planned).toContain(scheduleText([{ ...first, at: currentIdOf(first.at, root) }]));
+}
 
-/** The single faults that a search plans from the run without faults. */
-const planFrom = (root: Run): string[] =>
-  prunedSingles(childrenOf({ schedule: [], run: root }), root).map((schedule) => scheduleText(schedule));
-
-/**
- * `replay` makes one call of `testEffects` with saved failures that have these schedules. The first fault of each must be in the plan
- * that a search makes from the replay's own run without faults. Such calls must not overlap.
- */
-export async function replayedAsPlanned(
-  schedules: readonly FaultSchedule[],
-  replay: () => Promise<EffectsTested>,
-): Promise<EffectsTested> {
-  const runs = new Map<string, Run>();
-  const { search } = EFFECTS;
-  const spy = vi
-    .spyOn(EFFECTS, 'search')
-    .mockImplementation((plan, options) => search(plan, { ...options, journal: journalIn(runs) }));
-  const tested = await replay().finally(() => spy.mockRestore());
-  const root = runs.get(keyOfFirstRun([])) ?? expect.fail(`there was no run without faults\n${tested.text}`);
-  for (const first of schedules.flatMap((steps) => steps.slice(0, 1)))
-    expect(planFrom(root), tested.text).toContain(scheduleText([{ ...first, at: currentIdOf(first.at, root) }]));
-  return tested;
+function withCodesAsOne(outcome: Outcome, codes: readonly string[]): Outcome {
+  const failed = Object.entries(outcome.failed).map(([id, code]) => [id, codes.includes(code ?? '') ? codes[0] : code]);
+  return { ...outcome, failed: Object.fromEntries(failed) };
 }
 
 export interface Replayer {
-  /** The path of the batch in the corpus, with which the names of its tests begin. */
-  readonly path: string;
   /** Searches a program, or does what the options say. */
   readonly run: Runner;
-  /** Runs a program under the recorded schedule of its fault. */
-  replay(name: string, twin: Twin, options?: EffectsOptions): Promise<EffectsTested>;
-  /** The recorded schedule is still planned, and breaks the recorded cases. */
-  expectCaught(fault: KnownFault, options?: EffectsOptions): Promise<EffectsTested>;
-  /** The same for a batch whose faults are all in one program, which is then set up only once. */
-  expectAllCaught(): Promise<EffectsTested>;
-  /** The repaired twin breaks nothing under that schedule, and gets no warning. */
-  expectTwinHolds(fault: KnownFault): Promise<EffectsTested>;
+  /** Runs the program with this id under its recorded schedules. */
+  replay(id: string, options?: EffectsOptions): Promise<EffectsTested>;
   /** A search that does not know the schedule finds the fault. */
   expectFound(fault: KnownFault): Promise<EffectsTested>;
+  /** Registers a test for each program, or for those that `select` leaves. */
+  testReplays(select?: (programs: readonly Program[]) => readonly Program[]): void;
+  /** Registers a search for each fault, which only `.ci/search` runs. */
+  testSearches(): void;
 }
 
 export function replayerOf(batch: Batch): Replayer {
   const { folder, written } = tester();
+  const path = pathOfBatch(batch);
+  const programs = programsOf(batch);
   const run = runnerOf(batch, folder);
-  const recorded = (name: string): Caught => JSON.parse(withPorts(batch, JSON.stringify(caughtBy(batch.folder, name))));
-  const replay: Replayer['replay'] = (name, twin, options) =>
-    run(name, twin, { jobs: 1, ...options, schedule: written(savedFailureOf(name, recorded(name))) });
+  const schedulesOf = ({ schedules }: Program): Caught[] => JSON.parse(withPorts(batch, JSON.stringify(schedules)));
+
+  const replay: Replayer['replay'] = (id, options) => {
+    const program = programs.find((each) => each.id === id) ?? expect.fail(`${path} has no program ${id}`);
+    const subfolder = `schedules-${programs.indexOf(program)}`;
+    mkdirSync(join(folder, subfolder), { recursive: true });
+    for (const [index, caught] of schedulesOf(program).entries())
+      written(savedFailureOf(program.name, caught), `${subfolder}/${index}.json`);
+    return run(program.name, program.twin, { jobs: 1, ...options, schedule: join(folder, subfolder) });
+  };
+
+  async function expectOutcome(program: Program): Promise<void> {
+    const { id, twin, mustFail } = program;
+    const { result, text, recording } = await record(id, () => replay(id));
+    const [outcome, stored] = [outcomeOf(result), outcomesOf(path)[id]];
+    expect(objectionTo(outcome, stored, mustFail), text).toBeUndefined();
+    const judged = await judge(recording);
+    if (twin === 'faulty') expectPlanned(schedulesOf(program), judged.root);
+    if (IS_RECORDING) {
+      expect(outcomeOf(judged.result), 'the recording must give the outcome of its run').toEqual(outcome);
+      saveRecording(path, id, recording);
+    } else {
+      const alike = batch.codesByChance?.[id] ?? [];
+      expect(withCodesAsOne(outcome, alike), text).toEqual(stored && withCodesAsOne(stored, alike));
+    }
+  }
+
+  async function expectFound(fault: KnownFault): Promise<EffectsTested> {
+    const tested = await run(fault.name, 'faulty', { failFast: true, ...fault.search });
+    expect(namesHarmOf(fault, failedIn(tested.result)), tested.text).toBe(true);
+    return tested;
+  }
+
   return {
-    path: join('effects', batch.folder),
     run,
     replay,
-    async expectCaught(fault, options) {
-      const { breaks, steps } = recorded(fault.name);
-      const tested = await replayedAsPlanned([steps], () => replay(fault.name, 'faulty', options));
-      expect(failedIn(tested.result), tested.text).toEqual(expect.arrayContaining(breaks));
-      expect(namesHarmOf(fault, breaks), tested.text).toBe(true);
-      return tested;
+    expectFound,
+    testReplays(select = (all) => all) {
+      const todaysNames = inTodaysThird([...new Set(programs.map(({ name }) => name))]);
+      for (const program of select(programs.filter(({ name }) => todaysNames.includes(name)))) {
+        const faults = program.faults.map((fault) => `${path}/${fault}`).join(', ');
+        if (program.twin === 'faulty') test(`${faults} has its recorded outcome`, KNOWN, () => expectOutcome(program));
+        else test(`the twin of ${program.name} has its recorded outcome`, () => expectOutcome(program));
+      }
     },
-    async expectAllCaught() {
-      const corpus = join(folder, 'failures');
-      mkdirSync(corpus);
-      const failures = batch.faults.map(({ name }) => savedFailureOf(name, recorded(name)));
-      for (const failure of failures) writeFileSync(join(corpus, `${failure.target}.json`), JSON.stringify(failure));
-      const schedules = failures.map(({ steps }) => steps);
-      const tested = await replayedAsPlanned(schedules, () =>
-        run(batch.folder, 'faulty', { schedule: corpus, jobs: 1 }),
-      );
-      expect(failedIn(tested.result), tested.text).toEqual(
-        expect.arrayContaining(failures.flatMap(({ breaks }) => breaks)),
-      );
-      return tested;
-    },
-    async expectTwinHolds({ name }) {
-      const twin = await replay(name, 'repaired', { failOnWarnings: true });
-      expect(failedIn(twin.result), twin.text).toEqual([]);
-      /** A repair may do without the call or statement at which the fault was. */
-      expect(twin.exitCode === 0 || /never made the call/.test(flat(twin.text)), twin.text).toBe(true);
-      return twin;
-    },
-    async expectFound(fault) {
-      const tested = await run(fault.name, 'faulty', { failFast: true, ...fault.search });
-      expect(namesHarmOf(fault, failedIn(tested.result)), tested.text).toBe(true);
-      return tested;
+    testSearches() {
+      for (const fault of searchRows(batch.faults)) test(`the search finds ${fault.name}`, () => expectFound(fault));
     },
   };
 }

@@ -3,7 +3,6 @@ import { beforeAll } from 'vitest';
 import { servers } from '../stores/servers.ts';
 import { TRANSACTIONS } from './batches.ts';
 import { replayerOf } from './replay.ts';
-import { testReplays, testSearches } from './twins.ts';
 
 const replayer = replayerOf(TRANSACTIONS);
 const { rabbitmq, mongodb } = servers();
@@ -12,5 +11,5 @@ beforeAll(async () => {
   TRANSACTIONS.ports?.set(5672, await rabbitmq()).set(27_017, await mongodb());
 });
 
-testReplays(replayer, TRANSACTIONS.faults);
-testSearches(replayer, TRANSACTIONS.faults);
+replayer.testReplays();
+replayer.testSearches();

@@ -1,26 +1,23 @@
 /** Tryton's stock module, as Debian has it, through psycopg2. `.ci/full` installs it. */
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import type { EffectsTested } from '../../../../runs/extras/effects.ts';
-import { KNOWN } from '../../../known.ts';
-import { IS_SEARCH, searchTest } from '../../../search.ts';
+import { searchTest } from '../../../search.ts';
 import { failedIn, reasonIn } from '../tested.ts';
-import { faultIn, TRYTON } from './batches.ts';
+import { TRYTON } from './batches.ts';
 import { replayerOf } from './replay.ts';
 
 const SEARCH = { jobs: 2, failFast: true };
 
-const { run, expectCaught } = replayerOf(TRYTON);
+const { run, testReplays } = replayerOf(TRYTON);
 
 function expectWrongStock({ result, text }: EffectsTested): void {
   const rule = 'EFFECT-INVARIANT.closed-stock-is-right';
   expect([failedIn(result), reasonIn(result, rule)], text).toEqual([[rule], 'seen/overlap']);
-  if (IS_SEARCH) expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced, text).toEqual([2, 2]);
+  expect(result.cases.find(({ id }) => id === rule)?.finding?.reproduced, text).toEqual([2, 2]);
 }
 
 /** Each job sets up a database of its own, which takes minutes. */
-test('effects/tryton/close closes a period without a move that is booked at the same time', KNOWN, async () =>
-  expectWrongStock(await expectCaught(faultIn(TRYTON, 'close'), { jobs: 1 })),
-);
+testReplays();
 
 searchTest('the search finds the missing move', async () =>
   expectWrongStock(await run('today/close', 'faulty', SEARCH)),

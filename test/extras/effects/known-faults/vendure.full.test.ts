@@ -1,11 +1,10 @@
 /** Vendure with its Stripe plugin, as npm has them. examples/vendure/README.md traces each failure to their source. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect } from 'vitest';
 import type { FaultName } from '../../../../conformance/harness/search/faults.ts';
 import { type EffectsTested, testEffects } from '../../../../runs/extras/effects.ts';
 import { installIn } from '../../../installed.ts';
-import { KNOWN } from '../../../known.ts';
 import { searchTest } from '../../../search.ts';
 import { CAN_CONTAIN, failedIn, reasonIn, tester } from '../tested.ts';
 import { VENDURE } from './batches.ts';
@@ -27,7 +26,7 @@ const SLOW: readonly FaultName[] = [
 ];
 
 const { written } = tester();
-const { expectAllCaught } = replayerOf(VENDURE);
+const { testReplays } = replayerOf(VENDURE);
 beforeAll(() => installIn(FOLDER));
 
 function expectThreeFaults({ result, text }: EffectsTested): void {
@@ -41,10 +40,7 @@ function expectThreeFaults({ result, text }: EffectsTested): void {
 
 /** Its client of Stripe has a fixed host, so it runs only contained. */
 describe.runIf(CAN_CONTAIN)('Vendure', () => {
-  const names = VENDURE.faults.map(({ name }) => `effects/vendure/${name}`).join(', ');
-  test(`has the faults ${names} under their recorded schedules`, { ...KNOWN, timeout: LIMIT_MS }, async () =>
-    expectThreeFaults(await expectAllCaught()),
-  );
+  testReplays();
 
   searchTest(
     'has three faults, and is blamed for no other',

@@ -4,12 +4,11 @@ import { KNOWN } from '../../../known.ts';
 import { searchRows } from '../../../search.ts';
 import { WEBHOOK_SHOPS } from './batches.ts';
 import { replayerOf } from './replay.ts';
-import { testReplays, testSearches } from './twins.ts';
 
 const replayer = replayerOf(WEBHOOK_SHOPS);
 
-testReplays(replayer, WEBHOOK_SHOPS.faults);
-testSearches(replayer, WEBHOOK_SHOPS.faults);
+replayer.testReplays();
+replayer.testSearches();
 
 /** The first run blamed this twin, because the played customer paid an intent that no response had shown. */
 test('the twin of course-inbox holds when requests overlap', KNOWN, async () => {

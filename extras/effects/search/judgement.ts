@@ -1,0 +1,75 @@
+/** The part of a `Run` that follows from its history: the cases that it breaks and exercises, and why. No program is needed for that. */
+import { channel } from 'node:diagnostics_channel';
+import type { Spec } from '../../../conformance/harness/effects-file/spec.ts';
+import { type Circumstances, explain } from '../advice/explanation.ts';
+import type { Verdict, Violation } from '../check/check.ts';
+import { caseId, RULES } from '../check/rules/index.ts';
+import type { History } from '../history/history.ts';
+import type { Run } from './run.ts';
+
+export interface RunCircumstances extends Circumstances {
+  /** The failures of a system are grouped by the edge of their last fault. */
+  readonly edge: string | undefined;
+}
+
+export type Judgement = Pick<Run, 'broken' | 'alsoBroken' | 'exercised' | 'harms' | 'story'>;
+
+export interface JudgedHistory {
+  readonly history: History;
+  readonly circumstances: RunCircumstances;
+  readonly judgement: Judgement;
+}
+
+/** Gets a `JudgedHistory` for each run that could be judged. The tests record histories through it, and judge them again later. */
+export const JUDGED_HISTORIES: ReturnType<typeof channel> = channel('composite-finality:effects:judged-history');
+
+export const idOf = ({ rule, name }: Violation): string => caseId(rule, name);
+
+export function firstOfEachCase(violations: readonly Violation[]): readonly Violation[] {
+  return violations
+    .filter((violation) => violations.find((each) => idOf(each) === idOf(violation)) === violation)
+    .toSorted((a, b) => RULES.indexOf(a.rule) - RULES.indexOf(b.rule));
+}
+
+export function judgementOf(
+  spec: Spec,
+  history: History,
+  verdict: Verdict,
+  circumstances: RunCircumstances,
+): Judgement {
+  const violations = firstOfEachCase(verdict.violations);
+  const broken = violations.map(idOf);
+  const consequences = violations.length === 0 ? [] : verdict.consequences.map(idOf);
+  return {
+    broken,
+    alsoBroken: [...new Set(consequences)].filter((id) => !broken.includes(id)),
+    exercised: [...verdict.exercised],
+    ...explanationOf(spec, history, violations, circumstances),
+  };
+}
+
+export function explanationOf(
+  spec: Spec,
+  history: History,
+  violations: readonly Violation[],
+  circumstances: RunCircumstances,
+): Pick<Run, 'harms' | 'story'> {
+  const { scrubbed, edge } = circumstances;
+  const { findings, trace } = explain(spec, history, violations, circumstances);
+  const harms = findings.map(({ rule, effect, order, harm, harmKind, cause, fix, reason, isTraceable, seen }) => {
+    const facts = Object.entries(reason.facts).map(([name, fact]) => [name, scrubbed(String(fact))]);
+    return {
+      rule,
+      effect,
+      order,
+      harm: scrubbed(harm),
+      ...(harmKind !== undefined && { harmKind: scrubbed(harmKind) }),
+      cause: scrubbed(cause),
+      fix,
+      reason: { code: reason.code, facts: { ...Object.fromEntries(facts), ...(edge && { edge }) } },
+      ...(isTraceable && { isTraceable }),
+      ...(seen && { lastChange: scrubbed(seen) }),
+    };
+  });
+  return { harms, story: [...trace] };
+}

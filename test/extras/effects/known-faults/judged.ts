@@ -1,0 +1,23 @@
+/** The result and the report of a program of a batch, from its recording. */
+import { conformanceText, PLAIN } from '../../../../reports/index.ts';
+import { flat } from '../tested.ts';
+import { type Batch, pathOfBatch } from './batches.ts';
+import { type Judged, judge, recordingOf } from './recordings.ts';
+
+export interface JudgedProgram extends Judged {
+  readonly text: string;
+}
+
+const known = new Map<string, Promise<JudgedProgram>>();
+
+export function judgedProgram(batch: Batch, id: string): Promise<JudgedProgram> {
+  const path = pathOfBatch(batch);
+  return known.getOrInsertComputed(`${path}/${id}`, async () => {
+    const judged = await judge(recordingOf(path, id));
+    return { ...judged, text: conformanceText(judged.result, PLAIN, false) };
+  });
+}
+
+/** The report as one line. */
+export const reportOf = async (batch: Batch, id: string): Promise<string> =>
+  flat((await judgedProgram(batch, id)).text);
