@@ -1,6 +1,5 @@
 /** The normal form of the test in a system, a protocol or a draft: all but the design, which is what is tested. */
 
-import type { AnyStateMachine } from 'xstate';
 import type { Draft } from '../../model/composite/draft.ts';
 import type { FamilyDraft } from '../../model/family/family.ts';
 import { isObjectPrototype } from '../../model/json/plain-object.ts';
@@ -56,7 +55,11 @@ export const withoutMark = (happening: object): object =>
 /** The role of a draft learns the number of children, which is no part of the draft. So its input is digested for this one. */
 const COMPOSITE = { children: 2 };
 
-function ofRole(name: string, role: RoleDefinition<AnyStateMachine, never, [typeof COMPOSITE]>, file: string): object {
+function ofRole(
+  name: string,
+  role: RoleDefinition<RoleDefinition['machine'], never, [typeof COMPOSITE]>,
+  file: string,
+): object {
   const { count = 1, input, spontaneous = [], faults = [] } = role;
   const byType = (each: object) => [String(Object(each).type ?? Object(each).event?.type), withoutMark(each)] as const;
   return {
