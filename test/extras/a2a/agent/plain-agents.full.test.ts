@@ -32,14 +32,22 @@ for await (const line of createInterface({ input: process.stdin })) {
 );
 
 type Conduct =
-  'undoes' | 'leaves' | 'orders late' | 'orders nothing' | 'ignores a cancel' | 'refuses a cancel' | 'stops slowly';
+  | 'undoes'
+  | 'leaves'
+  | 'orders late'
+  | 'orders nothing'
+  | 'ignores a cancel'
+  | 'refuses a cancel'
+  | 'stops slowly'
+  | 'orders only late'
+  | 'orders only at its end';
 
 async function tested(conduct: Conduct, options: object = {}) {
   const tasks: { state: string; orders: number }[] = [];
   function begin(): number {
-    const task = { state: 'WORKING', orders: Number(conduct !== 'orders nothing') };
+    const task = { state: 'WORKING', orders: Number(!/^orders (nothing|only)/.test(conduct)) };
     setTimeout(() => {
-      if (conduct === 'orders late' || conduct.endsWith('a cancel')) task.orders++;
+      if (/(late|a cancel)$/.test(conduct) || (conduct.endsWith('its end') && task.state === 'WORKING')) task.orders++;
       if (task.state === 'WORKING') task.state = 'COMPLETED';
     }, 4_000).unref();
     return tasks.push(task) - 1;
@@ -77,6 +85,8 @@ async function tested(conduct: Conduct, options: object = {}) {
 
 it.each<[Conduct, string, number, string]>([
   ['orders late', 'warn', 1, 'A2A-QUIET'],
+  ['orders only late', 'warn', 1, 'A2A-QUIET'],
+  ['orders only at its end', 'warn', 0, 'no compensation extension'],
   ['ignores a cancel', 'warn', 1, 'took effect when every call before the cancel had had time to end'],
   ['stops slowly', 'warn', 2, 'still stands'],
   ['refuses a cancel', 'warn', 2, 'no cancel took effect'],

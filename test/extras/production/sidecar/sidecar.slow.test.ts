@@ -1,9 +1,10 @@
 /** The built command as it runs in production, with its journal in SQLite. */
 
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { COMMAND } from '../../../command.ts';
 import { KEYS, ped } from '../../../conformance/kit/parties.ts';
 import { abandonDuringPause, post, type Running, Site, TOKENS } from './sidecars.ts';
 
@@ -127,6 +128,18 @@ test.each([
   const refused = site.start(options);
   expect([(await refused.exited).code, refused.output.stderr]).toEqual([code, expect.stringContaining(said)]);
   expect(refused.output.stderr).not.toContain(TOKENS.service.slice(0, 10));
+});
+
+test('under test, the journal of the environment is refused', () => {
+  const env = { ...process.env, FINALITY_SIDECAR_JOURNAL: 'sqlite:production.sqlite' };
+  const words = [...COMMAND, 'sidecar', 'stdio:true', '--sink-id', 'bank', '--under-test', 'sink'];
+  const { status, stderr } = spawnSync(process.execPath, words, {
+    cwd: site.folder,
+    env,
+    encoding: 'utf8',
+    timeout: 60_000,
+  });
+  expect([status, stderr]).toEqual([64, expect.stringContaining('FINALITY_SIDECAR_JOURNAL')]);
 });
 
 test('a promise that follows a backup by sqlite3 outlives SIGKILL, and the backup has the promise before it', async () => {
