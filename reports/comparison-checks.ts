@@ -106,19 +106,25 @@ function runsThatViolate(id: string, { claims = [], schedules }: ComparisonResul
 }
 
 function propertyChecks(result: ComparisonResult): readonly Check[] {
-  const { drafts, properties, accepted = [] } = result;
+  const { drafts, properties, settings, accepted = [] } = result;
   const [baseline, changed] = drafts;
+  // `upTo` has the depth at which the search of each draft was cut off, or null if that search has finished.
+  const isComplete = settings.every(({ upTo }) => upTo.every((depth) => depth === null));
   return properties.map((row): Check => {
     const { property, verdicts } = row;
     const now = verdicts[CHANGED];
     const runs = isWorse(row) ? runsThatViolate(property, result) : [];
+    /** Both drafts violate the property, and a search that was cut off may hide a shorter run of the change. */
+    const mayFallSooner = !isWorse(row) && now.verdict === 'violated' && !isComplete;
+    const isOpen = mayFallSooner || now.verdict === 'not judged';
+    const verdictUnlessWorse = isOpen ? 'not judged' : isUnjudged(now) ? now.verdict : 'held';
     return {
       suite: 'properties',
       subject: changed,
       name: propertyCheckName(property, baseline),
       required: now.claimed && !accepted.includes(property),
-      verdict: isWorse(row) ? 'violated' : isUnjudged(now) || now.verdict === 'not judged' ? now.verdict : 'held',
-      why: changeText(row, runs[0], result),
+      verdict: isWorse(row) ? 'violated' : verdictUnlessWorse,
+      why: `${changeText(row, runs[0], result)}${mayFallSooner ? ', and a search stopped at --max-states' : ''}`,
       shows: runs.map((run) => evidenceOfDifference(run, result)),
     };
   });
