@@ -5,6 +5,7 @@ import { constants } from 'node:os';
 import { PassThrough } from 'node:stream';
 import { type Address, addressText } from '../../../io/address.ts';
 import { fieldsOf } from '../../../io/fields.ts';
+import { attempt } from '../../../io/launch/tree.ts';
 import { exists, resolved } from '../own-files.ts';
 import { listenerAt, serverEntry } from '../own-servers.ts';
 import { type Call, fenceError, type Guard, type Method, prototypeOf, wrap } from './guard.ts';
@@ -101,16 +102,29 @@ function onBindOfPipe({ guard, values: [path], proceed }: Call): unknown {
   return proceed();
 }
 
+let notesPaths = false;
+
+/** Call this before the user's code first runs, also behind no fence, since a pool keeps its connections for later cases. */
+export function notePathsOfPipes(): void {
+  const pipes = notesPaths ? undefined : attempt(() => prototypeOf('pipe_wrap', 'Pipe'));
+  if (pipes === undefined) return;
+  notesPaths = true;
+  const noting = new Proxy(Reflect.get(pipes, 'connect') as Method, {
+    apply(connect, pipe, values) {
+      pathsOfPipes.set(pipe, String(values[1]));
+      return Reflect.apply(connect, pipe, values);
+    },
+  });
+  Reflect.set(pipes, 'connect', noting);
+}
+
 export function fenceSockets(): void {
   for (const name of ['connect', 'connect6'])
     wrap(prototypeOf('tcp_wrap', 'TCP'), name, (call) =>
       onConnect(call, { host: String(call.values[1]), port: Number(call.values[2]) }),
     );
-  wrap(prototypeOf('pipe_wrap', 'Pipe'), 'connect', (call) => {
-    const path = String(call.values[1]);
-    pathsOfPipes.set(call.self, path);
-    return onConnect(call, { path });
-  });
+  notePathsOfPipes();
+  wrap(prototypeOf('pipe_wrap', 'Pipe'), 'connect', (call) => onConnect(call, { path: String(call.values[1]) }));
   wrap(prototypeOf('pipe_wrap', 'Pipe'), 'bind', onBindOfPipe);
   wrap(Socket.prototype, '_writeGeneric', onWrite);
   wrap(Server.prototype, 'listen', onListen);

@@ -48,6 +48,7 @@ test('the right wallet passes, although its job and its server have different cl
   });
   expect([ok, text], text).toEqual([true, expect.stringContaining('27 passed')]);
   expect(result.unseen).toContainEqual(expect.stringContaining('such as now(), which was not moved'));
+  expect(text.replace(/\s+/g, ' ')).not.toContain('connected before the case began');
 });
 
 test.each(Object.entries(MYSQL_BUGS))('%s', (name, bug) => {
