@@ -26,7 +26,7 @@ import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import type { ComparedRuns } from '../comparison/compared-runs.ts';
-import { compositeSettings, needsGenericEngine } from '../comparison/composite-settings.ts';
+import { compositeSettings, hasOneComposite, needsGenericEngine } from '../comparison/composite-settings.ts';
 import { type CompositeOptions, genericIn, provableUnder } from '../comparison/generic-comparison.ts';
 import type { Pair } from '../comparison/options.ts';
 import { faultsAround, faultsAroundText, proofScope, setsToProve } from '../judge/faults-of-proofs.ts';
@@ -119,8 +119,6 @@ function faultWords(options: CompositeOptions): string {
   if (allowed === undefined) return faultsAroundText(focusOf(options));
   return `the allowed faults (${allowedNames(allowed).join(', ') || 'none'})`;
 }
-
-const hasOneComposite = ({ bounds }: CompositeSetting): boolean => bounds.composites === 1;
 
 /** Gives each setting to the engine that can run both drafts. The generic engine has one composite, and calls its check of liveness `ends`. */
 function searchesIn(

@@ -15,6 +15,9 @@ const isOnlyForGenericEngine = ({ written: file }: Draft): boolean => file?.isOp
 /** If one draft needs the generic engine, the other one runs there too, so that their results can be compared. */
 export const needsGenericEngine = (drafts: Pair<Draft>): boolean => drafts.some(isOnlyForGenericEngine);
 
+/** The generic engine runs only one composite. */
+export const hasOneComposite = ({ bounds }: CompositeSetting): boolean => bounds.composites === 1;
+
 /** A `stop` is a legal order that forbids a child to post. Theorem 2 assumes that there is none (assumption A4). */
 export const withoutStops = (bounds: CompositeBounds): CompositeBounds => ({ ...bounds, stops: 0 });
 
@@ -23,7 +26,10 @@ export function compositeSettings(drafts: Pair<Draft>, options: ComparisonOption
 }
 
 /** There is one search for each kind of fault, or a single search with all the faults that the user allows. */
-function safetySettings(drafts: Pair<Draft>, { children, allowed }: ComparisonOptions): readonly CompositeSetting[] {
+export function safetySettings(
+  drafts: Pair<Draft>,
+  { children, allowed }: ComparisonOptions,
+): readonly CompositeSetting[] {
   return settingsFor(drafts, allowed).map((setting) => ({
     name: setting.name,
     judgedBy: 'steps' as const,

@@ -16,11 +16,11 @@ import { PROPERTIES } from '../../../properties/registry.ts';
 import { BASELINE, CHANGED, otherSide, type Side } from '../../../properties/results/result.ts';
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
-import { boundsOfSetting, plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
-import { settingsFor } from '../../../sims/systems/composite/model-checked/settings.ts';
+import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { isLeftOut } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { type ComparedViolation, TOO_MANY_STATES } from '../../authors/claims/search.ts';
+import { hasOneComposite, safetySettings } from '../../authors/comparison/composite-settings.ts';
 import type { GenericSurvey, Setup } from '../../authors/comparison/generic-comparison.ts';
 import type { ComparisonOptions, Pair } from '../../authors/comparison/options.ts';
 import { interruptibly } from '../../authors/judge/plan.ts';
@@ -29,16 +29,11 @@ import { telling } from './compared-systems.ts';
 /** A wrong draft may have endlessly many states that show nothing new. */
 const AMPLE_STATES = 50_000;
 
-export function setupsOf(
-  drafts: Pair<Draft>,
-  { children, allowed }: ComparisonOptions,
-  onlyOwn: boolean,
-): readonly Setup[] {
-  const act = plainAct(children);
-  const about = { act, mode: 'search', onlyOwn, ownFaults: false } as const;
-  const settings = settingsFor(drafts, allowed).filter(
-    (each) => each.children === undefined && each.bounds.composites !== 2,
-  );
+/** The searches for safety are those of a draft with tables, each with as many children, so that a role shrinks no check. */
+export function setupsOf(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): readonly Setup[] {
+  const { children, allowed } = options;
+  const about = { act: plainAct(children), mode: 'search', onlyOwn, ownFaults: false } as const;
+  const settings = safetySettings(drafts, options).filter(hasOneComposite);
   const areOwed =
     !onlyOwn || drafts.some(({ open }) => Object.values(open?.properties ?? {}).some(({ kind }) => kind === 'leadsTo'));
   const ownFaults = drafts.some(hasOwnFaults);
@@ -47,7 +42,7 @@ export function setupsOf(
       ? endScenes(plainAct(Math.max(2, children)), drafts)
       : [{ name: 'with the allowed faults', act: plainAct(2), bounds: allowed, ownFaults }];
   return [
-    ...settings.map((setting) => ({ name: setting.name, search: { ...about, bounds: boundsOfSetting(setting) } })),
+    ...settings.map(({ name, act, bounds }) => ({ name, search: { ...about, act, bounds } })),
     ...(ownFaults
       ? [{ name: "the faults of the draft's roles", search: { ...about, bounds: FAULT_FREE, ownFaults } }]
       : []),

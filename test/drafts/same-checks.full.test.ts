@@ -1,0 +1,30 @@
+/** `compare` checks a draft no less because it has roles or peer messages, or because the prover does not take a claim. */
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { folder } from '../bin/folder.ts';
+import { KNOWN } from '../known.ts';
+
+const { finality, remove } = folder();
+afterAll(remove);
+
+const LONG = { ...KNOWN, timeout: 600_000 };
+const FALSE_RECEIPT = /^broken +No false receipt \(RCPT\)/m;
+
+function expectBroken(name: string, claim: RegExp, ...flags: readonly string[]): void {
+  const draft = fileURLToPath(new URL(`unbounded/${name}.ts`, import.meta.url));
+  const { code, out } = finality(['compare', 'reference', draft, '--workers', '1', ...flags]);
+  expect([code, out]).toEqual([1, expect.stringMatching(claim)]);
+}
+
+test('a draft with peer messages meets a legal stop among three children', LONG, () => {
+  expectBroken(
+    'peers-release-after-stop',
+    /^broken +Theorem 1 \(T1\).*a legal stop among three/m,
+    '--accept',
+    'I2,I2w',
+  );
+});
+
+test('a silent role does not hide a receipt that is false with three children', LONG, () => {
+  expectBroken('audited-receipt-after-two', FALSE_RECEIPT);
+});
