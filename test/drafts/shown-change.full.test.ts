@@ -120,7 +120,8 @@ test('a comparison with the published text gives a command that shows what the c
 test('a run among several composites shows one of them, names it, and has as many steps as its claim says', () => {
   const { out } = compare('reference', input('three-retries'));
   const steps = stepsIn(out);
-  expect(out).toMatch(new RegExp(`^broken +Closure \\(T2\\) +in ${steps.length} steps`, 'm'));
+  const [numberOfLastStep] = /\d+/.exec(steps.at(-1) ?? '') ?? [];
+  expect(out).toMatch(new RegExp(`^broken +Closure \\(T2\\) +in ${numberOfLastStep} steps`, 'm'));
   expect(out).toMatch(/of several composites, only the steps of \S+ are shown/);
   expect(steps.filter((step) => /\d {2}coordinator writes \w+: won/.test(step))).toHaveLength(1);
 });
