@@ -16,15 +16,19 @@ const OUR_CTRF = /^\{\s*"reportFormat":\s*"CTRF",[^{]*"generatedBy":\s*"composit
 const OUR_SARIF =
   /^\{\s*"\$schema":\s*"[^"]*sarif[^[]*\[\s*\{\s*"tool":\s*\{\s*"driver":\s*\{\s*"name":\s*"composite-finality"/;
 
-/** A record without its end is green for nobody, and `--resume` may still need it. */
-const OUR_ENDED_RECORD = /^\{"format":"composite-finality\/events".*\n\{"event":"finished"[^\n]*\s*$/s;
+/**
+ * Any other record is green for nobody. `--resume` may still need one without an end, and `keepDisplaced` keeps a failed one for the CI
+ * gate, so that a retry cannot hide the failure.
+ */
+const OUR_GREEN_RECORD =
+  /^\{"format":"composite-finality\/events".*\n\{"event":"finished","conclusion":"\w+","exitCode":0,[^\n]*\s*$/s;
 
 /** By option: the kinds of file that it writes. `output` is that of `finality report`, and `summary` that of `finality gate`. */
 const KINDS = {
   junit: [OUR_JUNIT],
   html: [OUR_PAGE],
   tables: [OUR_TABLES],
-  events: [OUR_ENDED_RECORD],
+  events: [OUR_GREEN_RECORD],
   output: [OUR_JUNIT, OUR_PAGE, OUR_MARKDOWN, OUR_JSON, OUR_CTRF, OUR_SARIF],
   summary: [OUR_MARKDOWN],
 } as const;

@@ -151,12 +151,16 @@ it('misses a run that was killed as soon as it had begun, also if --events names
   expect(finality(named).code).toBe(0);
   rmSync(join(cwd, '.finality'), { recursive: true });
   expect(gate(['run.ndjson']).code).toBe(0);
+  const greenRecord = readFileSync(join(cwd, 'run.ndjson'));
   const child = spawn(process.execPath, [...COMMAND, ...named], { cwd, env: ENVIRONMENT, stdio: 'ignore' });
   const hasBegun = () =>
     existsSync(join(cwd, '.finality', 'runs')) && records().some((path) => readFileSync(join(cwd, path)).length > 0);
   while (!hasBegun()) await setTimeout(5);
   child.kill('SIGKILL');
   await once(child, 'exit');
+  expect(gate().code).toBe(2);
+  // The run has removed the earlier record. A cache of the CI may bring that record back.
+  writeFileSync(join(cwd, 'run.ndjson'), greenRecord);
   expect(gate(['run.ndjson']).code).toBe(2);
 });
 
