@@ -7,7 +7,7 @@
  */
 import { statesOf } from '../machine/chart-states.ts';
 import { type ClosedMachine, eventOfRow } from '../machine/closed-machine.ts';
-import { MachineRefused } from '../machine/machine-refused.ts';
+import { HiddenStateRefused, MachineRefused } from '../machine/machine-refused.ts';
 import type { Outlines } from '../machine/outline.ts';
 import type { EventObject, RoleMachine } from '../machine/setup.ts';
 import { type Message, type Output, SENDER } from '../outputs.ts';
@@ -113,20 +113,25 @@ function tabled(draft: Draft, open: OpenPart, { isOpen: _, ...written }: Written
 
 const known = new WeakMap<OpenPart, TabledDraft | MachineRefused>();
 
-/** Returns the reason instead if the charts cannot be made into tables. A draft that has tables already is returned as it is. */
+/**
+ * Returns the reason instead if the charts cannot be made into tables. A draft that has tables already is returned as it is.
+ * Hidden state is thrown, and at every call: the test for it may have used up a counter, so that no later test would find that counter.
+ */
 export function tablesForProof(draft: Draft): TabledDraft | MachineRefused {
   const { open, written } = draft;
   if (open === undefined || written?.isOpen !== true) return { draft, outlines: {} };
-  return known.getOrInsertComputed(open, () => {
+  const tables = known.getOrInsertComputed(open, () => {
     try {
       return tabled(draft, open, written);
     } catch (error) {
-      if (error instanceof ProofRefused) return error;
+      if (error instanceof ProofRefused || error instanceof HiddenStateRefused) return error;
       if (error instanceof MachineRefused)
         return new ProofRefused(`charts that are no finite tables: ${error.message}`);
       throw error;
     }
   });
+  if (tables instanceof HiddenStateRefused) throw tables;
+  return tables;
 }
 
 /** The draft with tables if it can have some, and otherwise the draft as it is. */

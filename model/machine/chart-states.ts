@@ -16,7 +16,7 @@ import {
 import { OUTPUT_TYPES, type Output } from '../outputs.ts';
 import { dependsOn, watchingAmbient } from './ambient.ts';
 import { type ComputedMachine, hiddenStateIn } from './hidden-state.ts';
-import { MachineRefused } from './machine-refused.ts';
+import { HiddenStateRefused, MachineRefused } from './machine-refused.ts';
 import { eventKey, type RoleMachine } from './setup.ts';
 import { snapshotViolations, subsetViolations } from './subset.ts';
 
@@ -74,10 +74,10 @@ const mayHandle = ({ _nodes }: AnyMachineSnapshot, { type }: EventObject): boole
 const areAlike = (one: Reaction | null, other: Reaction | null): boolean =>
   one?.target === other?.target && JSON.stringify(one?.outputs) === JSON.stringify(other?.outputs);
 
-/** Throws `MachineRefused`. Call it once the tables of these machines are closed. */
+/** Throws `HiddenStateRefused`. Call it once the tables of these machines are closed. */
 export function refuseHiddenState(edited: readonly (readonly [role: RoleMachine, given?: AnyStateMachine])[]): void {
   const problem = hiddenStateIn(edited.map(([role, given]) => statesOf(role).computed(given)));
-  if (problem !== undefined) throw new MachineRefused(problem);
+  if (problem !== undefined) throw new HiddenStateRefused(problem);
 }
 
 export class ChartStates {

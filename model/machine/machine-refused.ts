@@ -5,3 +5,6 @@
 export class MachineRefused extends Error {
   override readonly name = 'MachineRefused';
 }
+
+/** The machine keeps state outside its context. No engine can judge such a machine, so none may be tried instead. */
+export class HiddenStateRefused extends MachineRefused {}
