@@ -51,7 +51,9 @@ describe('a function', () => {
       return { ...(await create(setting)), close: () => new Promise(setImmediate).then(() => events.push('close')) };
     };
     const { ok, text } = await runConformance('hooks', counted, RESTARTS);
-    expect([ok, events.join(' ')]).toEqual([true, Array(6).fill('open close').join(' ')]);
+    const restarts = ['held', 'posted', 'released'].length * ['reserve', 'post', 'release'].length;
+    const startsAndEnds = Array(1 + restarts).fill('open close');
+    expect([ok, events.join(' ')]).toEqual([true, startsAndEnds.join(' ')]);
     expect(text).toMatch(/Not tested .*state outside the instance survives a kill.*hooks:module:FILE/s);
   });
 
