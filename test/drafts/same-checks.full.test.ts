@@ -28,3 +28,7 @@ test('a draft with peer messages meets a legal stop among three children', LONG,
 test('a silent role does not hide a receipt that is false with three children', LONG, () => {
   expectBroken('audited-receipt-after-two', FALSE_RECEIPT);
 });
+
+test('a claim that the prover does not take is searched with one child more than a fold counts', LONG, () => {
+  expectBroken('receipt-after-three', FALSE_RECEIPT);
+});

@@ -96,6 +96,16 @@ export function refutationsOf(
   });
 }
 
+/** Those of the prover's searches for safety that have an optional child or more than two children, such as one more than a fold counts. */
+export function searchesWithOtherChildren(drafts: Pair<Draft>, options: CompositeOptions): readonly ClaimSearch[] {
+  const [, changed] = drafts;
+  const settings = refutationSettings(changed, [anyNumberOf(faultsOf(changed, options))]).filter(
+    ({ judgedBy, act: { children } }) =>
+      judgedBy === 'steps' && (children.length > 2 || children.some(({ required }) => !required)),
+  );
+  return searchesIn(drafts, settings, options);
+}
+
 /** This property has its first occasion to fail when a child posts. */
 const EXERCISED_BY_A_POST = 'I3';
 

@@ -13,7 +13,13 @@ import { BASELINE, CHANGED, type Side } from '../../../properties/results/result
 import { isRequired } from '../../../sims/systems/composite/required.ts';
 import { CompositeSystem, sent } from '../../../sims/systems/composite/system.ts';
 import type { JobRunner } from '../../workers/jobs.ts';
-import { compositeClaimPlan, preventsEveryCommit, provableIn, refutationsOf } from '../claims/composite-claims.ts';
+import {
+  compositeClaimPlan,
+  preventsEveryCommit,
+  provableIn,
+  refutationsOf,
+  searchesWithOtherChildren,
+} from '../claims/composite-claims.ts';
 import { type Rereading, repairsAnswer } from '../claims/repairs.ts';
 import { ComparedRuns } from './compared-runs.ts';
 import type { ComparisonPlan } from './comparison.ts';
@@ -68,6 +74,7 @@ function propertyPlan(
     seededRuns: isGeneric ? undefined : seededRuns,
     provableOf: (side) => provableIn(drafts[side], options),
     refutations: refutationsOf(drafts, options),
+    otherChildren: searchesWithOtherChildren(drafts, options),
   };
 }
 

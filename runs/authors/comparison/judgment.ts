@@ -26,13 +26,15 @@ export interface PropertyPlan {
   readonly provableOf?: ((side: Side) => Provable) | undefined;
   /** The searches for a counterexample to a property whose proof has failed. */
   readonly refutations?: readonly ClaimSearch[];
+  /** The searches with more children, or other kinds of them, than the surveys have. A proof would have covered those. */
+  readonly otherChildren?: readonly ClaimSearch[];
 }
 
 export interface JudgedProperty {
   readonly verdict: ComparedVerdict;
   readonly isOwn: boolean;
   readonly violation?: ComparedViolation | undefined;
-  /** Only a search for a counterexample to a failed proof has found the violation. */
+  /** Only a search that takes the place of a proof has found the violation. */
   readonly isRefuted?: boolean;
   readonly isProved?: boolean;
   /** What blocks the proof of a property that is not violated. */
@@ -67,11 +69,13 @@ export async function judgeDraft(
   const repeats = effort.repeatsSurveys ? plan.surveys.map((each, index) => repeatCheck(each, surveys[index])) : [];
   const provable = options.comparesProofs ? plan.provableOf?.(side) : undefined;
   const refutation = refutationCheck(plan, effort, options);
+  const otherChildren = otherChildrenCheck(plan, effort);
   const checks = [
     ...surveys,
     ...seededRunChecks(plan),
     ...(provable === undefined ? [] : [proofOfProperties(provable, effort, options)]),
     ...repeats,
+    otherChildren,
     refutation,
   ];
   const questions = plan.properties.map((property) => ({ property }));
@@ -90,7 +94,11 @@ export async function judgeDraft(
     const common = { verdict, isOwn: plan.own?.includes(property) === true };
     if (answer.verdict === 'proved') return { ...common, isProved: true };
     if (answer.verdict === 'broken')
-      return { ...common, violation: answer.counterexample, isRefuted: answer.by === refutation };
+      return {
+        ...common,
+        violation: answer.counterexample,
+        isRefuted: [otherChildren, refutation].includes(answer.by),
+      };
     return { ...common, whyNoProof: answer.failedProof?.obstacle ?? (provable && whyNotAttempted(provable, property)) };
   }
 
@@ -140,6 +148,19 @@ function proofOfProperties(provable: Provable, { proves }: Effort, { show }: Com
       show?.('Comparing the proofs');
       return run(...given);
     },
+  };
+}
+
+/**
+ * A property that is still open has no proof, and has not lost one either, so no warning would tell of a size that was left out.
+ * These searches must therefore end. Only one draft may get them, so they do not count towards what has been exercised.
+ */
+function otherChildrenCheck({ otherChildren = [], own = [] }: PropertyPlan, { refutes }: Effort): ComparisonCheck {
+  const { role, run } = checkOfSearches('search', otherChildren);
+  return {
+    role,
+    takes: ({ property }, standing) => standing === 'open' && !own.includes(property) && refutes(property),
+    run: async (...given) => ({ ...(await run(...given)), exercised: [] }),
   };
 }
 
