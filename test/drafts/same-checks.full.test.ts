@@ -32,3 +32,7 @@ test('a silent role does not hide a receipt that is false with three children', 
 test('a claim that the prover does not take is searched with one child more than a fold counts', LONG, () => {
   expectBroken('receipt-after-three', FALSE_RECEIPT);
 });
+
+test('a silent role does not hide a receipt that is false only under two kinds of fault', LONG, () => {
+  expectBroken('audited-presumed-abort', FALSE_RECEIPT);
+});

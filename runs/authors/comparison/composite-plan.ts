@@ -71,7 +71,7 @@ function propertyPlan(
       genericFor(id)?.isClaimed(side, id) ?? isRequired(property(id as PropertyId), drafts[side]),
     whyUnjudged: (side, id) => genericFor(id)?.whyUnjudged(side, id),
     surveys: [...(isGeneric ? [] : [surveyOfTables(runner, drafts, options)]), ...(generic ? [generic] : [])],
-    seededRuns: isGeneric ? undefined : seededRuns,
+    seededRuns: isGeneric ? genericIn(options).seededRuns(drafts, options) : seededRuns,
     provableOf: (side) => provableIn(drafts[side], options),
     refutations: refutationsOf(drafts, options),
     otherChildren: searchesWithOtherChildren(drafts, options),

@@ -21,7 +21,7 @@ export interface PropertyPlan {
   whyUnjudged?(side: Side, property: string): string | undefined;
   readonly surveys: readonly Survey[];
   /** They judge the properties that need a clock, and mix the faults that a survey takes one kind at a time. */
-  readonly seededRuns?: (ClaimSearch & { runsOf(side: Side): number | undefined }) | undefined;
+  readonly seededRuns?: (ClaimSearch & { runsOf?(side: Side): number | undefined }) | undefined;
   /** Absent if the prover does not take this kind of model. */
   readonly provableOf?: ((side: Side) => Provable) | undefined;
   /** The searches for a counterexample to a property whose proof has failed. */
@@ -89,7 +89,7 @@ export async function judgeDraft(
     const verdict = verdictOf(answer, {
       claimed: plan.isClaimed(side, property),
       upTo: findings.map(({ depths }) => depths?.get(property)).find((depth) => depth !== undefined) ?? null,
-      runs: isSurveyed ? null : (plan.seededRuns?.runsOf(side) ?? null),
+      runs: isSurveyed ? null : (plan.seededRuns?.runsOf?.(side) ?? null),
     });
     const common = { verdict, isOwn: plan.own?.includes(property) === true };
     if (answer.verdict === 'proved') return { ...common, isProved: true };

@@ -5,7 +5,7 @@ import { actUnder, OpenCompositeSystem, scenariosFor } from '../../../extras/own
 import { OPEN_SCENARIOS } from '../../../extras/own-models/engine/scenario.ts';
 import { verifyingOpen } from '../../../extras/own-models/engine/verification.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
-import { property } from '../../../properties/registry.ts';
+import { PROPERTIES, property } from '../../../properties/registry.ts';
 import { BASELINE, CHANGED } from '../../../properties/results/result.ts';
 import { counting } from '../../../sims/model-checker/slices.ts';
 import { sampling } from '../../../sims/run/campaign/sample.ts';
@@ -21,6 +21,7 @@ import type { ComparisonOptions, Pair } from '../../authors/comparison/options.t
 import { sideBySide } from '../../authors/comparison/side-by-side.ts';
 import { interruptibly } from '../../authors/judge/plan.ts';
 import { telling } from './compared-systems.ts';
+import { NEEDS_CLOCK } from './generic-survey.ts';
 
 const RUNS = 1_000;
 
@@ -67,10 +68,10 @@ export function genericSearch(
   return { name, checks: (id) => (property(id).kind === 'liveness') === liveness, run };
 }
 
-/** Seeded runs mix the faults that the searches take one at a time. */
+/** Seeded runs mix the faults that the searches take one at a time. They judge the built-in properties that need no clock. */
 export const genericRuns = (drafts: Pair<Draft>, options: ComparisonOptions): ClaimSearch => ({
   name: 'seeded runs',
-  checks: () => true,
+  checks: (id) => id !== NEEDS_CLOCK && PROPERTIES.some((each) => each.id === id),
   async run(side, ids) {
     const draft = drafts[side];
     const system = new OpenCompositeSystem(draft);

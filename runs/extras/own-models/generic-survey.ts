@@ -106,7 +106,7 @@ export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, o
   };
 }
 
-const NEEDS_CLOCK = 'TB';
+export const NEEDS_CLOCK = 'TB';
 
 interface Searched {
   readonly setup: Setup;
