@@ -21,7 +21,7 @@ const OUR_SARIF =
  * gate, so that a retry cannot hide the failure.
  */
 const OUR_GREEN_RECORD =
-  /^\{"format":"composite-finality\/events".*\n\{"event":"finished","conclusion":"\w+","exitCode":0,[^\n]*\s*$/s;
+  /^\{"format":"composite-finality\/events".*\n\{"event":"finished"[^\n{]*"exitCode":0\b[^\n]*\s*$/s;
 
 /** By option: the kinds of file that it writes. `output` is that of `finality report`, and `summary` that of `finality gate`. */
 const KINDS = {

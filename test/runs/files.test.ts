@@ -57,6 +57,8 @@ test.each([
   ['tables', '{"format":"composite-finality/tables"}', false],
   ['tables', '{"format":"composite-finality/composite"}', true],
   ['events', '{"format":"composite-finality/events"}\n{"event":"finished","exitCode":0}\n', false],
+  ['events', '{"format":"composite-finality/events"}\n{"event":"finished","conclusion":"held","exitCode":0}\n', false],
+  ['events', '{"format":"composite-finality/events"}\n{"event":"finished","exitCode":1}\n', true],
   ['events', '{"format":"composite-finality/events"}\n{"event":"began"}\n', true],
   ['events', '{"format":"mine"}\n{"event":"finished"}\n', true],
 ])('when a run with --%s begins, the file %j stays: %s', (option, text, stays) => {
