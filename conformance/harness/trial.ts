@@ -37,6 +37,8 @@ export interface TrialSettings<Tested extends TargetBase = TargetBase> {
   readonly powerLoss?: PowerLoss | undefined;
   /** The user has switched the default power cut off. */
   readonly skipsPowerCut?: boolean;
+  /** The user has asked by `verbose` for all values of the statements in a report. */
+  readonly showsValues?: boolean;
   /** Gets the messages of each trial that has failed or could not run. */
   readonly onTranscript?: (id: string, transcript: Transcript) => void;
 }

@@ -4,7 +4,7 @@
  * here.
  */
 import { stepText } from './step-grammar.ts';
-import type { Timeline, TimelineEvent } from './timeline.ts';
+import type { SourceLine, Timeline, TimelineEvent } from './timeline.ts';
 
 /** Faults and real effects are printed even if the timeline marks them as details. */
 const ALWAYS_MAIN: readonly TimelineEvent['kind'][] = ['crash', 'restart', 'outage', 'fault', 'effect'];
@@ -51,6 +51,20 @@ export interface Step {
   readonly isReal: boolean;
   /** `seq` of its events. */
   readonly events: readonly number[];
+  /** The parts of `text`, if the step is a statement to a store. */
+  readonly statement?: { readonly sender: string; readonly place: string; readonly text: string };
+}
+
+export const placeOf = ({ file, line }: SourceLine): string => `${file}:${line}`;
+
+/** Returns the words of a step, with the line of code that it comes from. */
+function wordsOf(event: TimelineEvent, party: string): Pick<Step, 'text' | 'statement'> {
+  const { text, sender, source } = event;
+  const place = source === undefined ? '' : placeOf(source);
+  if (sender !== undefined)
+    return { text: [sender, place, text].filter(Boolean).join('  '), statement: { sender, place, text } };
+  const isFullSentence = event.isOfAll === true || text.startsWith(`${party} `);
+  return { text: `${isFullSentence ? text : stepText(party, text, event.form)}${place && ` (${place})`}` };
 }
 
 /** The number of each main event's step, by the index of the event. The result of a call shares the call's number. */
@@ -77,10 +91,8 @@ export function timelineSteps(timeline: Timeline): readonly Step[] {
     const isReal = (kind === 'effect' && !isOnlyReported) || kind === 'crash';
     const call = steps[number - 1];
     if (call === undefined) {
-      const isFullSentence = event.isOfAll === true || text.startsWith(`${party} `);
-      const sentence = isFullSentence ? text : stepText(party, text, event.form);
       const to = nameOf(event.with);
-      steps[number - 1] = { number, text: sentence, from: party, to, kind, isMarked, isReal, events: [seq] };
+      steps[number - 1] = { number, ...wordsOf(event, party), from: party, to, kind, isMarked, isReal, events: [seq] };
     } else {
       /** This event is the result of that call, and happens at the callee. */
       const sentence = text === '' ? call.text : `${call.text}: ${text}`;

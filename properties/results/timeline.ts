@@ -27,6 +27,14 @@ export const TIMELINE_EVENT_KINDS = [
 const index = z.int().min(0);
 const text = z.string().max(65_536);
 
+const sourceLineSchema = z.object({
+  file: text.describe('Relative to the working directory of the run.'),
+  line: z.int().min(1),
+  column: z.int().min(1).optional(),
+});
+/** A place in the user's own code. */
+export type SourceLine = Plain<typeof sourceLineSchema>;
+
 const timelineEventSchema = z.object({
   seq: index.describe('Its line in the trace, counted from 0.'),
   at: index.describe("Milliseconds on the run's clock. If it has none, the number of the step."),
@@ -43,6 +51,9 @@ const timelineEventSchema = z.object({
     .optional()
     .describe('Index of another party that takes part at the same moment, for example the log that is asked.'),
   until: index.optional().describe('Index of the event up to which the party `with` is busy with this call.'),
+  sender: text.optional().describe('The event is a statement to a store, and this names what has sent it.'),
+  call: index.optional().describe('Index of the call in `calls` that it is a part of.'),
+  source: sourceLineSchema.optional().describe("The line of the user's code that has sent the statement or request."),
   isOfAll: z.literal(true).optional().describe('No party did it: the text is a whole sentence about the run.'),
   isResult: z.literal(true).optional().describe('It says what became of the event before it: the two are one step.'),
   isLost: z
@@ -122,6 +133,11 @@ export const timelineSchema = z
     omitted: index.describe('Number of earlier events that were left out because there are too many.'),
     witnesses: z.array(index).max(100).describe('Events that show the violation together; the last one completes it.'),
     charts: z.array(timelineChartSchema).max(100),
+    calls: z.array(text).max(1_000_000).optional().describe('For hooks: their calls, such as `post(key-1)`.'),
+    codeFrame: sourceLineSchema
+      .extend({ firstLine: z.int().min(1), lines: z.array(text).max(100) })
+      .optional()
+      .describe("The line of the user's code at which the run has gone wrong, with the lines from `firstLine` on."),
     /**
      * The events alone show no violation, as in a run that repeats a cycle for ever and so never ends. `seen` is a
      * field of the failure that contains this timeline (`failure.ts`), and then describes what follows.

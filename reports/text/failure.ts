@@ -39,7 +39,7 @@ function headline({ harm, rules }: Explanation, paint: Paint, isVerbose: boolean
 
 /** `beside`: a second column, with one text for each step. No line is wrapped then, so that the columns stay apart. */
 export function stepLines(
-  steps: readonly (Pick<Step, 'text' | 'isMarked'> & { readonly number: number | undefined })[],
+  steps: readonly (Pick<Step, 'text' | 'isMarked' | 'statement'> & { readonly number: number | undefined })[],
   paint: Paint,
   beside?: SecondColumn,
 ): readonly string[] {
@@ -51,14 +51,31 @@ export function stepLines(
   const leftWidth = Math.max(0, ...leftWidths.filter((width) => width <= WIDEST_COLUMN));
   const inColumns = (left: string, right = ''): string =>
     `${oneLine(left).padEnd(leftWidth)}  ${oneLine(right)}`.trimEnd();
-  const lines = steps.flatMap(({ number, text, isMarked }, index) =>
+  const statementLines = statementLayout(steps, widthOf(paint) - margin);
+  const wrappedStep = ({ text, statement }: Pick<Step, 'text' | 'statement'>): readonly string[] =>
+    statement === undefined ? wrapped(text, widthOf(paint) - margin) : statementLines(statement);
+  const lines = steps.flatMap(({ number, isMarked, ...step }, index) =>
     labelled(
       `${isMarked ? '>' : ' '} ${String(number ?? '').padStart(margin - 4)}`,
       margin,
-      beside === undefined ? wrapped(text, widthOf(paint) - margin) : [inColumns(text, beside.texts[index])],
+      beside === undefined ? wrappedStep(step) : [inColumns(step.text, beside.texts[index])],
     ).map((line) => (isMarked ? paint.bold(line) : line)),
   );
   return beside === undefined ? lines : [...labelled('', margin, [paint.dim(inColumns(...beside.titles))]), ...lines];
+}
+
+type Statement = NonNullable<Step['statement']>;
+/** A statement gets at least so many characters of a line, however long the name of its file is. */
+const LEAST_ROOM_OF_STATEMENT = 50;
+
+/** Returns the function that puts a statement into three columns: its sender, its line of code, and its text. */
+function statementLayout(steps: readonly Pick<Step, 'statement'>[], width: number) {
+  const widest = (part: keyof Statement): number =>
+    steps.reduce((most, { statement }) => Math.max(most, oneLine(statement?.[part] ?? '').length), 0);
+  const [senderWidth, placeWidth] = [widest('sender') + 2, widest('place') === 0 ? 0 : widest('place') + 2];
+  const room = Math.max(LEAST_ROOM_OF_STATEMENT, width - senderWidth - placeWidth);
+  return ({ sender, place, text }: Statement): readonly string[] =>
+    labelled(oneLine(sender).padEnd(senderWidth) + oneLine(place), senderWidth + placeWidth, wrapped(text, room));
 }
 
 interface SecondColumn {

@@ -271,6 +271,7 @@ export class ConformanceRun {
       ...this.question,
       responseTimeoutMs,
       skipsPowerCut: options.powerLoss === false,
+      showsValues: options.verbose === true,
       jobs,
       target,
       version: VERSION,

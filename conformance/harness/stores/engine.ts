@@ -6,6 +6,7 @@ import type { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import type { Process } from '../../io/launch/process.ts';
 import type { StatementResponse } from '../events/events.ts';
+import type { StatementValues } from './values.ts';
 
 export interface Account {
   readonly address: { readonly path: string } | { readonly host: string; readonly port: number };
@@ -28,6 +29,8 @@ export interface Link {
 export interface Statement {
   readonly text: string;
   readonly isInTransaction: boolean;
+  /** Decodes its parameters, and the first row of its response once that has come. Only the wires of SQL have this. */
+  readonly values?: () => StatementValues;
   /**
    * Sends it, and resolves with the server's response. The program gets that response only if it `isDelivered`.
    * A wire that can do so awaits `beforeCommit` when the server has executed the statement, and before it commits.

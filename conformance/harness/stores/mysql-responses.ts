@@ -20,6 +20,7 @@ import {
   smallIntegerAt,
   typeOf,
 } from './mysql-packets.ts';
+import type { ResultStart } from './mysql-values.ts';
 import { digestOf } from './transactions.ts';
 
 const STATUS = { inTransaction: 1, autocommit: 2, moreResults: 8, hasCursor: 64 } as const;
@@ -42,6 +43,8 @@ const definitionsAfter = (count: Buffer): number =>
 export class ResponseReader {
   /** The server has asked for a local file. The proxy clears this when the program has sent the file's end. */
   awaitsFile = false;
+  /** The beginning of the first result set with a row in the latest response. */
+  result: ResultStart = { definitions: [] };
   /** The flags of `STATUS`, as the server has last sent them. */
   private status: number = STATUS.autocommit;
   private mayHaveSeveralResults = false;
@@ -72,6 +75,7 @@ export class ResponseReader {
   }
 
   begin(mayHaveSeveralResults: boolean): void {
+    this.result = { definitions: [] };
     this.mayHaveSeveralResults = mayHaveSeveralResults;
     this.position = 'start of result';
     this.wasLastPacketFull = false;
@@ -123,6 +127,7 @@ export class ResponseReader {
 
   private readStart(message: Buffer, type: number | undefined): boolean {
     this.position = 'columns';
+    if (!this.hasRow) this.result = { definitions: [] };
     this.awaitsFile = type === RESPONSE.localInfile;
     this.definitionsLeft = definitionsAfter(message);
     return this.awaitsFile;
@@ -131,7 +136,11 @@ export class ResponseReader {
   private readDefinitionOrRow(message: Buffer): boolean {
     this.isBlank = !this.hasRow && BLANK_ROWS.includes(message.toString('hex', BODY_AT, BODY_AT + 4));
     this.hasRow ||= this.definitionsLeft-- <= 0;
-    if (!this.hasRow) return false;
+    if (!this.hasRow) {
+      this.result.definitions.push(message);
+      return false;
+    }
+    this.result.firstRow ??= message;
     this.firstRowDigest ??= digestOf(message.subarray(BODY_AT));
     this.isEmpty = false;
     return !this.mayHaveSeveralResults;

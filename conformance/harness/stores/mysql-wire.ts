@@ -26,6 +26,7 @@ import {
   typeOf,
 } from './mysql-packets.ts';
 import { ResponseReader } from './mysql-responses.ts';
+import { mysqlValues, namesTypes, type Prepared, type ResultStart } from './mysql-values.ts';
 import { onMessages, Relay } from './relay.ts';
 
 const WITHOUT_RESPONSE: readonly number[] = [COMMAND.quit, COMMAND.sendLongData, COMMAND.closeStatement];
@@ -47,7 +48,7 @@ class MysqlProxy {
   private readonly passage: Passage;
   private readonly relay: Relay;
   private readonly responses = new ResponseReader();
-  private readonly preparedTexts = new Map<number, string>();
+  private readonly prepared = new Map<number, Prepared>();
   /** The connection to the server has TLS. That to the program never has. */
   private readonly isTls: boolean;
   /** With TLS, `askForTls` has already forwarded the greeting. */
@@ -130,8 +131,11 @@ class MysqlProxy {
       case COMMAND.query:
         return deal(this.statementOf(message, textWithExactXids(message.subarray(PAYLOAD_AT))));
       case COMMAND.execute:
-      case COMMAND.executeBatch:
-        return deal(this.statementOf(message, this.preparedTexts.get(message.readUInt32LE(PAYLOAD_AT)) ?? ''));
+      case COMMAND.executeBatch: {
+        const prepared = this.prepared.get(message.readUInt32LE(PAYLOAD_AT));
+        if (prepared !== undefined && namesTypes(message, prepared)) prepared.executionWithTypes = message;
+        return deal(this.statementOf(message, prepared?.text ?? '', prepared && { ...prepared }));
+      }
       case COMMAND.changeUser:
         guard?.loggedIn(stringAt(message, PAYLOAD_AT));
         responses.resetStatus();
@@ -142,23 +146,31 @@ class MysqlProxy {
     const first = await this.exchange(
       command === COMMAND.initDb ? packet(0, [COMMAND.initDb], enter(payloadTextOf(message))) : message,
     );
-    if (command === COMMAND.prepare && first !== undefined && typeOf(first) === RESPONSE.ok)
-      for (const id of [first.readUInt32LE(PAYLOAD_AT), LAST_PREPARED_ID])
-        this.preparedTexts.set(id, payloadTextOf(message));
+    if (command === COMMAND.prepare && first !== undefined && typeOf(first) === RESPONSE.ok) {
+      /** The id of the statement (4 bytes) is followed by the counts of its columns and of its parameters (2 bytes each). */
+      const prepared = { text: payloadTextOf(message), parameterCount: first.readUInt16LE(PAYLOAD_AT + 6) };
+      for (const id of [first.readUInt32LE(PAYLOAD_AT), LAST_PREPARED_ID]) this.prepared.set(id, prepared);
+    }
     return undefined;
   }
 
   /** Also notes whether the statement enters or leaves an XA branch. */
-  private statementOf(message: Buffer, text: string): Statement {
+  private statementOf(message: Buffer, text: string, prepared?: Prepared): Statement {
     const { responses } = this;
     const xaVerb = [...text.matchAll(XA_VERB)].at(-1)?.[1];
     if (xaVerb !== undefined && !/^recover$/i.test(xaVerb)) this.isInXaBranch = !/^(commit|rollback)$/i.test(xaVerb);
     const lockTimeout = () => this.injectLockTimeout();
+    let result: ResultStart | undefined;
     return {
       /** With this prefix, `kindOf` in statements.ts takes the statement for a commit. */
       text: responses.hasOpenTransaction && COMMITS_IMPLICITLY.test(text) ? `commit by ${text}` : text,
       isInTransaction: responses.hasOpenTransaction || !responses.isAutocommit,
-      send: (isDelivered) => this.send(message, isDelivered, text),
+      values: () => mysqlValues(message, prepared, result),
+      send: async (isDelivered) => {
+        const response = await this.send(message, isDelivered, text);
+        result = responses.result;
+        return response;
+      },
       fail: () => this.injectShutdown(),
       /** Only the program can roll back its XA branch. So a conflict there is a lock timeout, which fails one statement alone. */
       conflict: this.isInXaBranch ? lockTimeout : () => this.injectDeadlock(),

@@ -25,6 +25,8 @@ export const SERVER = {
   backendKeyData: 'K',
   parseComplete: '1',
   bindComplete: '2',
+  parameterDescription: 't',
+  rowDescription: 'T',
   dataRow: 'D',
   commandComplete: 'C',
   emptyQuery: 'I',

@@ -40,6 +40,7 @@ import {
   untypedSizeOf,
   withoutChannelBinding,
 } from './postgres-startup.ts';
+import { type Portal, type Prepared, postgresValues } from './postgres-values.ts';
 import { onMessages, Relay } from './relay.ts';
 import { digestOf } from './transactions.ts';
 
@@ -109,6 +110,8 @@ interface Batch {
   readonly messages: readonly Buffer[];
   /** The message after them: the constant `SYNC`, the constant `FLUSH`, a Query or a FunctionCall. */
   readonly ending: Buffer;
+  /** The statement that the batch prepares or executes, and that the server may describe in its response. */
+  readonly prepared?: Prepared | undefined;
 }
 
 const alone = (ending: Buffer): Batch => ({ messages: [], ending });
@@ -182,18 +185,23 @@ export function passPostgres(passage: Passage): void {
 class PostgresProxy {
   private readonly passage: Passage;
   private readonly relay: Relay;
-  /** The SQL of each prepared statement and of each portal (a statement with its parameters), by name. */
-  private readonly preparedTexts = new Map<string, string>();
-  private readonly portalTexts = new Map<string, string>();
+  /** Each prepared statement and each portal (a statement with its parameters), by name. */
+  private readonly prepared = new Map<string, Prepared>();
+  private readonly portals = new Map<string, Portal>();
+  /** The statement that the program has last named, and the statement of the batch that the server has last got. */
+  private lastNamed: Prepared | undefined;
+  private lastSent: Prepared | undefined;
+  /** The first row of the latest response. */
+  private firstRow: Buffer | undefined;
   private hasStartedUp = false;
   /** The key by which a CancelRequest names this connection. */
   private cancelKey = '';
   private transaction: Transaction = 'none';
   /** After an error the server skips all messages up to a Sync, and responds to none. */
   private isSkipping = false;
-  /** The messages of the batch that has not ended yet, and the SQL of its statement once that has come. */
+  /** The messages of the batch that has not ended yet, and its statement once that has come. */
   private collected: Buffer[] = [];
-  private collectedText: string | undefined;
+  private collectedPortal: Portal | undefined;
   private pending: PendingResponse | undefined;
   private readonly copy = new CopyData(() => this.relay);
 
@@ -219,6 +227,8 @@ class PostgresProxy {
   private onServerMessage(message: Buffer): void {
     const type = typeOf(message);
     if (type === SERVER.copyIn) this.copy.begin();
+    if (type === SERVER.rowDescription && this.lastSent) this.lastSent.rowDescription = message;
+    if (type === SERVER.parameterDescription && this.lastSent) this.lastSent.parameterDescription = message;
     if (type === SERVER.error) {
       this.copy.needsData = false;
       this.isSkipping = true;
@@ -241,6 +251,7 @@ class PostgresProxy {
     if (type === SERVER.dataRow) {
       pending.isBlank = pending.isBlank === undefined && isBlankRow(message);
       pending.firstRow ??= digestOf(message);
+      this.firstRow ??= message;
     }
     if (type === SERVER.commandComplete)
       pending.summary = {
@@ -278,8 +289,8 @@ class PostgresProxy {
   }
 
   private collect(type: string, message: Buffer): void {
-    if (this.collectedText !== undefined && startsNextStatement(type)) this.endBatch(FLUSH);
-    this.noteText(type, message);
+    if (this.collectedPortal !== undefined && startsNextStatement(type)) this.endBatch(FLUSH);
+    this.noteStatement(type, message);
     switch (type) {
       case CLIENT.parse:
       case CLIENT.bind:
@@ -304,50 +315,58 @@ class PostgresProxy {
   }
 
   /** Follows the SQL from a Parse through a Bind to an Execute. Where a name is unknown, the name stands for the SQL. */
-  private noteText(type: string, message: Buffer): void {
+  private noteStatement(type: string, message: Buffer): void {
     if (type === CLIENT.parse) {
-      const [name = '', sql = ''] = stringsIn(message);
-      this.preparedTexts.set(name, sql);
+      const [name = '', text = ''] = stringsIn(message);
+      this.lastNamed = { text, parse: message };
+      this.prepared.set(name, this.lastNamed);
     } else if (type === CLIENT.bind) {
       const [portal = '', name = ''] = stringsIn(message);
-      this.portalTexts.set(portal, this.preparedTexts.get(name) ?? name);
+      this.lastNamed = this.prepared.get(name) ?? { text: name };
+      this.portals.set(portal, { prepared: this.lastNamed, bind: message });
     } else if (type === CLIENT.execute) {
       const [portal = ''] = stringsIn(message);
-      this.collectedText = this.portalTexts.get(portal) ?? portal;
-    } else if (type === CLIENT.query) this.collectedText = stringsIn(message)[0] ?? '';
+      this.collectedPortal = this.portals.get(portal) ?? { prepared: { text: portal } };
+    } else if (type === CLIENT.query) this.collectedPortal = { prepared: { text: stringsIn(message)[0] ?? '' } };
   }
 
   private endBatch(ending: Buffer): void {
-    const { collected: messages, collectedText: text } = this;
+    const { collected: messages, collectedPortal: portal } = this;
     this.collected = [];
-    this.collectedText = undefined;
+    this.collectedPortal = undefined;
+    const batch = { messages, ending, prepared: portal?.prepared ?? this.lastNamed };
     const size = messages.reduce((sum, { length }) => sum + length, ending.length);
-    this.relay.inTurn(size, () => this.dispatch({ messages, ending }, text));
+    this.relay.inTurn(size, () => this.dispatch(batch, portal));
   }
 
-  /** `text` is the SQL of the batch's statement, if it has one. The next batch waits until this resolves. */
-  private async dispatch(batch: Batch, text: string | undefined): Promise<unknown> {
+  /** `portal` is the batch's statement, if it has one. The next batch waits until this resolves. */
+  private async dispatch(batch: Batch, portal: Portal | undefined): Promise<unknown> {
+    this.lastSent = batch.prepared;
     const commitsPipeline = batch.ending === SYNC && this.transaction === 'implicit' && !this.isSkipping;
     /** The last statement of a pipeline and the commit are two fault points. */
-    if (commitsPipeline && text !== undefined)
-      return this.dispatch({ ...batch, ending: FLUSH }, text).then(() => this.dispatch(alone(SYNC), undefined));
+    if (commitsPipeline && portal !== undefined)
+      return this.dispatch({ ...batch, ending: FLUSH }, portal).then(() => this.dispatch(alone(SYNC), undefined));
     /** By its first word, `kindOf` in statements.ts takes this text for a commit. */
-    const statementText = commitsPipeline ? 'commit of the pipeline' : text;
-    if (statementText === undefined || this.isSkipping)
+    const statement = commitsPipeline ? { prepared: { text: 'commit of the pipeline' } } : portal;
+    if (statement === undefined || this.isSkipping)
       return batch.ending === FLUSH ? this.relay.toServer(bytesOf(batch)) : this.exchange(batch);
     if (!this.passage.far.destroyed) keysWithUnsentStatement.add(this.cancelKey);
     const { deal } = this.passage;
-    return deal(this.statementOf(batch, statementText));
+    return deal(this.statementOf(batch, statement));
   }
 
-  private statementOf(batch: Batch, text: string): Statement {
+  private statementOf(batch: Batch, portal: Portal): Statement {
+    const { text } = portal.prepared;
     const isInPipeline = batch.ending === FLUSH;
+    let firstRow: Buffer | undefined;
     return {
       text,
+      values: () => postgresValues(portal, firstRow),
       isInTransaction: isInPipeline || this.transaction !== 'none',
       send: async (isDelivered, beforeCommit) => {
         if (beforeCommit !== undefined) return this.sendWithLateCommit(batch, beforeCommit);
         const response = await this.exchange(batch, isDelivered ? DELIVER.all : DELIVER.untilCopyData);
+        firstRow = this.firstRow;
         if (isInPipeline) this.transaction = transactionAfter(this.transaction, text, response.text);
         return response;
       },
@@ -384,6 +403,7 @@ class PostgresProxy {
     return new Promise((resolve) => {
       keysWithUnsentStatement.delete(this.cancelKey);
       if (this.passage.far.destroyed) return resolve({ kind: 'other', text: 'the connection had closed' });
+      this.firstRow = undefined;
       const endsWithReady = batch.ending !== FLUSH;
       this.pending = { isDelivered, endsWithReady, summary: { kind: 'other', text: 'done' }, resolve };
       this.relay.toServer(bytesOf(batch));

@@ -8,7 +8,6 @@
 
 import { interruptedBy } from '../record/circumstances.ts';
 import { type Failure, withSimplerRun } from '../record/counterexample.ts';
-import { haveRivalsLocked } from '../record/transactions.ts';
 import { hasDefiniteOutcome, retried } from '../trial/retried.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { callsToRepeat, Twins } from './twins.ts';
@@ -23,9 +22,8 @@ async function startAnew({ driver, canKill, freeFunds }: HooksTrial): Promise<vo
 }
 
 function withInterruptionBlamed(failure: Failure): Failure {
-  const { trace, violation, order, transactions } = failure;
-  const locks = haveRivalsLocked(trace, order, transactions) && ({ locks: 'taken' } as const);
-  return { ...failure, circumstances: { ...interruptedBy(trace, violation.hook, order), ...locks } };
+  const { trace, violation, order } = failure;
+  return { ...failure, circumstances: interruptedBy(trace, violation.hook, order) };
 }
 
 export async function explainByInterruption(trial: HooksTrial, failure: Failure): Promise<Failure> {

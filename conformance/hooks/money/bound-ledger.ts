@@ -1,6 +1,7 @@
 /** Gives the functions of a vendor's `ledger` the data folder and the URLs of one fixture, so that their callers pass only an account. */
 import type { BooksSetting, Ledger } from '../../harness/hooks-options.ts';
-import { type AccountId, type BoundLedger, CURRENCY } from './accounts.ts';
+import { CURRENCY } from '../record/names.ts';
+import type { AccountId, BoundLedger } from './accounts.ts';
 
 /** `run` runs the vendor's functions. `sample` has the further fields that the act of a file needs. */
 export function boundLedger(

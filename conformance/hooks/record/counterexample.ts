@@ -16,8 +16,9 @@ import type { Circumstances } from '../../../properties/results/reasons/hooks.ts
 import type { Check } from '../../harness/trial.ts';
 import { hasInterruption, hasWaited, interruptedJobOf, isKillOfService, withoutInterruption } from './circumstances.ts';
 import type { Order } from './facts.ts';
+import type { StatementRecord } from './statements.ts';
 import type { Trace } from './trace.ts';
-import { type TransactionRecord, transactionLeftOpen } from './transactions.ts';
+import { transactionLeftOpen } from './transactions.ts';
 import { RULE_OF, reasonFor, type Violation } from './violation.ts';
 
 export interface Counterexample {
@@ -30,8 +31,6 @@ export interface Counterexample {
 
 export interface Failure extends Counterexample {
   readonly circumstances: Circumstances;
-  /** The SQL transactions up to the violation. */
-  readonly transactions: readonly TransactionRecord[];
   /** The hooks may only have been slow, so the runner plays the case again with more time. */
   readonly mayBeLate: boolean;
 }
@@ -50,11 +49,15 @@ function circumstancesInTrace({ violation, trace, order }: Counterexample): Circ
   return hasInterruption(trace) ? { after: 'unknown' } : withoutInterruption(trace, violation.hook, order);
 }
 
-/** Call this at the moment of the violation, which is `now`, since the transactions go on. */
-export function failureOf(found: Omit<Failure, 'circumstances'>, now: number): Failure {
-  const { violation, order, trace, transactions } = found;
+/** Call this at the moment of the violation, which is `now`, since the transactions go on. `statements` are all of the case. */
+export function failureOf(
+  found: Omit<Failure, 'circumstances'>,
+  statements: readonly StatementRecord[],
+  now: number,
+): Failure {
+  const { violation, order, trace } = found;
   if (trace.calls.some(({ met }) => met === 'crowd')) return { ...found, circumstances: { after: 'crowd' } };
-  const leftOpen = transactionLeftOpen(violation, order, trace, transactions, now);
+  const leftOpen = transactionLeftOpen(violation, order, trace, statements, now);
   if (leftOpen === undefined) return { ...found, circumstances: circumstancesInTrace(found) };
   const foundAs = `${violation.hook} ${violation.code}`;
   return { ...found, violation: leftOpen, circumstances: { after: 'open transaction', foundAs } };
@@ -70,12 +73,11 @@ export function withSimplerRun(failure: Failure, simpler: Counterexample): Failu
   return { ...failure, ...simpler, circumstances: { ...circumstances, ...original } };
 }
 
-/** Returns the failed check of the report. */
-export const checkOf = ({ violation, events, circumstances, mayBeLate }: Failure): Check => ({
+/** Returns the failed check of the report. `shown` has the indexes of the steps that the report shows at first. */
+export const checkOf = ({ violation, circumstances, mayBeLate }: Failure, shown: readonly number[]): Check => ({
   clause: RULE_OF[violation.hook],
   ok: false,
   saw: violation.saw,
-  reason: reasonFor(violation, circumstances, events),
-  after: events.at(-1),
+  reason: reasonFor(violation, circumstances, shown),
   mayBeLate,
 });

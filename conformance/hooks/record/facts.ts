@@ -34,6 +34,8 @@ export interface Money {
 export interface OrderState {
   /** The arguments of its calls: the key, the act (amount, currency and account), and how long the hold must last. */
   readonly call: HookCall;
+  /** The id of its account, if a ledger has opened one. */
+  readonly accountId?: string;
   readonly phase: Phase;
   readonly money: Money;
   /** A reserve has made a hold, or may have made one. */
@@ -146,7 +148,7 @@ export type OrderFact = Readonly<
   { order: Order } & (
     | { type: 'new order' }
     /** The order gets other arguments, such as the act for its new account. */
-    | { type: 'arguments'; fields: Partial<HookCall> }
+    | { type: 'arguments'; fields: Partial<HookCall>; accountId?: string }
     | { type: 'declined' }
     | { type: 'failed for good' }
     | { type: 'may lack funds'; at: HookName }

@@ -70,7 +70,10 @@ export function changesOfOrder(order: OrderState, fact: Fact): Partial<OrderStat
     case 'response taken':
       return changesByTakenResponse(order, fact.called);
     case 'arguments':
-      return { call: { ...order.call, ...fact.fields } };
+      return {
+        call: { ...order.call, ...fact.fields },
+        ...(fact.accountId !== undefined && { accountId: fact.accountId }),
+      };
     case 'declined':
       return { isDeclined: true };
     case 'failed for good':

@@ -1,35 +1,45 @@
 /**
- * Turns a trace into the steps of a report, and chooses the few steps that show a violation. The events of a post whose reply was lost
- * become:
+ * Turns a story into the steps of a report. A post whose reply was lost becomes:
  *
  *     kit calls post for key-1
+ *     post(key-1)  hooks.ts:31  UPDATE holds SET state = ? WHERE key = 'key-1' → 1 row
  *     post sends POST /charges: it TAKES EFFECT; the reply was lost
  *     post answers refused for key-1
  */
 
 import type { ScheduleStep } from '../../../properties/results/result.ts';
-import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
+import type { SourceLine, Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
+import { timelineSteps } from '../../../properties/results/timeline-steps.ts';
 import { thrownText } from '../../io/thrown.ts';
-import { type Hooks, hookFor } from '../../kit/sink/hooks.ts';
 import { keyOf } from '../../kit/sink/provider-key.ts';
-import { isDefinite, isProbe, nameOf } from './calls.ts';
-import type { CallRecord, CompletedCall, Order } from './facts.ts';
-import { orderOfEvent, type Trace, type TraceEvent } from './trace.ts';
+import { isProbe, nameOf } from './calls.ts';
+import type { CallRecord, CompletedCall } from './facts.ts';
+import type { OwnedStatement } from './owners.ts';
+import type { StatementStep } from './statement-steps.ts';
+import { codeOf, resultOf, type Style } from './statement-text.ts';
+import { callOfStep, isStatement, type Step, type Story } from './story.ts';
+import type { Trace, TraceEvent } from './trace.ts';
+import { callText } from './violation.ts';
 
-/** The columns of the diagram in a report. */
-const PARTIES: readonly string[] = ['kit', 'reserve', 'post', 'release', 'lookup', 'provider', 'reverse'];
-/** A report shows at most so many steps for one violation. */
-const MAX_SHOWN = 12;
-/** Of those steps, so many are kept for the faults that the order has met. */
-const MAX_FAULTS_SHOWN = 4;
+/** The columns of the diagram in a report. Those of `IF_USED` are drawn only if a step has them. */
+const PARTIES: readonly string[] = ['kit', 'reserve', 'post', 'release', 'lookup', 'provider'];
+const IF_USED: readonly string[] = ['reverse', 'background', 'store'];
 
 /** One step, as an arrow between two parties. A step that concerns all parties, such as a kill, has no `to`. */
-interface Line {
+interface Line extends Pick<TimelineEvent, 'kind' | 'sender'> {
   readonly from: string;
   readonly to: string | null;
-  readonly kind: TimelineEvent['kind'];
-  /** With `to`, it continues the name of the party. Without, it is a whole sentence. */
+  /** With `to`, it continues the name of the party or the `sender`. Without, it is a whole sentence. */
   readonly text: string;
+}
+
+export interface Telling {
+  readonly story: Story;
+  readonly orders: Trace['orders'];
+  readonly canReverse: boolean;
+  readonly isVerbose: boolean;
+  /** The line of the user's code for each step that has one. */
+  readonly sources?: ReadonlyMap<Step, SourceLine> | undefined;
 }
 
 function responseText({ order, outcome, thrown, response, why = response }: CompletedCall): string {
@@ -37,7 +47,7 @@ function responseText({ order, outcome, thrown, response, why = response }: Comp
   return `answers ${outcome} for ${order.name}${why ? ` (${why})` : ''}`;
 }
 
-function lineOf(event: TraceEvent): Line {
+function lineOfEvent(event: TraceEvent): Line {
   if (event.type === 'note') return { from: 'kit', to: null, kind: event.kind, text: event.text };
   const hook = nameOf(event.called);
   if (event.type === 'request') {
@@ -50,113 +60,87 @@ function lineOf(event: TraceEvent): Line {
   return { from: 'kit', to: null, kind: 'message', text: `the test ${text}, to see whether a hold is left` };
 }
 
+/** Concurrent copies of a call get numbers: `post(key-1)` and `post(key-1)#2`. */
+function labelOfCall(called: CallRecord): string {
+  const isEarlierCopy = ({ hook, order, beganAt }: CallRecord): boolean =>
+    hook === called.hook && order === called.order && beganAt < called.beganAt;
+  const copies = called.overlaps.filter(isEarlierCopy).length;
+  return `${callText(called)}${copies === 0 ? '' : `#${copies + 1}`}`;
+}
+
+/** `connections` has those that were named so far, and gets a new one. */
+function senderOf({ called, isDuringCall, statement }: OwnedStatement, connections: object[]): string {
+  if (called !== undefined) return labelOfCall(called);
+  if (!isDuringCall) return 'background';
+  const { connection } = statement.transaction;
+  return `connection ${connections.indexOf(connection) + 1 || connections.push(connection)}`;
+}
+
+function lineOfStatement(
+  { owned, begin, commit, isLasting }: StatementStep,
+  style: Style,
+  connections: object[],
+): Line {
+  const result = resultOf(owned, style);
+  const parts = [
+    ...(begin === undefined ? [] : [codeOf(begin.contents.pieces, style)]),
+    `${codeOf(owned.contents.pieces, style)}${result && ` → ${result}`}`,
+    ...(commit === undefined ? [] : ['COMMIT']),
+  ];
+  const kindWithoutFault = isLasting ? 'effect' : 'message';
+  return {
+    from: owned.called === undefined ? 'background' : nameOf(owned.called),
+    to: 'store',
+    sender: senderOf(owned, connections),
+    kind: owned.statement.fault === undefined ? kindWithoutFault : 'fault',
+    text: parts.join('; '),
+  };
+}
+
 /** Keys differ from run to run, so they are replaced by the names of their orders. */
 export function withNames({ orders }: Pick<Trace, 'orders'>, text: string): string {
   return text.replace(/[0-9a-f]{32}/g, (key) => orders.find(({ call }) => keyOf(call) === key)?.name ?? key);
 }
 
-const linesOf = (trace: Trace): readonly Line[] =>
-  trace.events.map(lineOf).map((line) => ({ ...line, text: withNames(trace, line.text) }));
-
-/** Returns the trace as lines of text. */
-export const scheduleOf = (trace: Trace): readonly ScheduleStep[] =>
-  linesOf(trace).map(({ from, to, text }) => ({ text: to === null ? text : `${from} ${text}`, from, to }));
-
-/** Returns the trace as the data of a diagram. `witnesses` are the indexes of the events that complete a violation. */
-export function timelineOf(trace: Trace, witnesses: readonly number[], canReverse: boolean): Timeline {
-  const parties = PARTIES.filter((name) => name !== 'reverse' || canReverse).map((name) => ({
-    name,
-    role: name === 'kit' || name === 'provider' ? name : 'hook',
-  }));
-  const events = linesOf(trace).map(({ from, to, kind, text }, seq): TimelineEvent => {
-    const other = to === null ? { isOfAll: true as const } : { with: PARTIES.indexOf(to) };
-    return { seq, at: seq, party: PARTIES.indexOf(from), kind, text, ...other };
-  });
-  return { clock: 'steps', parties, properties: [], events, omitted: 0, witnesses, charts: [] };
-}
-
-const callOf = (event: TraceEvent): CallRecord | undefined => (event.type === 'note' ? undefined : event.called);
-
-/** True if another call for the same order begins or ends while this call is open. */
-function overlapsAnother(called: CallRecord, events: readonly TraceEvent[]): boolean {
-  const ofKey = events.filter((event) => event.type !== 'request' && callOf(event)?.order === called.order).map(callOf);
-  return ofKey.lastIndexOf(called) !== ofKey.indexOf(called) + 1;
-}
-
-/** True for a lookup or an unclear call that has changed nothing, if a later try has the same response. */
-function isRedundantTry(called: CallRecord, { calls }: Trace): boolean {
-  const isSame = ({ hook, order, outcome }: CallRecord): boolean =>
-    hook === called.hook && order === called.order && outcome === called.outcome;
-  const hasShownNothing = called.hook === 'lookUp' || !isDefinite(called.outcome ?? 'unknown');
-  return (
-    hasShownNothing && called.sent.every(({ changes }) => changes.length === 0) && calls.findLast(isSame) !== called
+/** Returns the story as the data of a diagram. */
+export function timelineOf({ story, orders, canReverse, isVerbose, sources }: Telling): Timeline {
+  const { steps, names, marked } = story;
+  const connections: object[] = [];
+  const lines = steps.map((step) =>
+    isStatement(step) ? lineOfStatement(step, { names, isVerbose }, connections) : lineOfEvent(step),
   );
-}
-
-/**
- * Chooses the few events that a report shows for a violation, and returns their indexes. The last index completes the violation.
- * `hook` is the hook that is blamed. `seenAt` is the call or the order that has shown the violation; without it, all orders count.
- *
- * The faults that the order has met are always shown. The *central* events come next: those of the blamed call and of the call that has shown the violation. Any room that is left goes
- * to the latest other events that matter for the order, such as a fault, a kill or the response to an earlier call.
- */
-export function eventsShowing(
-  trace: Trace,
-  hook: keyof Hooks,
-  seenAt: CallRecord | Order | undefined,
-): readonly number[] {
-  const [seenInCall, order] = seenAt !== undefined && 'order' in seenAt ? [seenAt, seenAt.order] : [undefined, seenAt];
-  const callsOfHook = trace.calls.filter((each) => hookFor(each.hook, each.order.call) === hook);
-  const blamedCall =
-    callsOfHook.find((each) => each === seenInCall) ??
-    callsOfHook.findLast((each) => each.order === order) ??
-    callsOfHook.at(-1);
-
-  const isOfFailure = (event: TraceEvent): boolean =>
-    seenAt === undefined || callOf(event) === seenAt || orderOfEvent(event) === seenAt;
-  /** If the books of an order are found wrong between calls, a later kill, wait or call for another order may have done that. */
-  const mayHaveChangedBooks = (event: TraceEvent): boolean =>
-    seenInCall === undefined && (orderOfEvent(event) === undefined || callOf(event) === blamedCall);
-  const lastIndex = trace.events.findLastIndex((event) => isOfFailure(event) || mayHaveChangedBooks(event));
-  const events = trace.events.slice(0, lastIndex + 1);
-
-  const isCentral = (event: TraceEvent): boolean =>
-    event.type !== 'note' && [blamedCall, seenInCall].includes(event.called);
-  const central = events.filter((event, index) => isCentral(event) || index === lastIndex).slice(-MAX_SHOWN);
-  const others = eventsThatMatter(events, order, trace).filter((event) => !central.includes(event));
-  const faults = faultsMetBy(order, events);
-  const rest = [...others, ...central].filter((event) => !faults.includes(event));
-  const shown = new Set([...faults, ...rest.slice(faults.length - MAX_SHOWN)]);
-  return events.flatMap((event, index) => (shown.has(event) ? index : []));
-}
-
-/** Returns the first fault and the latest ones that the order has met. Without an order, all orders count. */
-function faultsMetBy(order: Order | undefined, events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const isOfOrder = (event: TraceEvent): boolean => order === undefined || orderOfEvent(event) === order;
-  const firstOfOrder = events.findIndex(isOfOrder);
-  const faults = events.filter((event, index) => {
-    if (event.type === 'request') return event.hasFault && isOfOrder(event);
-    const concernsOrder = isOfOrder(event) || (orderOfEvent(event) === undefined && index > firstOfOrder);
-    return event.type === 'note' && event.kind === 'fault' && concernsOrder;
+  const isUsed = (party: string): boolean =>
+    (party === 'reverse' && canReverse) || lines.some(({ from, to }) => from === party || to === party);
+  const columns = [...PARTIES, ...IF_USED.filter(isUsed)];
+  const calls = [...new Set(steps.flatMap((step) => callOfStep(step) ?? []))];
+  const events = lines.map(({ from, to, text, ...line }, seq): TimelineEvent => {
+    const step = steps[seq] as Step;
+    const [called, source] = [callOfStep(step), sources?.get(step)];
+    return {
+      ...line,
+      seq,
+      at: seq,
+      party: columns.indexOf(from),
+      text: withNames({ orders }, text),
+      ...(to === null ? { isOfAll: true } : { with: columns.indexOf(to) }),
+      ...(called && { call: calls.indexOf(called) }),
+      ...(source && { source }),
+    };
   });
-  return faults.filter((_, index) => index === 0 || index > faults.length - MAX_FAULTS_SHOWN);
+  const parties = columns.map((name) => ({ name, role: ['kit', 'provider', 'store'].includes(name) ? name : 'hook' }));
+  const witnesses = marked === undefined ? [] : [marked];
+  return {
+    clock: 'steps',
+    parties,
+    properties: [],
+    events,
+    omitted: 0,
+    witnesses,
+    charts: [],
+    calls: calls.map(labelOfCall),
+  };
 }
 
-/** Returns those events that help to understand what has happened to the order. Without an order, all orders count. */
-function eventsThatMatter(
-  events: readonly TraceEvent[],
-  order: Order | undefined,
-  trace: Trace,
-): readonly TraceEvent[] {
-  const isOfOrder = (event: TraceEvent): boolean => order === undefined || orderOfEvent(event) === order;
-  const firstOfOrder = events.findIndex(isOfOrder);
-  return events.filter((event, index) => {
-    /** A note without an order, such as a kill, matters once the order exists. */
-    if (event.type === 'note') return isOfOrder(event) || (event.order === undefined && index > firstOfOrder);
-    if (!isOfOrder(event) || isRedundantTry(event.called, trace)) return false;
-    /** The response implies the call, so the start of a call matters only if calls overlap. */
-    if (event.type === 'call') return overlapsAnother(event.called, events);
-    /** A request of the kind `message` has met no fault, and has changed nothing. */
-    return event.type === 'response' || event.kind !== 'message';
-  });
-}
+/** Returns the steps as lines of text. */
+export const scheduleOf = (timeline: Timeline): readonly ScheduleStep[] =>
+  timelineSteps(timeline).map(({ text, from, to }) => ({ text, from, to }));

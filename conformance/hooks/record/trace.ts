@@ -9,8 +9,9 @@ import type { TimelineEvent } from '../../../properties/results/timeline.ts';
 import type { CallRecord, CompletedCall, Fact, Order, StartOfService } from './facts.ts';
 import type { CaseState } from './fold.ts';
 import type { History } from './history.ts';
+import type { StatementRecord } from './statements.ts';
 
-export type TraceEvent = Readonly<
+type Event = Readonly<
   | { type: 'call'; called: CallRecord }
   | { type: 'response'; called: CompletedCall }
   /** What became of a request to the provider. The event stands for `times` equal requests in a row. */
@@ -26,8 +27,17 @@ export type TraceEvent = Readonly<
     }
 >;
 
+/** All times are in ms of real time. */
+export type TraceEvent = Event & { readonly at: number };
+
 export interface Trace {
   readonly events: readonly TraceEvent[];
+  /** All statements since the first event, also those that came after `endedAt`, as the job of a call may send them. */
+  readonly statements: readonly StatementRecord[];
+  /** When the next experiment began, if one has. */
+  readonly endedAt: number;
+  /** When the ledger last showed the right balance for the account of the failed order. */
+  readonly wasRightAt: number;
   /** These three are those of the whole case, also of its earlier experiments. */
   readonly orders: readonly Order[];
   readonly calls: readonly CallRecord[];
@@ -38,7 +48,12 @@ export const orderOfEvent = (event: TraceEvent): Order | undefined =>
   event.type === 'note' ? event.order : event.called.order;
 
 /** Returns the event for the fact at this index, if a report shows such facts. */
-function eventAt(facts: readonly Fact[], index: number): TraceEvent | undefined {
+function eventAt({ facts, times }: History, index: number): TraceEvent | undefined {
+  const event = eventWithoutTime(facts, index);
+  return event && { ...event, at: times[index] ?? 0 };
+}
+
+function eventWithoutTime(facts: readonly Fact[], index: number): Event | undefined {
   const fact = facts[index];
   switch (fact?.type) {
     case 'call':
@@ -90,11 +105,19 @@ export const startOfExperiment = ({ facts }: History, end = facts.length): numbe
 
 /** `subject` is the order that the report is about. With `end`, the events are those of the time at which the history had so many facts. */
 export function traceOf(history: History, subject?: Order, end = history.facts.length): Trace {
-  const { facts, orders, calls, state } = history;
+  const { facts, times, orders, calls, state } = history;
   const isShown = (order: Order | undefined): boolean => order?.isHelper !== true || order === subject;
   const start = startOfExperiment(history, end);
-  const events = facts.slice(start, end).flatMap((_, offset) => eventAt(facts, start + offset) ?? []);
+  const events = facts.slice(start, end).flatMap((_, offset) => eventAt(history, start + offset) ?? []);
+  const beganAt = events[0]?.at ?? Infinity;
+  const nextExperiment = facts.findIndex((fact, index) => index >= end && fact.type === 'experiment');
+  const lastRight = facts.findLastIndex(
+    (fact) => fact.type === 'balance right' && fact.order.account === subject?.account,
+  );
   return {
+    statements: history.statements.filter((each) => each.beganAt >= beganAt).map((each) => ({ ...each })),
+    endedAt: times[nextExperiment] ?? Infinity,
+    wasRightAt: times[lastRight] ?? -Infinity,
     events: withRepeatsCounted(events.filter((event) => isShown(orderOfEvent(event)))),
     orders: [...orders],
     calls: calls.filter(({ order }) => isShown(order)),
@@ -103,7 +126,7 @@ export function traceOf(history: History, subject?: Order, end = history.facts.l
 }
 
 /** Returns the latest kill, if it has come after the first `count` facts. */
-export function killAfter({ facts }: History, count: number): TraceEvent | undefined {
-  const index = facts.findLastIndex(({ type }) => type === 'kill');
-  return index >= count ? eventAt(facts, index) : undefined;
+export function killAfter(history: History, count: number): TraceEvent | undefined {
+  const index = history.facts.findLastIndex(({ type }) => type === 'kill');
+  return index >= count ? eventAt(history, index) : undefined;
 }

@@ -3,7 +3,7 @@
  * hooks may refuse the order, convert its amount, or use another balance. A miss is only a warning, since some services get one currency.
  */
 import { waitUntil } from '../../io/clock.ts';
-import { CURRENCY } from '../money/accounts.ts';
+import { CURRENCY } from '../record/names.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import { RULE_OF } from '../record/violation.ts';
 import { fundsTakingHook } from './competitor.ts';

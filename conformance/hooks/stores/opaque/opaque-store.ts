@@ -59,7 +59,7 @@ export class OpaqueStore implements Store {
     this.directUrl = relayed.directUrl;
     this.followers = relayed.followers;
     this.url = throughRelay(relayed.directUrl, relayed.relay.port);
-    this.relay.beginCase(() => user.namesOfOrders());
+    this.relay.beginCase(() => user.namesOfOrders(), user);
   }
 
   get messageIfBypassed(): string {

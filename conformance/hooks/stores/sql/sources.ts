@@ -99,7 +99,7 @@ export function copyForEachCase(written: WrittenDatabase): StoreSource {
         const isServerOfThisCase = ownSite !== undefined && running.delete(server);
         await (isServerOfThisCase ? server.close() : server.drop(name));
       };
-      return new SqlStore({ ...copy, followers: ownSite?.followers, close }, user);
+      return new SqlStore({ ...copy, followers: ownSite?.followers, close }, user).recording();
     },
     async end() {
       for (const server of running) await server.close();

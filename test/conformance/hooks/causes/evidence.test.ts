@@ -24,7 +24,7 @@ function causeOf(violation: Omit<Violation, 'saw' | 'hook'>, circumstances: Circ
 }
 
 function afterStart(start: StartOfService | undefined): Pick<Circumstances, 'killed' | 'startUp'> {
-  const kill = { type: 'note', kind: 'crash', text: '', order: undefined, isOfService: true, start } as const;
+  const kill = { type: 'note', kind: 'crash', text: '', order: undefined, isOfService: true, start, at: 0 } as const;
   const evidence = startUpEvidenceOf({ events: [kill] });
   return { killed: 'service', ...(evidence && { startUp: evidence.startUp }) };
 }

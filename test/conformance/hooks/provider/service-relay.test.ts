@@ -20,6 +20,8 @@ const USER = {
   watchProcesses: () => () => false,
   beforeFault() {},
   namesOfOrders: () => [],
+  record() {},
+  framesAt: () => undefined,
   lineOfLastWrite: () => undefined,
 };
 

@@ -3,12 +3,10 @@ import { expect, test } from 'vitest';
 import { traceOfLostJob } from '../../../../conformance/hooks/record/circumstances.ts';
 import type { Fact } from '../../../../conformance/hooks/record/facts.ts';
 import { History } from '../../../../conformance/hooks/record/history.ts';
-import { scheduleOf } from '../../../../conformance/hooks/record/narration.ts';
-import { type Trace, traceOf } from '../../../../conformance/hooks/record/trace.ts';
-import { callIn, orderIn } from './recorded.ts';
+import { traceOf } from '../../../../conformance/hooks/record/trace.ts';
+import { callIn, linesOf, orderIn } from './recorded.ts';
 
 const KILL = { type: 'kill', of: 'hooks', text: 'the hooks are killed' } as const;
-const linesOf = (trace: Trace) => scheduleOf(trace).map(({ text }) => text);
 const POST = ['kit calls post for key-1', 'post answers done for key-1'];
 
 /** Returns a history in which key-1 was posted in an experiment that is over, and the number of facts up to its response. */

@@ -57,11 +57,11 @@ test.each([
   ).toEqual(['passed']);
 });
 
-test.each([
-  ['side-by-side', 'concurrent calls for different accounts share a variable'],
-  ['last-funds', 'the calls take a lock, but use something that it does not protect'],
-])('a shared variable that %s finds is not called a lost update', KNOWN, async (id, cause) => {
-  const run = await tested('postgres', 'hooks', 'shared-amount', id);
-  expect(blamedIn(run.result), run.text).toEqual(['reserve hooks/wrong-balance']);
-  expect(flat(run)).toContain(cause);
-});
+test.each(['side-by-side', 'last-funds'])(
+  '%s finds a shared variable, and blames no transaction',
+  KNOWN,
+  async (id) => {
+    const run = await tested('postgres', 'hooks', 'shared-amount', id);
+    expect(blamedIn(run.result), run.text).toEqual(['reserve hooks/wrong-balance']);
+  },
+);

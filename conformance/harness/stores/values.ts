@@ -1,0 +1,53 @@
+/** The values that a statement has carried to its server and back. They are decoded only for the report of a failure. */
+
+/** A value as text. It is null for NULL, and undefined if its binary form cannot be read. */
+export type Value = string | null | undefined;
+
+export interface Column {
+  /** Empty if the server has not named the column on this connection. */
+  readonly name: string;
+  readonly value: Value;
+}
+
+export interface StatementValues {
+  readonly parameters: readonly Value[];
+  /** The first row of the response. It is empty if there is none. */
+  readonly firstRow: readonly Column[];
+}
+
+/** A message may be cut off, or may have a form that the decoder does not know. It then has no values. */
+export function unlessMalformed<Item>(decode: () => readonly Item[]): readonly Item[] {
+  try {
+    return decode();
+  } catch {
+    return [];
+  }
+}
+
+/** Reads the fields of a message one after the other. Each method throws at the end of the message. */
+export class Cursor {
+  private readonly bytes: Buffer;
+  private at: number;
+
+  constructor(bytes: Buffer, at: number) {
+    this.bytes = bytes;
+    this.at = at;
+  }
+
+  take(count: number): Buffer {
+    if (count < 0 || this.at + count > this.bytes.length) throw new RangeError('the message has ended');
+    this.at += count;
+    return this.bytes.subarray(this.at - count, this.at);
+  }
+
+  byte(): number {
+    return this.take(1).readUInt8();
+  }
+
+  /** Reads a string that ends with a zero byte. */
+  string(): string {
+    const text = this.take(this.bytes.indexOf(0, this.at) - this.at).toString();
+    this.take(1);
+    return text;
+  }
+}

@@ -1,0 +1,92 @@
+/**
+ * Finds the orders and the call that a statement belongs to. A statement belongs to the orders whose keys it has, or else to those whose
+ * keys its transaction has. Without any key, the accounts count in the same way. Of the calls for those orders, it belongs to the one that
+ * was at work. For example, `reserve` is held before its UPDATE, while a `release` of the same key runs:
+ *
+ *     BEGIN                                          reserve, since its transaction has the key, and only that call was open
+ *     SELECT … WHERE key = 'key-1'                   reserve
+ *     SELECT … WHERE key = 'key-1'                   release, since reserve was held when this transaction began
+ *     UPDATE accounts … WHERE name = 'account-1'     reserve, since its transaction began before the release
+ *
+ * A statement without any name belongs to no order, whenever it has come.
+ */
+import type { Value } from '../../harness/stores/values.ts';
+import type { CallRecord, Order } from './facts.ts';
+import type { Names } from './names.ts';
+import type { Contents, StatementRecord } from './statements.ts';
+
+export interface OwnedStatement {
+  readonly statement: StatementRecord;
+  readonly contents: Contents;
+  readonly orders: readonly Order[];
+  /** Which kind of name has led to `orders`. */
+  readonly namedBy: 'key' | 'account' | undefined;
+  /** The statement itself has a key, so it is about the record of an order, and not about the whole account. */
+  readonly hasOwnKey: boolean;
+  /** It is undefined if no call for the orders was at work, or if several were. */
+  readonly called: CallRecord | undefined;
+  /** Some call for its orders was open. For a statement without a name, any call counts. */
+  readonly isDuringCall: boolean;
+}
+
+type Named = Pick<OwnedStatement, 'statement' | 'contents' | 'orders' | 'namedBy' | 'hasOwnKey'>;
+
+export const wasOpenAt = (
+  { beganAt, endedAt = Infinity }: Pick<CallRecord, 'beganAt' | 'endedAt'>,
+  time: number,
+): boolean => beganAt <= time && time <= endedAt;
+
+const valuesOf = ({ pieces, firstRow }: Contents): readonly Value[] => [
+  ...pieces.flatMap((piece) => (typeof piece === 'string' ? [] : [piece.value])),
+  ...firstRow.map(({ value }) => value),
+];
+
+function withOrders(transaction: readonly StatementRecord[], names: Names): readonly Named[] {
+  const read = transaction.map((statement) => {
+    const contents = statement.contents();
+    const values = valuesOf(contents);
+    return { statement, contents, key: names.ordersIn(values, 'key'), account: names.ordersIn(values, 'account') };
+  });
+  const namedBy = (['key', 'account'] as const).find((kind) => read.some((each) => each[kind].length > 0));
+  const ofTransaction = namedBy === undefined ? [] : [...new Set(read.flatMap((each) => each[namedBy]))];
+  return read.map(({ statement, contents, ...own }) => {
+    const orders = namedBy !== undefined && own[namedBy].length > 0 ? own[namedBy] : ofTransaction;
+    return { statement, contents, orders, namedBy, hasOwnKey: own.key.length > 0 };
+  });
+}
+
+/** `held` has the statements so far that were held at a pause point. */
+function senderOf({ statement, orders }: Named, calls: readonly CallRecord[], held: readonly OwnedStatement[]) {
+  const { beganAt: transactionBeganAt } = statement.transaction;
+  const wasHeldThen = (called: CallRecord): boolean =>
+    held.some(({ called: owner, statement: { beganAt, sentAt = Infinity } }) => {
+      return owner === called && beganAt < transactionBeganAt && transactionBeganAt < sentAt;
+    });
+  const ofOrders = calls.filter((called) => orders.includes(called.order) && !wasHeldThen(called));
+  const open = ofOrders.filter((called) => wasOpenAt(called, statement.beganAt));
+  const openAtBegin = ofOrders.filter((called) => wasOpenAt(called, transactionBeganAt));
+  /** A call may join a transaction that another has left open, and a COMMIT may come after the response of its call. */
+  const candidates = [open.filter((called) => openAtBegin.includes(called)), open, openAtBegin];
+  const best = candidates.find(({ length }) => length > 0);
+  return best?.length === 1 ? best[0] : undefined;
+}
+
+/** Returns the statements in the order of their arrival. */
+export function withOwners(
+  statements: readonly StatementRecord[],
+  calls: readonly CallRecord[],
+  names: Names,
+): readonly OwnedStatement[] {
+  const named = [...Map.groupBy(statements, ({ transaction }) => transaction).values()]
+    .flatMap((transaction) => withOrders(transaction, names))
+    .sort((one, other) => one.statement.beganAt - other.statement.beganAt);
+  const held: OwnedStatement[] = [];
+  return named.map((each) => {
+    const { statement, orders, namedBy } = each;
+    const concerns = (called: CallRecord): boolean => namedBy === undefined || orders.includes(called.order);
+    const isDuringCall = calls.some((called) => wasOpenAt(called, statement.beganAt) && concerns(called));
+    const owned = { ...each, isDuringCall, called: namedBy && senderOf(each, calls, held) };
+    if (statement.wasHeld === true) held.push(owned);
+    return owned;
+  });
+}

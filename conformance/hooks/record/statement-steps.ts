@@ -1,0 +1,88 @@
+/**
+ * Chooses the statements of a trace that belong to its orders, and makes steps of them. A transaction counts if one of these holds:
+ *
+ * - It has the key of an order of the trace.
+ * - It has the account of such an order, or no name at all, and it has changed rows or met a fault. That covers top-ups, sweeps and the
+ *   routines of a start.
+ * - It has such an account or no name, and has read during a call what nothing reads between the calls. So polls drop out.
+ *
+ * A BEGIN joins the step of the statement after it, and a COMMIT that of the statement just before it.
+ */
+import type { Names } from './names.ts';
+import { type OwnedStatement, withOwners } from './owners.ts';
+import { hasChangedRows, hasCommitted, momentOf, type StatementRecord, type Transaction } from './statements.ts';
+import { orderOfEvent, type Trace } from './trace.ts';
+
+export interface StatementStep {
+  readonly type: 'statement';
+  readonly at: number;
+  readonly owned: OwnedStatement;
+  readonly begin?: OwnedStatement | undefined;
+  readonly commit?: OwnedStatement | undefined;
+  /** The statement has changed rows, and its transaction has committed. */
+  readonly isLasting: boolean;
+}
+
+/** Of the settings that a client sends, only these bear on what a transaction does. */
+const SETTING_THAT_MATTERS = /\b(savepoint|isolation|xa)\b/i;
+
+export const wasInterrupted = ({ fault, wasHeld }: StatementRecord): boolean => fault !== undefined || wasHeld === true;
+
+const isUpkeep = ({ statement }: OwnedStatement): boolean =>
+  statement.kind === 'other' && !SETTING_THAT_MATTERS.test(statement.shape);
+
+const isBoundary = ({ statement: { kind } }: OwnedStatement): boolean =>
+  kind === 'begin' || kind === 'commit' || kind === 'rollback';
+
+function transactionsOf(trace: Trace, names: Names): readonly (readonly OwnedStatement[])[] {
+  const { statements, calls, events, endedAt } = trace;
+  const orders = new Set(events.map(orderOfEvent));
+  const all = withOwners(statements, calls, names).filter((each) => !isUpkeep(each));
+  const shapesOfPolls = new Set(
+    all.flatMap(({ statement, namedBy, isDuringCall }) => (namedBy || isDuringCall ? [] : statement.shape)),
+  );
+  function belongsToTrace(transaction: readonly OwnedStatement[]): boolean {
+    const [first] = transaction;
+    if (first === undefined) return false;
+    const namesOrder = transaction.some((each) => each.orders.some((order) => orders.has(order)));
+    if (first.namedBy === 'key') return namesOrder;
+    const { beganAt } = first.statement;
+    /** Before its first call, an account is only opened. */
+    const isAccountInUse = calls.some((called) => first.orders.includes(called.order) && called.beganAt <= beganAt);
+    const isOfTrace = first.namedBy === undefined ? beganAt <= endedAt : namesOrder && isAccountInUse;
+    if (!isOfTrace) return false;
+    if (transaction.some(({ statement }) => wasInterrupted(statement))) return true;
+    /** A client of another store sends much upkeep that looks like a write. */
+    if (first.statement.isOpaque && first.namedBy === undefined) return false;
+    const isReadOfCall = (each: OwnedStatement): boolean =>
+      each.isDuringCall && !isBoundary(each) && !shapesOfPolls.has(each.statement.shape);
+    return transaction.some((each) => hasChangedRows(each.statement) || isReadOfCall(each));
+  }
+  return [...Map.groupBy(all, ({ statement }): Transaction => statement.transaction).values()].filter(belongsToTrace);
+}
+
+function stepsOfTransaction(transaction: readonly OwnedStatement[]): readonly StatementStep[] {
+  const [first] = transaction;
+  const isCommitted =
+    first?.statement.transaction.isSingle === true || transaction.some(({ statement }) => hasCommitted(statement));
+  const isPlainBegin = first?.statement.kind === 'begin' && !wasInterrupted(first.statement) && transaction.length > 1;
+  return transaction.slice(isPlainBegin ? 1 : 0).map((owned, index) => ({
+    type: 'statement',
+    at: momentOf(owned.statement),
+    owned,
+    begin: isPlainBegin && index === 0 ? first : undefined,
+    isLasting: isCommitted && hasChangedRows(owned.statement),
+  }));
+}
+
+/** Returns the steps in no particular order. */
+export const statementStepsOf = (trace: Trace, names: Names): readonly StatementStep[] =>
+  transactionsOf(trace, names).flatMap(stepsOfTransaction);
+
+/** Returns the earlier step with the COMMIT of the later one, or undefined if the two must stay apart. */
+export function joinedWithCommit(earlier: StatementStep, { owned }: StatementStep): StatementStep | undefined {
+  const { statement } = owned;
+  const isPlainCommit = hasCommitted(statement) && !wasInterrupted(statement) && /^\w+$/.test(statement.shape);
+  const isSameTransaction = statement.transaction === earlier.owned.statement.transaction;
+  return isPlainCommit && isSameTransaction ? { ...earlier, commit: owned } : undefined;
+}

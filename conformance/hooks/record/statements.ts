@@ -1,0 +1,80 @@
+/**
+ * What the relays record of the traffic to a store. A *statement* is one of SQL, or one write to another store, such as a command of Redis.
+ * The relay fills a record in as its statement goes on, and a trace has a copy of it. All times are in ms of real time.
+ */
+import type { SourceLine } from '../../../properties/results/timeline.ts';
+import { hasReturnedRows, reportsChangedRows, type StatementResponse } from '../../harness/events/events.ts';
+import type { Column, Value } from '../../harness/stores/values.ts';
+import type { Fault } from './fault.ts';
+
+/** A statement outside a transaction counts as one. */
+export interface Transaction {
+  /** Tells the connections of a relay apart. */
+  readonly connection: object;
+  readonly beganAt: number;
+  /** It has no BEGIN, so its statement commits by itself. */
+  readonly isSingle: boolean;
+  /** When its COMMIT or ROLLBACK has arrived, or its connection has closed. */
+  readonly endedAt?: number;
+}
+
+/** A piece of a statement's code, or one of its values, which may be secret. */
+export type Piece = string | { readonly value: Value };
+
+export interface Contents {
+  readonly pieces: readonly Piece[];
+  readonly firstRow: readonly Column[];
+  /** The text as the program has sent it, with its comments. Only SQL has it. */
+  readonly text?: string;
+}
+
+export interface StatementRecord {
+  readonly transaction: Transaction;
+  /** The statement without its values. */
+  readonly shape: string;
+  /** `lock` is a locking read, or the call of a function such as `pg_advisory_xact_lock`. `other` is a setting or a savepoint. */
+  readonly kind: 'begin' | 'commit' | 'rollback' | 'read' | 'lock' | 'update' | 'write' | 'other';
+  /** The store is none of SQL, so the harness does not know what the statement has changed. */
+  readonly isOpaque?: true;
+  /** Decodes the statement, which only the report of a failure needs. */
+  readonly contents: () => Contents;
+  /** When it has arrived at the relay, when the relay has let it go on, and when the store has responded. */
+  readonly beganAt: number;
+  readonly sentAt?: number;
+  readonly endedAt?: number;
+  /** It was held at a pause point. */
+  readonly wasHeld?: boolean;
+  readonly fault?: Fault | undefined;
+  readonly response?: StatementResponse | undefined;
+  /** The lines of the user's code that have sent it, the innermost first. They are recorded only while a failure is repeated. */
+  readonly frames?: readonly SourceLine[] | undefined;
+}
+
+export const isWrite = ({ kind }: StatementRecord): boolean => kind === 'write' || kind === 'update';
+
+export const hasFailed = ({ endedAt, response }: StatementRecord): boolean =>
+  endedAt !== undefined && (response === undefined || response.kind === 'error');
+
+export function hasChangedRows(statement: StatementRecord): boolean {
+  const { response, isOpaque } = statement;
+  if (!isWrite(statement) || response === undefined || response.kind === 'error') return false;
+  return isOpaque === true || reportsChangedRows(response) || hasReturnedRows(response);
+}
+
+/** PostgreSQL responds to the COMMIT of a failed transaction with ROLLBACK. */
+export const hasCommitted = (statement: StatementRecord): boolean =>
+  statement.kind === 'commit' && !hasFailed(statement) && statement.response?.text !== 'ROLLBACK';
+
+/**
+ * The moment at which a statement stands among the steps. A statement that has waited for a lock takes effect only when it ends. The end of
+ * a transaction frees its locks before it has a response.
+ */
+export function momentOf({ kind, beganAt, sentAt = beganAt, endedAt = sentAt }: StatementRecord): number {
+  return kind === 'commit' || kind === 'rollback' ? sentAt : endedAt;
+}
+
+/** Returns these statements without the transactions that have ended and changed nothing, as the polls of a job have. */
+export function withoutIdleTransactions(statements: readonly StatementRecord[]): readonly StatementRecord[] {
+  const withChanges = new Set(statements.filter(hasChangedRows).map(({ transaction }) => transaction));
+  return statements.filter(({ transaction }) => transaction.endedAt === undefined || withChanges.has(transaction));
+}

@@ -1,0 +1,166 @@
+/**
+ * The *story* of a failure has the events and the statements of its trace in one order. It also has the few of those steps that a report
+ * shows at first, and the one that it marks.
+ *
+ * If the books are wrong, the marked step is the last that has changed them since they were seen to be right. Of several such statements,
+ * the update of an account counts before the record of a key. If nothing has changed them, it is the fault, the wait or the kill. If a
+ * response is wrong, that response is marked.
+ */
+import { hookFor } from '../../kit/sink/hooks.ts';
+import { isProbe } from './calls.ts';
+import type { Counterexample } from './counterexample.ts';
+import type { CallRecord } from './facts.ts';
+import { Names } from './names.ts';
+import { joinedWithCommit, type StatementStep, statementStepsOf, wasInterrupted } from './statement-steps.ts';
+import { hasFailed, isWrite } from './statements.ts';
+import { orderOfEvent, type Trace, type TraceEvent } from './trace.ts';
+import type { Code } from './violation.ts';
+
+export type Step = TraceEvent | StatementStep;
+
+export interface Story {
+  readonly names: Names;
+  readonly steps: readonly Step[];
+  /** These two have indexes of `steps`. */
+  readonly shown: readonly number[];
+  readonly marked: number | undefined;
+}
+
+/** A report shows at most so many statements without `verbose`. */
+const MAX_STATEMENTS_SHOWN = 18;
+
+/** The violations that a change of the books completes. */
+const OF_BOOKS: readonly Code[] = [
+  'hooks/wrong-balance',
+  'hooks/twice',
+  'hooks/other-act',
+  'hooks/wrong-thing',
+  'hooks/wrong-step',
+  'hooks/overtaken',
+  'hooks/revived',
+  'hooks/uses-expired-hold',
+  'hooks/hold-ends-early',
+];
+
+export const isStatement = (step: Step): step is StatementStep => step.type === 'statement';
+
+export function callOfStep(step: Step): CallRecord | undefined {
+  if (step.type === 'note') return undefined;
+  return step.type === 'statement' ? step.owned.called : step.called;
+}
+
+function stepsOf(trace: Trace, names: Names): readonly Step[] {
+  const steps: Step[] = [];
+  for (const step of [...trace.events, ...statementStepsOf(trace, names)].sort((one, other) => one.at - other.at)) {
+    const last = steps.at(-1);
+    const joined = last !== undefined && isStatement(last) && isStatement(step) && joinedWithCommit(last, step);
+    if (joined) steps.splice(-1, 1, joined);
+    else steps.push(step);
+  }
+  return steps;
+}
+
+/** Returns the story of a trace without a violation, which marks nothing. */
+export function plainStoryOf(trace: Trace): Story {
+  const names = new Names(trace.orders);
+  return { names, steps: stepsOf(trace, names), shown: [], marked: undefined };
+}
+
+/** True unless the step is known to be for other accounts than that of the failed order. */
+function mayConcernAccount(step: Step, { order }: Counterexample): boolean {
+  const orders = isStatement(step) ? step.owned.orders : [orderOfEvent(step) ?? []].flat();
+  return order === undefined || orders.length === 0 || orders.some(({ account }) => account === order.account);
+}
+
+/** The calls that follow a wait only show that the hold has ended, unless they have touched that hold themselves. */
+function mayHaveEndedHold(step: Step): boolean {
+  const called = callOfStep(step);
+  if (called === undefined) return true;
+  if (!isStatement(step) || step.owned.namedBy !== 'key') return false;
+  return step.owned.orders.some((order) => order !== called.order && order.phase === 'held');
+}
+
+function stepThatHasChangedBooks(steps: readonly Step[], found: Counterexample): Step | undefined {
+  const { violation, trace } = found;
+  const suspects = steps.filter((step) => {
+    const called = callOfStep(step);
+    const mayHaveDoneIt = violation.code !== 'hooks/hold-ends-early' || mayHaveEndedHold(step);
+    return (
+      step.at > trace.wasRightAt && mayConcernAccount(step, found) && !(called && isProbe(called)) && mayHaveDoneIt
+    );
+  });
+  const statements = suspects.filter(isStatement);
+  const lost = statements.findLast(({ owned: { statement } }) => statement.fault && statement.fault.effect !== 'now');
+  const changes = statements.filter(({ isLasting }) => isLasting);
+  const ofAccount = changes.findLast(({ owned }) => owned.statement.kind === 'update' && !owned.hasOwnKey);
+  const isMoneyMissing = violation.moved === 'too little';
+  return (
+    (isMoneyMissing ? lost : undefined) ??
+    suspects.findLast((step) => step.type === 'request' && step.kind === 'effect') ??
+    ofAccount ??
+    changes.at(-1) ??
+    lost ??
+    (violation.code === 'hooks/hold-ends-early' ? suspects.findLast(isWaitOrKill) : undefined)
+  );
+}
+
+const isWaitOrKill = (step: Step): boolean => step.type === 'note' && (step.kind === 'timer' || step.kind === 'crash');
+
+/**
+ * Returns the statements that a report shows beside these events. The *central* calls show all their statements: those that were
+ * interrupted or concurrent, the last of the blamed hook, and the marked one. So does what no call has sent. The other calls show their writes.
+ */
+function statementsToShow(
+  steps: readonly Step[],
+  events: ReadonlySet<Step>,
+  marked: Step | undefined,
+  found: Counterexample,
+) {
+  const orders = new Set([found.order, ...[...events].map((event) => callOfStep(event)?.order)]);
+  const shownCalls = new Set([...events].map(callOfStep));
+  const statements = steps.filter(isStatement).filter(({ owned }) => {
+    const metShownCall = owned.called?.overlaps.some((other) => shownCalls.has(other)) === true;
+    return owned.orders.length === 0 || metShownCall || owned.orders.some((order) => orders.has(order));
+  });
+  const central = new Set([
+    undefined,
+    marked && callOfStep(marked),
+    [...shownCalls].findLast((called) => called && hookFor(called.hook, called.order.call) === found.violation.hook),
+    ...statements.flatMap(({ owned }) => (wasInterrupted(owned.statement) ? [owned.called] : [])),
+  ]);
+  const writing = new Set(
+    statements.flatMap(({ owned: { statement } }) => (isWrite(statement) ? statement.transaction : [])),
+  );
+  function weightOf(step: StatementStep): number {
+    const { statement, called } = step.owned;
+    if (step === marked || wasInterrupted(statement)) return 3;
+    if (central.has(called) || (called?.overlaps.length ?? 0) > 0) return 2;
+    const endsWrites =
+      (statement.kind === 'commit' || statement.kind === 'rollback') && writing.has(statement.transaction);
+    return Number(shownCalls.has(called) && (isWrite(statement) || endsWrites || hasFailed(statement)));
+  }
+  const distanceOf = ({ at }: Step): number => Math.abs(at - (marked?.at ?? 0));
+  return statements
+    .filter((step) => weightOf(step) > 0)
+    .sort((one, other) => weightOf(other) - weightOf(one) || distanceOf(one) - distanceOf(other))
+    .slice(0, MAX_STATEMENTS_SHOWN);
+}
+
+export function storyOf(found: Counterexample): Story {
+  const { trace, violation } = found;
+  const { names, steps } = plainStoryOf(trace);
+  const events = found.events.flatMap((index) => trace.events[index] ?? []);
+  const changed = OF_BOOKS.includes(violation.code) ? stepThatHasChangedBooks(steps, found) : undefined;
+  const marked = changed ?? events.at(-1);
+  const statements = statementsToShow(steps, new Set(events), marked, found);
+  /** A statement names its call, so the start of that call needs no step. */
+  const senders = new Set(statements.map(callOfStep));
+  const toldEvents = events.filter((event) => event.type !== 'call' || !senders.has(event.called));
+  const shown = new Set([...toldEvents, ...statements, marked]);
+  return {
+    names,
+    steps,
+    shown: steps.flatMap((step, index) => (shown.has(step) ? index : [])),
+    marked: marked && steps.indexOf(marked),
+  };
+}

@@ -1,0 +1,51 @@
+/** Takes an SQL statement apart into its code and its values. Its comments are dropped, and each placeholder gets its parameter. */
+import type { DatabaseKind } from '../../../harness/effects-file/flow-schema.ts';
+import { kindOf, TOKEN, tablesOf } from '../../../harness/stores/statements.ts';
+import type { StatementValues, Value } from '../../../harness/stores/values.ts';
+import type { Contents, Piece, StatementRecord } from '../../record/statements.ts';
+
+/** MySQL commits an open transaction at a further BEGIN, which its wire reports as `commit by BEGIN`. */
+const ANY_BEGIN = /^(commit by )?(begin|start transaction)\b[^;]*$/i;
+const ROLLBACK = /^rollback(?!.*\bto\b)/i;
+/** `select … for update`, and `lock table`. */
+const ONLY_LOCKS = /^(lock|select)\b(?!.*\binto\b)/i;
+
+export function kindOfStatement(shape: string): StatementRecord['kind'] {
+  if (ANY_BEGIN.test(shape)) return 'begin';
+  if (ROLLBACK.test(shape)) return 'rollback';
+  const kind = kindOf(shape);
+  if (kind === 'upkeep') return 'other';
+  if (kind === 'commit') return kind;
+  const { isRead, names } = tablesOf(shape, kind);
+  if (kind === 'read') return isRead ? 'read' : 'lock';
+  if (names.length === 0 || ONLY_LOCKS.test(shape)) return 'lock';
+  return /^update\b/i.test(shape) ? 'update' : 'write';
+}
+
+/** `'it''s'` gives `it's`, `$2` the second parameter, and a number itself. */
+function valueOfToken(token: string, parameters: readonly Value[]): Value {
+  if (/^\$\d+$/.test(token)) return parameters[Number(token.slice(1)) - 1];
+  const inDollars = /^\$\w*\$(.*)\$\w*\$$/s.exec(token)?.[1];
+  const [, quote = '', inQuotes] = /^E?(['"])(.*)\1$/is.exec(token) ?? [];
+  return inDollars ?? inQuotes?.replaceAll(quote + quote, quote).replace(/\\(['"\\])/g, '$1') ?? token;
+}
+
+export function contentsOf(text: string, dialect: DatabaseKind, values?: StatementValues): Contents {
+  const { parameters = [], firstRow = [] } = values ?? {};
+  const pieces: Piece[] = [];
+  /** A placeholder of MySQL and SQLite is a question mark, and stands for the next parameter. */
+  const unused = [...parameters];
+  function addCode(code: string): void {
+    for (const [index, part] of (dialect === 'postgres' ? [code] : code.split('?')).entries())
+      pieces.push(...(index === 0 ? [] : [{ value: unused.shift() }]), part);
+  }
+  let end = 0;
+  for (const { 0: token, 1: quotedName, 2: value, index } of text.matchAll(TOKEN[dialect])) {
+    addCode(text.slice(end, index));
+    pieces.push(quotedName ?? (value === undefined ? ' ' : { value: valueOfToken(value, parameters) }));
+    end = index + token.length;
+  }
+  /** The rest of a string that is not closed may be a secret too. */
+  addCode(text.slice(end).replace(/['"].*/s, ' …'));
+  return { pieces, firstRow, text };
+}
