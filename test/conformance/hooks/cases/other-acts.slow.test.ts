@@ -49,6 +49,15 @@ test.each([
     { ...ledger, act: ({ account, amount }: { account: string; amount: number }) => ({ account, amount }) },
     [0, 'not applicable'],
   ],
+  [
+    'gets a random id, and never',
+    wallet('ignores the currency'),
+    {
+      ...ledger,
+      act: ({ account, amount }: { account: string; amount: number }) => ({ account, amount, id: crypto.randomUUID() }),
+    },
+    [0, 'not applicable'],
+  ],
 ])('a wallet that %s an order in another currency', async (_, hooks, ledger, expected) => {
   const { exitCode, result, text } = await runConformance('hooks', hooks, {
     ledger,
