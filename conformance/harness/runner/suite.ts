@@ -41,7 +41,7 @@ import { buildSuiteResult } from './suite-result.ts';
 const REAL_TIME_JOBS = 4;
 
 /** A further lane starts servers of its own, which takes longer than a few cases do. */
-const LEAST_CASES_FOR_LANES = 6;
+export const LEAST_CASES_FOR_LANES = 8;
 
 export interface SuiteOptions extends SearchOptions, SuiteRequest {
   readonly probe?: string;

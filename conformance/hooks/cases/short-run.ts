@@ -3,7 +3,7 @@
  * each case catches, and by how long the case takes.
  *
  * The selection depends on where the money is. Hooks that send requests meet faults in those requests, and hooks with a store meet faults
- * in their statements. Hooks with both mostly have jobs, so their run leaves out the two cases that interrupt most jobs.
+ * in their statements. Hooks with both mostly have jobs, so their run leaves out the two cases that interrupt most jobs, and needs no lanes.
  */
 import type { CaseRow, Omissions } from '../../harness/role.ts';
 import type { Learnt } from '../record/learnt.ts';

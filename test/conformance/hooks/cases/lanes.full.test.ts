@@ -15,7 +15,17 @@ import { PROGRAMS } from '../run.ts';
 const { connect } = await import(`${PROGRAMS}/../one-verdict/wallet/books/inside.mjs`);
 const { port } = await foreignRedis();
 const SERVICE = `'${PROGRAMS}/wallet-service.mjs'`;
-const CASES = ['plain', 'post-statements', 'lookup-statements', 'repeats', 'restarts', 'alike', 'overtaking'];
+const CASES = [
+  'plain',
+  'post-statements',
+  'lookup-statements',
+  'repeats',
+  'restarts',
+  'alike',
+  'release-of-one',
+  'second-attempt',
+  'overtaking',
+];
 const BOTH_LANES = Math.min(2, availableParallelism());
 
 type Setting = { readonly providerUrl: string; readonly databaseUrl?: string };
@@ -93,7 +103,17 @@ test('a ledger that keeps its first client gets one lane', async () => {
 });
 
 /** These are enough cases for lanes, and take little time. */
-const SHORT = ['plain', 'repeats', 'alike', 'at-once', 'overtaking', 'reverse', 'reverse-statements'];
+const SHORT = [
+  'plain',
+  'repeats',
+  'alike',
+  'release-of-one',
+  'second-attempt',
+  'at-once',
+  'overtaking',
+  'reverse',
+  'reverse-statements',
+];
 const IN_SHORT = { cases: SHORT.map((id) => `hooks-${id}`) };
 const SHORT_PASSES = new Set(
   SHORT.map((id) => `hooks-${id}: ${id.startsWith('reverse') ? 'not applicable' : 'passed'}`),

@@ -1,6 +1,7 @@
 /** The share of the corpus that the short run catches, counted from the records in `caught-by.json`, and its line under `Not tested`. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { LEAST_CASES_FOR_LANES } from '../../../../conformance/harness/runner/suite.ts';
 import { HOOKS_CASES } from '../../../../conformance/hooks/cases/cases.ts';
 import { type Backends, isInShortRun, SHORT_RUN_IDS } from '../../../../conformance/hooks/cases/short-run.ts';
 import { notTested } from '../../../../conformance/hooks/not-tested.ts';
@@ -101,6 +102,12 @@ test.each([OWN_FILES, REQUESTS, STORE, BOTH])(
 test('requests meet faults if the hooks send any, and so do statements if the hooks have a store', () => {
   for (const backends of [REQUESTS, BOTH]) expect(idsFor(backends)).toContain('hooks-post-meets-silence');
   for (const backends of [STORE, BOTH]) expect(idsFor(backends)).toContain('hooks-reserve-statements');
+});
+
+test('hooks with both have one long case, and too few others to start lanes for them', () => {
+  const [, ...others] = HOOKS_CASES.filter((each) => isInShortRun(each, BOTH));
+  expect(others.filter(({ isLong }) => isLong)).toHaveLength(1);
+  expect(others.length).toBeLessThan(LEAST_CASES_FOR_LANES);
 });
 
 test('one line under Not tested stands for the cases that are left out', () => {
