@@ -30,6 +30,7 @@ test('the example passes, and leaves no gap about kills, replicas or top-ups', (
   const files = {
     'package.json': JSON.stringify({ type: 'module', scripts: { migrate: 'true' } }),
     'service.js': `import '${PROGRAMS}/deployed-service.mjs';`,
+    'worker.js': 'setInterval(() => {}, 60_000);',
     'hooks.ts': CLIENT + hooks?.text,
     'hooks.test.ts': OF_TEST + CLIENT + example?.text,
   };
