@@ -1,10 +1,11 @@
 /** Cases for which the harness must simulate the provider: it declines orders, or lets a day pass. */
 import { DAY } from '../../harness/effects-file/lengths.ts';
 import { NotApplicable } from '../../io/could-not-run.ts';
-import { withLostReply } from '../interruptions/transitions.ts';
+import { follow } from '../interruptions/transitions.ts';
+import { pathTo, type State } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
 import { longestHoldMs } from '../trial/hold-lengths.ts';
-import { endOrder, furtherHeldOrder, heldOrder } from '../trial/steps.ts';
+import { endOrder, heldOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 
 const THREE_DAYS_MS = 3 * 24 * 3_600_000;
@@ -38,11 +39,9 @@ export async function aDayLater(trial: HooksTrial): Promise<void> {
   const forDays = { holdMs: trial.canReserve ? await longestHoldMs(trial, THREE_DAYS_MS) : THREE_DAYS_MS };
   if (forDays.holdMs <= DAY) throw new NotApplicable('only for hooks that accept a hold of more than a day');
   const shortHold = await heldOrder(trial);
-  const longHold = await furtherHeldOrder(trial, forDays);
-  const lostPost = await withLostReply(trial, 'post', await furtherHeldOrder(trial, forDays));
-  const lostReserve = trial.canReserve
-    ? await withLostReply(trial, 'reserve', driver.furtherOrder(forDays))
-    : undefined;
+  const longOrderIn = (state: State) => follow(trial, driver.furtherOrder(forDays), pathTo(state));
+  const [longHold, lostPost] = [await longOrderIn('held'), await longOrderIn('maybe posted')];
+  const lostReserve = trial.canReserve ? await longOrderIn('maybe held') : undefined;
 
   driver.passDay();
 

@@ -12,6 +12,7 @@ import { hookFor } from '../../kit/sink/hooks.ts';
 import type { Attempt } from '../interruptions/interrupt.ts';
 import { Interrupter } from '../interruptions/loop.ts';
 import { COPY, CROWDS, KILL, OTHER_ORDERS, rivalOfKey, TOP_UP } from '../interruptions/table.ts';
+import { usualTransitionOf } from '../order/machine.ts';
 import { OUTSIDE_STORES } from '../pause-points/pause-points.ts';
 import { kitHookOf } from '../record/calls.ts';
 import type { Order } from '../record/facts.ts';
@@ -27,14 +28,9 @@ const MOST_POINTS = { crowds: 1, kills: 7, races: 12, racesThatPay: 2 } as const
 
 const OVERTAKING_RELEASE = rivalOfKey('release');
 
-export interface HookWithPoints {
-  readonly write: WritingHook;
-  readonly interrupter: Interrupter;
-}
-
 /** A second hold lets the balance show a hold that is given back or paid twice. */
 async function prepareOrder(account: Account, write: WritingHook): Promise<Order> {
-  const order = await account.beginExperiment(write);
+  const order = await account.beginExperiment(usualTransitionOf(write));
   if (write === 'post' || write === 'release') await account.addSecondHold();
   return order;
 }
@@ -66,39 +62,29 @@ function experimentOf(write: WritingHook, { called, lastWriter, row }: Attempt):
 export async function findPausePoints(
   { trial, account, balance }: BalanceContext,
   write: WritingHook,
-): Promise<HookWithPoints> {
-  const interrupter = await Interrupter.of(trial, {
+): Promise<Interrupter> {
+  return Interrupter.of(trial, {
     hook: write,
     /** An account may have limits of any kind, so a refusal proves nothing here. */
     checks: 'no call',
     ready: () => prepareOrder(account, write),
     /** To the kit, a reverse is a post. So if a reverse is held, a rival `post` stands for another reverse. */
-    otherOrder: (hook) => account.readyFor(hook === kitHookOf(write) ? write : (hook as WritingHook)),
+    otherOrder: (hook) => account.orderIn(usualTransitionOf(hook === kitHookOf(write) ? write : hook)),
     async conclude(attempt) {
       await finishCalls(trial, account, attempt);
       await balance.endExperiment(experimentOf(write, attempt));
     },
   });
-  return { write, interrupter };
-}
-
-/** Sends many concurrent calls at once. */
-export async function tryCrowds({ interrupter }: HookWithPoints): Promise<void> {
-  await interrupter.tryEach(CROWDS, MOST_POINTS.crowds);
-}
-
-export async function tryKills({ account }: BalanceContext, { interrupter }: HookWithPoints): Promise<void> {
-  account.nextAmount();
-  await interrupter.tryEach([KILL], MOST_POINTS.kills);
 }
 
 /**
  * Holds the hook at each pause point outside the stores, while one other call runs. The cases `hooks-…-statements` do the same inside the
  * stores.
  */
-export async function trySingleRivals(
+async function trySingleRivals(
   { trial, account }: BalanceContext,
-  { write, interrupter }: HookWithPoints,
+  write: WritingHook,
+  interrupter: Interrupter,
 ): Promise<void> {
   const hasLedger = trial.driver.accounts !== undefined;
   const pays = kitHookOf(write) === 'post';
@@ -112,4 +98,17 @@ export async function trySingleRivals(
   const mostPoints = pays && !hasLedger ? MOST_POINTS.racesThatPay : MOST_POINTS.races;
   account.nextAmount();
   await interrupter.tryEach([COPY, ...otherOrders, OVERTAKING_RELEASE, TOP_UP], mostPoints, OUTSIDE_STORES);
+}
+
+/** Each kind of interruption is tried on all these hooks before the next kind. */
+export async function interruptEach(
+  context: BalanceContext,
+  hooks: ReadonlyMap<WritingHook, Interrupter>,
+): Promise<void> {
+  for (const interrupter of hooks.values()) await interrupter.tryEach(CROWDS, MOST_POINTS.crowds);
+  for (const interrupter of hooks.values()) {
+    context.account.nextAmount();
+    await interrupter.tryEach([KILL], MOST_POINTS.kills);
+  }
+  for (const [write, interrupter] of hooks) await trySingleRivals(context, write, interrupter);
 }

@@ -3,25 +3,50 @@
  * returns "done" as it should, but gives the funds back again.
  *
  * So the case makes many small *experiments*: a few calls for one account, and then a check of its balance. The responses are not checked,
- * since an account may have limits of any kind. This file has only the order of the experiments. The first wrong balance ends the case, so
+ * since an account may have limits of any kind. The first wrong balance ends the case, so
  * the simple experiments come first, and a race is not blamed for what one hook does alone.
  */
+import type { Interrupter } from '../interruptions/loop.ts';
+import { type Transition, transitionIn, usualTransitionOf } from '../order/machine.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { Account, type WritingHook } from './account.ts';
 import { BalanceCheck, type BalanceContext } from './balance-check.ts';
-import { findPausePoints, type HookWithPoints, tryCrowds, tryKills, trySingleRivals } from './balance-races.ts';
-import { tryLateReserves, tryReleaseWithoutHold, tryRepeats } from './balance-repeats.ts';
+import { findPausePoints, interruptEach } from './balance-races.ts';
 
-/** Each kind of experiment is made for all these hooks before the next kind. */
+/** The calls that come in another order than the kit's. */
+const OUT_OF_ORDER = [
+  transitionIn('new', 'release'),
+  ...(['posted', 'released', 'overtaken'] as const).map((state) => transitionIn(state, 'reserve')),
+];
+
+/** The experiment in which the call of this transition meets no fault. */
+async function tryCall(
+  { trial, account, balance }: BalanceContext,
+  transition: Transition,
+  restarts = false,
+): Promise<void> {
+  const { hook, call, state, path, isDuplicate } = transition;
+  account.nextAmount();
+  const order = await account.beginExperiment(transition);
+  await account.addSecondHold();
+  if (restarts) await trial.driver.kill();
+  await (isDuplicate ? trial.driver.call(call, order) : account.finish(call, order));
+  const outOfOrder =
+    state === 'new' ? 'a release without a hold' : `a ${hook} that followed the ${path.at(-1)} of its key`;
+  const repeat = restarts ? `a ${hook} that was repeated after a restart` : `a repeated ${hook}`;
+  const blamed = state === 'overtaken' ? 'release' : (hook as WritingHook);
+  await balance.endExperiment({ what: path.at(-1) === call ? repeat : outOfOrder, blamed, order });
+}
+
 async function testHooks(context: BalanceContext, writes: readonly WritingHook[]): Promise<void> {
-  const hooks: HookWithPoints[] = [];
+  const hooks = new Map<WritingHook, Interrupter>();
   for (const write of writes) {
-    hooks.push(await findPausePoints(context, write));
-    await tryRepeats(context, write);
+    const { next, call } = usualTransitionOf(write);
+    hooks.set(write, await findPausePoints(context, write));
+    await tryCall(context, transitionIn(next, call));
+    if (context.trial.canKill) await tryCall(context, transitionIn(next, call), true);
   }
-  for (const hook of hooks) await tryCrowds(hook);
-  for (const hook of hooks) await tryKills(context, hook);
-  for (const hook of hooks) await trySingleRivals(context, hook);
+  await interruptEach(context, hooks);
 }
 
 /** One plain refund comes first. A refund need not go back to the free funds, and if it does not, `reverse` is not tested further. */
@@ -38,10 +63,7 @@ async function testReverse(context: BalanceContext): Promise<void> {
 export async function balances(trial: HooksTrial): Promise<void> {
   const account = new Account(trial);
   const context = { trial, account, balance: await BalanceCheck.open(trial, account) };
-  if (trial.canReserve) {
-    await testHooks(context, ['reserve', 'post', 'release']);
-    await tryReleaseWithoutHold(context);
-    await tryLateReserves(context);
-  } else await testHooks(context, ['post']);
+  await testHooks(context, trial.canReserve ? ['reserve', 'post', 'release'] : ['post']);
+  if (trial.canReserve) for (const transition of OUT_OF_ORDER) await tryCall(context, transition);
   if (trial.driver.canReverse && !trial.driver.hasProviderRecords) await testReverse(context);
 }

@@ -10,8 +10,8 @@ import { MINUTE } from '../../harness/effects-file/lengths.ts';
 import { waitUntil } from '../../io/clock.ts';
 import { type Accounts, type Charge, newAccount } from '../money/accounts.ts';
 import { differenceAfterExpiry, type ExpiredAccount } from '../money/expired-balance.ts';
+import { transitionsIn } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
-import { NEXT_CALLS } from '../record/next-calls.ts';
 import { MAX_LAG_MS } from '../record/retries.ts';
 import { hasInvariant } from '../setup/setup.ts';
 import type { HooksTrial } from '../trial/trial.ts';
@@ -61,14 +61,14 @@ async function abandonedHold(
   return undefined;
 }
 
-/** Makes one hold for each call that the kit can make after a promise. Let their time pass, and then call `endExpiredHolds`. */
+/** Makes one hold for each call that an expired hold can get. Let their time pass, and then call `endExpiredHolds`. */
 export async function holdsThatWillExpire(trial: HooksTrial): Promise<readonly ExpiringHold[]> {
   const { accounts } = trial.driver;
   if (accounts === undefined) return [];
   const holds: ExpiringHold[] = [];
-  for (const hook of NEXT_CALLS.reserve.done) {
+  for (const { call } of transitionsIn('expired')) {
     const hold = await abandonedHold(trial, sizesToTry(trial, accounts));
-    if (hold !== undefined) holds.push({ ...hold, hook });
+    if (hold !== undefined) holds.push({ ...hold, hook: call as ExpiringHold['hook'] });
   }
   return holds;
 }

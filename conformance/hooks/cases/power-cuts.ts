@@ -7,9 +7,18 @@
  */
 
 import { NotApplicable } from '../../io/could-not-run.ts';
+import { follow, possible } from '../interruptions/transitions.ts';
+import { transitionIn } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
-import { endOrder, expectReleased } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
+import { goOn } from './repeats.ts';
+
+/** A payment must still be found, and a released key must stay closed. */
+const AFTER_END = [
+  transitionIn('posted', 'lookUp'),
+  transitionIn('released', 'reserve'),
+  transitionIn('overtaken', 'reserve'),
+];
 
 /** A service that the cases do not share is started for this case, and may keep its files in the data folder. So it loses its power too. */
 const sharesFolderWithService = ({ setup }: HooksTrial): boolean => setup.backends.vendorService?.isShared === false;
@@ -35,43 +44,18 @@ async function openAccounts(trial: HooksTrial, firstOrder: Order): Promise<void>
   });
 }
 
-async function payAcrossCuts(trial: HooksTrial, order: Order): Promise<void> {
-  if (trial.canReserve) {
-    await trial.calls.untilDefinite('reserve', order);
-    await cutPower(trial);
-  }
-  await endOrder(trial, order, 'post');
-  await cutPower(trial);
-  await trial.calls.untilDefinite('lookUp', order);
-}
-
-/** The key must stay closed for a late `reserve`. */
-async function releaseBeforeCut(
-  trial: HooksTrial,
-  order: Order,
-  code: 'hooks/revived' | 'hooks/overtaken',
-): Promise<void> {
-  await endOrder(trial, order, 'release');
-  await cutPower(trial);
-  await trial.calls.untilDefinite('lookUp', order);
-  await trial.calls.once('reserve', order);
-  await expectReleased(trial, order, code);
-}
-
 export async function cutPowerAfterEachWrite(trial: HooksTrial): Promise<void> {
   const { driver, money } = trial;
   if (sharesFolderWithService(trial) && !trial.mayKillService)
     throw new NotApplicable('the service may keep its files in the data folder too, and must not be killed');
-  const [paid, released, overtaken] = [driver.newOrder(), driver.furtherOrder(), driver.furtherOrder()];
-  await openAccounts(trial, paid);
+  const orders = new Map(possible(trial, AFTER_END).map((transition) => [driver.furtherOrder(), transition]));
+  await openAccounts(trial, [...orders.keys()][0] as Order);
   await money.withoutComparing(async () => {
-    driver.beginTrace();
-    await payAcrossCuts(trial, paid);
-    if (!trial.canReserve) return;
-    driver.beginTrace();
-    await trial.calls.untilDefinite('reserve', released);
-    await releaseBeforeCut(trial, released, 'hooks/revived');
-    driver.beginTrace();
-    await releaseBeforeCut(trial, overtaken, 'hooks/overtaken');
+    for (const [order, transition] of orders) {
+      driver.beginTrace();
+      for (const event of transition.path) await follow(trial, order, [event]).then(() => cutPower(trial));
+      await trial.calls.untilDefinite('lookUp', order);
+      await goOn(trial, order, transition);
+    }
   });
 }

@@ -5,11 +5,10 @@
 
 import { sleep } from '../../io/clock.ts';
 import { follow, lastHookOf, orderFor, orderIn, possible } from '../interruptions/transitions.ts';
-import { type State, type Transition, transitionsIn } from '../order/machine.ts';
+import { type State, type Transition, transitionsIn, usualTransitionOf } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
 import { endOrder, expectReleased, heldOrder, postedOrder } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
-import { cutPowerAfterEachWrite } from './power-cuts.ts';
 import { learnWhetherServiceSurvives } from './restart-experiment.ts';
 
 /** How long `hooks-hold-lasts` waits. */
@@ -24,9 +23,7 @@ export async function plainOrders(trial: HooksTrial): Promise<void> {
   if (trial.canReserve) await trial.calls.once('reserve', order);
   for (const hook of ['lookUp', 'post', 'lookUp'] as const) await trial.calls.untilDefinite(hook, order);
   await trial.calls.checkBooks(order);
-  if (!trial.canReserve) return;
-  const released = await endOrder(trial, await heldOrder(trial), 'release');
-  await expectReleased(trial, released, 'hooks/hold-left');
+  if (trial.canReserve) await goOn(trial, await heldOrder(trial), usualTransitionOf('release'));
 }
 
 /** `hooks-hold-lasts`: a hold must still be there for its post after some seconds. They pass in real time unless all clocks can move. */
@@ -42,7 +39,7 @@ export async function holdLasts(trial: HooksTrial): Promise<void> {
 }
 
 /** Makes the call of the transition, and expects the order to be paid once, or to be released for good. */
-async function goOn(trial: HooksTrial, order: Order, { call, state, isDuplicate }: Transition): Promise<void> {
+export async function goOn(trial: HooksTrial, order: Order, { call, state, isDuplicate }: Transition): Promise<void> {
   /** The kit repeats a release until that is definite. */
   await (isDuplicate && call !== 'release' ? trial.calls.once(call, order) : trial.calls.untilDefinite(call, order));
   if (lastHookOf(order, 'post') === 'release') {
@@ -50,9 +47,9 @@ async function goOn(trial: HooksTrial, order: Order, { call, state, isDuplicate 
     return expectReleased(trial, order, state === 'overtaken' ? 'hooks/overtaken' : codeIfHeld);
   }
   await endOrder(trial, order, 'post');
-  if (call === 'reserve' && state === 'held') return;
-  const suspect = call === 'reserve' && state === 'posted' ? REOPENED : undefined;
-  await trial.verdict.blaming(suspect, () => trial.calls.untilDefinite('lookUp', order));
+  const lookUp = () => trial.calls.untilDefinite('lookUp', order);
+  if (call !== 'reserve' || state === 'new') await lookUp();
+  else if (state === 'posted') await trial.verdict.blaming(REOPENED, lookUp);
 }
 
 const transitionsOf = (trial: HooksTrial, ...states: readonly State[]): readonly Transition[] =>
@@ -68,21 +65,21 @@ export const serviceNotKilled = (why: string): string =>
   `a crash of your service was not tested, since the service does not survive a restart: ${why}. If it is a test double, give it \`kills: false\`. Otherwise let it keep its books across a start, and \`kills: true\` shows what it loses`;
 
 /** A start of the service is costly, so all orders wait for one kill. That kill follows a post, whose work may still wait in a queue. */
-async function restartService(trial: HooksTrial): Promise<void> {
+async function restartService(trial: HooksTrial, stop: 'killed' | 'stopped by SIGTERM'): Promise<void> {
   const waiting = new Map<Transition, Order>();
   const paid = await postedOrder(trial);
   for (const each of transitionsOf(trial, 'held', 'released', 'overtaken', 'posted'))
     waiting.set(each, await follow(trial, orderFor(trial, each.path), each.path));
+  if (stop !== 'killed') await trial.driver.terminateService();
   await trial.driver.killService();
   /** A client of the hooks may need some tries until it has connected again. */
   await trial.calls.untilDefinite('lookUp', paid);
-  await trial.money.compareAll(undefined, 'After the service was killed and started again');
+  await trial.money.compareAll(undefined, `After the service was ${stop} and started again`);
   for (const [transition, order] of waiting) await goOn(trial, order, transition);
 }
 
-/** `hooks-restarts`: the hooks are killed in each state, before each call. Then their service is killed, if it may be. */
+/** `hooks-restarts`: the hooks are killed in each state, before each call. Then their service is killed, and stopped, if it may be. */
 export async function repeatAfterRestarts(trial: HooksTrial): Promise<void> {
-  if (trial.options.powerLoss?.isDefault === true) return cutPowerAfterEachWrite(trial);
   await learnWhetherServiceSurvives(trial);
   const all = transitionsOf(trial, 'held', 'posted', 'released');
   /** A baseline names a bug by the first violation, so the duplicates stay first. */
@@ -92,6 +89,7 @@ export async function repeatAfterRestarts(trial: HooksTrial): Promise<void> {
     await goOn(trial, order, transition);
   }
   const whyNot = trial.findings.whyServiceIsNotKilled;
-  if (trial.mayKillService) await restartService(trial);
+  if (trial.mayKillService)
+    await restartService(trial, 'killed').then(() => restartService(trial, 'stopped by SIGTERM'));
   else if (whyNot !== null) trial.remark('service-not-killed', serviceNotKilled(whyNot));
 }

@@ -4,7 +4,7 @@
  * For example, `reserve` opens a transaction, and takes a second connection from the pool to read its account. With ten connections and ten
  * such calls, each waits for a connection that another has. Four concurrent calls never show that, and a kill would end the deadlock unseen.
  */
-import { sleep } from '../../io/clock.ts';
+import { preciseTime, sleep } from '../../io/clock.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import type { Transition } from '../order/machine.ts';
 import type { Crowd } from '../pause-points/pause-points.ts';
@@ -20,8 +20,12 @@ const CALLS = 32;
 const POLL_MS = 20;
 /** The pool is used up once no call has arrived for so long, and for twice the usual time of a call. */
 const FULL_MS = 100;
-/** The calls are deadlocked once none has ended for so long, and for ten times the usual time of a call. */
+/** A process that polls may never be found at rest on a busy machine, and the held calls must go on before their timeouts. */
+const LONGEST_PAUSE_MS = 2_000;
+/** The calls are deadlocked once none has got a definite response for so long, and for ten times the usual time of a call. */
 const DEADLOCK_MS = 1_500;
+/** Many pools give up sooner. So a rest of this time, and twice the usual time, is a deadlock too if it is ended by a call that fails. */
+const STALL_MS = 300;
 
 const NO_CROWD =
   'more calls at once than a pool has connections, since those calls ended before they had all reached the store';
@@ -41,13 +45,22 @@ async function restsFor(crowd: Crowd, ms: number, isOver: () => boolean): Promis
   return true;
 }
 
+/** Resolves once no further call can come to the pause point, or once `haveAllCome` returns true. */
+async function untilPoolIsFull(crowd: Crowd, usualMs: number, haveAllCome: () => boolean): Promise<void> {
+  let lastArrival = { size: 0, at: Infinity };
+  await restsFor(crowd, FULL_MS + 2 * usualMs, () => {
+    if (crowd.size > lastArrival.size) lastArrival = { size: crowd.size, at: preciseTime() };
+    return haveAllCome() || preciseTime() > lastArrival.at + LONGEST_PAUSE_MS;
+  });
+}
+
 /** Fails the case. The deadlock would hit all later calls too, so the program that has it is then killed. */
 async function failByDeadlock(trial: HooksTrial, [hook, order]: Call, place: StepWithPlace): Promise<void> {
   const { driver, verdict } = trial;
   const called = driver.history.calls.findLast((each) => each.order === order) as CallRecord;
   driver.history.add({ type: 'call met', called, met: 'crowd' });
   const name = hookFor(hook, order.call).toLowerCase();
-  const saw = `${CALLS} calls of ${name} for different accounts came to one process at once. Then none of them ended, although the store had nothing to do. Expected them to end one after the other.`;
+  const saw = `${CALLS} calls of ${name} for different accounts came to one process at once. Then none of them got a definite response, although the store had nothing to do. Expected them to end one after the other.`;
   try {
     verdict.report({ hook, code: 'hooks/never-clear', saw }, called, { mayBeLate: true });
   } finally {
@@ -64,19 +77,32 @@ async function sendAtOnce(
   const { driver } = trial;
   const { label, usualMs } = place.point;
   const crowd = place.source.holdCrowd?.(place.point) as Crowd;
-  let ended = 0;
-  const open = Promise.all(calls.map((call) => driver.call(...call).finally(() => ended++)));
-  /** A call may fail before it is awaited below, which must not count as an unhandled rejection. */
-  open.catch(() => {});
-  await restsFor(crowd, FULL_MS + 2 * usualMs, () => ended + crowd.size >= calls.length).finally(() => crowd.resume());
-  const endedBefore = ended;
-  if (endedBefore === calls.length) {
+  const ended: CompletedCall[] = [];
+  const send = async (call: Call): Promise<CompletedCall> => {
+    const called = await driver.call(...call);
+    ended.push(called);
+    return called;
+  };
+  const open = Promise.all(calls.map(send));
+  let isSettled = false;
+  const settle = (): void => {
+    isSettled = true;
+  };
+  open.then(settle, settle);
+  const haveAllCome = (): boolean => isSettled || ended.length + crowd.size >= calls.length;
+  await untilPoolIsFull(crowd, usualMs, haveAllCome).finally(() => crowd.resume());
+  if (ended.splice(0).length === calls.length) {
     trial.findings.gaps.add(NO_CROWD);
     return open;
   }
   driver.note('fault', `${calls.length} calls are stopped before "${label}" in one process, and then all go on`);
-  const isDeadlocked = await restsFor(crowd, DEADLOCK_MS + 10 * usualMs, () => ended > endedBefore);
-  if (isDeadlocked && calls[0] !== undefined) await failByDeadlock(trial, calls[0], place);
+  const hasSucceeded = (): boolean => ended.some(({ outcome }) => isDefinite(outcome));
+  const isOver = (): boolean => isSettled || hasSucceeded();
+  /** A statement that waits for a lock may be part of a deadlock in the store, which the store ends by itself. */
+  const hasStalled = (await restsFor(crowd, STALL_MS + 2 * usualMs, isOver)) && !crowd.waitsForLock;
+  const hasHung = await restsFor(crowd, DEADLOCK_MS - STALL_MS + 8 * usualMs, isOver);
+  const hasGivenUp = hasStalled && ended[0] !== undefined && !isDefinite(ended[0].outcome);
+  if ((hasHung || hasGivenUp) && calls[0] !== undefined) await failByDeadlock(trial, calls[0], place);
   return open;
 }
 

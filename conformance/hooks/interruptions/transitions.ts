@@ -4,6 +4,7 @@ import { newAccount } from '../money/accounts.ts';
 import { type Event, isCall, type Transition } from '../order/machine.ts';
 import type { Order } from '../record/facts.ts';
 import { hasInvariant } from '../setup/setup.ts';
+import { reversalOf } from '../trial/steps.ts';
 import type { HooksTrial } from '../trial/trial.ts';
 import { applicable, REPLY_LOST } from './table.ts';
 
@@ -17,21 +18,20 @@ function canHappen({ driver, canReserve, setup }: HooksTrial, event: Event): boo
   return canReserve || (event !== 'release' && event !== 'lost reply to reserve');
 }
 
-/** Leaves out what cannot happen to these hooks. Orders that come out of the vendor's stock are too scarce for the state `absent`. */
+/** Leaves out what cannot happen to these hooks. Orders that come out of the vendor's stock are too scarce for the states after a lookup. */
 export function possible(trial: HooksTrial, transitions: readonly Transition[]): readonly Transition[] {
   const usesStock = trial.driver.accounts === undefined && !trial.driver.hasProviderRecords;
   const hasHook = (call: HookName): boolean => trial.canReserve || call === 'post' || call === 'lookUp';
   return transitions
     .filter(({ call, path }) => hasHook(call) && path.every((event) => canHappen(trial, event)))
-    .filter(({ state }) => !usesStock || state !== 'absent')
+    .filter(({ path }) => !usesStock || !path.includes('lookUp'))
     .map((each) => ({ ...each, rivals: each.rivals.filter(({ call }) => hasHook(call)) }));
 }
 
 /** Calls the hook, and loses the replies to its writes. The call has then had its effect, but the hooks cannot know that. */
-export async function withLostReply(trial: HooksTrial, hook: HookName, order: Order): Promise<Order> {
+async function withLostReply(trial: HooksTrial, hook: HookName, order: Order): Promise<void> {
   const [row] = trial.driver.sendsRequests ? applicable([REPLY_LOST], trial, hook) : [];
   await trial.calls.once(hook, order, (_, isWrite) => (isWrite ? row?.fault : undefined));
-  return order;
 }
 
 /** Returns a further order of the current trace that can take this path. */
@@ -43,11 +43,13 @@ export function orderFor({ driver }: HooksTrial, path: readonly Event[], kind?: 
   return order;
 }
 
-/** An order that lacks funds may get "not now" for good. The orders of post-only hooks, and reversals, begin as if they were held. */
-export async function follow(trial: HooksTrial, order: Order, path: readonly Event[]): Promise<Order> {
+/** Returns the order, or its reversal. An order that lacks funds may get "not now" for good, and one of post-only hooks begins as if it were held. */
+export async function follow(trial: HooksTrial, first: Order, path: readonly Event[]): Promise<Order> {
+  let order = first;
   for (const event of path) {
-    if (event === 'reserve' && (!trial.canReserve || order.parent !== undefined)) continue;
-    if (event === 'lost reply to reserve') await withLostReply(trial, 'reserve', order);
+    if (event === 'reserve' && !trial.canReserve) continue;
+    if (event === 'reversal') order = reversalOf(trial, order);
+    else if (event === 'lost reply to reserve') await withLostReply(trial, 'reserve', order);
     else if (event === 'lost reply to post') await withLostReply(trial, 'post', order);
     else if (event === order.mayBeRefusedAt) await trial.calls.once(event, order);
     else if (isCall(event)) await trial.calls.untilDefinite(event, order);

@@ -10,10 +10,11 @@
  */
 import { createMachine } from 'xstate';
 import { getShortestPaths } from 'xstate/graph';
-import type { HookName } from '../../kit/sink/hooks.ts';
+import type { HookName, Hooks } from '../../kit/sink/hooks.ts';
 
 const STATES = {
   new: { reserve: 'held', release: 'overtaken', 'lost reply to reserve': 'maybe held', 'lack of funds': 'poor' },
+  posted: { post: 'posted', lookUp: 'posted', reserve: 'posted', job: 'posted', reversal: 'reversing' },
   held: {
     post: 'posted',
     release: 'released',
@@ -25,10 +26,9 @@ const STATES = {
   },
   'maybe held': { release: 'released' },
   'maybe posted': { lookUp: 'posted' },
-  posted: { post: 'posted', lookUp: 'posted', reserve: 'posted', job: 'posted' },
   released: { release: 'released', reserve: 'released', job: 'released' },
   /** The release has come before any hold. */
-  overtaken: { release: 'overtaken', reserve: 'overtaken' },
+  overtaken: { reserve: 'overtaken', release: 'overtaken' },
   /** A post was lost on its way, and the kit has looked the key up. */
   absent: { post: 'posted', lookUp: 'absent', reserve: 'absent' },
   /** The account has less than the amount. */
@@ -36,15 +36,20 @@ const STATES = {
   refused: { reserve: 'refused', release: 'overtaken' },
   /** The time of the hold is over, so a job may give its money back. */
   expired: { post: 'posted', release: 'released', job: 'expired' },
+  /** A reversal, such as a refund, is a further order without a hold. The driver sends its `post` to the hook `reverse`. */
+  reversing: { post: 'reversed', lookUp: 'reversal absent', 'lost reply to post': 'maybe reversed' },
+  'reversal absent': { post: 'reversed', lookUp: 'reversal absent' },
+  'maybe reversed': { lookUp: 'reversed' },
+  reversed: { post: 'reversed', lookUp: 'reversed', job: 'reversed' },
 } as const;
 
 export type State = keyof typeof STATES;
 export type Event = { [Name in State]: keyof (typeof STATES)[Name] }[State];
 
-/** A payment exists in these states, and a lookup is mainly there to find it. */
-const PAID: readonly State[] = ['maybe posted', 'posted'];
-/** A call mostly runs the same code in these states as in `new` or `held`. */
-const RARE: readonly State[] = ['absent', 'poor', 'refused'];
+/** The state in which each hook does its main work. */
+const USUAL = { reserve: 'new', post: 'held', release: 'held', lookUp: 'maybe posted', reverse: 'reversing' } as const;
+/** A call mostly runs the same code in these states as in its usual one. */
+const RARE: readonly State[] = ['absent', 'poor', 'refused', 'reversal absent'];
 
 const machine = createMachine({
   types: {} as { events: { type: Event } },
@@ -56,56 +61,53 @@ const PATHS = new Map(
   getShortestPaths(machine).map(({ state, steps }) => [state.value, steps.slice(1).map(({ event }) => event.type)]),
 );
 
+/** Returns the fewest events that bring a new order into this state. */
+export const pathTo = (state: State): readonly Event[] => PATHS.get(state) ?? [];
+
 const HOOKS: readonly string[] = ['reserve', 'post', 'release', 'lookUp'];
 export const isCall = (event: string): event is HookName => HOOKS.includes(event);
 
 const nextStates = (state: State): Readonly<Partial<Record<Event, State>>> => STATES[state];
 const callsIn = (state: State): readonly HookName[] => Object.keys(STATES[state]).filter(isCall);
 
-interface Rival {
-  readonly call: HookName;
-  /** The call would take the order to another state. Otherwise it is a duplicate, or only asks. */
-  readonly changesState: boolean;
-}
-
 export interface Transition {
   readonly state: State;
-  /** The events that bring a new order into that state. */
+  readonly next: State;
+  /** The events that bring a new order into `state`. */
   readonly path: readonly Event[];
   readonly call: HookName;
-  readonly rivals: readonly Rival[];
+  /** The hook that gets the call. */
+  readonly hook: keyof Hooks;
+  /** A rival that does not change the state is a duplicate, or only asks. */
+  readonly rivals: readonly { readonly call: HookName; readonly changesState: boolean }[];
   /** The call repeats work that is done, so the kit does not wait for its response. */
   readonly isDuplicate: boolean;
   /** The call is a duplicate, or its state is rare. */
   readonly isRare: boolean;
 }
 
-function rivalsBetween(state: State, next: State): readonly Rival[] {
-  return callsIn(state)
-    .filter((call) => callsIn(next).includes(call))
-    .map((call) => ({ call, changesState: call !== 'lookUp' && nextStates(state)[call] !== state }));
+export function transitionIn(state: State, call: HookName): Transition {
+  const [path, next] = [pathTo(state), nextStates(state)[call] ?? state];
+  const hook = call === 'post' && path.includes('reversal') ? 'reverse' : call;
+  const isDuplicate = next === state && call !== 'lookUp';
+  const rivals = callsIn(state)
+    .filter((rival) => callsIn(next).includes(rival))
+    .map((rival) => ({ call: rival, changesState: rival !== 'lookUp' && nextStates(state)[rival] !== state }));
+  return { state, next, path, call, hook, rivals, isDuplicate, isRare: isDuplicate || RARE.includes(state) };
 }
 
-export function transitionsIn(state: State): readonly Transition[] {
-  return callsIn(state).map((call) => {
-    const next = nextStates(state)[call] ?? state;
-    const isDuplicate = next === state && call !== 'lookUp';
-    const [path, rivals] = [PATHS.get(state) ?? [], rivalsBetween(state, next)];
-    return { state, path, call, rivals, isDuplicate, isRare: isDuplicate || RARE.includes(state) };
-  });
+export const transitionsIn = (state: State): readonly Transition[] =>
+  callsIn(state).map((call) => transitionIn(state, call));
+
+export const usualTransitionOf = (hook: keyof Hooks): Transition =>
+  transitionIn(USUAL[hook], hook === 'reverse' ? 'post' : hook);
+
+/** Returns the transitions by this hook, with the usual one first. Those of a reversal count only for `reverse`. */
+export function transitionsBy(hook: keyof Hooks): readonly Transition[] {
+  const others = (Object.keys(STATES) as State[]).filter((state) => state !== USUAL[hook]).flatMap(transitionsIn);
+  const isByHook = (each: Transition) => each.hook === hook && each.path.includes('reversal') === (hook === 'reverse');
+  return [usualTransitionOf(hook), ...others.filter(isByHook)];
 }
-
-const ALL = (Object.keys(STATES) as State[]).flatMap(transitionsIn);
-
-/** Lower ranks come first. A release mostly ends a hold, and a lookup mostly finds a payment. */
-function rankOf({ call, state }: Transition): number {
-  const isUsual = (call === 'release' && state === 'held') || (call === 'lookUp' && PAID.includes(state));
-  return isUsual ? 0 : 1;
-}
-
-/** Returns the transitions by this call, with the *usual* one first. */
-export const transitionsBy = (call: HookName): readonly Transition[] =>
-  ALL.filter((each) => each.call === call).toSorted((one, other) => rankOf(one) - rankOf(other));
 
 /** Returns the calls that can meet the job which runs for an order in this state. */
 export const rivalsOfJobIn = (state: State): readonly HookName[] => ('job' in STATES[state] ? callsIn(state) : []);

@@ -1,5 +1,11 @@
 /** The part that all relays share: each step of the hooks passes a barrier, which lists the steps and can hold one of them. */
+import type { Fault } from '../record/fault.ts';
 import type { Point, Step, StepFault } from './pause-points.ts';
+
+/** A loop of retries mostly gives up after three to five tries. One that never does gets through afterwards. */
+const MOST_FAULTY_RETRIES = 5;
+/** Any other transaction has these statements too. */
+const OF_ALL_TRANSACTIONS = /^(begin|start transaction|commit)\b/i;
 
 export interface HeldStep<Passing> {
   readonly step: Passing;
@@ -9,11 +15,13 @@ export interface HeldStep<Passing> {
 export class Barrier<Passing extends Step = Step> {
   private readonly listeners = new Set<(step: Passing) => void>();
   private hold: ((step: Passing) => Promise<StepFault | undefined> | undefined) | undefined;
+  private faultOfRetry: ((step: Passing) => Fault | undefined) | undefined;
 
   /** A relay calls this before it passes a step on. If the step is held, the result resolves with the step's fate. */
   pass(step: Passing): Promise<StepFault | undefined> | undefined {
     for (const listener of this.listeners) listener(step);
-    return this.hold?.(step);
+    const fault = this.faultOfRetry?.(step);
+    return fault === undefined ? this.hold?.(step) : Promise.resolve({ fault });
   }
 
   /** The steps that pass while the work runs. The work sees that list grow. */
@@ -31,6 +39,20 @@ export class Barrier<Passing extends Step = Step> {
     const isCounted = (step: Passing): boolean =>
       step.isOfJob !== true && (label === undefined || label === step.label);
     return this.holdFirst((step) => isCounted(step) && ++count === nth, work);
+  }
+
+  /** Lists the repeats of a failed step until the work ends, and lets the first of them meet the fault, if there is one. The result grows meanwhile. */
+  failRetries({ label = '' }: Step, fault: Fault | undefined, work: Promise<unknown>): readonly Step[] {
+    const retries: Step[] = [];
+    this.faultOfRetry = (step) => {
+      if (step.label !== label || step.isOfJob === true || OF_ALL_TRANSACTIONS.test(label)) return undefined;
+      return retries.push(step) <= MOST_FAULTY_RETRIES ? fault : undefined;
+    };
+    const stop = (): void => {
+      this.faultOfRetry = undefined;
+    };
+    work.then(stop, stop);
+    return retries;
   }
 
   /** Holds every step with this label, until `resume` is called. `held` grows meanwhile. */

@@ -39,6 +39,8 @@ export interface ServiceProcess {
   urls(): readonly string[];
   /** Kills all processes of the service. `ensureRunning` starts them again. */
   kill(): Promise<void>;
+  /** Asks all processes of the service to end. Call `kill` afterwards. */
+  terminate(): Promise<void>;
   /** Starts the service anew with only its first replica, for the rest of the case. */
   runAlone(): Promise<unknown>;
   /** Kills all replicas but the first, which goes on. */
@@ -154,6 +156,7 @@ export class StartedService {
       urls: () => ports.slice(0, count).map(urlAtPort),
       ensureRunning,
       kill,
+      terminate: async () => this.running?.replicas.terminate(),
       restart(next) {
         launchOf = next;
         return kill().then(ensureRunning);

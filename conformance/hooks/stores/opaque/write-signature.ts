@@ -41,7 +41,8 @@ export function asStepInJob(bytes: Buffer, names: readonly string[]): StepInJob 
   const essence = isEncrypted ? String(bytes.length) : words.slice(0, WORDS_OF_SIGNATURE).join();
   const shown = commands.length > MOST_COMMANDS_SHOWN ? [...commands.slice(0, MOST_COMMANDS_SHOWN), '…'] : commands;
   return {
-    signature: hash('sha256', essence),
+    /** A queue ends the job of an order by the same command as its periodic jobs, but only the former is work. */
+    signature: hash('sha256', `${names.length > 0} ${essence}`),
     isWrite: true,
     text: commands.length === 0 ? `a write of ${bytes.length} bytes to the store` : `"${shown.join(', ')}" at Redis`,
   };

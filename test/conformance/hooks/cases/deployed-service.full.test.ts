@@ -51,6 +51,7 @@ test.each<[design: string, id: string, options: Options, blamed: string, cause: 
     'reserve',
     'between two calls, and its start-up routine frees a hold',
   ],
+  ['frees at its end', 'restarts', { kills: true }, 'reserve', 'the service gets SIGTERM'],
   ['job in memory', 'post-statements', { kills: true }, 'post', 'is lost when the service is killed'],
   ['job without claim', 'post-statements', { replicas: 2 }, 'post', 'the same job'],
   ['mutex', 'last-funds', { replicas: 2 }, 'reserve', 'does not stop a concurrent call at another process'],
@@ -66,11 +67,18 @@ test.each<[design: string, id: string, options: Options, blamed: string, cause: 
 
 test.each([
   ['second connection', 'reserve', 'reserve hooks/never-clear', 'while it waits for a second'],
+  ['second connection, impatient pool', 'reserve', 'reserve hooks/never-clear', 'while it waits for a second'],
+  ['three tries, then refused', 'post', 'post hooks/unclear-as-refusal', 'its retries fail too'],
   ['cache is cleared last', 'post', 'lookUp hooks/', 'returned "absent"'],
 ])('the design "%s" fails the statements of %s at one replica', KNOWN, async (design, hook, blamed, text) => {
   const run = await tested(design, [`${hook}-statements`], {});
   expect(blamedIn(run.result), run.text).toEqual([expect.stringContaining(blamed)]);
   expect(flat(run)).toContain(text);
+});
+
+test('a crowd goes on before its calls time out, also if the service is never found at rest', KNOWN, async () => {
+  const { exitCode, result, text } = await tested('never at rest', ['lookup-statements'], {});
+  expect([exitCode, result.unseen.filter((gap) => gap.includes('than a pool'))], text).toEqual([0, []]);
 });
 
 test('a mark that only a start removes fails if one of two replicas is killed', KNOWN, async () => {
@@ -116,6 +124,8 @@ test.each<[design: string, ids: string[], options: Options]>([
   ['finishes at start', ['post-statements', 'restarts'], ALL],
   ['job', ['post-statements', 'restarts'], ALL],
   ['lease', ['post-statements'], ALL],
+  ['three tries', ['post-statements'], {}],
+  ['impatient pool', ['reserve-statements'], {}],
   ['advisory lock of all', ['reserve-statements'], { ledger }],
   ['impatient top-up', ['reserve-statements'], { ledger }],
 ])('the right design "%s" passes', KNOWN, async (design, ids, options) => {

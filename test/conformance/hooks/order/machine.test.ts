@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { rivalsOfJobIn, transitionsBy } from '../../../../conformance/hooks/order/machine.ts';
 
-const CALLS = ['reserve', 'post', 'release', 'lookUp'] as const;
+const CALLS = ['reserve', 'post', 'release', 'lookUp', 'reverse'] as const;
 
 test('the machine gives each victim its path and its rivals, with the usual transition first', () => {
   const lines = CALLS.flatMap(transitionsBy).map(
@@ -11,10 +11,10 @@ test('the machine gives each victim its path and its rivals, with the usual tran
   expect(lines).toMatchInlineSnapshot(`
     [
       "reserve in new [] meets reserve, release",
-      "reserve in held [reserve] meets post, release, lookUp, reserve",
       "reserve in posted [reserve, post] meets post, lookUp, reserve",
+      "reserve in held [reserve] meets post, release, lookUp, reserve",
       "reserve in released [reserve, release] meets release, reserve",
-      "reserve in overtaken [release] meets release, reserve",
+      "reserve in overtaken [release] meets reserve, release",
       "reserve in absent [reserve, lookUp] meets post, lookUp, reserve",
       "reserve in poor [lack of funds] meets reserve, release",
       "reserve in refused [lack of funds, reserve] meets reserve, release",
@@ -26,7 +26,7 @@ test('the machine gives each victim its path and its rivals, with the usual tran
       "release in new [] meets reserve, release",
       "release in maybe held [lost reply to reserve] meets release",
       "release in released [reserve, release] meets release, reserve",
-      "release in overtaken [release] meets release, reserve",
+      "release in overtaken [release] meets reserve, release",
       "release in poor [lack of funds] meets reserve, release",
       "release in refused [lack of funds, reserve] meets reserve, release",
       "release in expired [reserve, expiry] meets release",
@@ -34,6 +34,9 @@ test('the machine gives each victim its path and its rivals, with the usual tran
       "lookUp in posted [reserve, post] meets post, lookUp, reserve",
       "lookUp in held [reserve] meets post, lookUp, reserve",
       "lookUp in absent [reserve, lookUp] meets post, lookUp, reserve",
+      "post in reversing [reserve, post, reversal] meets post, lookUp",
+      "post in reversal absent [reserve, post, reversal, lookUp] meets post, lookUp",
+      "post in reversed [reserve, post, reversal, post] meets post, lookUp",
     ]
   `);
 });

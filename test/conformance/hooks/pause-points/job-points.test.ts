@@ -11,15 +11,19 @@ interface Script {
   /** The idle time, counted from 0, in which the job of an earlier case runs. */
   readonly leftOverIn?: number;
   readonly hasJob?: boolean;
+  /** For each call in turn, how many polls find nothing before its job begins. The list repeats. */
+  readonly emptyPolls?: readonly number[];
+  /** For each call in turn, whether its job is so slow that its last write comes only after its usual time. The list repeats. */
+  readonly isJobSlow?: readonly boolean[];
 }
 
 /** Returns the labels that two calls in a row show as pause points. No balance is ever seen to lag. */
-async function pointsFound({ isJobEarly, leftOverIn, hasJob = true }: Script) {
+async function pointsFound({ isJobEarly, leftOverIn, hasJob = true, emptyPolls = [0], isJobSlow }: Script) {
   const barrier = new Barrier();
   const send = (signature: string) =>
     barrier.pass({ isWrite: true, continuesWrite: false, inJob: { signature, isWrite: true, text: signature } });
   const job = async () => hasJob && (await send('book'));
-  let [calls, idleTimes, isJobWaiting] = [0, 0, false];
+  let [calls, idleTimes, isJobWaiting, isAckDue] = [0, 0, false, false];
   const post = async () => {
     isJobWaiting = !isJobEarly[calls++ % isJobEarly.length];
     await sleep(0);
@@ -32,9 +36,18 @@ async function pointsFound({ isJobEarly, leftOverIn, hasJob = true }: Script) {
     mayBeginEarly: true,
     untilDue: (call) => call,
     async untilDone() {
+      for (let polls = emptyPolls[calls % emptyPolls.length] ?? 0; polls > 0; polls--) await send('poll');
       if (isJobWaiting) await job();
+      isAckDue = isJobSlow?.[calls % isJobSlow.length] === true;
+      if (isJobSlow !== undefined && !isAckDue) await send('acknowledge');
       await send('poll');
       return false;
+    },
+    async goOn() {
+      await sleep(0);
+      if (isAckDue) await send('acknowledge');
+      isAckDue = false;
+      await send('poll');
     },
     async idle() {
       await sleep(0);
@@ -50,11 +63,11 @@ async function pointsFound({ isJobEarly, leftOverIn, hasJob = true }: Script) {
     await sleep(0);
   };
   const [source] = await JobPoints.at([{ barrier, untilOthersWait: async () => {} }], run, makeCall);
-  const labelsOfCall = async () => (await source?.stepsOf(post()))?.map(({ label }) => label);
+  const labelsOfCall = async () => (await source?.stepsOf(post()))?.map(({ label }) => label).sort();
   return [await labelsOfCall(), await labelsOfCall()];
 }
 
-const OF_JOB = ['book #1', 'poll #1'];
+const OF_JOB = ['book #1', 'poll'];
 
 test("a job's write is a point, and the call's is none, whether the job or the response comes first in each call", async () => {
   const orders = fc.array(fc.boolean(), { minLength: 6, maxLength: 6 });
@@ -79,4 +92,13 @@ test.each([0, 1])(
 
 test('a worker that only polls has no points', async () => {
   expect(await pointsFound({ isJobEarly: [false], hasJob: false })).toEqual([[], []]);
+});
+
+test('a poll is one point, however often it comes before the job', async () => {
+  expect(await pointsFound({ isJobEarly: [false], emptyPolls: [0, 3, 1] })).toEqual([OF_JOB, OF_JOB]);
+});
+
+test('a write that a busy machine delays beyond the usual time of the job is a point too', async () => {
+  const points = ['acknowledge #1', ...OF_JOB];
+  expect(await pointsFound({ isJobEarly: [false], isJobSlow: [true, false] })).toEqual([points, points]);
 });

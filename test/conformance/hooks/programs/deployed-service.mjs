@@ -13,7 +13,10 @@ const is = (...designs) => designs.includes(DESIGN);
 const POLL_MS = 100;
 const ignore = () => {};
 
-const pool = new pg.Pool({ connectionString: DATABASE_URL });
+const pool = new pg.Pool({
+  connectionString: DATABASE_URL,
+  connectionTimeoutMillis: DESIGN.endsWith('impatient pool') ? 2_000 : 0,
+});
 pool.on('error', ignore).on('connect', (client) => client.on('error', ignore));
 const rowOn =
   (client) =>
@@ -55,7 +58,7 @@ const STEPS = {
 
 function change(hook, { key, act: { account, amount } }) {
   return inTransaction(async (row) => {
-    if (is('second connection')) await pool.query('SELECT 1 FROM accounts WHERE name = $1', [account]);
+    if (DESIGN.startsWith('second connection')) await pool.query('SELECT 1 FROM accounts WHERE name = $1', [account]);
     const free = await lockAndRead(row, account);
     const state = await stateOf(row, key);
     const [next, ...moves] = STEPS[hook][state] ?? [];
@@ -145,7 +148,15 @@ async function releaseUnlessTried(order) {
   });
 }
 
+/** Tries a post three times. The right design then throws the last error. */
+const postWithRetries = (order, triesLeft = 2) =>
+  changeKey('post', order).catch((error) => {
+    if (triesLeft > 0) return postWithRetries(order, triesLeft - 1);
+    return is('three tries, then refused') ? 'failed' : Promise.reject(error);
+  });
+
 function post(order) {
+  if (DESIGN.startsWith('three tries')) return postWithRetries(order);
   if (is('copy is refused')) return postUnlessUnderWay(order);
   if (DESIGN.startsWith('job')) return postByJob(order);
   if (is('retry in memory', 'finishes at start')) return postInTwoCommits(order);
@@ -180,6 +191,7 @@ const ROUTES = {
     return 'done';
   },
   async lookup({ key }) {
+    if (is('never at rest')) await stateOf(row, key);
     const state = cachedStates.get(key) ?? (await stateOf(row, key));
     if (is('cache', 'cache is cleared last')) cachedStates.set(key, state);
     return state === 'paid' || state === 'capturing' ? 'done' : 'absent';
@@ -213,9 +225,14 @@ if (is('finishes at start'))
   for (const { key } of (await pool.query("SELECT key FROM holds WHERE state = 'capturing'")).rows)
     await bookCapture(key);
 if (is('mark until a start')) await row('DELETE FROM marks');
-if (is('frees at start'))
-  await row(`WITH freed AS (UPDATE holds SET state = 'voided' WHERE state = 'held' RETURNING account, amount)
-             UPDATE accounts SET held = held - amount, free = free + amount FROM freed WHERE name = account`);
+const freeAllHolds = () =>
+  row(`WITH freed AS (UPDATE holds SET state = 'voided' WHERE state = 'held' RETURNING account, amount)
+       UPDATE accounts SET held = held - amount, free = free + amount FROM freed WHERE name = account`);
+/** This process never sleeps, as it seems of any poller on a busy machine. */
+const spin = () => setImmediate(spin);
+if (is('never at rest')) spin();
+if (is('frees at start')) await freeAllHolds();
+if (is('frees at its end')) process.on('SIGTERM', () => freeAllHolds().then(() => process.exit()));
 if (is('job', 'job without claim', 'job without lock')) pollForJobs();
 if (is('workers') && cluster.isPrimary) for (const _ of [1, 2]) cluster.fork();
 else if (process.env.PROTOCOL === 'grpc') await serveGrpc();

@@ -195,7 +195,7 @@ test('connections that no `close` ends do not use up those of the server', async
     { database: postgres.urlOf('wallet', { user: 'leaky' }), cases: ['hooks-restarts'] },
     leaky,
   );
-  expect([ok, clients.length], text).toEqual([true, 48]);
+  expect([ok, clients.length], text).toEqual([true, 80]);
 });
 
 test('the record and the regression line name the options, and have no password', async () => {
