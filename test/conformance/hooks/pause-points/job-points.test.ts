@@ -11,6 +11,8 @@ interface Script {
   /** The idle time, counted from 0, in which the job of an earlier case runs. */
   readonly leftOverIn?: number;
   readonly hasJob?: boolean;
+  /** The call runs into a timeout if its own write is held. */
+  readonly givesUp?: boolean;
   /** For each call in turn, how many polls find nothing before its job begins. The list repeats. */
   readonly emptyPolls?: readonly number[];
   /** For each call in turn, whether its job is so slow that its last write comes only after its usual time. The list repeats. */
@@ -18,7 +20,14 @@ interface Script {
 }
 
 /** Returns the labels that two calls in a row show as pause points. No balance is ever seen to lag. */
-async function pointsFound({ isJobEarly, leftOverIn, hasJob = true, emptyPolls = [0], isJobSlow }: Script) {
+async function pointsFound({
+  isJobEarly,
+  leftOverIn,
+  hasJob = true,
+  emptyPolls = [0],
+  isJobSlow,
+  givesUp = false,
+}: Script) {
   const barrier = new Barrier();
   const send = (signature: string) =>
     barrier.pass({ isWrite: true, continuesWrite: false, inJob: { signature, isWrite: true, text: signature } });
@@ -27,9 +36,12 @@ async function pointsFound({ isJobEarly, leftOverIn, hasJob = true, emptyPolls =
   const post = async () => {
     isJobWaiting = !isJobEarly[calls++ % isJobEarly.length];
     await sleep(0);
-    await send('enqueue');
+    const held = send('enqueue');
+    if (held !== undefined && givesUp) return { outcome: 'unknown' };
+    await held;
     if (!isJobWaiting) void job();
     await sleep(0);
+    return { outcome: 'done' };
   };
   const run: JobRun = {
     text: 'leaves work to a job. That job',
@@ -101,4 +113,8 @@ test('a poll is one point, however often it comes before the job', async () => {
 test('a write that a busy machine delays beyond the usual time of the job is a point too', async () => {
   const points = ['acknowledge #1', ...OF_JOB];
   expect(await pointsFound({ isJobEarly: [false], isJobSlow: [true, false] })).toEqual([points, points]);
+});
+
+test('the write of a call that gives up while that write is held is no point of the job', async () => {
+  expect(await pointsFound({ isJobEarly: [false], givesUp: true })).toEqual([OF_JOB, OF_JOB]);
 });
