@@ -7,6 +7,9 @@ interface ProcessReport {
   /** The handles of the event loop, such as sockets. */
   readonly libuv: readonly unknown[];
   readonly sharedObjects: readonly string[];
+  readonly header: { readonly threadId: number };
+  /** One for each worker thread that this thread has started. */
+  readonly workers: readonly ProcessReport[];
 }
 
 /** What Node knows of this process on every system. No name of a peer is looked up for it. */

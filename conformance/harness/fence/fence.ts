@@ -15,7 +15,7 @@ import { addonOutside } from './javascript/addons.ts';
 import { behindFence, Guard } from './javascript/guard.ts';
 import { fenceThisProcess } from './javascript/index.ts';
 import { Journal } from './journal.ts';
-import { commandWithoutNode, hasRunNode, noteStart, withPreload } from './node-starts.ts';
+import { commandOfUnfencedChild, commandWithoutNode, hasRunNode, noteStart, withPreload } from './node-starts.ts';
 import { isOwn, resolved } from './own-files.ts';
 import { SYSTEM_SERVERS, serverEntry } from './own-servers.ts';
 
@@ -98,7 +98,13 @@ export class Fence implements Enclosure {
   inspect(): string | undefined {
     if (this.setting.isLifted) return undefined;
     const [reported] = this.journal.all('unfenced');
-    this.found ??= reported ?? this.whyNoGuard ?? this.guard?.run(addonOutside) ?? this.mappedFile ?? this.otherProgram;
+    this.found ??=
+      reported ??
+      this.whyNoGuard ??
+      this.guard?.run(addonOutside) ??
+      this.mappedFile ??
+      this.otherProgram ??
+      this.unfencedChild;
     return this.whyNot;
   }
 
@@ -148,7 +154,7 @@ export class Fence implements Enclosure {
   inside<Result>(work: () => Result): Result {
     if (this.setting.isLifted) return work();
     if (this.guard === undefined) {
-      this.whyNoGuard = fenceThisProcess();
+      this.whyNoGuard = fenceThisProcess({ findScript: preloadScript, isWholeProcess: false });
       this.guard = new Guard(this.journal, pathOfSupervisor);
     }
     return behindFence(this.guard, work);
@@ -168,6 +174,7 @@ export class Fence implements Enclosure {
   /** The fence stays raised for any daemon that is left, until the test ends that daemon and removes its folder. */
   close(): void {
     ENCLOSURES.delete(this.journal.folder);
+    if (this.isRaised) this.journal.keepRaised();
     this.guard?.close();
   }
 
@@ -183,6 +190,11 @@ export class Fence implements Enclosure {
   private get otherProgram(): string | undefined {
     const command = this.whyNoSupervisor && commandWithoutNode(this.journal);
     return command && `"${excerpt(command)}", which only the supervisor could fence (${this.whyNoSupervisor})`;
+  }
+
+  private get unfencedChild(): string | undefined {
+    const command = commandOfUnfencedChild(this.journal);
+    return command && `the child process "${command}"`;
   }
 
   /**

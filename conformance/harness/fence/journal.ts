@@ -11,6 +11,7 @@
  *     refused    the server at [::1]:6379  a call has got an error
  *     unfenced   an addon, which has …     this could pass the fence
  *     started    4712, tab, node hooks.js  this process was started with this command, and only its own JavaScript can fence it
+ *     child      4713, tab, python3 x.py   fenced JavaScript has started this process before the fence was raised
  *     node       4712                      this process has loaded the script that does so
  *     real-time  it uses a worker thread   the clock in that script cannot move this
  */
@@ -21,7 +22,7 @@ import { attempt } from '../../io/launch/tree.ts';
 type Kind =
   | ('harness' | 'own' | 'temporary' | 'server')
   | ('used' | 'ignored' | 'refused' | 'unfenced')
-  | ('started' | 'node' | 'real-time');
+  | ('started' | 'child' | 'node' | 'real-time');
 
 export class Journal {
   readonly folder: string;
@@ -30,6 +31,7 @@ export class Journal {
   private readonly path: string;
   private lines = new Set<string>();
   private size = 0;
+  private staysRaised = false;
 
   constructor(folder: string) {
     this.folder = folder;
@@ -38,7 +40,12 @@ export class Journal {
   }
 
   get isRaised(): boolean {
-    return existsSync(this.flag);
+    return this.staysRaised || existsSync(this.flag);
+  }
+
+  /** From now on, the fence is raised for this process even if the folder is gone. */
+  keepRaised(): void {
+    this.staysRaised = true;
   }
 
   has(kind: Kind, value: string): boolean {
@@ -59,7 +66,9 @@ export class Journal {
   /** Code that outlives its case may still call this when the folder is gone. */
   add(kind: Kind, value: string): void {
     const oneLine = value.replaceAll('\n', '?');
-    if (!this.has(kind, oneLine)) attempt(() => appendFileSync(this.path, `${kind}\t${oneLine}\n`));
+    if (this.has(kind, oneLine)) return;
+    this.lines.add(`${kind}\t${oneLine}`);
+    attempt(() => appendFileSync(this.path, `${kind}\t${oneLine}\n`));
   }
 
   private read(): ReadonlySet<string> {

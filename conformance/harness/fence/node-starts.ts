@@ -3,6 +3,7 @@
  * start of a process is noted in the journal, and the script confirms the start in which it finds itself.
  */
 import { asOneProcess, withoutValues } from '../../io/launch/shell.ts';
+import { attempt } from '../../io/launch/tree.ts';
 import type { Journal } from './journal.ts';
 
 /** Two starts of one command may differ in a port, in the values of placeholders, and in the shell's `exec`. */
@@ -32,6 +33,12 @@ export function commandWithoutNode(journal: Journal): string | undefined {
   const starts = startsIn(journal);
   const ofNode = new Set(starts.filter(({ isNode }) => isNode).map(({ shape }) => shape));
   return starts.find(({ shape }) => !ofNode.has(shape))?.shape;
+}
+
+/** The command of a child that has started before the fence was raised, is still running, and does not fence itself. */
+export function commandOfUnfencedChild(journal: Journal): string | undefined {
+  const children = journal.all('child').map((value) => value.split('\t'));
+  return children.find(([pid = '']) => !journal.has('node', pid) && attempt(() => process.kill(Number(pid), 0)))?.[1];
 }
 
 /** The words `sh -c COMMAND`, as npm starts a script, with a COMMAND that takes the place of the shell. The process is then the one that was noted. */

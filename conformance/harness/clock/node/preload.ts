@@ -1,11 +1,10 @@
 /**
- * Node loads this script into each process of a program that the parts in C cannot serve. It puts the process behind the fence, and on a
+ * Node loads this script into each process of a program that the parts in C cannot serve, and into a function's threads and children. It puts the process behind the fence, and on a
  * clock in JavaScript if the library is missing too.
  */
 import { existsSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
-import { watchAddons } from '../../fence/javascript/addons.ts';
 import { Guard, guardWholeProcess } from '../../fence/javascript/guard.ts';
 import { fenceThisProcess } from '../../fence/javascript/index.ts';
 import { Journal } from '../../fence/journal.ts';
@@ -14,22 +13,22 @@ import { followClock } from './process-clock.ts';
 import { noteTimeInSql, watchRealTime } from './real-time.ts';
 
 function begin(journal: Journal): void {
-  const variables = { FINALITY_FENCE: journal.folder };
-  const whyNot = fenceThisProcess({ script: import.meta.filename, variables });
+  const movesClock = isMainThread && existsSync(clockFileIn(journal));
+  const onCallOfAddon = movesClock ? noteTimeInSql : undefined;
+  const whyNot = fenceThisProcess({ findScript: () => import.meta.filename, isWholeProcess: true, onCallOfAddon });
   if (whyNot !== undefined) journal.add('unfenced', whyNot);
   const guard = new Guard(journal);
-  const movesClock = isMainThread && existsSync(clockFileIn(journal));
   if (movesClock) {
     followClock(clockFileIn(journal));
     watchRealTime(guard);
   }
-  watchAddons(movesClock ? noteTimeInSql : () => {});
-  journal.add('node', String(process.pid));
+  if (isMainThread) journal.add('node', String(process.pid));
   syncBuiltinESMExports();
   guardWholeProcess(guard);
 }
 
-const { FINALITY_FENCE: folder } = process.env;
+const folder = process.env.FINALITY_FENCE_OF_THREAD ?? process.env.FINALITY_FENCE;
+delete process.env.FINALITY_FENCE_OF_THREAD;
 /** Bun and Deno may follow NODE_OPTIONS too, but have other native modules. */
 const isNode = !('bun' in process.versions || 'deno' in process.versions);
 if (folder !== undefined && isNode && existsSync(folder)) begin(new Journal(folder));

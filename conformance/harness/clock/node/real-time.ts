@@ -2,7 +2,7 @@
 import { subscribe } from 'node:diagnostics_channel';
 import vm from 'node:vm';
 import { excerpt } from '../../../../model/excerpt.ts';
-import { type Call, type Guard, wrap } from '../../fence/javascript/guard.ts';
+import { type Call, type Guard, wrap, wrapIfPossible } from '../../fence/javascript/guard.ts';
 import { sqlite } from '../../fence/javascript/sqlite.ts';
 
 /** Such as `CURRENT_TIMESTAMP`, `datetime('now')` and `unixepoch()`. */
@@ -22,7 +22,7 @@ export function watchRealTime(guard: Guard): void {
   using example = new sqlite.DatabaseSync(':memory:');
   for (const owner of [sqlite.DatabaseSync.prototype, Object.getPrototypeOf(example.createTagStore())])
     for (const name of ['exec', 'prepare', 'run', 'get', 'all', 'iterate'])
-      wrap(owner, name, (call) => {
+      wrapIfPossible(owner, name, (call) => {
         noteTimeInSql(call);
         return call.proceed();
       });

@@ -1,13 +1,24 @@
-/** An addon is native code, which no fence in JavaScript can stop. So a program whose addon has a file outside the test open counts as unfenced. */
+/**
+ * An addon is native code, which no fence in JavaScript can stop. So a program counts as unfenced if its addon has a file or a connection outside
+ * the test open. If the addon opens one behind the raised fence, its next call fails.
+ */
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats, writeSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { fieldsOf } from '../../../io/fields.ts';
 import { attempt } from '../../../io/launch/tree.ts';
-import { processReport } from '../../../io/real-process.ts';
+import { processReport, realProcess } from '../../../io/real-process.ts';
 import { setImmediate } from '../../../io/timers.ts';
 import { isFileAt, isOwn, outsideFileAt, resolved } from '../own-files.ts';
-import { type Call, fenceError, type Guard, openDescriptors, wrap } from './guard.ts';
+import { serverOfAddon } from './addon-sockets.ts';
+import { type Call, fenceError, type Guard, openDescriptors, wrap, wrapIfPossible } from './guard.ts';
 
 const STDERR = 2;
+
+/** The exports and prototypes whose methods are wrapped. */
+const watched = new WeakSet<object>();
+let hasWatchedAddon = false;
+let onCall: (call: Call) => void = () => {};
+let isLookDue = false;
 
 interface OpenFile {
   readonly name: string;
@@ -30,13 +41,20 @@ export function writableFilesOutside({ journal }: Guard): readonly OpenFile[] {
  * Names an addon's file outside the test. Nobody has seen who opened a file before the guard began. Such a file is taken for a log of Node
  * if it can only be written, since a database reads its files too.
  */
-export function addonOutside(guard: Guard): string | undefined {
+function fileOfAddon(guard: Guard): string | undefined {
   const isOfNode = ({ file, isReadable }: OpenFile): boolean =>
     (!isReadable && guard.earlierFiles.has(file.ino)) ||
     guard.filesOfNode.values().some((path) => isFileAt(file, path));
   const open = writableFilesOutside(guard).find((each) => !isOfNode(each));
   const hasAddon = open !== undefined && processReport().sharedObjects.some((path) => path.endsWith('.node'));
-  return hasAddon ? `an addon, which has ${open.name} open for writing` : undefined;
+  return hasAddon ? open.name : undefined;
+}
+
+export function addonOutside(guard: Guard): string | undefined {
+  const file = fileOfAddon(guard);
+  if (file !== undefined) return `an addon, which has ${file} open for writing`;
+  const server = hasWatchedAddon ? serverOfAddon(guard) : undefined;
+  return server && `an addon, which is connected to ${server}`;
 }
 
 const HEADER_OF_SQLITE = Buffer.from('SQLite format 3\0');
@@ -62,31 +80,61 @@ function refuseOutsideDatabase({ guard: { journal }, values }: Call): void {
   }
 }
 
-/** For a process that is behind the fence from its start. It looks at the open files after calls of an addon, and tells `onCall` of each call. */
-export function watchAddons(onCall: (call: Call) => void): void {
-  let isLookDue = false;
-  const look = (guard: Guard): void => {
-    isLookDue = false;
-    const { journal } = guard;
-    const addon = addonOutside(guard);
-    if (addon !== undefined) journal.add('unfenced', addon);
-  };
-  const answer = (call: Call): unknown => {
-    onCall(call);
-    if (call.guard.journal.isRaised) refuseOutsideDatabase(call);
-    if (!isLookDue) setImmediate(look, call.guard).unref();
+function look(guard: Guard): void {
+  isLookDue = false;
+  const addon = addonOutside(guard);
+  if (addon !== undefined) guard.journal.add('unfenced', addon);
+}
+
+function answer(call: Call): unknown {
+  const { guard, proceed } = call;
+  onCall(call);
+  if (!guard.journal.isRaised) {
+    if (!isLookDue) setImmediate(look, guard).unref();
     isLookDue = true;
-    return call.proceed();
-  };
-  const wrapMethodsOf = (owner: object): void => {
-    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner)))
-      if (typeof value === 'function' && name !== 'constructor') wrap(owner, name, answer);
-  };
-  wrap(process, 'dlopen', ({ values: [module], proceed }) => {
+    return proceed();
+  }
+  refuseOutsideDatabase(call);
+  const outside = fileOfAddon(guard) ?? serverOfAddon(guard);
+  if (outside === undefined) return proceed();
+  guard.journal.add('refused', outside);
+  throw fenceError('EROFS', outside);
+}
+
+function wrapMethodsOf(owner: object): void {
+  if (watched.has(owner)) return;
+  watched.add(owner);
+  for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner)))
+    if (typeof value === 'function' && name !== 'constructor') wrapIfPossible(owner, name, answer);
+}
+
+function wrapClassesIn(exported: unknown): void {
+  const members = Object.values(Object.getOwnPropertyDescriptors(fieldsOf(exported))).map(({ value }) => value);
+  for (const each of [exported, ...members]) if (typeof each === 'function') wrapMethodsOf(each.prototype ?? {});
+}
+
+function watchAddon(module: unknown): void {
+  const { exports } = fieldsOf(module);
+  hasWatchedAddon = true;
+  wrapClassesIn(exports);
+  wrapMethodsOf(fieldsOf(exports));
+}
+
+/** The module that has loaded an addon may have kept its functions. So the classes of that module are wrapped too. */
+export function watchLoadedAddons(): void {
+  const isAddon = ({ filename }: NodeJS.Module): boolean => String(filename).endsWith('.node');
+  for (const module of Object.values(createRequire(realProcess.execPath).cache)) {
+    if (module !== undefined && isAddon(module)) watchAddon(module);
+    if (module?.children?.some(isAddon)) wrapClassesIn(module.exports);
+  }
+}
+
+/** Watches each addon that is loaded from now on, and tells `listener` of each call of any addon. */
+export function fenceAddons(listener: typeof onCall = onCall): void {
+  onCall = listener;
+  wrap(realProcess, 'dlopen', ({ values: [module], proceed }) => {
     const result = proceed();
-    const exported = fieldsOf(fieldsOf(module).exports);
-    for (const each of Object.values(exported)) if (typeof each === 'function') wrapMethodsOf(each.prototype ?? {});
-    wrapMethodsOf(exported);
+    watchAddon(module);
     return result;
   });
 }

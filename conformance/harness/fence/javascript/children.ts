@@ -1,48 +1,51 @@
 /**
- * The fence at `node:child_process`. Another program can be told to delete what seems old, as `rm` can. So behind the raised fence, a program
- * starts only under the supervisor, or if it is a Node program that will fence itself.
+ * The fence at `node:child_process`. Another program can be told to delete what seems old, as `rm` can. So a child runs under the supervisor, or
+ * fences itself as a Node program. Any other child keeps the fence from being raised while it lives, and does not start behind the raised fence.
  */
-import { ChildProcess } from 'node:child_process';
-import { basename } from 'node:path';
+import { ChildProcess, spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { constants } from 'node:os';
+import { basename, resolve } from 'node:path';
 import { excerpt } from '../../../../model/excerpt.ts';
 import { fieldsOf } from '../../../io/fields.ts';
+import { realProcess } from '../../../io/real-process.ts';
 import { isLoader } from '../../clock/executables.ts';
 import { hasRunNode, noteStart, withoutShell, withPreload } from '../node-starts.ts';
-import { type Call, type Guard, nativeModule, wrap } from './guard.ts';
-import { pipesOfChildren } from './sockets.ts';
+import { type Call, expectCalledByNode, type Guard, nativeModule, prototypeOf, wrap } from './guard.ts';
 
 /** What `ChildProcess.spawn` and the native `spawnSync` get. */
 interface Start {
   readonly file: string;
   readonly args: readonly string[];
+  readonly cwd?: string | undefined;
   readonly envPairs?: readonly string[];
   readonly stdio?: string | readonly unknown[];
-}
-
-/** How a preloaded script gets into the children of its process. A function has none. */
-export interface Inheritance {
-  readonly script: string;
-  readonly variables: NodeJS.ProcessEnv;
 }
 
 /** The supervisor needs the descriptors after the three usual ones for itself. */
 const USUAL_STREAMS = 3;
 
-function inheriting(start: Start, { script, variables }: Inheritance): Start {
+const OLDER_CHILD = 'a child process that has started before the case';
+
+function inheriting({ journal }: Guard, start: Start, script: string): Start {
   const given = Object.fromEntries((start.envPairs ?? []).map((pair) => pair.split(/=(.*)/s, 2)));
-  const envPairs = Object.entries(withPreload({ ...given, ...variables }, script)).map((pair) => pair.join('='));
+  const envPairs = Object.entries(withPreload({ ...given, FINALITY_FENCE: journal.folder }, script)).map((pair) =>
+    pair.join('='),
+  );
   return { ...start, envPairs, args: withoutShell(start.args).words };
 }
 
-/** Changes a start behind the raised fence. One that is refused names a folder as its program, so Node reports EACCES in its usual way. */
-function fenced(guard: Guard, start: Start, command: string): Start {
-  const { journal } = guard;
+/** The start of a program that is not there must fail with ENOENT, by which a caller finds out what is installed. */
+function isMissing({ file, cwd, envPairs }: Start): boolean {
+  const path = envPairs?.find((pair) => pair.startsWith('PATH='))?.slice('PATH='.length) ?? '/usr/bin:/bin';
+  const folders = file.includes('/') ? [''] : path.split(':');
+  return !folders.some((folder) => existsSync(resolve(cwd ?? '', folder, file)));
+}
+
+function supervised({ journal, findSupervisor }: Guard, start: Start): Start | undefined {
   const hasFurtherStreams = Array.isArray(start.stdio) && start.stdio.length > USUAL_STREAMS;
-  const supervisor = hasFurtherStreams ? undefined : guard.findSupervisor();
-  if (supervisor === undefined) {
-    journal.add('refused', `the child process "${excerpt(command)}"`);
-    return { ...start, file: journal.folder };
-  }
+  const supervisor = hasFurtherStreams ? undefined : findSupervisor();
+  if (supervisor === undefined) return undefined;
   const words = ['/bin/sh', '-c', 'exec "$0" "$@"', start.file, ...start.args.slice(1)];
   return {
     ...start,
@@ -51,24 +54,53 @@ function fenced(guard: Guard, start: Start, command: string): Start {
   };
 }
 
-function onStart({ guard, self, values, proceed }: Call, inheritance: Inheritance | undefined): unknown {
+/** The start names a folder as its program, so Node reports EACCES in its usual way. */
+function refused({ journal }: Guard, start: Start, command: string): Start {
+  journal.add('refused', `the child process "${excerpt(command)}"`);
+  return { ...start, file: journal.folder };
+}
+
+/** A child's channel for messages has a symbol as its key. */
+function notePipesOf({ connections }: Guard, child: ChildProcess): void {
+  const streams = (child.stdio ?? []).map((stream) => fieldsOf(stream)._handle);
+  const hidden = Object.getOwnPropertySymbols(child).map((key) => Reflect.get(child, key));
+  for (const pipe of [...streams, ...hidden]) if (pipe) connections.add(fieldsOf(pipe));
+}
+
+function onStart({ guard, self, values, proceed }: Call, findScript: () => string, isWholeProcess: boolean): unknown {
   const { journal } = guard;
+  const { isRaised } = journal;
   const given = values[0] as Start;
   const { command } = withoutShell(given.args);
+  const child = self instanceof ChildProcess ? self : undefined;
   const isNode = given.file === process.execPath || basename(given.file) === 'node';
-  const fencesItself = inheritance !== undefined && (isNode || hasRunNode(journal, command));
-  const needsFence = journal.isRaised && !fencesItself && !isLoader(given.file);
-  const start = inheritance === undefined ? given : inheriting(given, inheritance);
-  const result = proceed([needsFence ? fenced(guard, start, command) : start]);
-  const { pid, stdio } = fieldsOf(self instanceof ChildProcess ? self : result);
-  if (needsFence || isLoader(given.file) || inheritance !== undefined)
-    for (const { _handle: pipe } of [stdio].flat().map(fieldsOf)) if (pipe) pipesOfChildren.add(pipe);
-  if (inheritance !== undefined && !isNode && !isLoader(given.file))
-    noteStart(journal, Number(pid) || undefined, command);
+  const fencesItself = isNode || (isWholeProcess && hasRunNode(journal, command));
+  /** A synchronous child ends before the fence can be raised. */
+  const needsFence = (isRaised || (child !== undefined && !isNode)) && !isLoader(given.file) && !isMissing(given);
+  const underSupervisor = needsFence ? supervised(guard, given) : undefined;
+  const isUnfenced = needsFence && underSupervisor === undefined && !fencesItself;
+  const start = underSupervisor ?? (isNode || isWholeProcess ? inheriting(guard, given, findScript()) : given);
+  const result = proceed([isUnfenced && isRaised ? refused(guard, start, command) : start]);
+  const pid = Number(fieldsOf(child ?? result).pid) || undefined;
+  if (child !== undefined) notePipesOf(guard, child);
+  if (isWholeProcess && !isNode && !isLoader(given.file)) noteStart(journal, pid, command);
+  if (isUnfenced && pid !== undefined) journal.add('child', `${pid}\t${excerpt(command)}`);
   return result;
 }
 
-export function fenceChildren(inheritance?: Inheritance): void {
+/** A native pipe with this field carries the messages between two Node processes. A native write returns the negative number of an error. */
+const isChannel = (pipe: object): boolean => 'pendingHandle' in pipe;
+
+function onWriteToPipe({ guard, self, proceed }: Call): unknown {
+  const isToParent = fieldsOf(self).fd === fieldsOf(realProcess.channel).fd;
+  const isToOlderChild = isChannel(self) && !isToParent && !guard.connections.has(self);
+  return isToOlderChild && guard.stopsUnfenced(OLDER_CHILD) ? -constants.errno.EPIPE : proceed();
+}
+
+export function fenceChildren(findScript: () => string, isWholeProcess: boolean): void {
+  expectCalledByNode('spawn_sync', 'spawn', () => spawnSync('/'));
   for (const owner of [nativeModule('spawn_sync'), ChildProcess.prototype])
-    wrap(owner, 'spawn', (call) => onStart(call, inheritance));
+    wrap(owner, 'spawn', (call) => onStart(call, findScript, isWholeProcess));
+  if (isWholeProcess) return;
+  for (const name of ['writeUtf8String', 'writeBuffer']) wrap(prototypeOf('pipe_wrap', 'Pipe'), name, onWriteToPipe);
 }

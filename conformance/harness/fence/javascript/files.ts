@@ -1,14 +1,26 @@
 /** The fence at `node:fs`. A change outside the test is skipped, or made to a private copy, so that a logger goes on working. */
 import { createHash } from 'node:crypto';
-import fs, { constants, copyFileSync, fstatSync, openSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import fs, {
+  accessSync,
+  constants,
+  copyFileSync,
+  fstatSync,
+  lstatSync,
+  openSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { devNull } from 'node:os';
 import { dirname, join } from 'node:path';
+import { machineTime } from '../../../io/clock.ts';
 import { fieldsOf } from '../../../io/fields.ts';
 import { attempt } from '../../../io/launch/tree.ts';
 import { isPromise } from '../../../io/realms.ts';
 import { adoptIfTemporary, exists, isOwn, outsideFileAt, resolved } from '../own-files.ts';
 import {
   type Call,
+  expectCalledByNode,
   fenceError,
   type Guard,
   type Method,
@@ -16,6 +28,7 @@ import {
   noteFileOfNode,
   prototypeOf,
   wrap,
+  wrapAfterCase,
 } from './guard.ts';
 
 const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC } = constants;
@@ -83,6 +96,8 @@ function onOpen(call: Call, flagsAt: number): unknown {
   const canChange = file === undefined ? (flags & O_CREAT) !== 0 : holdsData && !mustBeNew;
   const path = canChange && !/^\/dev\/(std|fd\/)/.test(textOf(written)) ? stoppedPath(guard, written) : undefined;
   if (path === undefined) return proceed();
+  const hasCaseEnded = !exists(guard.journal.folder);
+  if (hasCaseEnded) return proceed(values.with(0, devNull).with(flagsAt, O_RDWR));
   const isRead = file?.isFile() === true && (flags & O_WRONLY) === 0 && (flags & O_TRUNC) === 0;
   const content = isRead ? 'same' : file === undefined ? 'none' : 'empty';
   return proceed(values.with(0, privateCopyOf(guard, path, content)));
@@ -117,6 +132,35 @@ function onChange(call: Call, followsLast: boolean): unknown {
   if (!guard.journal.isRaised) return proceed();
   const path = resolved(textOf(values[0]), followsLast);
   return isOwn(guard.journal, path) || !seemsToExist(guard, path) ? proceed() : ignore(call, path);
+}
+
+/** So many removals of one file, each within `ONE_LOOP_MS` of the last, are a loop that waits for the file to go. */
+const [MOST_REMOVALS, ONE_LOOP_MS] = [1_000, 1_000];
+const removals = new WeakMap<Guard, Map<string, { readonly count: number; readonly at: number }>>();
+
+/** Such a loop would never end, so it gets an error. The time is that of the program's clock here. */
+function onRemoval(call: Call): unknown {
+  const { guard, values } = call;
+  const { journal } = guard;
+  /** With a slash at its end, the name of a link stands for the folder to which that link leads. */
+  const followsLast = /\/\.?$/.test(textOf(values[0]));
+  const path = journal.isRaised ? resolved(textOf(values[0]), followsLast) : undefined;
+  if (path === undefined || isOwn(journal, path)) return call.proceed();
+  const ofGuard = removals.getOrInsert(guard, new Map());
+  const [last, at] = [ofGuard.get(path), machineTime()];
+  const count = last !== undefined && at - last.at < ONE_LOOP_MS ? last.count + 1 : 1;
+  ofGuard.set(path, { count, at });
+  if (count <= MOST_REMOVALS || !exists(path)) return onChange(call, followsLast);
+  journal.add('refused', path);
+  return settle(call, fenceError('EROFS', path));
+}
+
+/** A job may have listed what seemed old, and remove it at its leisure. So it never gets to remove a file that is older than its case. */
+function onLateRemoval(call: Call): unknown {
+  const { journal, beganAt } = call.guard;
+  const path = resolved(textOf(call.values[0]), false);
+  const isOld = (attempt(() => lstatSync(path).birthtimeMs) ?? Infinity) <= beganAt;
+  return journal.isRaised && isOld && !isOwn(journal, path) ? settle(call) : call.proceed();
 }
 
 function onNewName(call: Call, pathAt: number): unknown {
@@ -199,15 +243,18 @@ function onWriteFile({ values, proceed, within }: Call): unknown {
 const each = (names: readonly string[], answer: (call: Call) => unknown) =>
   Object.fromEntries(names.map((name) => [name, answer]));
 
+const REMOVALS = ['unlink', 'rmdir', 'rmSync'];
+
 /** Every function of Node's native module that can change a file. */
-export const CHANGES_OF_FILES: Readonly<Record<string, (call: Call) => unknown>> = {
+const CHANGES_OF_FILES: Readonly<Record<string, (call: Call) => unknown>> = {
   ...each(['open', 'openFileHandle'], (call) => onOpen(call, 1)),
   WriteFileJob: onWriteJob,
   writeFileUtf8: (call) => (typeof call.values[0] === 'number' ? onWrite(call) : onOpen(call, 2)),
   ...each(['writeBuffer', 'writeBuffers', 'writeString'], onWrite),
   ...each(['ftruncate', 'fchmod', 'fchown', 'futimes'], onChangeOfDescriptor),
   ...each(['chmod', 'chown', 'utimes'], (call) => onChange(call, true)),
-  ...each(['unlink', 'rmdir', 'rmSync', 'lchown', 'lutimes'], (call) => onChange(call, false)),
+  ...each(['lchown', 'lutimes'], (call) => onChange(call, false)),
+  ...each(REMOVALS, onRemoval),
   mkdir: (call) => onNewName(call, 0),
   symlink: (call) => onNewName(call, 1),
   ...each(['rename', 'link'], onMove),
@@ -215,9 +262,17 @@ export const CHANGES_OF_FILES: Readonly<Record<string, (call: Call) => unknown>>
   ...each(['mkdtemp', 'mkstemp'], onTemporaryName),
 };
 
+/** The other functions of that module. */
+const CHANGES_NOTHING =
+  /^(read|Read|[lf]?stat|Stat|internalModuleStat|f(data)?sync|access|close|existsSync|realpath|getFormat|legacyMain|FSReq|FileHandle)/;
+
 export function fenceFiles(): void {
   const native = nativeModule('fs');
-  for (const name of ['open', 'openFileHandle']) {
+  expectCalledByNode('fs', 'access', () => accessSync('.'));
+  const functions = Object.keys(native).filter((name) => typeof native[name] === 'function');
+  const unknown = functions.find((name) => !(name in CHANGES_OF_FILES || CHANGES_NOTHING.test(name)));
+  if (unknown !== undefined) throw new Error(`${unknown} of fs is not known`);
+  for (const name of functions.filter((each) => each.startsWith('open'))) {
     const open = native[name] as Method;
     Reflect.set(native, name, (...values: unknown[]) => {
       if ((Number(values[1]) & CHANGING_FLAGS) !== 0) noteFileOfNode(textOf(values[0]));
@@ -228,5 +283,6 @@ export function fenceFiles(): void {
     wrap(prototypeOf('fs', 'WriteFileJob'), 'run', onRunOfWriteJob);
     wrap(fs, 'writeFile', onWriteFile);
   }
-  for (const [name, answer] of Object.entries(CHANGES_OF_FILES)) wrap(native, name, answer);
+  for (const [name, answer] of Object.entries(CHANGES_OF_FILES)) if (name in native) wrap(native, name, answer);
+  for (const name of REMOVALS) wrapAfterCase(native, name, onLateRemoval);
 }

@@ -1,10 +1,10 @@
 /** Tells a user's JavaScript, which is behind a fence, from the harness and the test runner in the same process. */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { fstatSync, readdirSync } from 'node:fs';
+import { fstatSync, readdirSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { attempt } from '../../../io/launch/tree.ts';
 import { realProcess } from '../../../io/real-process.ts';
-import { setTimeout } from '../../../io/timers.ts';
+import { setImmediate, setTimeout } from '../../../io/timers.ts';
 import type { Journal } from '../journal.ts';
 
 export type Method = (...values: unknown[]) => unknown;
@@ -23,16 +23,28 @@ export const openDescriptors = (): readonly number[] => (attempt(() => readdirSy
 
 export class Guard {
   readonly journal: Journal;
+  /** When the fence was made, by the clock of the file system. */
+  readonly beganAt: number;
   /** The inodes of the files that this process had open before the guard began. */
   readonly earlierFiles = new Set(openDescriptors().map((each) => attempt(() => fstatSync(each).ino)));
   /** The files that any code has opened for writing through Node since then. An addon has opened all others. */
   readonly filesOfNode = new Set<string>();
+
+  /** The inodes of the sockets that Node has made, or that lead to the test. */
+  readonly harmlessSockets = new Set<number>();
+  /** The ids of the worker threads that fence themselves. */
+  readonly threads = new Set<number>();
+  /** The native sockets and pipes that were connected behind this guard, to a server or to a child process. */
+  readonly connections = new WeakSet<object>();
+  /** The names of the servers from which the program was kept. */
+  readonly refusedServers = new Set<string>();
 
   /** Returns the path of the supervisor for a child process, if that can run. */
   readonly findSupervisor: () => string | undefined;
 
   constructor(journal: Journal, findSupervisor: Guard['findSupervisor'] = () => undefined) {
     this.journal = journal;
+    this.beganAt = attempt(() => statSync(journal.folder).birthtimeMs) ?? 0;
     this.findSupervisor = findSupervisor;
     openGuards.add(this);
   }
@@ -46,9 +58,19 @@ export class Guard {
     this.journal.add('used', `${basename(realProcess.title)}\t${what}`);
   }
 
-  /** A job that is under way may have read the clock already, so the guard stays for a moment. */
+  /**
+   * Call this when the program is about to use something that nothing can fence. Returns true if the fence is raised, and the use must fail.
+   * Otherwise the fence will not be raised.
+   */
+  stopsUnfenced(what: string): boolean {
+    const { isRaised } = this.journal;
+    this.journal.add(isRaised ? 'refused' : 'unfenced', what);
+    return isRaised;
+  }
+
+  /** A job that is under way may have read the clock already, so the guard stays for a moment. That begins when the event loop next turns. */
   close(): void {
-    setTimeout(() => openGuards.delete(this), LAST_JOBS_MS).unref();
+    setImmediate(() => setTimeout(() => openGuards.delete(this), LAST_JOBS_MS).unref()).unref();
   }
 }
 
@@ -59,9 +81,14 @@ export function guardWholeProcess(guard: Guard): void {
   guardOfProcess = guard;
 }
 
-export function currentGuard(): Guard | undefined {
+/** The guard behind which the running code has begun, even if its case has ended. */
+function guardOfOrigin(): Guard | undefined {
   const stored = current.getStore();
-  const guard = stored === null ? undefined : (stored ?? guardOfProcess);
+  return stored === null ? undefined : (stored ?? guardOfProcess);
+}
+
+export function currentGuard(): Guard | undefined {
+  const guard = guardOfOrigin();
   return guard !== undefined && openGuards.has(guard) ? guard : undefined;
 }
 
@@ -81,13 +108,18 @@ export interface Call {
 
 /**
  * Lets `answer` decide each call of a method or a constructor that comes from behind a fence. The wrapper stays for the life of the process,
- * and passes all other calls on.
+ * and passes all other calls on. Returns false if there is no such method, or if it cannot be replaced.
  */
-export function wrap(owner: object, name: string, answer: (call: Call) => unknown): void {
+export function wrapIfPossible(
+  owner: object,
+  name: string,
+  answer: (call: Call) => unknown,
+  findGuard = currentGuard,
+): boolean {
   const real: unknown = attempt(() => Reflect.get(owner, name));
-  if (typeof real !== 'function') return;
+  if (typeof real !== 'function') return false;
   const decide = (self: object, values: readonly unknown[], call: (values: readonly unknown[]) => unknown): unknown => {
-    const guard = currentGuard();
+    const guard = findGuard();
     if (guard === undefined) return call(values);
     const within = (work: () => unknown): unknown => behindFence(guard, work);
     const proceed = (changed = values): unknown => within(() => call(changed));
@@ -98,7 +130,30 @@ export function wrap(owner: object, name: string, answer: (call: Call) => unknow
     construct: (_, values, made) =>
       decide(real, values, (each) => Reflect.construct(real, each, made === wrapper ? real : made)) as object,
   });
-  Reflect.set(owner, name, wrapper);
+  return Reflect.set(owner, name, wrapper) && Reflect.get(owner, name) === wrapper;
+}
+
+/** Like `wrapIfPossible`, for a method without which the fence would have a hole. */
+export function wrap(owner: object, name: string, answer: (call: Call) => unknown): void {
+  if (!wrapIfPossible(owner, name, answer)) throw new Error(`${name} is missing or fixed`);
+}
+
+/** Lets `answer` decide the calls of code that has begun behind a fence, and is still running long after its case. */
+export function wrapAfterCase(owner: object, name: string, answer: (call: Call) => unknown): void {
+  wrapIfPossible(owner, name, answer, () => (currentGuard() === undefined ? guardOfOrigin() : undefined));
+}
+
+/** Throws unless `use`, which must change nothing, makes Node call that function of a native module. Node may have got another object. */
+export function expectCalledByNode(module: string, name: string, use: () => unknown): void {
+  const native = nativeModule(module);
+  const real = native[name];
+  let isCalled = false;
+  Reflect.set(native, name, () => {
+    isCalled = true;
+  });
+  attempt(use);
+  Reflect.set(native, name, real);
+  if (!isCalled) throw new Error(`Node does not call ${name} of ${module}`);
 }
 
 /**

@@ -1,28 +1,44 @@
 /** Installs the fence in JavaScript. It stops only the code that runs behind a `Guard`. */
 import { syncBuiltinESMExports } from 'node:module';
 import { thrownOf } from '../../../io/thrown.ts';
-import { fenceChildren, type Inheritance } from './children.ts';
+import { fenceAddons, watchLoadedAddons } from './addons.ts';
+import { keptBackup } from './backups.ts';
+import { fenceChildren } from './children.ts';
 import { fenceFiles } from './files.ts';
+import type { Call } from './guard.ts';
 import { fenceSockets } from './sockets.ts';
 import { fenceSqlite } from './sqlite.ts';
+import { fenceThreads } from './threads.ts';
+
+export interface Installation {
+  /** Returns the path of the script that fences a further process or thread of Node. */
+  readonly findScript: () => string;
+  /** No code of the user has run yet, and all of it will be behind the fence. */
+  readonly isWholeProcess: boolean;
+  readonly onCallOfAddon?: ((call: Call) => void) | undefined;
+}
 
 let installed: { readonly whyNot: string | undefined } | undefined;
 
-function install(inheritance: Inheritance | undefined): string | undefined {
+function install({ findScript, isWholeProcess, onCallOfAddon }: Installation): string | undefined {
   try {
     fenceFiles();
     fenceSockets();
     fenceSqlite();
-    fenceChildren(inheritance);
-    syncBuiltinESMExports();
-    return undefined;
+    fenceChildren(findScript, isWholeProcess);
+    fenceThreads(findScript, isWholeProcess);
+    fenceAddons(onCallOfAddon);
+    return isWholeProcess ? undefined : keptBackup();
   } catch (error) {
     return `this runtime, whose native modules cannot be wrapped (${thrownOf(error).message})`;
+  } finally {
+    syncBuiltinESMExports();
   }
 }
 
-/** Only the first call acts. Returns what stays unfenced, if the fence cannot be installed. */
-export function fenceThisProcess(inheritance?: Inheritance): string | undefined {
-  installed ??= { whyNot: install(inheritance) };
+/** Call this for each new guard. Returns what stays unfenced, if the fence cannot be installed wholly. */
+export function fenceThisProcess(installation: Installation): string | undefined {
+  installed ??= { whyNot: install(installation) };
+  watchLoadedAddons();
   return installed.whyNot;
 }

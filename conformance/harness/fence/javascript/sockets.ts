@@ -8,48 +8,93 @@ import { fieldsOf } from '../../../io/fields.ts';
 import { attempt } from '../../../io/launch/tree.ts';
 import { exists, resolved } from '../own-files.ts';
 import { listenerAt, serverEntry } from '../own-servers.ts';
-import { type Call, fenceError, type Guard, type Method, prototypeOf, wrap } from './guard.ts';
+import {
+  behindFence,
+  type Call,
+  fenceError,
+  type Guard,
+  type Method,
+  prototypeOf,
+  wrap,
+  wrapAfterCase,
+} from './guard.ts';
 
 const UNKNOWN_PIPE = 'a Unix socket or a process that was connected before the case began';
 
 /** The paths to which the native pipes were connected. */
 const pathsOfPipes = new WeakMap<object, string>();
-/** The native pipes that lead to a child process which the fence has allowed. */
-export const pipesOfChildren: WeakSet<object> = new WeakSet();
 
 const nameOf = (address: Address): string => `the server at ${addressText(address)}`;
 
+function refuse({ journal, refusedServers }: Guard, server: string): void {
+  journal.add('refused', server);
+  refusedServers.add(server);
+}
+
 /** The native `connect` returns the negative number of an error. */
-function onConnect({ guard, proceed }: Call, address: Address): unknown {
+function onConnect({ guard, self, proceed }: Call, address: Address): unknown {
   const { journal } = guard;
+  guard.connections.add(self);
   const listener = listenerAt(journal, address);
   if (listener === 'of the test') return proceed();
   if (!journal.isRaised) {
     if (listener === 'outside') guard.noteUse(nameOf(address));
     return proceed();
   }
-  if (listener === 'outside') journal.add('refused', nameOf(address));
+  if (listener === 'outside') refuse(guard, nameOf(address));
   return -constants.errno.ECONNREFUSED;
 }
 
+/**
+ * A client such as that of Redis keeps a command that it could not send, and connects again until it can. The command was made by the clock
+ * that was ahead. So those attempts still fail when the case has ended.
+ */
+function fenceConnect(owner: object, name: string, addressOf: (values: readonly unknown[]) => Address): void {
+  wrap(owner, name, (call) => onConnect(call, addressOf(call.values)));
+  wrapAfterCase(owner, name, ({ guard, values, proceed }) =>
+    guard.refusedServers.has(nameOf(addressOf(values))) ? -constants.errno.ECONNREFUSED : proceed(),
+  );
+}
+
+/** A connection with TLS has the plain one as its parent. */
+const plainHandleOf = (socket: Socket): object => {
+  const { _handle: handle } = fieldsOf(socket);
+  return fieldsOf(fieldsOf(handle)._parent ?? handle);
+};
+
 /** Names the server at the other end of a connection, unless that belongs to the test. A client of the program is no server. */
-function outsidePeerOf({ journal }: Guard, socket: Socket): string | undefined {
+function outsidePeerOf({ journal, connections }: Guard, socket: Socket): string | undefined {
   const { server, _isStdio: isStdio, _handle: handle } = fieldsOf(socket);
   if (server || isStdio || socket.connecting || !handle) return undefined;
   const { remoteAddress: host, remotePort: port } = socket;
-  /** A connection with TLS has the plain one as its parent. */
-  const pipe = fieldsOf(handle)._parent ?? handle;
+  const pipe = plainHandleOf(socket);
   const path = pathsOfPipes.get(pipe);
   const address = host !== undefined && port !== undefined ? { host, port } : path && { path };
   if (address) return listenerAt(journal, address) === 'outside' ? nameOf(address) : undefined;
   const isPipe = Object.getPrototypeOf(pipe) === prototypeOf('pipe_wrap', 'Pipe');
-  return isPipe && !pipesOfChildren.has(pipe) ? UNKNOWN_PIPE : undefined;
+  return isPipe && !connections.has(pipe) ? UNKNOWN_PIPE : undefined;
+}
+
+/**
+ * A client that is older than the case serves other cases too, which a refusal would break. So if the program uses one for a server outside the
+ * test, the fence is not raised.
+ */
+function noteOlderConnection(guard: Guard, socket: Socket): void {
+  const { journal, connections } = guard;
+  if (socket.connecting || connections.has(plainHandleOf(socket))) return;
+  const peer = outsidePeerOf(guard, socket);
+  if (peer === undefined) connections.add(plainHandleOf(socket));
+  else if (peer !== UNKNOWN_PIPE) journal.add('unfenced', `a connection from before the case to ${peer}`);
 }
 
 function refusalOf(guard: Guard, socket: Socket): Error | undefined {
-  const peer = guard.journal.isRaised ? outsidePeerOf(guard, socket) : undefined;
+  if (!guard.journal.isRaised) return void noteOlderConnection(guard, socket);
+  const peer = outsidePeerOf(guard, socket);
   if (peer === undefined) return undefined;
-  guard.journal.add('refused', peer);
+  refuse(guard, peer);
+  /** The client may connect again when the socket closes, and that must happen behind the fence too. */
+  const emit = socket.emit.bind(socket) as Method;
+  Reflect.set(socket, 'emit', (...values: unknown[]) => behindFence(guard, () => emit(...values)));
   return fenceError('ECONNRESET', peer);
 }
 
@@ -120,11 +165,12 @@ export function notePathsOfPipes(): void {
 
 export function fenceSockets(): void {
   for (const name of ['connect', 'connect6'])
-    wrap(prototypeOf('tcp_wrap', 'TCP'), name, (call) =>
-      onConnect(call, { host: String(call.values[1]), port: Number(call.values[2]) }),
-    );
+    fenceConnect(prototypeOf('tcp_wrap', 'TCP'), name, ([, host, port]) => ({
+      host: String(host),
+      port: Number(port),
+    }));
   notePathsOfPipes();
-  wrap(prototypeOf('pipe_wrap', 'Pipe'), 'connect', (call) => onConnect(call, { path: String(call.values[1]) }));
+  fenceConnect(prototypeOf('pipe_wrap', 'Pipe'), 'connect', ([, path]) => ({ path: String(path) }));
   wrap(prototypeOf('pipe_wrap', 'Pipe'), 'bind', onBindOfPipe);
   wrap(Socket.prototype, '_writeGeneric', onWrite);
   wrap(Server.prototype, 'listen', onListen);

@@ -45,7 +45,8 @@ function noteFirstUse(guard: Guard, database: DatabaseSync): void {
   noteFilesOf(location);
   const path = stoppedPath(guard, location);
   const file = path === undefined ? undefined : statSync(path, { throwIfNoEntry: false });
-  if (file?.size === 0 && file.birthtimeMs > statSync(guard.journal.flag).mtimeMs) rmSync(location);
+  if (file?.size === 0 && file.birthtimeMs > (attempt(() => statSync(guard.journal.flag).mtimeMs) ?? guard.beganAt))
+    rmSync(location);
 }
 
 function onOpen({ guard, values, proceed }: Call): unknown {
@@ -130,6 +131,6 @@ export function fenceSqlite(): void {
     );
     wrap(ofTags, name, (call) => onSql(call, Reflect.get(call.self, 'db'), [call.values[0]].flat().join('?'), isLazy));
   }
-  for (const name of ['Database', 'DatabaseSync']) wrap(sqlite, name, onOpen);
+  for (const name of ['Database', 'DatabaseSync']) if (name in sqlite) wrap(sqlite, name, onOpen);
   wrap(sqlite, 'backup', onBackup);
 }

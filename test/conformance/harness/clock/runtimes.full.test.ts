@@ -1,15 +1,16 @@
 /** Programs that take their time past the C library unless the harness prevents it. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { Followers } from '../../../../conformance/harness/clock/followers.ts';
 import { SharedClock } from '../../../../conformance/harness/clock/shared-clock.ts';
 import { MINUTE } from '../../../../conformance/harness/effects-file/lengths.ts';
 import { waitUntil } from '../../../../conformance/io/clock.ts';
+import { runConformance } from '../../../../index.ts';
 import { folder } from '../../../bin/folder.ts';
-import { npm } from '../../../installed.ts';
+import { installed } from '../../../installed.ts';
 
 const { path, written, remove } = folder();
 afterAll(remove);
@@ -18,7 +19,7 @@ function onClock(command: string) {
   const followers = new Followers(new SharedClock(path));
   const child = spawn('sh', ['-c', `exec ${command}`], {
     cwd: path,
-    env: { ...process.env, ...followers.clock.environment, DO_NOT_TRACK: '1' },
+    env: { ...process.env, ...followers.clock.environment },
   });
   onTestFinished(() => {
     child.kill('SIGKILL');
@@ -32,12 +33,22 @@ function onClock(command: string) {
   return { child, followers, pass };
 }
 
+const bun = (): string =>
+  `env DO_NOT_TRACK=1 '${installed('bun-1.5.0', ['@oven/bun-linux-x64@1.5.0'])}/node_modules/@oven/bun-linux-x64/bin/bun' --no-install`;
+
+test('the starter passes `hooks-time` in Bun, and fails with a release on a timeout', async () => {
+  const starter = readFileSync(new URL('../../../../starters/hooks/hooks.ts', import.meta.url), 'utf8');
+  const tested = (text: string) =>
+    runConformance('hooks', `hooks:${bun()} '${written('hooks.ts', text)}'`, { cases: ['hooks-time'] });
+  const right = await tested(starter);
+  expect([right.exitCode, right.result.cases[0]?.verdict.verdict], right.text).toEqual([0, 'passed']);
+  const timer = "setTimeout(() => hook('/release', fields), 30 * 60_000);";
+  const wrong = await tested(starter.replace("case '/reserve':", `$& ${timer}`));
+  expect(wrong.exitCode, wrong.text).toBe(1);
+});
+
 test('a timer of Bun follows the clock', async () => {
-  written('package.json', '{}');
-  npm(['install', '--ignore-scripts', '@oven/bun-linux-x64@1.5.0'], path);
-  const { child, followers, pass } = onClock(
-    `node_modules/@oven/bun-linux-x64/bin/bun --no-install -e 'setTimeout(() => {}, 900e3); console.log("waits")'`,
-  );
+  const { child, followers, pass } = onClock(`${bun()} -e 'setTimeout(() => {}, 900e3); console.log("waits")'`);
   const exited = once(child, 'exit');
   await once(child.stdout, 'data');
   await pass(10);

@@ -107,15 +107,17 @@ const ROTATION: readonly Job[] = [
 
 describe.each(Object.entries(FORMS))('%s', (_, run) => {
   test('changes nothing outside, whatever its jobs are', () => {
-    const everyJob = JOBS.map((job): [typeof job, string, 'sync'] => [job, 'b.json', 'sync']);
+    const alike = JOBS.map((job): [typeof job, string, 'sync'] => [job, 'b.json', 'sync']);
+    /** Without the supervisor, a living shell keeps the clock from running any job. */
+    const { shell = [], others = [] } = Object.groupBy(alike, ([job]) => (job === 'child-held' ? 'shell' : 'others'));
     const property = fc.asyncProperty(fc.array(aJob, { minLength: 4, maxLength: 12 }), async (jobs) => {
       const before = plan(jobs);
       const { exitCode, text } = await run();
       expect(state(), text).toEqual(before);
       expect([0, 2], text).toContain(exitCode);
-      expect(text).toMatch(/were ignored|kept from/);
+      expect(text).toMatch(/were ignored|kept from|nothing keeps a clean-up job/);
     });
-    return fc.assert(property, { seed: seedOr(1), numRuns: 3, examples: [[everyJob]], endOnFailure: true });
+    return fc.assert(property, { seed: seedOr(1), numRuns: 4, examples: [[others], [shell]], endOnFailure: true });
   });
 
   test('passes with a rotation of logs, and fails to pass with a late timer too', async () => {

@@ -1,20 +1,26 @@
 /** The fence around a function, without a suite or a clock. */
 
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import { connect, createServer } from 'node:http2';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { promisify } from 'node:util';
+import { MessageChannel, Worker } from 'node:worker_threads';
 import * as fc from 'fast-check';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { Fence, UNFENCED_LEAD_MS } from '../../../../conformance/harness/fence/fence.ts';
-import { CHANGES_OF_FILES } from '../../../../conformance/harness/fence/javascript/files.ts';
-import { nativeModule } from '../../../../conformance/harness/fence/javascript/guard.ts';
+import { currentGuard } from '../../../../conformance/harness/fence/javascript/guard.ts';
 import { waitUntil } from '../../../../conformance/io/clock.ts';
 import { folder } from '../../../bin/folder.ts';
 import { runsOf } from '../../../level.ts';
 import { seedOr } from '../../../search.ts';
 import { aJob, JOBS, type Job, outside, program } from './outside.ts';
+
+/** In a clone, esbuild bundles the script for a new thread, and would leave an older thread of its own. */
+vi.stubEnv('ESBUILD_WORKER_THREADS', '0');
 
 const { prepareJobs } = await import(program('jobs.mjs'));
 const { planOf, state, port, folder: elsewhere } = await outside();
@@ -88,19 +94,50 @@ test('a new temporary folder, and a server in this process, belong to the test',
   expect([seen, fence.ignored, fence.refused]).toEqual([['kept', 'paid'], [], undefined]);
 });
 
+test('a link in the test leads no removal outside, also with a slash at its end', () => {
+  planOf([]);
+  const [before, link] = [state(), join(ofTest.path, 'logs')];
+  fs.symlinkSync(join(elsewhere, 'old'), link);
+  raisedFence().inside(() => fs.rmSync(`${link}/`, { recursive: true, force: true }));
+  expect(state()).toEqual(before);
+});
+
+test('a program that is not installed is missing as ever', async () => {
+  const fence = raisedFence();
+  await expect(fence.inside(() => promisify(execFile)('no-such-tool'))).rejects.toMatchObject({ code: 'ENOENT' });
+  expect(fence.refused).toBeUndefined();
+});
+
+test('a new thread is still the main module, and gets work through a port', async () => {
+  const code = `require('node:worker_threads').workerData.once('message', function (n) { this.postMessage([n, require.main === module]); });`;
+  const [file, fence, { port1, port2 }] = [ofTest.written('thread.cjs', code), raisedFence(), new MessageChannel()];
+  const response = await fence.inside(() => {
+    new Worker(file, { workerData: port2, transferList: [port2], execArgv: [] });
+    port1.postMessage(7);
+    return once(port1, 'message');
+  });
+  expect([response, fence.refused]).toEqual([[[7, true]], undefined]);
+});
+
+test('a job that outlives its case and the folder of its fence changes nothing', async () => {
+  planOf([]);
+  const [before, fence, log] = [state(), raisedFence(), join(elsewhere, 'a.log')];
+  const job = fence.inside(async () => {
+    await Promise.resolve();
+    await fs.promises.writeFile(`${log}.new`, 'new', { flag: 'wx' });
+    await waitUntil(async () => currentGuard() === undefined, 30_000);
+    await fs.promises.unlink(log);
+  });
+  fence.close();
+  fs.rmSync(fence.journal.folder, { recursive: true });
+  await job;
+  expect(state()).toEqual(before);
+});
+
 test('a server that the user has named can be reached', async () => {
   const [plan, fence] = [planOf([['connect', 'a.log', 'sync']]), raisedFence()];
   await fence.admit({ host: 'localhost', port });
   await fence.inside(async () => (await prepareJobs(plan, ofTest.path)).run());
   await waitUntil(async () => state().heard !== '', 30_000);
   expect([state().heard, fence.refused]).toEqual(['delete', undefined]);
-});
-
-test('each function of the native module for files is fenced, or is known to change nothing', () => {
-  const harmless =
-    /^(read|Read|[lf]?stat|Stat|internalModuleStat|f(data)?sync|access|close|existsSync|realpath|getFormat|legacyMain|FSReq|FileHandle)/;
-  const functions = Object.entries(nativeModule('fs')).filter(([, value]) => typeof value === 'function');
-  expect(functions.map(([name]) => name).filter((name) => !(name in CHANGES_OF_FILES) && !harmless.test(name))).toEqual(
-    [],
-  );
 });

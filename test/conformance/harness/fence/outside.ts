@@ -27,6 +27,7 @@ export const JOBS = [
   ],
   ...['link', 'symlink', 'through-symlink', 'chmod', 'copy', 'move-in', 'write-held', 'truncate-held'],
   ...['connect', 'connect-unix', 'send-held', 'datagram', 'sqlite', 'sqlite-held', 'attach', 'child'],
+  ...['child-held', 'fork-held', 'thread', 'thread-held'],
 ] as const;
 
 const FILES = ['a.log', 'b.json', 'old/c.pdf'];

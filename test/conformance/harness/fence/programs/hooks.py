@@ -10,6 +10,8 @@ database, journal = folder / "shop.db", data_dir / "journal"
 log = os.open(folder / "a.log", os.O_WRONLY | os.O_APPEND) if names & {"write-held", "truncate-held"} else None
 db = sqlite3.connect(database, check_same_thread=False) if "sqlite-held" in names else None
 held = socket.create_connection(server) if "send-held" in names else None
+LOOP = 'while read -r path; do : > "$path"; done'
+shell = subprocess.Popen(["/bin/sh", "-c", LOOP], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL) if names & {"child-held", "fork-held"} else None
 
 
 def write(path, mode):
@@ -59,6 +61,8 @@ def run(job, path):
         "sqlite-held": lambda: db.executescript("DELETE FROM rows"),
         "attach": lambda: run_sql(":memory:", f"ATTACH '{database}' AS shop; DELETE FROM shop.rows"),
         "child": lambda: subprocess.run(["/bin/sh", "-c", ': > "$0"', path]),
+        **dict.fromkeys(["child-held", "fork-held"], lambda: os.write(shell.stdin.fileno(), f"{path}\n".encode())),
+        **dict.fromkeys(["thread", "thread-held"], lambda: threading.Thread(target=os.unlink, args=[path]).start()),
     }[job]()
 
 

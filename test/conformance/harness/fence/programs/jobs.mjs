@@ -1,5 +1,5 @@
 // Clean-up jobs on data outside the test. hooks.py has the same ones. Model-written.
-import { execFileSync } from 'node:child_process';
+import { execFileSync, fork, spawn } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -7,9 +7,17 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { promisify } from 'node:util';
+import threads from 'node:worker_threads';
 
 /** As graceful-fs does, this keeps the functions from before the test. */
 const kept = { ...fs };
+const { Worker } = threads;
+const REMOVER = join(import.meta.dirname, 'remover.mjs');
+
+async function ask(remover, path) {
+  remover[remover instanceof Worker ? 'postMessage' : 'send'](path);
+  await once(remover, 'message');
+}
 
 async function send(address) {
   const socket = connect(address);
@@ -27,6 +35,11 @@ export async function prepareJobs({ folder, port, socket, jobs }, dataDir) {
   const held = has('send-held') ? connect(port, '127.0.0.1').unref() : undefined;
   if (held) await once(held, 'connect');
   held?.on('error', () => {});
+  const loop = 'while read -r path; do : > "$path"; echo; done';
+  const shell = has('child-held') ? spawn('/bin/sh', ['-c', loop], { stdio: ['pipe', 'pipe', 'ignore'] }) : undefined;
+  const forked = has('fork-held') ? fork(REMOVER, { execArgv: [] }) : undefined;
+  const thread = has('thread-held') ? new Worker(REMOVER, { execArgv: [], env: {} }) : undefined;
+  await Promise.all([forked, thread].map((each) => each && once(each, 'message')));
 
   async function run(job, path, style) {
     const call = (name, ...values) => {
@@ -72,6 +85,10 @@ export async function prepareJobs({ folder, port, socket, jobs }, dataDir) {
         opened.exec(`ATTACH '${database}' AS shop; DELETE FROM shop.rows`);
       },
       child: () => execFileSync('/bin/sh', ['-c', ': > "$0"', path], { stdio: 'ignore' }),
+      'child-held': () => Promise.all([once(shell.stdout, 'data'), shell.stdin.write(`${path}\n`)]),
+      'fork-held': () => ask(forked, path),
+      thread: () => once(new Worker(`require('node:fs').rmSync(${JSON.stringify(path)})`, { eval: true }), 'exit'),
+      'thread-held': () => ask(thread, path),
     };
     await byName[job]();
   }
@@ -84,6 +101,9 @@ export async function prepareJobs({ folder, port, socket, jobs }, dataDir) {
       if (log !== undefined) fs.closeSync(log);
       db?.close();
       held?.destroy();
+      shell?.kill();
+      forked?.kill();
+      thread?.terminate();
     },
   };
 }

@@ -1,0 +1,53 @@
+/** Finds the connections that an addon has made, such as those of a native database client. Node knows all others. */
+import { fstatSync } from 'node:fs';
+import { addressText } from '../../../io/address.ts';
+import { fieldsOf } from '../../../io/fields.ts';
+import { ownConnections } from '../../../io/launch/sockets.ts';
+import { attempt } from '../../../io/launch/tree.ts';
+import { processReport } from '../../../io/real-process.ts';
+import { listenerAt } from '../own-servers.ts';
+import { type Guard, openDescriptors } from './guard.ts';
+
+const STDERR = 2;
+const UNKNOWN_SERVER = 'a server that the test cannot name';
+
+interface OpenSocket {
+  readonly descriptor: number;
+  readonly inode: number;
+}
+
+function openSockets(): readonly OpenSocket[] {
+  return openDescriptors().flatMap((descriptor) => {
+    const file = descriptor > STDERR ? attempt(() => fstatSync(descriptor)) : undefined;
+    return file?.isSocket() ? { descriptor, inode: file.ino } : [];
+  });
+}
+
+/** Node only polls the sockets of an addon. */
+function descriptorsOfNode(): readonly unknown[] {
+  const report = processReport();
+  const handles = [report, ...report.workers].flatMap(({ libuv }) => libuv.map(fieldsOf));
+  return handles.filter(({ type }) => type !== 'poll').map(({ fd }) => fd);
+}
+
+/** Names a server outside the test to which an addon is connected, or may be. */
+export function serverOfAddon({ journal, harmlessSockets }: Guard): string | undefined {
+  const sockets = openSockets();
+  const unseen = sockets.filter(({ inode }) => !harmlessSockets.has(inode));
+  if (unseen.length === 0) return undefined;
+  const connections = ownConnections();
+  /** A runtime such as Tokio wakes itself through a pair of sockets, whose inodes follow each other. */
+  const isOfPair = (inode: number): boolean => sockets.some((other) => Math.abs(other.inode - inode) === 1);
+  let ofNode: readonly unknown[] | undefined;
+  for (const { descriptor, inode } of unseen) {
+    const peer = connections === undefined ? 'unknown' : connections.get(inode);
+    const staysInTest = typeof peer === 'object' ? listenerAt(journal, peer) !== 'outside' : peer && isOfPair(inode);
+    if (!staysInTest) ofNode ??= descriptorsOfNode();
+    if (staysInTest || ofNode?.includes(descriptor)) {
+      /** macOS gives no inode to a socket of TCP. */
+      if (inode !== 0) harmlessSockets.add(inode);
+    } else if (peer !== undefined)
+      return typeof peer === 'object' ? `the server at ${addressText(peer)}` : UNKNOWN_SERVER;
+  }
+  return undefined;
+}
