@@ -33,6 +33,12 @@ export class Barrier<Passing extends Step = Step> {
     return steps;
   }
 
+  /** Returns the labels that pass during each of two waits. A job that an earlier order has left runs only once, and may share its statements with a call. */
+  async recurringLabels(wait: () => Promise<unknown>): Promise<ReadonlySet<Step['label']>> {
+    const labelsOfWait = async () => new Set((await this.stepsDuring(wait)).map(({ label }) => label));
+    return (await labelsOfWait()).intersection(await labelsOfWait());
+  }
+
   /** Holds the step at the point, counted from now on. Undefined if the work ends before that step. */
   holdAt({ nth, label }: Point, work: Promise<unknown>): Promise<HeldStep<Passing> | undefined> {
     let count = 0;
