@@ -3,7 +3,7 @@
 import { isAbsolute, relative } from 'node:path';
 import { decoded } from '../../model/lenient.ts';
 import { fieldsOf } from './fields.ts';
-import { IS_SOURCE, packaged } from './package-files.ts';
+import { builtFile, IS_SOURCE, packaged } from './package-files.ts';
 import { positionInSource } from './typescript/source-maps.ts';
 
 export interface Thrown {
@@ -15,20 +15,32 @@ export interface Thrown {
 const MAX_FRAMES = 6;
 const MAX_CAUSES = 3;
 const MAX_MESSAGE = 500;
-const FRAME = /^\s+at (?:.*? \(|async )?(file:\/\/)?(.+?)(:\d+:\d+)\)?$/;
+const FRAME = /^\s+at (async )?(?:.*? \()?(file:\/\/)?(.+?)(:\d+:\d+)\)?$/;
 /** Node lists the files that have led to a missing module, which the frames show too. */
 const REQUIRE_STACK = /\nRequire stack:.*/s;
 /** An ORM throws messages of several lines, and a report shows each on one. */
 const LINE_BREAK = /[\r\n\t]\s*/g;
-const OUR_FOLDERS = (IS_SOURCE ? ['io/', 'kit/', 'harness/', 'conformance/', 'runs/'] : ['dist/']).map(packaged);
+const OUR_FOLDERS = IS_SOURCE ? ['conformance/', 'runs/'].map(packaged) : [builtFile('../')];
 
-function ownFrame(line: string): readonly string[] {
-  const [, scheme, file = '', position = ''] = FRAME.exec(line) ?? [];
-  const path = scheme === undefined ? file : decoded(file);
-  const isOurs = OUR_FOLDERS.some((folder) => path.startsWith(folder));
-  return isAbsolute(path) && !isOurs && !path.includes('/node_modules/')
-    ? [`${relative('', path)}${positionInSource(path, position)}`]
-    : [];
+/** A place in one of the user's own files, whose path is absolute. */
+export interface OwnFrame {
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+  /** The function is not running, and only awaits the code above it. */
+  readonly isAwaiting: boolean;
+}
+
+/** Returns the frames of a stack trace that lie in the user's own files, the innermost first. */
+export function ownFramesIn(stack: string): readonly OwnFrame[] {
+  return stack.split('\n').flatMap((text) => {
+    const [, awaiting, scheme, written = '', position = ''] = FRAME.exec(text) ?? [];
+    const file = scheme === undefined ? written : decoded(written);
+    const isOurs = OUR_FOLDERS.some((folder) => file.startsWith(folder));
+    if (!isAbsolute(file) || isOurs || file.includes('/node_modules/')) return [];
+    const [, line = 1, column = 1] = positionInSource(file, position).split(':').map(Number);
+    return { file, line, column, isAwaiting: awaiting !== undefined };
+  });
 }
 
 /** An ORM puts the reason of the database into `cause`. */
@@ -46,7 +58,11 @@ function messageOf(error: unknown, causesLeft = MAX_CAUSES): string {
 
 export function thrownOf(error: unknown): Thrown {
   const { stack = '' } = fieldsOf(error);
-  return { message: messageOf(error), stack: String(stack).split('\n').flatMap(ownFrame).slice(0, MAX_FRAMES) };
+  const frames = ownFramesIn(String(stack)).slice(0, MAX_FRAMES);
+  return {
+    message: messageOf(error),
+    stack: frames.map(({ file, line, column }) => `${relative('', file)}:${line}:${column}`),
+  };
 }
 
 /** Continues "post threw". */

@@ -30,6 +30,7 @@ export function causesOf(checks: readonly Check[]): readonly Cause[] {
       (a, b) =>
         a.explanation.rank - b.explanation.rank ||
         vagueness(a) - vagueness(b) ||
+        lackOfLine(a) - lackOfLine(b) ||
         stepsToRead(a) - stepsToRead(b) ||
         indirectness(a) - indirectness(b),
     );
@@ -45,6 +46,9 @@ export function causesOf(checks: readonly Check[]): readonly Cause[] {
 /** Among a program's failures with the same harm, a failure with a reason code comes before one without. */
 const vagueness = ({ check, explanation }: Failure): number =>
   Number((check.suite === 'cases' || check.suite === 'schedules') && explanation.code === undefined);
+
+/** A failure that names a line of the user's code comes before one that does not. */
+const lackOfLine = ({ explanation }: Failure): number => Number(explanation.codeFrame === undefined);
 
 /** A schedule whose beginning is missing, or that has no steps, comes after all others. */
 const stepsToRead = ({ evidence, explanation: { steps } }: Failure): number =>

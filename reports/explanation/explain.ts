@@ -1,6 +1,7 @@
 /** Turns the evidence of one failure into an explanation: harm, steps, cause, fix, and the command that replays it. */
 import type { RuleReason } from '../../properties/results/reasons/index.ts';
 import { stepText } from '../../properties/results/step-grammar.ts';
+import type { Timeline } from '../../properties/results/timeline.ts';
 import { type Step, stepNumbers } from '../../properties/results/timeline-steps.ts';
 import type { Evidence } from '../check.ts';
 import { withProvider } from '../html/page/provider.ts';
@@ -30,6 +31,8 @@ export interface Explanation {
   readonly seen: readonly string[];
   /** Labelled sentences: the case or draft, the faults, what a correct draft does. */
   readonly notes: readonly { readonly label: string; readonly text: string }[];
+  /** The line of the user's code at which the run has gone wrong, if that is known. */
+  readonly codeFrame?: Timeline['codeFrame'];
   readonly replay: string;
 }
 
@@ -72,6 +75,7 @@ function explanationOf(evidence: Evidence): Explanation {
       ...notesOnCorrectDraft(evidence),
       ...(evidence.finding?.notes ?? [noteOnOrigin(evidence)]),
     ],
+    ...(evidence.timeline?.codeFrame && { codeFrame: evidence.timeline.codeFrame }),
     replay: evidence.replay,
   };
 }

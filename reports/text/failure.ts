@@ -1,7 +1,7 @@
 /** Explanations as text: the harm, the steps that did it, the cause, the fix, and the command that replays it. */
 
 import type { FailureSummary } from '../../properties/results/result.ts';
-import type { Step } from '../../properties/results/timeline-steps.ts';
+import { placeOf, type Step } from '../../properties/results/timeline-steps.ts';
 import { counted, grouped, oneLine } from '../characters.ts';
 import type { Evidence } from '../check.ts';
 import { evidenceOfFailure } from '../evidence.ts';
@@ -67,15 +67,25 @@ export function stepLines(
 type Statement = NonNullable<Step['statement']>;
 /** A statement gets at least so many characters of a line, however long the name of its file is. */
 const LEAST_ROOM_OF_STATEMENT = 50;
+/** A longer place loses its folders. The code frame has the whole path. */
+const LONGEST_PLACE = 30;
+
+const shortPlace = (place: string): string => (place.length > LONGEST_PLACE ? place.replace(/^.*\//, '…/') : place);
 
 /** Returns the function that puts a statement into three columns: its sender, its line of code, and its text. */
 function statementLayout(steps: readonly Pick<Step, 'statement'>[], width: number) {
-  const widest = (part: keyof Statement): number =>
-    steps.reduce((most, { statement }) => Math.max(most, oneLine(statement?.[part] ?? '').length), 0);
-  const [senderWidth, placeWidth] = [widest('sender') + 2, widest('place') === 0 ? 0 : widest('place') + 2];
+  const statements = steps.flatMap(({ statement }) => statement ?? []);
+  const widthOfColumn = (texts: readonly string[]): number =>
+    texts.reduce((most, text) => (text === '' ? most : Math.max(most, oneLine(text).length + 2)), 0);
+  const senderWidth = widthOfColumn(statements.map(({ sender }) => sender));
+  const placeWidth = widthOfColumn(statements.map(({ place }) => shortPlace(place)));
   const room = Math.max(LEAST_ROOM_OF_STATEMENT, width - senderWidth - placeWidth);
   return ({ sender, place, text }: Statement): readonly string[] =>
-    labelled(oneLine(sender).padEnd(senderWidth) + oneLine(place), senderWidth + placeWidth, wrapped(text, room));
+    labelled(
+      oneLine(sender).padEnd(senderWidth) + oneLine(shortPlace(place)),
+      senderWidth + placeWidth,
+      wrapped(text, room),
+    );
 }
 
 interface SecondColumn {
@@ -102,12 +112,25 @@ export function noteLines(
   ];
 }
 
+/** Returns the place, and below it the lines around that place, without their common indentation. */
+export function codeFrameLines(frame: NonNullable<Explanation['codeFrame']>): readonly string[] {
+  const lines = frame.lines.map((line) => line.replaceAll('\t', '  '));
+  const indentation = Math.min(...lines.map((line) => (line.trim() === '' ? Infinity : line.search(/\S/))));
+  const digits = String(frame.firstLine + lines.length - 1).length;
+  const numbered = lines.map((line, index) => {
+    const number = frame.firstLine + index;
+    return `${number === frame.line ? '>' : ' '} ${String(number).padStart(digits)} | ${line.slice(indentation)}`;
+  });
+  return [placeOf(frame), ...numbered].map((line) => oneLine(line).trimEnd());
+}
+
 /** What stands between the headline and the way to repeat the failure. */
 export function findingLines(explanation: Explanation, paint: Paint, isVerbose: boolean): readonly string[] {
-  const { steps, keySteps, cause, fix, seen, notes } = explanation;
+  const { steps, keySteps, cause, fix, seen, notes, codeFrame } = explanation;
   return [
     ...stepLines(isVerbose ? steps : keySteps, paint),
     ...indented([
+      ...(codeFrame === undefined ? [] : labelled('Code', LABEL, codeFrameLines(codeFrame))),
       ...field(paint, 'Cause', cause),
       ...field(paint, 'Fix', fix),
       ...seen

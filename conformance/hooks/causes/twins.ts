@@ -68,9 +68,12 @@ export class Twins {
   /** The same for accounts that are only a name in the act. */
   private readonly accountNames = new Map<unknown, unknown>();
   private readonly trial: HooksTrial;
+  private readonly keepsNames: boolean;
 
-  constructor(trial: HooksTrial) {
+  /** With `keepsNames`, a report calls each twin by the name of its original. */
+  constructor(trial: HooksTrial, { keepsNames = false } = {}) {
     this.trial = trial;
+    this.keepsNames = keepsNames;
   }
 
   get all(): readonly Order[] {
@@ -98,6 +101,7 @@ export class Twins {
     const twin = parent === undefined ? this.onFreshAccount(original) : reversalOf(this.trial, this.of(parent));
     if (mayBeRefusedAt !== undefined)
       this.trial.driver.history.add({ type: 'may lack funds', order: twin, at: mayBeRefusedAt });
+    if (this.keepsNames) this.trial.driver.history.add({ type: 'renamed', order: twin, name: original.name });
     this.byOriginal.set(original, twin);
     return twin;
   }

@@ -12,7 +12,7 @@
  *     response taken    the kit goes on with that response   the phase stays, since the response is not "done"
  */
 
-import type { TimelineEvent } from '../../../properties/results/timeline.ts';
+import type { SourceLine, TimelineEvent } from '../../../properties/results/timeline.ts';
 import type { HookResponse } from '../../kit/hooks/wire.ts';
 import type { HookCall, HookName } from '../../kit/sink/hooks.ts';
 import type { Fault, InterruptionKind } from './fault.ts';
@@ -32,6 +32,8 @@ export interface Money {
 
 /** What follows for one order from the facts so far. */
 export interface OrderState {
+  /** What a report calls the order in place of its key, such as `key-1`. */
+  readonly name: string;
   /** The arguments of its calls: the key, the act (amount, currency and account), and how long the hold must last. */
   readonly call: HookCall;
   /** The id of its account, if a ledger has opened one. */
@@ -67,8 +69,6 @@ export interface InterruptedJob {
 
 /** One reservation and its payment, under one idempotency key. */
 export interface Order extends OrderState {
-  /** What a report calls the order in place of its key, such as `key-1`. */
-  readonly name: string;
   /** A *helper* only answers a question of the suite, such as whether the hooks still work. A report shows a helper only if the helper fails. */
   readonly isHelper?: boolean | undefined;
   /** The account of the order in the ledger, if there is a ledger. It serves only to tell accounts apart. */
@@ -149,6 +149,8 @@ export type OrderFact = Readonly<
     | { type: 'new order' }
     /** The order gets other arguments, such as the act for its new account. */
     | { type: 'arguments'; fields: Partial<HookCall>; accountId?: string }
+    /** The order of a repeat gets the name of the order that it stands for. */
+    | { type: 'renamed'; name: string }
     | { type: 'declined' }
     | { type: 'failed for good' }
     | { type: 'may lack funds'; at: HookName }
@@ -189,6 +191,14 @@ export type RequestFact = Readonly<
   )
 >;
 
+/** What tells which code has sent a request. */
+export interface Origin {
+  /** Such as `POST /charges`. */
+  readonly route?: string | undefined;
+  /** The lines of the user's code, the innermost first. They are recorded only while a failure is repeated. */
+  readonly frames?: readonly SourceLine[] | undefined;
+}
+
 /** All times are in ms of real time. */
 export type CaseFact = Readonly<
   /** A report shows only the facts since the latest of these. */
@@ -203,8 +213,20 @@ export type CaseFact = Readonly<
   /** A balance was right only so long after the responses. */
   | { type: 'lag'; ms: number }
   /** These two are lines for a report: something that the case has done, and what became of a request. A note without an order concerns all orders. */
-  | { type: 'note'; kind: TimelineEvent['kind']; text: string; about: Order | undefined }
-  | { type: 'note on request'; kind: TimelineEvent['kind']; text: string; sender: CallRecord; hasFault: boolean }
+  | {
+      type: 'note';
+      kind: TimelineEvent['kind'];
+      text: string;
+      about: Order | undefined;
+      skippedMs?: number | undefined;
+    }
+  | ({
+      type: 'note on request';
+      kind: TimelineEvent['kind'];
+      text: string;
+      sender: CallRecord;
+      hasFault: boolean;
+    } & Origin)
 >;
 
 export type Fact = OrderFact | CallFact | RequestFact | CaseFact;

@@ -74,6 +74,8 @@ export function changesOfOrder(order: OrderState, fact: Fact): Partial<OrderStat
         call: { ...order.call, ...fact.fields },
         ...(fact.accountId !== undefined && { accountId: fact.accountId }),
       };
+    case 'renamed':
+      return { name: fact.name };
     case 'declined':
       return { isDeclined: true };
     case 'failed for good':

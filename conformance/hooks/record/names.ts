@@ -61,7 +61,8 @@ export class Names {
   shown(value: Value, isVerbose: boolean): string {
     if (value === undefined) return '?';
     if (value === null) return 'NULL';
-    if (NUMBER_OR_BOOLEAN.test(value)) return value;
+    /** SQLite writes a whole number of JavaScript as `1901.0`. */
+    if (NUMBER_OR_BOOLEAN.test(value)) return value.replace(/\.0$/, '');
     if (value === CURRENCY) return `'${value}'`;
     const alias = this.byText.get(withoutDashesOfUuid(value))?.alias;
     if (alias !== undefined) return `'${alias}'`;

@@ -40,6 +40,7 @@ export interface Telling {
   readonly isVerbose: boolean;
   /** The line of the user's code for each step that has one. */
   readonly sources?: ReadonlyMap<Step, SourceLine> | undefined;
+  readonly codeFrame?: Timeline['codeFrame'];
 }
 
 function responseText({ order, outcome, thrown, response, why = response }: CompletedCall): string {
@@ -103,7 +104,7 @@ export function withNames({ orders }: Pick<Trace, 'orders'>, text: string): stri
 }
 
 /** Returns the story as the data of a diagram. */
-export function timelineOf({ story, orders, canReverse, isVerbose, sources }: Telling): Timeline {
+export function timelineOf({ story, orders, canReverse, isVerbose, sources, codeFrame }: Telling): Timeline {
   const { steps, names, marked } = story;
   const connections: object[] = [];
   const lines = steps.map((step) =>
@@ -138,6 +139,7 @@ export function timelineOf({ story, orders, canReverse, isVerbose, sources }: Te
     witnesses,
     charts: [],
     calls: calls.map(labelOfCall),
+    ...(codeFrame && { codeFrame }),
   };
 }
 

@@ -6,7 +6,7 @@
  */
 
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';
-import type { CallRecord, CompletedCall, Fact, Order, StartOfService } from './facts.ts';
+import type { CallRecord, CompletedCall, Fact, Order, Origin, StartOfService } from './facts.ts';
 import type { CaseState } from './fold.ts';
 import type { History } from './history.ts';
 import type { StatementRecord } from './statements.ts';
@@ -15,13 +15,22 @@ type Event = Readonly<
   | { type: 'call'; called: CallRecord }
   | { type: 'response'; called: CompletedCall }
   /** What became of a request to the provider. The event stands for `times` equal requests in a row. */
-  | { type: 'request'; called: CallRecord; kind: TimelineEvent['kind']; text: string; hasFault: boolean; times: number }
+  | ({
+      type: 'request';
+      called: CallRecord;
+      kind: TimelineEvent['kind'];
+      text: string;
+      hasFault: boolean;
+      times: number;
+    } & Origin)
   /** Something that the case has done. A kill has the kind `crash`, and a kill of the service also says what the next start has done. */
   | {
       type: 'note';
       order: Order | undefined;
       kind: TimelineEvent['kind'];
       text: string;
+      /** How far the clocks have moved, if the note is about a skip of time. */
+      skippedMs?: number | undefined;
       isOfService?: boolean;
       start?: StartOfService | undefined;
     }
@@ -68,9 +77,11 @@ function eventWithoutTime(facts: readonly Fact[], index: number): Event | undefi
         text: fact.text,
         hasFault: fact.hasFault,
         times: 1,
+        route: fact.route,
+        frames: fact.frames,
       };
     case 'note':
-      return { type: 'note', order: fact.about, kind: fact.kind, text: fact.text };
+      return { type: 'note', order: fact.about, kind: fact.kind, text: fact.text, skippedMs: fact.skippedMs };
     case 'kill': {
       const isOfService = fact.of === 'service';
       const start = isOfService
@@ -122,6 +133,18 @@ export function traceOf(history: History, subject?: Order, end = history.facts.l
     orders: [...orders],
     calls: calls.filter(({ order }) => isShown(order)),
     state: { ...state },
+  };
+}
+
+/** Returns all that has happened after the first `count` facts, in whichever experiment and to whichever order. */
+export function traceSince(history: History, count: number): Pick<Trace, 'events' | 'statements' | 'calls' | 'orders'> {
+  const { facts, times, statements, calls, orders } = history;
+  const since = times[count - 1] ?? -Infinity;
+  return {
+    events: facts.slice(count).flatMap((_, offset) => eventAt(history, count + offset) ?? []),
+    statements: statements.filter(({ beganAt }) => beganAt > since),
+    calls: calls.filter(({ beganAt }) => beganAt > since),
+    orders,
   };
 }
 

@@ -22,6 +22,8 @@ export interface Violation {
   readonly code: Code;
   /** What was seen and what was expected, with the values, as the report prints it. */
   readonly saw: string;
+  /** The words with which the message of a wrong balance begins, such as "After a restart". */
+  readonly moment?: string;
   /** The exception, if the hook has thrown one. */
   readonly thrown?: Thrown;
   /** Whether the hook has moved too much money or too little, if the books show that. */

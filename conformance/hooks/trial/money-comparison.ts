@@ -254,7 +254,7 @@ export class MoneyComparison {
     const moment = when ?? `${wasRightAfterMove ? 'Some time after' : 'After'} ${callText(move.called)}`;
     const isDoingOfCalls = isLeftToJob || (!wasRightAfterMove && this.lagMs === undefined);
     const violation = { ...this.blameFor(account, suspect, isDoingOfCalls), ...blame, isLeftToJob };
-    this.report({ ...violation, saw: `${moment}, the account ${difference}.` }, move, suspect.order);
+    this.report({ ...violation, moment, saw: `${moment}, the account ${difference}.` }, move, suspect.order);
   }
 
   /** Says which hook has left the wrong balance that was read last, and how. */

@@ -1,7 +1,10 @@
 /** tsc moves the lines of a file, so the positions in a stack trace need its source map. */
 import { SourceMap } from 'node:module';
 
-const maps = new Map<string, string>();
+/** The script that traces a module's process is a bundle of its own, and needs the same maps. */
+const SHARED_MAPS = Symbol.for('composite-finality source maps');
+const maps: Map<string, string> = Reflect.get(process, SHARED_MAPS) ?? new Map();
+Reflect.set(process, SHARED_MAPS, maps);
 
 export const rememberSourceMap = (file: string, map: string): void => void maps.set(file, map);
 

@@ -58,6 +58,8 @@ export interface Setting {
   readonly variables?: Variables;
   /** Only under test: the values of placeholders such as `{db.url}`, for all that the harness has started. */
   readonly placeholders?: Variables;
+  /** Only under test: changes the variables once all others are set, so that the program is traced. */
+  readonly adaptEnv?: (env: NodeJS.ProcessEnv) => NodeJS.ProcessEnv;
   readonly dataDir?: string;
   /** Is told of what the command prints. */
   readonly printed?: (text: string) => void;
@@ -77,7 +79,8 @@ export function launchOf(environment: Environment, setting: Setting, command: st
     ...providers.flatMap((provider) => (provider.env ? [[provider.env, urlOfProvider(provider, setting)]] : [])),
     ...(port === undefined ? [] : [[environment.portVariable ?? 'PORT', String(port)]]),
   ];
-  const launch: Launch = { kind: 'program', ...setting, command, env: Object.fromEntries(variables) };
+  const { adaptEnv = (given) => given } = setting;
+  const launch: Launch = { kind: 'program', ...setting, command, env: adaptEnv(Object.fromEntries(variables)) };
   if (here === undefined) return launch;
   return { ...launch, command: filledCommand(command, PLACEHOLDER, valueOfPlaceholder), cwd: resolve(here, fill(cwd)) };
 }

@@ -59,8 +59,7 @@ export class Script {
     return this.arrive(connection, text, details, true);
   }
 
-  story(violation: Omit<Violation, 'saw'>, order: Order): Story {
-    const trace = traceOf(this.history, order);
+  story(violation: Omit<Violation, 'saw'>, order: Order, trace = traceOf(this.history, order)): Story {
     const events = eventsShowing(trace, violation.hook, undefined);
     return storyOf({ violation: { ...violation, saw: '' }, order, trace, events });
   }

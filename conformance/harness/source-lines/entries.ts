@@ -1,0 +1,39 @@
+/** What a traced program writes to its log, as one line of JSON for each entry. `sitecustomize.py` writes the same. */
+
+/** A place in the user's code. The path is absolute. */
+export interface Frame {
+  readonly file: string;
+  readonly line: number;
+  readonly column?: number | undefined;
+}
+
+/** The program is about to write to its connection from this port. It has no frames if it does not know the line. */
+export interface SendEntry {
+  readonly type: 'send';
+  readonly port: number;
+  /** The innermost comes first. */
+  readonly frames: readonly Frame[];
+  /** The frames count until the next entry of the port, and not only for one statement. */
+  readonly lasts?: boolean;
+}
+
+/** SQLite has no connection that a relay could watch, so the program itself tells what it has executed there. */
+export interface SqliteEntry {
+  readonly type: 'sqlite';
+  readonly connection: string;
+  /** The statement, with its parameters filled in. */
+  readonly text: string;
+  readonly isInTransaction: boolean;
+  readonly frames: readonly Frame[];
+  /** The code of the error, if it has failed. */
+  readonly error?: string;
+  readonly changedRows?: number;
+  readonly returnedRows?: number;
+  readonly firstRow?: Readonly<Record<string, string | null>>;
+}
+
+export type Entry = SendEntry | SqliteEntry | { readonly type: 'start' };
+
+/** The variable in which a process of Node gets the path of the log. */
+export const LOG_VARIABLE = 'FINALITY_SOURCE_LOG';
+export const MOST_FRAMES = 4;

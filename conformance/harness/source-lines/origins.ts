@@ -1,0 +1,62 @@
+/**
+ * Finds the line of the user's code on whose behalf Node is running now. A driver seldom writes to its socket while that line is on the
+ * stack: an ORM first awaits a connection, and a query builder starts only when it is awaited. So each promise, tick and timer remembers the
+ * stack that has made it, and the one of them that was running then. The *origin* is the first stack in that chain with a line of the user.
+ */
+import { createHook, executionAsyncResource } from 'node:async_hooks';
+import { ownFramesIn } from '../../io/thrown.ts';
+import { type Frame, MOST_FRAMES } from './entries.ts';
+
+interface Link {
+  /** V8 writes this text only when it is read, and through the source maps that the process has. */
+  readonly stack?: string;
+  readonly parent: Link | undefined;
+  /** It is a socket or the like, whose callbacks serve other work than the line that has opened it. */
+  readonly isShared: boolean;
+}
+
+const FOR_ONE_TASK = new Set(['PROMISE', 'TickObject', 'Immediate', 'Timeout', 'Microtask']);
+/** An ORM has many frames of its own above the user's. */
+const STACK_FRAMES = 60;
+const LONGEST_CHAIN = 200;
+/** A pool that gets a connection back runs the next waiting statement, which is that of another caller. */
+const HANDS_CONNECTION_ON = /^\s+at \S*(?:\b|_)release(?:Connection)? .*\/node_modules\//m;
+
+export class Origins {
+  private readonly links = new WeakMap<object, Link>();
+  private readonly hook = createHook({
+    init: (_id, type, _trigger, resource) => void this.links.set(resource, this.linkOfNow(!FOR_ONE_TASK.has(type))),
+  }).enable();
+
+  /**
+   * Returns the frames of the origin. Returns undefined if that is not certain, as in the callback of a socket, where a driver goes on with
+   * earlier work. With `isOpening`, the line that has opened that socket counts.
+   */
+  frames({ isOpening = false } = {}): readonly Frame[] | undefined {
+    let link: Link | undefined = this.linkOfNow(false);
+    for (let steps = 0; link !== undefined && steps < LONGEST_CHAIN; link = link.parent, steps++) {
+      if (link.isShared && !isOpening) return undefined;
+      const stack = String(link.stack);
+      const handsOnAt = stack.search(HANDS_CONNECTION_ON);
+      if (handsOnAt !== -1 && ownFramesIn(stack.slice(0, handsOnAt)).length === 0) return undefined;
+      const frames = ownFramesIn(stack);
+      /** A frame that only awaits may lie far outside of the line that has made the call. */
+      if (frames[0]?.isAwaiting === false)
+        return frames.slice(0, MOST_FRAMES).map(({ file, line, column }) => ({ file, line, column }));
+    }
+    return undefined;
+  }
+
+  close(): void {
+    this.hook.disable();
+  }
+
+  private linkOfNow(isShared: boolean): Link {
+    const link = { parent: this.links.get(executionAsyncResource()), isShared };
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = STACK_FRAMES;
+    Error.captureStackTrace(link);
+    Error.stackTraceLimit = stackTraceLimit;
+    return link;
+  }
+}

@@ -1,0 +1,97 @@
+/**
+ * The harness's end of the log that traced programs write. A program adds its entry before it sends, and a relay asks after it has
+ * received, so the latest entry of a port is that of the statement which has just arrived.
+ */
+import { closeSync, copyFileSync, mkdtempSync, openSync, readSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { StringDecoder } from 'node:string_decoder';
+import { attempt } from '../../io/launch/tree.ts';
+import { builtFile, IS_SOURCE, packaged } from '../../io/package-files.ts';
+import { withPreload } from '../fence/node-starts.ts';
+import { ownScript } from '../process/targets/own-program.ts';
+import { type Entry, type Frame, LOG_VARIABLE, type SendEntry, type SqliteEntry } from './entries.ts';
+import { NodeTracer } from './node-tracer.ts';
+
+const SOURCES = 'conformance/harness/source-lines';
+const PYTHON_SCRIPT = 'sitecustomize.py';
+
+let nodeScript: string | undefined;
+
+export class SourceLog {
+  private readonly folder: string;
+  private readonly path: string;
+  private readonly descriptor: number;
+  private readonly buffer = Buffer.alloc(65_536);
+  private readonly decoder = new StringDecoder();
+  /** The beginning of a line whose end was not written yet. */
+  private rest = '';
+  private readonly latest = new Map<number, SendEntry>();
+  private readonly ofSqlite: SqliteEntry[] = [];
+  private starts = 0;
+  private ofThisProcess: NodeTracer | undefined;
+  private isClosed = false;
+
+  /** The log gets a folder inside `parent`, which its owner removes. The programs must be allowed to write there. */
+  constructor(parent: string) {
+    this.folder = mkdtempSync(join(parent, 'source-lines-'));
+    this.path = join(this.folder, 'log');
+    this.descriptor = openSync(this.path, 'w+');
+    const script = IS_SOURCE ? packaged(`${SOURCES}/${PYTHON_SCRIPT}`) : builtFile(PYTHON_SCRIPT);
+    copyFileSync(script, join(this.folder, PYTHON_SCRIPT));
+  }
+
+  /** Returns these variables with those that trace a process of Node or Python. */
+  readonly tracing = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv => {
+    nodeScript ??= ownScript(`${SOURCES}/preload.ts`, 'source-lines');
+    const PYTHONPATH = [this.folder, ...(env.PYTHONPATH ? [env.PYTHONPATH] : [])].join(delimiter);
+    return { ...withPreload(env, nodeScript), PYTHONPATH, [LOG_VARIABLE]: this.path };
+  };
+
+  /** For hooks that are a function. */
+  traceThisProcess(): void {
+    this.ofThisProcess ??= new NodeTracer(this.path);
+  }
+
+  /** True if some process of Node or Python is traced. */
+  get hasTracedProcess(): boolean {
+    this.read();
+    return this.starts > 0;
+  }
+
+  /** Call this once for each statement or request that arrives from this port. */
+  framesAt(port: number): readonly Frame[] | undefined {
+    this.read();
+    const entry = this.latest.get(port);
+    if (entry?.lasts !== true) this.latest.delete(port);
+    return entry?.frames.length ? entry.frames : undefined;
+  }
+
+  /** Returns the statements that SQLite has executed since the last call. */
+  takeStatementsOfSqlite(): readonly SqliteEntry[] {
+    this.read();
+    return this.ofSqlite.splice(0);
+  }
+
+  close(): void {
+    if (this.isClosed) return;
+    this.isClosed = true;
+    this.ofThisProcess?.close();
+    this.latest.clear();
+    closeSync(this.descriptor);
+  }
+
+  private read(): void {
+    const readMore = (): number => (this.isClosed ? 0 : readSync(this.descriptor, this.buffer));
+    for (let size = readMore(); size > 0; size = readMore()) {
+      const lines = (this.rest + this.decoder.write(this.buffer.subarray(0, size))).split('\n');
+      this.rest = lines.pop() ?? '';
+      for (const line of lines) this.take(attempt((): Entry => JSON.parse(line)));
+    }
+  }
+
+  private take(entry: Entry | undefined): void {
+    if (entry?.type === 'start') this.starts++;
+    if (entry?.type === 'send') this.latest.set(entry.port, entry);
+    if (entry?.type === 'sqlite') this.ofSqlite.push(entry);
+  }
+}

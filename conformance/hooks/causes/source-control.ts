@@ -1,0 +1,146 @@
+/**
+ * Finds the lines of the user's code for the steps of a failure. Tracing is slow, so it begins only now: the hooks and their service start
+ * anew as traced processes (`../../harness/source-lines/`), and a last control run repeats the failed attempt, or else the failed calls.
+ *
+ * The failed run may have no statements, since its service had the direct URL of its database, or since its books are in SQLite. If the
+ * repeat has statements and the same violation, the report shows the repeat.
+ */
+import { relative } from 'node:path';
+import type { SourceLine } from '../../../properties/results/timeline.ts';
+import { linesAround, SourceFiles } from '../../harness/source-lines/source-files.ts';
+import { within } from '../../io/clock.ts';
+import { isWithoutInterruption } from '../record/circumstances.ts';
+import type { Counterexample, Failure } from '../record/counterexample.ts';
+import type { CallRecord } from '../record/facts.ts';
+import { markedLineOf, type Repeat, tracedSourcesOf } from '../record/sources.ts';
+import { isStatement, type Step, type Story, storyOf } from '../record/story.ts';
+import { type TraceEvent, traceSince } from '../record/trace.ts';
+import { mayEnterService } from '../trial/first-play.ts';
+import type { HooksTrial, ShownFailure } from '../trial/trial.ts';
+import { callsToRepeat, Twins } from './twins.ts';
+
+/** The report does without lines if the repeat takes longer. */
+const LONGEST_REPEAT_MS = 90_000;
+/** A failure among more calls, as with many orders, is repeated only for the orders of its last calls. */
+const MOST_CALLS = 24;
+/** After a jump of the clocks, the jobs that it has woken get so long. */
+const AFTER_JUMP_MS = 5_000;
+
+type Note = Extract<TraceEvent, { type: 'note' }>;
+
+/** True if the test may start the service anew behind the relays to its stores. */
+const mayTraceService = ({ setup, findings }: HooksTrial): boolean =>
+  mayEnterService(setup) &&
+  setup.backends.vendorService?.kills !== false &&
+  findings.whyServiceIsDirect === null &&
+  findings.whyServiceIsNotKilled === null;
+
+/** A power cut would make the restart a fault of its own, and a sandbox on another machine should get few orders. */
+function isWorthRepeating({ driver, canKill, options, findings }: HooksTrial): boolean {
+  const { fixture } = driver;
+  const mayHaveSteps = fixture.stores.length > 0 || driver.hasSentRequests || fixture.hasFiles;
+  const mayRepeat = canKill && options.power === undefined && fixture.problem === undefined;
+  return mayHaveSteps && mayRepeat && !findings.callsOtherMachine;
+}
+
+async function repeatNote(trial: HooksTrial, note: Note, { violation }: Failure): Promise<void> {
+  const { driver, jobs, money } = trial;
+  if (note.kind === 'crash') {
+    await (note.isOfService === true && trial.mayKillService ? driver.killService() : driver.kill());
+    return driver.prepare();
+  }
+  const { clock } = driver.fixture;
+  if (note.skippedMs === undefined || clock === undefined) return;
+  await money.compareAll();
+  driver.note('timer', note.text);
+  await clock.jump(note.skippedMs);
+  await jobs.skip(AFTER_JUMP_MS);
+  const { hook, code, moment } = violation;
+  if (code === 'hooks/hold-ends-early') await money.compareAll({ hook, code }, moment);
+}
+
+/** Makes the calls of the failure one after the other, with its kills and its waits between them. */
+async function repeatCalls(trial: HooksTrial, failure: Failure): Promise<void> {
+  const twins = new Twins(trial, { keepsNames: true });
+  const all = callsToRepeat(failure);
+  const orders = new Set([failure.order, ...all.slice(-MOST_CALLS / 4).map(({ order }) => order)]);
+  const calls = all.length <= MOST_CALLS ? all : all.filter(({ order }) => orders.has(order));
+  const notes = failure.trace.events.filter((event) => event.type === 'note');
+  const timeOf = (step: CallRecord | Note): number => ('type' in step ? step.at : step.beganAt);
+  trial.driver.beginTrace();
+  for (const step of [...calls, ...notes].sort((one, other) => timeOf(one) - timeOf(other)))
+    await ('type' in step ? repeatNote(trial, step, failure) : twins.repeat([step]));
+}
+
+/** The death of one replica needs a route to that replica, which the repeat of an attempt lacks. */
+const attemptOf = (trial: HooksTrial, { order, circumstances }: Failure) =>
+  circumstances.killed === 'one replica' ? undefined : order && trial.repeatsOfAttempts.get(order);
+
+/** Returns the violation that the repeat has found, if any. */
+async function repeatTraced(trial: HooksTrial, failure: Failure): Promise<Counterexample | undefined> {
+  const { driver } = trial;
+  const { fixture, history } = driver;
+  const ordersBefore = history.orders.length;
+  const relaysAnew = mayTraceService(trial) && fixture.storesOfService.length === 0;
+  const { counterexamples } = await trial.controlRun(async () => {
+    const log = await fixture.traceSourceLines({ alsoOfService: mayTraceService(trial) });
+    if (failure.circumstances.needs !== undefined) await fixture.serviceControl.startAllReplicas();
+    await trial.calls.untilDefinite('lookUp', driver.helperOrder());
+    if (!log.hasTracedProcess && !relaysAnew) return;
+    await trial.freeFunds?.startOver();
+    await (attemptOf(trial, failure)?.() ?? repeatCalls(trial, failure));
+    await trial.money.compareAll();
+  });
+  /** The next cases may need the funds of these holds. */
+  for (const order of history.orders.slice(ordersBefore).filter(({ phase }) => phase === 'held'))
+    await driver.call('release', order).catch(() => {});
+  return counterexamples[0];
+}
+
+/** True if the repeat has had the interruption of the failure, so that the circumstances of the failure are its own. */
+function hasRepeatedAll(trial: HooksTrial, failure: Failure): boolean {
+  const { circumstances } = failure;
+  const isWaitOrRestart = circumstances.after === 'wait' || circumstances.after === 'restart';
+  return attemptOf(trial, failure) !== undefined || isWithoutInterruption(circumstances) || isWaitOrRestart;
+}
+
+/** A statement without a traced line may name its line in a comment, or may stand once in the code. */
+function sourcesOf(story: Story, failure: Failure, repeat: Repeat): ReadonlyMap<Step, SourceLine> {
+  const traced = tracedSourcesOf(story, failure.trace, repeat);
+  const files = new SourceFiles(process.cwd());
+  const written = new Map<string, SourceLine | undefined>();
+  function writtenLineOf(step: Step): SourceLine | undefined {
+    const text = isStatement(step) ? step.owned.contents.text : undefined;
+    return text === undefined ? undefined : written.getOrInsertComputed(text, () => files.placeOf(text));
+  }
+  return new Map(
+    story.steps.flatMap((step, index) => {
+      const line = traced.get(step) ?? (story.shown.includes(index) ? writtenLineOf(step) : undefined);
+      return line === undefined ? [] : [[step, { ...line, file: relative('', line.file) }] as const];
+    }),
+  );
+}
+
+function lineOfException({ violation: { thrown } }: Failure): SourceLine | undefined {
+  const [, file, line, column] = /^(.+):(\d+):(\d+)$/.exec(thrown?.stack[0] ?? '') ?? [];
+  return file === undefined ? undefined : { file, line: Number(line), column: Number(column) };
+}
+
+/** Call this last, once the failure has its cause. It changes only what the report shows. */
+export async function withSourceLines(trial: HooksTrial, found: Failure): Promise<ShownFailure> {
+  const { history, fixture } = trial.driver;
+  const factsBefore = history.facts.length;
+  const again = isWorthRepeating(trial) ? await within(repeatTraced(trial, found), LONGEST_REPEAT_MS) : undefined;
+  fixture.stopTracing();
+  const hasFailedToo = again?.violation.hook === found.violation.hook && again.violation.code === found.violation.code;
+  const hasStatements = (each: Counterexample): boolean => storyOf(each).steps.some(isStatement);
+  const showsMore = hasFailedToo && hasRepeatedAll(trial, found) && !hasStatements(found) && hasStatements(again);
+  const failure = showsMore
+    ? { ...found, ...again, violation: { ...found.violation, saw: again.violation.saw } }
+    : found;
+  const story = storyOf(failure);
+  const sources = sourcesOf(story, failure, { ...traceSince(history, factsBefore), hasFailedToo });
+  const line = lineOfException(failure) ?? markedLineOf(story, sources);
+  const around = line && linesAround(line);
+  return { failure, story, sources, codeFrame: around && { ...line, ...around } };
+}

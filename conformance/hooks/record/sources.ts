@@ -1,0 +1,121 @@
+/**
+ * Gives the steps of a failure their lines of code. The failed run was not traced, so the lines come from its repeat: a step gets the line
+ * of the steps that are like it there, provided that all of those have the same line.
+ *
+ * Two statements are alike if the same hook has sent the same text, apart from its values, after the same statement. If the repeat has
+ * failed too, it has taken the same branches, and the statement before does not matter.
+ */
+import type { SourceLine } from '../../../properties/results/timeline.ts';
+import { placeOf } from '../../../properties/results/timeline-steps.ts';
+import { nameOf } from './calls.ts';
+import { Names } from './names.ts';
+import { withOwners } from './owners.ts';
+import { hasFailed, type StatementRecord } from './statements.ts';
+import { isStatement, type Step, type Story } from './story.ts';
+import type { Trace, TraceEvent } from './trace.ts';
+
+/** A statement or a request, as far as it tells which code has sent it. */
+interface Sent {
+  /** It is undefined if no call is known to have sent it. */
+  readonly hook: string | undefined;
+  readonly shape: string;
+  /** It is undefined for a step that stands for several equal requests. */
+  readonly shapeBefore: string | undefined;
+  readonly frames: readonly SourceLine[] | undefined;
+}
+
+export interface Repeat extends Pick<Trace, 'events' | 'statements' | 'calls' | 'orders'> {
+  readonly hasFailedToo: boolean;
+}
+
+/** A line that sends so many different statements for so many callers is a helper, such as `query(sql)`. Its callers say more. */
+const USES_OF_HELPER = 3;
+
+function sentIn(trace: Omit<Repeat, 'hasFailedToo'>): ReadonlyMap<StatementRecord | TraceEvent, Sent> {
+  const sent = new Map<StatementRecord | TraceEvent, Sent>();
+  const lastShapes = new Map<object, string>();
+  for (const { statement, called } of withOwners(trace.statements, trace.calls, new Names(trace.orders))) {
+    const { shape, frames, transaction, kind } = statement;
+    const series = transaction.isSingle ? (called ?? transaction) : transaction;
+    sent.set(statement, { hook: called && nameOf(called), shape, frames, shapeBefore: lastShapes.get(series) ?? '' });
+    if (kind !== 'other') lastShapes.set(series, shape);
+  }
+  const lastRoutes = new Map<object, string>();
+  for (const event of trace.events) {
+    if (event.type !== 'request' || event.route === undefined) continue;
+    const { called, frames } = event;
+    const shape = event.route.replace(/[\w.-]*\d[\w.-]*/g, '?');
+    const shapeBefore = event.times > 1 ? undefined : (lastRoutes.get(called) ?? '');
+    sent.set(event, { hook: nameOf(called), shape, shapeBefore, frames: event.times > 1 ? undefined : frames });
+    lastRoutes.set(called, shape);
+  }
+  return sent;
+}
+
+const countOf = (texts: readonly string[]): number => new Set(texts).size;
+
+/** Returns the function that chooses the innermost frame outside of helpers. */
+function lineChooser(samples: readonly Sent[]): (frames: readonly SourceLine[]) => SourceLine | undefined {
+  const uses = samples.flatMap(({ shape, frames = [] }) =>
+    frames.flatMap((frame, index) => {
+      const caller = frames[index + 1];
+      return caller === undefined ? [] : { place: placeOf(frame), shape, caller: placeOf(caller) };
+    }),
+  );
+  const helpers = [...Map.groupBy(uses, ({ place }) => place)].flatMap(([place, own]) => {
+    const variety = Math.min(countOf(own.map(({ shape }) => shape)), countOf(own.map(({ caller }) => caller)));
+    return variety >= USES_OF_HELPER ? place : [];
+  });
+  return (frames) => frames.find((frame) => !helpers.includes(placeOf(frame))) ?? frames.at(-1);
+}
+
+/** Returns the line that all these stacks agree on. Stacks that differ only in their callers agree on the line of their helper. */
+function commonLine(stacks: readonly (readonly SourceLine[])[], choose: ReturnType<typeof lineChooser>) {
+  for (const lines of [stacks.map(choose), stacks.map(([innermost]) => innermost)])
+    if (countOf(lines.map((line) => (line ? placeOf(line) : ''))) === 1) return lines[0];
+  return undefined;
+}
+
+export function tracedSourcesOf(story: Story, trace: Trace, repeat: Repeat): ReadonlyMap<Step, SourceLine> {
+  const samples = [...sentIn(repeat).values()].filter(({ frames }) => frames !== undefined);
+  const [byShape, choose] = [Map.groupBy(samples, ({ shape }) => shape), lineChooser(samples)];
+  function lineOf({ hook, shape, shapeBefore, frames }: Sent): SourceLine | undefined {
+    if (frames !== undefined) return choose(frames);
+    const ofHook = (byShape.get(shape) ?? []).filter((sample) => hook === undefined || sample.hook === hook);
+    const alike = ofHook.filter((sample) => shapeBefore === undefined || sample.shapeBefore === shapeBefore);
+    const best = alike.length === 0 && repeat.hasFailedToo ? ofHook : alike;
+    return commonLine(
+      best.map((sample) => sample.frames ?? []),
+      choose,
+    );
+  }
+  const sent = sentIn(trace);
+  return new Map(
+    story.steps.flatMap((step) => {
+      const own = sent.get(isStatement(step) ? step.owned.statement : step);
+      const line = own && lineOf(own);
+      return line === undefined ? [] : [[step, line] as const];
+    }),
+  );
+}
+
+/**
+ * Returns the line that a report quotes: that of the marked step. A response has no line, so it gets the first of these that exists: the
+ * failed statement of its call, the last statement of its call, the statement that has met a fault before, and the call's faulty or last
+ * request. A ROLLBACK only cleans up, and does not count.
+ */
+export function markedLineOf({ steps, marked }: Story, sources: ReadonlyMap<Step, SourceLine>): SourceLine | undefined {
+  const step = steps[marked ?? -1];
+  if (step?.type !== 'response') return step && sources.get(step);
+  const before = steps.slice(0, marked);
+  const statements = before.filter(isStatement).filter(({ owned }) => owned.statement.kind !== 'rollback');
+  const ofCall = statements.filter(({ owned }) => owned.called === step.called);
+  const requests = before.filter((each) => each.type === 'request').filter(({ called }) => called === step.called);
+  const telling =
+    ofCall.findLast(({ owned: { statement } }) => statement.fault !== undefined || hasFailed(statement)) ??
+    ofCall.at(-1) ??
+    statements.findLast(({ owned }) => owned.statement.fault !== undefined) ??
+    requests.findLast(({ hasFault }) => hasFault) ??
+    requests.at(-1);
+  return telling && sources.get(telling);
+}

@@ -1,0 +1,45 @@
+/** Makes records of the statements that traced hooks have executed in `node:sqlite`, as a relay does for a server. */
+import type { StatementResponse } from '../../harness/events/events.ts';
+import type { SqliteEntry } from '../../harness/source-lines/entries.ts';
+import { shapeOf } from '../../harness/stores/statements.ts';
+import { preciseTime } from '../../io/clock.ts';
+import type { StatementRecord, Transaction } from '../record/statements.ts';
+import { contentsOf, kindOfStatement } from './sql/contents.ts';
+
+/** SQLite repeats the count of its last write for a statement that is none. */
+function responseOf(
+  { error, changedRows, returnedRows }: SqliteEntry,
+  kind: StatementRecord['kind'],
+): StatementResponse {
+  if (error !== undefined) return { kind: 'error', text: `error: ${error}` };
+  if (returnedRows !== undefined) return { kind: 'value', text: 'rows', rowCount: returnedRows };
+  return { kind: 'ok', text: 'OK', ...(changedRows !== undefined && kind !== 'read' && { rowCount: changedRows }) };
+}
+
+export class SqliteLog {
+  /** The latest transaction of each connection. */
+  private readonly transactions = new Map<string, Transaction>();
+
+  /** The statement has ended some time ago, and counts as having come now. */
+  recordOf(entry: SqliteEntry): StatementRecord {
+    const { text, frames, isInTransaction } = entry;
+    const [shape, now] = [shapeOf(text), preciseTime()];
+    const kind = kindOfStatement(shape);
+    const latest = this.transactions.get(entry.connection);
+    /** The end of a transaction is not recorded, so none counts as left open. */
+    const fresh = { connection: latest?.connection ?? {}, beganAt: now, endedAt: now, isSingle: kind !== 'begin' };
+    const transaction = (isInTransaction && latest) || fresh;
+    this.transactions.set(entry.connection, transaction);
+    const firstRow = Object.entries(entry.firstRow ?? {}).map(([name, value]) => ({ name, value }));
+    return {
+      transaction,
+      shape,
+      kind,
+      contents: () => contentsOf(text, 'postgres', { parameters: [], firstRow }),
+      beganAt: now,
+      endedAt: now,
+      response: responseOf(entry, kind),
+      frames: frames.length === 0 ? undefined : frames,
+    };
+  }
+}

@@ -1,0 +1,56 @@
+/** A report names the lines of real hooks, wherever their statements and requests come from. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { type Conformance, type CreateHooks, runConformance } from '../../../../index.ts';
+import { inFolder } from '../run.ts';
+
+const STARTER = readFileSync('starters/hooks/module/hooks.ts', 'utf8');
+
+function quotedLineOf({ result, text }: Conformance): string | undefined {
+  const frame = result.cases.find(({ timeline }) => timeline?.codeFrame)?.timeline?.codeFrame;
+  return frame === undefined ? expect.unreachable(text) : frame.lines[frame.line - frame.firstLine];
+}
+
+test('hooks on node:sqlite show their statements, and the line that has given the money back twice', () =>
+  inFolder(async (folder) => {
+    const file = join(folder, 'hooks.ts');
+    writeFileSync(file, STARTER.replace("if (hold?.state !== 'held') return;", 'if (!hold?.account) return;'));
+    const { DatabaseSync } = process.getBuiltinModule('node:sqlite');
+    function query(dataDir: string, sql: string, ...values: (string | number)[]) {
+      using db = new DatabaseSync(join(dataDir, 'ledger.db'), { timeout: 5_000 });
+      return db.prepare(sql).get(...values);
+    }
+    const sum = (state: string) => `(SELECT sum(amount) FROM holds WHERE account = name AND state = '${state}')`;
+    const balance = `SELECT available AS free, ${sum('held')} AS held, ${sum('posted')} AS paid FROM accounts WHERE name = ?`;
+    const run = await runConformance('hooks', `hooks:module:${file}`, {
+      ledger: {
+        open: ({ dataDir, account, funds }) => query(dataDir, 'INSERT INTO accounts VALUES (?, ?)', account, funds),
+        balance: ({ dataDir, account }) => query(dataDir, balance, account) as never,
+      },
+      cases: ['hooks-repeats'],
+    });
+    expect(quotedLineOf(run)).toContain('available = available + ?');
+    expect(run.text.replace(/\s+/g, ' ')).toMatch(
+      /> \d+ release\(key-\d+\) \S+hooks\.ts:\d+ UPDATE accounts SET available = available \+ 19/,
+    );
+  }));
+
+test('a function names the line of each request', async () => {
+  const createHooks: CreateHooks = ({ providerUrl }) => ({
+    async post({ act }) {
+      const body = new URLSearchParams({ amount: String(act.amount), currency: 'EUR', account: String(act.account) });
+      await fetch(`${providerUrl}/charges`);
+      await fetch(`${providerUrl}/charges`, { method: 'POST', body, headers: { 'x-try': 'second' } });
+      return 'done';
+    },
+    lookup: () => 'absent',
+  });
+  const { result, text } = await runConformance('hooks', createHooks, { cases: ['hooks-plain'] });
+  const lines = result.cases[0]?.timeline?.events.flatMap(({ source }) => source ?? []) ?? [];
+  const code = readFileSync(import.meta.filename, 'utf8').split('\n');
+  expect(
+    lines.map(({ line }) => code[line - 1]?.includes('x-try')),
+    text,
+  ).toEqual([false, true]);
+});
