@@ -25,8 +25,8 @@ const form = z.enum(['function', 'module']);
 const design = { description: text, replicas: z.int().optional() };
 
 const cell = z.union([
-  /** The case fails, and the Cause of its report has these words. */
-  z.strictObject({ form, case: text, cause: text }),
+  /** The case fails, and the code and the circumstances of that failure match the pattern `reason`. */
+  z.strictObject({ form, case: text, reason: text }),
   /** The suite cannot reach the bug. The case passes, and a line under `Not tested` has these words. */
   z.strictObject({ form, case: text, notTested: text }),
   /** Why the bug cannot exist on the route. */

@@ -70,7 +70,7 @@ export function isSameCause(example: Failure, failure: Failure): boolean {
   if (wrongStep !== undefined && wrongStep === firstWrongStep(example.evidence)) return true;
   /** All exceptions get the same advice, so only their harms, which quote them, tell them apart. */
   const areBothExceptions = known.code === other.code && known.code?.endsWith('/throws') === true;
-  if (areBothExceptions || known.cause === null) return hasSameHarm;
+  if (areBothExceptions || (known.cause === null && known.code === undefined)) return hasSameHarm;
   const hasSameAdvice = known.cause === other.cause && known.fix === other.fix;
   return hasSameAdvice || hasSameReason(known, other) || isSymptomOf(known, other);
 }

@@ -8,6 +8,7 @@ import { withProvider } from '../html/page/provider.ts';
 import { wrapped } from '../text/layout.ts';
 import { type Diagnosis, diagnose, RULE_ID } from './diagnosis.ts';
 import { isOfCase, isOfLint, isOfModel, isOfUsersModel, isOfWholeCase } from './origin.ts';
+import { causeOfHooks } from './rules/hooks-causes.ts';
 import { HARMS } from './rules/index.ts';
 import { keySteps, stepsOf } from './steps.ts';
 
@@ -98,8 +99,10 @@ function rulesOf(evidence: Evidence, { broken, harm, advice }: Diagnosis): reado
   return [...new Set([...(harm?.rules ?? []), ...(advice?.rules ?? []), ...broken, ...clauses])];
 }
 
-function causeOf({ finding }: Evidence, { advice }: Diagnosis): string | null {
-  if (advice === undefined || advice.row.cause === null) return finding?.cause ?? null;
+function causeOf({ finding, reasons }: Evidence, { advice }: Diagnosis): string | null {
+  const ofHooks = reasons?.find(({ code }) => code.startsWith('hooks/'));
+  if (advice === undefined || advice.row.cause === null)
+    return ofHooks ? causeOfHooks(ofHooks.facts) : (finding?.cause ?? null);
   const cause = withFacts(advice.row.cause, advice.reason);
   return advice.row.isCertain === true ? cause : `likely: ${cause}`;
 }

@@ -6,21 +6,23 @@ import type { HooksTrial } from '../trial/trial.ts';
 import { explainByInterruption } from './interruption-control.ts';
 import { explainByReplicas } from './replica-control.ts';
 import { explainByRestart } from './restart-control.ts';
-import { explainByStartUp } from './start-up-control.ts';
+import { explainByWaitOrVolume } from './wait-control.ts';
 
 /** Call this once the case has ended. It changes what a failure shows and advises, and never whether there is one. */
 export async function withCause(trial: HooksTrial, found: Failure): Promise<Failure> {
   const { violation, trace, order } = found;
-  const isUnexplained = found.circumstances.after === 'unknown';
+  const { after } = found.circumstances;
   /** If the kills are power cuts, the runner makes control runs of its own. */
-  const hasPowerCuts = trial.options.power !== undefined;
-  const first =
-    isUnexplained && hasPowerCuts ? { ...found, circumstances: interruptedBy(trace, violation.hook, order) } : found;
+  if (after === 'unknown' && trial.options.power !== undefined) {
+    const circumstances = { ...interruptedBy(trace, violation.hook, order), control: 'none' } as const;
+    return explainByReplicas(trial, { ...found, circumstances });
+  }
   /** A broken invariant stays broken, so no control run can tell anything more. */
-  const needsControl = isUnexplained && !hasPowerCuts && violation.isOfInvariant !== true;
-  const ofInterruption = needsControl ? await explainByInterruption(trial, first) : first;
-  const explained = await explainByStartUp(trial, await explainByReplicas(trial, ofInterruption));
-  const { needs, startUp } = explained.circumstances;
-  const hasBetterCause = explained.trace !== trace || needs !== undefined || startUp !== undefined;
-  return needsControl && !hasBetterCause ? explainByRestart(trial, explained) : explained;
+  if (violation.isOfInvariant === true) return found;
+  if (after === 'wait' || after === 'many orders')
+    return explainByReplicas(trial, await explainByWaitOrVolume(trial, found));
+  if (after !== 'unknown') return explainByReplicas(trial, found);
+  const explained = await explainByReplicas(trial, await explainByInterruption(trial, found));
+  const hasBetterCause = explained.trace !== trace || explained.circumstances.needs !== undefined;
+  return hasBetterCause ? explained : explainByRestart(trial, explained);
 }

@@ -2,11 +2,11 @@
  * A *counterexample* is a violation with the trace that shows it. A *failure* adds what is known of its cause, by which the report chooses
  * its advice. `failureOf` finds what the trace alone says. The first row that fits decides:
  *
- * | The trace has | `after` | Why no control run is needed |
+ * | The trace has | `after` | What shows that it matters |
  * | --- | --- | --- |
  * | a crowd that stands still | crowd | the same call has ended by itself just before |
  * | a transaction that a call has left open | open transaction | the relay has seen the cause |
- * | many orders, or a wait | many orders, wait | the books were found right just before |
+ * | many orders, or a wait | many orders, wait | `../causes/wait-control.ts` shows whether they matter |
  * | a fault in the order's job | that fault | the same job has run three times without a fault |
  * | no interruption | such as plain call, or repeat | nothing could be left out |
  * | any other interruption | unknown | a control run (`../causes/`) must show whether the interruption matters |

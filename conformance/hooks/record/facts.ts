@@ -136,14 +136,6 @@ export interface Change {
   readonly isOwn: boolean;
 }
 
-/** What the vendor's service has done to its stores between a kill and the moment at which it has listened again. */
-export interface StartOfService {
-  /** The SQL statements that have changed rows, without those that its calls and jobs send too. */
-  readonly changes: readonly string[];
-  /** False if the service also has a store whose writes the harness cannot read, such as Redis. */
-  readonly areAllStoresRead: boolean;
-}
-
 export type OrderFact = Readonly<
   { order: Order } & (
     | { type: 'new order' }
@@ -204,7 +196,6 @@ export type CaseFact = Readonly<
   /** A report shows only the facts since the latest of these. */
   | { type: 'experiment' }
   | { type: 'kill'; of: 'hooks' | 'service'; text: string }
-  | { type: 'service started'; start: StartOfService | undefined }
   | { type: 'connection lost'; at: number }
   /** The provider is back after many failures in a row. */
   | { type: 'outage ended'; at: number }

@@ -6,7 +6,7 @@
  */
 
 import type { TimelineEvent } from '../../../properties/results/timeline.ts';
-import type { CallRecord, CompletedCall, Fact, Order, Origin, StartOfService } from './facts.ts';
+import type { CallRecord, CompletedCall, Fact, Order, Origin } from './facts.ts';
 import type { CaseState } from './fold.ts';
 import type { History } from './history.ts';
 import type { StatementRecord } from './statements.ts';
@@ -23,7 +23,7 @@ type Event = Readonly<
       hasFault: boolean;
       times: number;
     } & Origin)
-  /** Something that the case has done. A kill has the kind `crash`, and a kill of the service also says what the next start has done. */
+  /** Something that the case has done. A kill has the kind `crash`. */
   | {
       type: 'note';
       order: Order | undefined;
@@ -32,7 +32,6 @@ type Event = Readonly<
       /** How far the clocks have moved, if the note is about a skip of time. */
       skippedMs?: number | undefined;
       isOfService?: boolean;
-      start?: StartOfService | undefined;
     }
 >;
 
@@ -58,12 +57,11 @@ export const orderOfEvent = (event: TraceEvent): Order | undefined =>
 
 /** Returns the event for the fact at this index, if a report shows such facts. */
 function eventAt({ facts, times }: History, index: number): TraceEvent | undefined {
-  const event = eventWithoutTime(facts, index);
+  const event = eventWithoutTime(facts[index]);
   return event && { ...event, at: times[index] ?? 0 };
 }
 
-function eventWithoutTime(facts: readonly Fact[], index: number): Event | undefined {
-  const fact = facts[index];
+function eventWithoutTime(fact: Fact | undefined): Event | undefined {
   switch (fact?.type) {
     case 'call':
       return { type: 'call', called: fact.called };
@@ -82,13 +80,8 @@ function eventWithoutTime(facts: readonly Fact[], index: number): Event | undefi
       };
     case 'note':
       return { type: 'note', order: fact.about, kind: fact.kind, text: fact.text, skippedMs: fact.skippedMs };
-    case 'kill': {
-      const isOfService = fact.of === 'service';
-      const start = isOfService
-        ? facts.slice(index).find((later) => later.type === 'service started')?.start
-        : undefined;
-      return { type: 'note', order: undefined, kind: 'crash', text: fact.text, isOfService, start };
-    }
+    case 'kill':
+      return { type: 'note', order: undefined, kind: 'crash', text: fact.text, isOfService: fact.of === 'service' };
     default:
       return undefined;
   }

@@ -3,7 +3,7 @@
  *
  *     { hook: 'post', code: 'hooks/twice', saw: 'post(key-1) returned "done", and the books have 2 effects for that key. …' }
  *
- * `judge.ts` and `judge-changes.ts` find violations. The report looks its cause and its fix up by the code.
+ * `judge.ts` and `judge-changes.ts` find violations. The report looks its fix up by the code.
  */
 
 import type { Circumstances } from '../../../properties/results/reasons/hooks.ts';
@@ -30,8 +30,6 @@ export interface Violation {
   readonly moved?: Circumstances['moved'] | undefined;
   /** The balance lags, so a job moves the money. */
   readonly isLeftToJob?: boolean;
-  /** The post was done, and the money of its hold is free again although the time of that hold is not over. */
-  readonly isHoldGivenBack?: boolean;
   /** The hold is longer than the longest delay of a timer, and has ended at once. */
   readonly overflowsTimer?: boolean;
   /** An invariant has found the violation. A broken invariant stays broken, so no control run can tell anything more. */
@@ -88,14 +86,13 @@ export const withPreface = (violation: Violation, order: Order | undefined): Vio
 
 /** Returns the violation as a result stores it. `events` are the indexes of the events that the report shows. */
 export function reasonFor(violation: Violation, circumstances: Circumstances, events: readonly number[]): Reason {
-  const { hook, code, thrown, moved, isLeftToJob, isHoldGivenBack, overflowsTimer } = violation;
+  const { hook, code, thrown, moved, isLeftToJob, overflowsTimer } = violation;
   const exception = code === 'hooks/throws' && {
     exception: thrown ? thrownText(thrown) : '',
     stack: thrown?.stack.join(', ') ?? '',
   };
   const job = isLeftToJob === true && { job: 'not interrupted' };
-  const hold = isHoldGivenBack === true && { hold: 'given back' };
   const timer = overflowsTimer === true && { timer: 'overflows' };
-  const facts = { hook, ...exception, ...job, ...hold, ...timer, ...circumstances, ...(moved && { moved }) };
+  const facts = { hook, ...exception, ...job, ...timer, ...circumstances, ...(moved && { moved }) };
   return { code, facts, events };
 }

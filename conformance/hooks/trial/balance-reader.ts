@@ -92,13 +92,6 @@ export class BalanceReader {
     return movedBy(hook, amount, this.lastBalance ?? expected, expected);
   }
 
-  /** True if the ledger has shown this paid order as held or paid, and the balance that was read last is the one after a release. */
-  showsHoldGivenBack(account: TestAccount, order: Order): boolean {
-    if (order.money.state !== 'paid' || order.booked === undefined) return false;
-    const afterRelease = this.expectedBalanceOf(account, { order, state: 'released' });
-    return this.lastBalance !== undefined && differenceOf(this.lastBalance, afterRelease) === undefined;
-  }
-
   /**
    * Returns whether `paid` shows that an unclear post of this order has taken effect. It can tell only if every other order of the account
    * is certain.

@@ -259,7 +259,7 @@ export class MoneyComparison {
 
   /** Says which hook has left the wrong balance that was read last, and how. */
   private blameFor(account: TestAccount, suspect: Pick<CallRecord, 'hook' | 'order'>, isDoingOfCalls: boolean): Blame {
-    const { driver, jobs, balances } = this.parts;
+    const { driver, balances } = this.parts;
     const { order } = suspect;
     const wasOvertaken = isOvertaken(driver.history, order);
     /** A job that ends an expired hold does the work of `release`. */
@@ -268,8 +268,6 @@ export class MoneyComparison {
       hook,
       code: wasOvertaken ? 'hooks/overtaken' : 'hooks/wrong-balance',
       moved: balances.howMuchMoved(account, order, hook, isDoingOfCalls),
-      /** After the end of its time, a hold may have been given back by a sweep, and not by the job of the post. */
-      isHoldGivenBack: balances.showsHoldGivenBack(account, order) && !jobs.mayHaveExpired(order),
     };
   }
 

@@ -49,24 +49,17 @@ export type Circumstances = {
    * With `not interrupted`, the fault has hit the call that hands its work to the job.
    */
   readonly job?: 'of the call' | 'timed' | 'not interrupted';
-  /** The post was done, and the money of its hold is free again although the time of that hold is not over. */
-  readonly hold?: 'given back';
   /** A hold of more than 24.8 days, which is the longest delay of a timer with 32 bits, has ended at once. */
   readonly timer?: 'overflows';
-  /** No concurrent call was for the account of the failed order. */
-  readonly accounts?: 'different';
-  /** A slow call was done, and no other call has run meanwhile. */
-  readonly rivals?: 'none';
-  /** A reserve was interrupted in a store and stayed unclear, and its key was then released without another reserve. */
-  readonly next?: 'release';
-  /** The transactions of the concurrent calls have locked what they update. */
-  readonly locks?: 'taken';
+  /**
+   * `after` names an interruption only if a control run without it has passed, unless this says `none`. A wait and many orders are named
+   * in any case, and this says whether their control run has `passed`.
+   */
+  readonly control?: 'passed' | 'none';
   /** The hook whose call was interrupted. */
   readonly interrupted?: string;
   /** The kill or the restart has hit the vendor's service, and not the hooks. Or it has hit one replica of either, and no other. */
   readonly killed?: 'service' | 'one replica';
-  /** What that service has done to its databases before it has listened again, apart from the statements of its calls and jobs. */
-  readonly startUp?: 'deletes rows' | 'changes rows' | 'changes nothing';
   /** The same calls, with the same interruption, go well if the vendor's service runs as one process. */
   readonly needs?: 'another replica';
   /** The response of the interrupted call, or else of the blamed hook's last call. */

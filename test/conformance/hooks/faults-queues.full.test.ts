@@ -17,13 +17,6 @@ const read = (file: string) => JSON.parse(readFileSync(inCorpus(`${BATCH}/${file
 
 const plan: Record<string, { folder: string; isRight: boolean }> = read('plan.json');
 const caughtBy: Record<string, string> = read('caught-by.json');
-/** The true causes of the faults whose first report has named another cause. */
-const CAUSES: Record<string, string> = {
-  'python/settle-error-voids': 'the job of post gives up and gives the held money back',
-  'node/boot-recount': 'its start-up routine frees or books money',
-  'python/boot-purges-marks': 'its start-up routine deletes the records that mark a key as released',
-  'node/topup-skips-version': 'an update is lost between reserve and a top-up',
-};
 const root = process.cwd();
 
 beforeAll(() => installIn(inCorpus(BATCH)));
@@ -53,7 +46,6 @@ for (const [name, id] of Object.entries(caughtBy))
   test(`${BATCH}/${name} is caught by ${id}`, KNOWN, async () => {
     const run = await testProgram(name, { cases: [...new Set(['hooks-plain', id])], maxFailures: 1 });
     expectPinnedVerdict('queues', name, run);
-    if (name in CAUSES) expect(run.text.replace(/\s+/g, ' ')).toContain(CAUSES[name]);
   });
 
 /** A skip leaves the next sweep of BullMQ in Redis, where it is due long after the real time. */

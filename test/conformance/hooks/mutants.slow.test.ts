@@ -20,7 +20,7 @@ test.concurrent.each(sample(Object.entries(MUTANTS), 6))(
     expect(blamedIn(result), text).toEqual([`${hook} hooks/${code}`]);
     expectPinnedVerdict('mutants', name, { result, text });
     expect(text).toMatch(
-      new RegExp(`FAIL  the hook ${hook.toLowerCase()} .*calls ${hook.toLowerCase()} for .*Cause .*Fix `, 's'),
+      new RegExp(`FAIL  the hook ${hook.toLowerCase()} .*calls ${hook.toLowerCase()} for .*Fix `, 's'),
     );
   },
 );

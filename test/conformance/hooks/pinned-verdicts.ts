@@ -15,8 +15,8 @@ function verdictOf({ cases }: ConformanceResult): string {
   const failed = cases.find(({ verdict }) => verdict.verdict === 'failed');
   const [reason] = failed?.reasons ?? [];
   if (failed === undefined || reason === undefined) return 'no case has failed with a reason';
-  // The text and the stack of an exception have ports and paths in them.
-  const { hook, exception: _exception, stack: _stack, ...circumstances } = reason.facts;
+  // The text and the stack of an exception have ports and paths in them. Whether a control run gets through depends on the funds that are left.
+  const { hook, exception: _exception, stack: _stack, control: _control, ...circumstances } = reason.facts;
   const described = Object.entries(circumstances).map(([name, value]) => `${name}: ${value}`);
   return [`${failed.id}: ${hook} ${reason.code}`, ...described.toSorted()].join('; ');
 }

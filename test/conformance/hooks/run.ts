@@ -31,6 +31,10 @@ export function blamedIn({ cases, random }: ConformanceResult): readonly string[
   return [...new Set(all.flatMap(({ reasons = [] }) => reasons.map(({ code, facts }) => `${facts.hook} ${code}`)))];
 }
 
+/** What the run has recorded of the circumstances of its first failure. */
+export const factsIn = ({ cases }: ConformanceResult): object | undefined =>
+  cases.flatMap(({ reasons = [] }) => reasons)[0]?.facts;
+
 /** The ids of the warnings of a run, each once. */
 export const warningsIn = ({ remarks = [] }: ConformanceResult): readonly string[] => [
   ...new Set(remarks.filter(({ kind }) => kind === 'warning').map(({ id }) => id)),

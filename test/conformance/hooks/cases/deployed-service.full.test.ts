@@ -1,9 +1,10 @@
 /** A service that the suite starts is killed, runs as two replicas, and gets top-ups. Each bug passes if its check is switched off. */
 import { expect, test } from 'vitest';
 import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
+import type { Circumstances } from '../../../../properties/results/reasons/hooks.ts';
 import { KNOWN } from '../../../known.ts';
 import { flat } from '../provider/adapter.ts';
-import { blamedIn, inFolder, PROGRAMS, testFile, testModule, warningsIn } from '../run.ts';
+import { blamedIn, factsIn, inFolder, PROGRAMS, testFile, testModule, warningsIn } from '../run.ts';
 
 const { connect } = await import(`${PROGRAMS}/../one-verdict/wallet/books/inside.mjs`);
 const createHooks: CreateHooks = (setting) => connect(setting).hooks;
@@ -34,40 +35,28 @@ function tested(design: string, ids: readonly string[], { ledger = withoutDeposi
   return runConformance('hooks', createHooks, { ledger, database, provider, cases });
 }
 
-test.each<[design: string, id: string, options: Options, blamed: string, cause: string]>([
-  ['retry in memory', 'post-statements', { kills: true }, 'post', 'the service is killed after one write of post'],
-  ['mark for ever', 'post-statements', { kills: true }, 'post', 'only the killed process would have removed'],
-  [
-    'mark in memory',
-    'restarts',
-    { kills: true },
-    'release',
-    'between two calls, and a hold, a key or a job was only in its memory',
-  ],
-  [
-    'frees at start',
-    'restarts',
-    { kills: true },
-    'reserve',
-    'between two calls, and its start-up routine frees a hold',
-  ],
-  ['frees at its end', 'restarts', { kills: true }, 'reserve', 'the service gets SIGTERM'],
-  ['job in memory', 'post-statements', { kills: true }, 'post', 'is lost when the service is killed'],
-  ['job without claim', 'post-statements', { replicas: 2 }, 'post', 'the same job'],
-  ['mutex', 'last-funds', { replicas: 2 }, 'reserve', 'does not stop a concurrent call at another process'],
-  ['cache', 'plain', { replicas: 2 }, 'lookUp', 'another process of the service does not see it'],
-  ['advisory lock', 'reserve-statements', { ledger }, 'reserve', 'between reserve and a top-up'],
-])('the design "%s" fails hooks-%s, and passes without the option', KNOWN, async (design, id, options, hook, cause) => {
+test.each<[design: string, id: string, options: Options, blamed: string, facts: Partial<Circumstances>]>([
+  ['retry in memory', 'post-statements', { kills: true }, 'post', { after: 'kill', killed: 'service' }],
+  ['mark for ever', 'post-statements', { kills: true }, 'post', { after: 'kill', killed: 'service' }],
+  ['mark in memory', 'restarts', { kills: true }, 'release', { after: 'restart', killed: 'service' }],
+  ['frees at start', 'restarts', { kills: true }, 'reserve', { killed: 'service' }],
+  ['frees at its end', 'restarts', { kills: true }, 'reserve', { killed: 'service' }],
+  ['job in memory', 'post-statements', { kills: true }, 'post', { job: 'of the call', killed: 'service' }],
+  ['job without claim', 'post-statements', { replicas: 2 }, 'post', {}],
+  ['mutex', 'last-funds', { replicas: 2 }, 'reserve', { needs: 'another replica' }],
+  ['cache', 'plain', { replicas: 2 }, 'lookUp', { needs: 'another replica' }],
+  ['advisory lock', 'reserve-statements', { ledger }, 'reserve', { after: 'top-up' }],
+])('the design "%s" fails hooks-%s, and passes without the option', KNOWN, async (design, id, options, hook, facts) => {
   const run = await tested(design, [id], options);
   expect(blamedIn(run.result), run.text).toEqual([expect.stringMatching(`^${hook} `)]);
-  expect(flat(run)).toContain(cause);
+  expect(factsIn(run.result), run.text).toMatchObject(facts);
   const without = await tested(design, [id], {});
   expect(without.exitCode, without.text).toBe(0);
 });
 
 test.each([
-  ['second connection', 'reserve', 'reserve hooks/never-clear', 'while it waits for a second'],
-  ['second connection, impatient pool', 'reserve', 'reserve hooks/never-clear', 'while it waits for a second'],
+  ['second connection', 'reserve', 'reserve hooks/never-clear', 'many calls come to one process'],
+  ['second connection, impatient pool', 'reserve', 'reserve hooks/never-clear', 'many calls come to one process'],
   ['three tries, then refused', 'post', 'post hooks/unclear-as-refusal', 'its retries fail too'],
   ['cache is cleared last', 'post', 'lookUp hooks/', 'returned "absent"'],
 ])('the design "%s" fails the statements of %s at one replica', KNOWN, async (design, hook, blamed, text) => {
@@ -212,7 +201,8 @@ test('a violation that does not repeat on two replicas is not blamed on them', a
   // The first deposit only tries the ledger out.
   const deposit: Ledger['deposit'] = (setting) => (++deposits === 2 ? undefined : ledger.deposit?.(setting));
   const run = await tested('', ['reserve-statements'], { replicas: 2, ledger: { ...ledger, deposit } });
-  expect(flat(run)).toContain('between reserve and a top-up');
+  expect(factsIn(run.result), run.text).toMatchObject({ after: 'top-up' });
+  expect(factsIn(run.result)).not.toHaveProperty('needs');
 });
 
 test('a top-up stays within maxFunds', async () => {

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { type ConformanceOptions, type CreateHooks, type Ledger, runConformance } from '../../../../index.ts';
 import { KNOWN } from '../../../known.ts';
 import { flat } from '../provider/adapter.ts';
-import { blamedIn, PROGRAMS } from '../run.ts';
+import { blamedIn, factsIn, PROGRAMS } from '../run.ts';
 
 const SERVICE = `node '${PROGRAMS}/queued-wallet.mjs'`;
 
@@ -45,14 +45,14 @@ function tested(traits: string, ids: string[], options: ConformanceOptions = {})
 const POST = ['plain', 'post-statements'];
 
 test.for([
-  ['not idempotent', /That job is stopped before (the "COMMIT"|"DELETE FROM jobs).*the job of post is not idempotent/],
-  ['not idempotent,at once', /That job is stopped before .*the job of post is not idempotent/],
-  ['not idempotent,slow retry', /That job is stopped before .*the job of post is not idempotent/],
-  ['not idempotent,at once,slow job', /That job is stopped before .*the job of post is not idempotent/],
-  ['acknowledges first', /the job of post is lost after an error.*That job is stopped before .*A day has passed/],
-  ['redis,not idempotent', /That job is stopped before (the "COMMIT"|"ZREM").*the job of post is not idempotent/],
-  ['redis,no sweep of the queue', /post records its key and enqueues the job .* in two steps/],
-] as const)('a service with the traits "%s" fails, and the report has the cause', KNOWN, async ([traits, report]) => {
+  ['not idempotent', /That job is stopped before (the "COMMIT"|"DELETE FROM jobs)/],
+  ['not idempotent,at once', /That job is stopped before /],
+  ['not idempotent,slow retry', /That job is stopped before /],
+  ['not idempotent,at once,slow job', /That job is stopped before /],
+  ['acknowledges first', /That job is stopped before .*A day has passed/],
+  ['redis,not idempotent', /That job is stopped before (the "COMMIT"|"ZREM")/],
+  ['redis,no sweep of the queue', /a transactional outbox/],
+] as const)('a service with the traits "%s" fails, and the report has the fault', KNOWN, async ([traits, report]) => {
   const run = await tested(traits, POST);
   expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
   expect(flat(run)).toMatch(report);
@@ -105,20 +105,16 @@ test('a run without the statement cases names the job as not tested', async () =
   expect(run.result.unseen?.join(), run.text).toContain('faults in the job');
 });
 
-test.for([
-  ['sweep pays first', 'so the money is given back again'],
-  ['sweep marks first', 'ends the hold before it gives the money back'],
-] as const)('a %s, and fails', KNOWN, async ([traits, cause]) => {
+test.for(['sweep pays first', 'sweep marks first'])('a %s, and fails', KNOWN, async (traits) => {
   const run = await tested(traits, ['plain', 'time']);
   expect(blamedIn(run.result), run.text).toEqual(['release hooks/wrong-balance']);
   expect(flat(run)).toContain('A job that runs after its hold has expired is stopped before "UPDATE');
-  expect(flat(run)).toContain(cause);
 });
 
 test('a sweep that looks at a hold only once meets a call for that order, and fails', KNOWN, async () => {
   const run = await tested('sweep looks once', ['plain', 'time']);
   expect(blamedIn(run.result), run.text).toEqual([expect.stringContaining('hooks/wrong-balance')]);
-  expect(flat(run)).toContain('without a second look at its state');
+  expect(factsIn(run.result), run.text).toMatchObject({ after: 'rival of its key', job: 'timed' });
 });
 
 test('a sweep in one transaction passes', KNOWN, async () => {
@@ -150,5 +146,5 @@ test(
 test('hooks in files whose job is only in memory fail, and the report shows the kill', KNOWN, async () => {
   const run = await killedInFiles('no-sweep');
   expect(blamedIn(run.result), run.text).toEqual(['post hooks/wrong-balance']);
-  expect(flat(run)).toMatch(/the hooks are killed, and started again.*no later start runs its job/);
+  expect(flat(run)).toMatch(/the hooks are killed, and started again/);
 });

@@ -67,7 +67,7 @@ test(
   async () => {
     const run = await tested(false, 'reserve-statements');
     expect(blamedIn(run.result), run.text).toEqual(['release hooks/overtaken']);
-    expect(flat(run)).toContain('a request of reserve arrives after the release');
+    expect(flat(run)).toContain('a request of reserve arrives only after later calls');
   },
 );
 

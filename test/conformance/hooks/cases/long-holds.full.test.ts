@@ -29,9 +29,9 @@ test('a token that expires on the way is not blamed, and the stages before it st
 });
 
 test.each([{ ledger }, {}])('only a timer that overflows is named as one (%#)', async (options) => {
-  const causeOf = async (trait: string) => flat(await runConformance('hooks', wallet(trait), { ...options, cases }));
-  expect(await causeOf('timer for each hold')).toMatch(/Cause .*the delay of a timer overflows: `setTimeout`/);
-  expect(await causeOf('expires after 30 days')).toMatch(/Cause .*before the time that reserve was given/);
+  const reportOf = async (trait: string) => flat(await runConformance('hooks', wallet(trait), { ...options, cases }));
+  expect(await reportOf('timer for each hold')).toMatch(/Fix .*`setTimeout` takes more than 24.8 days/);
+  expect(await reportOf('expires after 30 days')).toMatch(/Fix let each timer, sweeper and TTL wait/);
 });
 
 /** The API ends a hold after `hours`, and its file states `hold`. */

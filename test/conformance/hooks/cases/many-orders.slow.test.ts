@@ -20,19 +20,18 @@ async function tested(traits: string[], sizes: object = {}, options: object = {}
 test.each(['newest', 'oldest'])('a lookup that reads only the %s page fails, with its cause', KNOWN, async (page) => {
   const { result, text } = await tested([`lookup reads the ${page} page`]);
   expect(blamedIn(result), text).toEqual(['lookUp hooks/look-up-lags']);
-  expect(text.replace(/\s+/g, ' ')).toMatch(/^(?=.*110 further orders).*the first page of a list/);
+  expect(text.replace(/\s+/g, ' ')).toMatch(/^(?=.*110 further orders).*it fails on an account with many orders/);
 });
 
 test.each([
-  ['post reads the oldest page', 97, 'reserve has promised it', 'the first page of a list'],
-  ['post reads the newest page', 110, 'that key is paid', 'the first page of a list'],
-  ['post allows 50 orders a day', 47, 'reserve has promised it', 'a limit that reserve has not enforced'],
-])('a refusal fails if %s', KNOWN, async (trait, orders, reason, cause) => {
+  ['post reads the oldest page', 97, 'reserve has promised it'],
+  ['post reads the newest page', 110, 'that key is paid'],
+  ['post allows 50 orders a day', 47, 'reserve has promised it'],
+])('a refusal fails if %s', KNOWN, async (trait, orders, reason) => {
   const { result, text } = await tested([trait]);
   expect([blamedIn(result), result.oddities], text).toEqual([['post hooks/refused-without-reason'], []]);
   const report = text.replace(/\s+/g, ' ');
   expect(report).toContain(`"refused" after ${orders} further orders of its account. Expected "done", since ${reason}`);
-  expect(report).toContain(cause);
 });
 
 test.each([

@@ -7,13 +7,12 @@ import { blamedIn, PROGRAMS } from '../run.ts';
 const { database, ledger, wallet } = await import(join(PROGRAMS, 'two-step-wallet.mjs'));
 
 test.each([
-  ['release-trusts-mark', 'hooks-restart-between-tries', 'The kit never repeats an unclear reserve'],
-  ['tidies-up', 'hooks-reserve-statements', 'The kit never repeats an unclear reserve'],
-  ['swept-meanwhile', 'hooks-slow-call', 'while a call is slow between two of its writes'],
-])('%s fails %s, which the right wallet passes', async (bug, id, cause) => {
+  ['release-trusts-mark', 'hooks-restart-between-tries'],
+  ['tidies-up', 'hooks-reserve-statements'],
+  ['swept-meanwhile', 'hooks-slow-call'],
+])('%s fails %s, which the right wallet passes', async (bug, id) => {
   const wrong = await runConformance('hooks', wallet(bug), { database, ledger, cases: [id] });
   expect(blamedIn(wrong.result), wrong.text).toEqual(['reserve hooks/wrong-balance']);
-  expect(wrong.text.replace(/\s+/g, ' ')).toContain(cause);
   const right = await runConformance('hooks', wallet(), { database, ledger, cases: [id] });
   expect(right.exitCode, right.text).toBe(0);
 });

@@ -82,7 +82,7 @@ test('a post that takes its last poll for a refusal fails, although its polls wo
   const run = await tested({ mostPolls: 30, delayMs: 2_000, afterLastPoll: 'refused' }, id);
   expect(blamedIn(run.result), run.text).toEqual([`${hook} hooks/${code}`]);
   expect(flat(run)).toContain('since the operation stays pending (29 times)');
-  expect(flat(run)).toContain('once its poll has run out of tries');
+  expect(flat(run)).toContain('polls stays pending');
 });
 
 test.each([30, Infinity])('a post that polls %s times, and never refuses, passes', KNOWN, async (mostPolls) => {

@@ -66,7 +66,7 @@ const tested = (hooks: CreateHooks, id: string, options: object) =>
 test.each(Object.values(DATABASES))('a release that ignores the error of its mark fails on $kind', async (database) => {
   const run = await tested(marking('ignores an error'), 'release-statements', { database });
   expect(blamedIn(run.result), run.text).toEqual(['release hooks/overtaken']);
-  expect(flat(run)).toContain('release answers done although one of its writes has failed');
+  expect(flat(run)).toContain('let release check the result of each request or write');
 });
 
 test.each(['exits', 'waits for a lease'])('a lookup that %s after an error passes', async (trait) => {

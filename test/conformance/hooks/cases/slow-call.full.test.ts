@@ -49,7 +49,7 @@ describe.each([
   test('fails if the write is not fenced', KNOWN, async () => {
     const unfenced = await run('unfenced', options);
     await expectCaught(LEASE_BUGS.unfenced, async () => unfenced);
-    expect(flat(unfenced)).toMatch(/6 minutes pass.*a lock or a lease expires/);
+    expect(flat(unfenced)).toMatch(/6 minutes pass.*it fails if minutes pass during/);
   });
 
   test.each(['fenced', 'impatient'])('passes if the wallet is %s', async (design) => {
@@ -135,7 +135,7 @@ const polling =
 test('a poll whose timeout is taken for a refusal fails', KNOWN, async () => {
   const run = await runConformance('hooks', polling('refused'), await slowService());
   expect(blamedIn(run.result), run.text).toEqual(['post hooks/refused-without-reason']);
-  expect(flat(run)).toContain('answers refused once its own time is up');
+  expect(flat(run)).toContain('when a deadline or the last poll has passed');
 });
 
 test('a poll that answers unknown at its deadline passes', async () => {

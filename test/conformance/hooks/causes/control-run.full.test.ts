@@ -1,10 +1,11 @@
 /** An interruption is blamed only if the same calls go well without it. */
+import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { type CreateHooks, type HookFields, runConformance } from '../../../../index.ts';
 import { booksIn, ledger, wallet } from '../file-wallet.ts';
 import { flat } from '../provider/adapter.ts';
-import { blamedIn, testFile } from '../run.ts';
+import { blamedIn, factsIn, testFile } from '../run.ts';
 
 type Reserve = (fields: HookFields) => unknown;
 const withReserve =
@@ -29,7 +30,22 @@ test.concurrent('a cent that one amount loses is not blamed on the race in which
     withReserve((right, fields) => right(fields.act.amount === 1903 ? oneLess(fields) : fields)),
   );
   expect(run.result.cases[0]?.reasons).toMatchObject([{ code: 'hooks/wrong-balance', facts: { after: 'plain call' } }]);
-  expect(flat(run)).toContain('the amount is rounded');
+});
+
+test.concurrent('a cent that one amount loses is not blamed on the wait before it', async () => {
+  const rounding: CreateHooks = async (setting) => {
+    const hooks = Object(await wallet()(setting));
+    async function post(fields: HookFields) {
+      const response = await hooks.post(fields);
+      const books = booksIn(setting.dataDir);
+      books.free[String(fields.act.account)] = 1_000_000 - Number(fields.act.amount) - 1;
+      writeFileSync(`${setting.dataDir}/books`, JSON.stringify(books));
+      return response;
+    }
+    return { ...hooks, post };
+  };
+  const { result, text } = await runConformance('hooks', rounding, { ledger, cases: ['hooks-hold-lasts'] });
+  expect(factsIn(result), text).toMatchObject({ hook: 'post', after: 'plain call' });
 });
 
 test.concurrent('a cent that only a race loses is blamed on the race', async () => {
@@ -62,7 +78,7 @@ test.concurrent('a control that fails in another way keeps the name by which a b
   ]);
 });
 
-test.concurrent('a release that reserves anew under a forgotten key is told so', async () => {
+test.concurrent('a release that reserves anew under a forgotten key is seen to do so', async () => {
   const connector = { run: 'node connector.mjs asks', port: 'env:PORT' };
   const bank = { env: 'BANK_URL', key: 'header:Idempotency-Key', has: ['key-forgotten'] };
   const hold = {
@@ -73,9 +89,8 @@ test.concurrent('a release that reserves anew under a forgotten key is told so',
     read: 'GET /holds/:id',
   };
   const file = { version: 3, services: { connector, bank }, effects: { hold }, without: ['kill-before', 'kill-after'] };
-  expect(flat(await testFile(file, { cases: ['hooks-reserve-meets-faults'] }))).toContain(
-    'release makes a second reservation',
-  );
+  const { result, text } = await testFile(file, { cases: ['hooks-reserve-meets-faults'] });
+  expect(factsIn(result), text).toMatchObject({ moved: 'a new reservation' });
 });
 
 test.concurrent('an exception of several lines is shown on one', async () => {

@@ -40,7 +40,7 @@ describe.each(['postgres', 'mysql'] as const)('a service on %s', (kind) => {
   ])('fails with its %s', KNOWN, async (design, hook, blamed) => {
     const run = await tested(design, [hook]);
     expect(blamedIn(run.result), run.text).toEqual([expect.stringMatching(blamed)]);
-    expect(flat(run)).toContain(`${hook} reads from the read replica`);
+    expect(flat(run)).toContain(`the read replica lacks the last write during ${hook}`);
   });
 
   test('passes if only its ledger and a first try of lookup read from the replica', KNOWN, async () => {

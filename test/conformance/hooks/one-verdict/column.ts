@@ -1,13 +1,17 @@
 /** The tests of one route of `table.json`. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { ConformanceResult } from '../../../../properties/results/result.ts';
 import type { Route } from '../../../../scripts/verdict-table.ts';
 import { KNOWN } from '../../../known.ts';
 import { searchRows, searchTest, seedOr } from '../../../search.ts';
 import { type OpenRoute, openRoute } from './routes.ts';
 import { TABLE } from './table.ts';
 
-const causeIn = (report: string): string | undefined =>
-  /^ *Cause\b(.*?)^ *Fix\b/ms.exec(report)?.[1]?.replace(/\s+/g, ' ');
+/** Such as "hooks/wrong-balance after rival of another key, another replica". */
+function reasonIn({ cases }: ConformanceResult): string {
+  const { code, facts } = cases[0]?.reasons?.[0] ?? {};
+  return `${code} after ${facts?.after}, ${facts?.needs}`;
+}
 
 export function testColumn(route: Route): void {
   const seed = seedOr(1);
@@ -29,10 +33,10 @@ export function testColumn(route: Route): void {
       });
       continue;
     }
-    test(`${bug} fails in ${cell.case}, with its cause`, KNOWN, async () => {
+    test(`${bug} fails in ${cell.case}, for its reason`, KNOWN, async () => {
       const { result, text } = await runCase();
       expect(result.cases, text).toMatchObject([{ id: cell.case, verdict: { verdict: 'failed' } }]);
-      expect(causeIn(text), text).toContain(cell.cause);
+      expect(reasonIn(result), text).toMatch(new RegExp(cell.reason));
     });
     searchTest(`${bug} fails the default run`, async () => {
       const { result, text } = await wallet.run(bug, cell.form, { replicas, seed, failFast: true });

@@ -8,7 +8,7 @@ test.each(ROUTES)('on the route %s, each bug has a case of the suite or cannot e
   const cells = Object.values(TABLE.bugs).map(({ routes }) => routes[route]);
   const ids = HOOKS_CASES.map(({ id }) => id);
   expect(cells.filter((cell) => !('impossible' in cell || ids.includes(cell.case)))).toEqual([]);
-  expect(cells.filter((cell) => 'cause' in cell).length).toBeGreaterThanOrEqual(12);
+  expect(cells.filter((cell) => 'reason' in cell).length).toBeGreaterThanOrEqual(12);
 });
 
 test.each(ROUTES)('the route %s has a test file and several right designs', (route) => {

@@ -31,7 +31,7 @@ test.concurrent.each([
 ])('a %s connector at a bank without %j', async (style, without, blamed) => {
   const { exitCode, result, text } = await tested(style, { without }, 'post-meets-faults');
   expect([exitCode, blamedIn(result)], text).toEqual([blamed.length, blamed]);
-  expect(text.includes('the state in a reply is misread')).toBe(blamed.length > 0);
+  expect(text.includes('read the state in the reply')).toBe(blamed.length > 0);
 });
 
 test('a connector that reads the state is not blamed', async () => {

@@ -248,7 +248,7 @@ describe('in an effects file', () => {
   test('requests to an `upstream` meet faults', async () => {
     const newKey = editedAdapter('() => authorize(fields, fields.key)', '() => authorize(fields, crypto.randomUUID())');
     expect(flat(await run(newKey, { upstream: provider }, 'reserve-meets-faults'))).toMatch(
-      /FAIL the hook reserve .*a new idempotency key/,
+      /FAIL the hook reserve .*derive each idempotency key/,
     );
     expect((await run(right, { upstream: provider }, 'lookup-meets-faults')).text).toContain('held: 1 passed');
   });

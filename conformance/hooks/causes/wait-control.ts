@@ -1,0 +1,28 @@
+/**
+ * A failure that comes after a wait, or among many orders, need not have anything to do with those: `post` may round just that amount
+ * wrongly. So a control run repeats the calls at once, and of many orders only those of the failed one.
+ */
+
+import { type Failure, withSimplerRun } from '../record/counterexample.ts';
+import type { HooksTrial } from '../trial/trial.ts';
+import { callsToRepeat, Twins } from './twins.ts';
+
+export async function explainByWaitOrVolume(trial: HooksTrial, failure: Failure): Promise<Failure> {
+  const { circumstances, violation, order } = failure;
+  const twins = new Twins(trial);
+  const calls = callsToRepeat(failure).filter((called) => circumstances.after === 'wait' || called.order === order);
+  const { hasPassed, counterexamples } = await trial.controlRun(async () => {
+    trial.driver.beginTrace();
+    await twins.repeat(calls);
+    await trial.money.compareAll();
+  });
+  /** Without the wait, no hold has expired, so the calls may be wrong in other ways that prove nothing. */
+  const simpler = counterexamples.find(
+    (each) => each.violation.hook === violation.hook && each.violation.code === violation.code,
+  );
+  const explained = simpler === undefined ? failure : withSimplerRun(failure, simpler);
+  await twins.releaseHolds();
+  return hasPassed && calls.length > 0
+    ? { ...failure, circumstances: { ...circumstances, control: 'passed' } }
+    : explained;
+}
