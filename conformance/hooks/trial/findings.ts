@@ -12,6 +12,8 @@ interface WithdrawnFailure {
 /** What has gone wrong in a play with the default replicas. */
 interface TroubleOnReplicas {
   readonly saw: string;
+  /** The broken rule, if the trouble was a violation. */
+  readonly rule: string | undefined;
   /** The processes have not all started. */
   readonly isOfStart: boolean;
 }

@@ -1,15 +1,13 @@
-/**
- * Keeps the default replicas from blaming a program that is right as one process, such as one whose lock is a mutex. If a case goes wrong
- * on replicas that the user has not asked for, it is played again without them. What goes wrong there too counts as usual. Otherwise the
- * run gets the warning `needs-one-replica`, and its later cases have one process.
- */
+/** Carries out the plays of `further-plays.ts`, and gives the warnings in which they may end. */
 import { PlayAgain, type Trial } from '../../harness/trial.ts';
 import { NotApplicable, NotReached } from '../../io/could-not-run.ts';
-import type { Play } from '../fixture/play.ts';
+import type { AttemptId, Play } from '../fixture/play.ts';
 import type { Failure } from '../record/counterexample.ts';
+import { RULE_OF } from '../record/violation.ts';
 import type { HooksSetup } from '../setup/setup.ts';
 import type { HooksDriver } from './driver.ts';
 import type { Findings } from './findings.ts';
+import { playAfterPass, playAfterTrouble, playAt } from './further-plays.ts';
 
 /** The parts of a trial that this file uses. */
 interface TrialOnReplicas extends Pick<Trial, 'timeoutFactor' | 'remark'> {
@@ -19,6 +17,7 @@ interface TrialOnReplicas extends Pick<Trial, 'timeoutFactor' | 'remark'> {
   readonly driver: HooksDriver;
   readonly failure: Failure | undefined;
   readonly findings: Findings;
+  readonly openAttempt: AttemptId | undefined;
   playAgain(why: string, changes: Partial<Play>): never;
 }
 
@@ -44,15 +43,30 @@ export function playAgainOnOneProcess(trial: TrialOnReplicas, error: unknown, { 
   if (mayBeLate && trial.timeoutFactor === 1) return;
   const message = error instanceof Error ? error.message : String(error);
   const saw = failure?.violation.saw ?? trial.driver.fixture.withoutSecrets(message);
-  trial.findings.troubleOnReplicas = { saw, isOfStart };
-  trial.playAgain(saw, { isOneProcess: true });
+  trial.findings.troubleOnReplicas = { saw, isOfStart, rule: failure && RULE_OF[failure.violation.hook] };
+  trial.playAgain(saw, isOfStart ? playAt('last', undefined) : playAfterTrouble(trial.play, trial.openAttempt));
+}
+
+/** Call this if a trial has ended without a failure. It returns if that is the verdict of the case. */
+export function playOnUnlessSettled(trial: TrialOnReplicas): void {
+  const changes = playAfterPass(trial.play);
+  warnOfReplicas(trial);
+  if (changes === undefined) return;
+  /** What this play has left out is no gap of the case. */
+  if (trial.play.onlyAttempt !== undefined) trial.findings.gaps.clear();
+  trial.playAgain('the failure of an earlier play has not come again', changes);
 }
 
 /** Call this once a trial has got past the point at which an earlier one may have gone wrong on the replicas. */
 export function warnOfReplicas(trial: TrialOnReplicas): void {
   const { findings, caseId, setup } = trial;
   const trouble = findings.troubleOnReplicas;
-  if (trouble === undefined || !trial.play.isOneProcess) return;
+  if (trouble === undefined) return;
+  if (trial.play.replicaStage === 'all again' && trouble.rule !== undefined) {
+    const text = `${caseId} failed once, and passed when it was repeated with one process and with two: ${trouble.saw}`;
+    trial.remark('violated-once', text, { subject: trouble.rule, rules: [trouble.rule] });
+  }
+  if (trial.play.replicaStage !== 'last') return;
   findings.needsOneProcess = true;
   const what = trouble.isOfStart
     ? 'one process starts, and two do not'

@@ -81,7 +81,7 @@ export const SUITE_ADVICE = {
   },
   'needs-one-replica': {
     tried:
-      'With a `database` and a `ledger`, the suite runs two processes of the hooks or of your service. A case failed with two and passed with one, or the second process did not start.',
+      'With a `database` and a `ledger`, the suite runs two processes of the hooks or of your service. A case failed twice with two and passed twice with one, or the second process did not start.',
     why: 'A mutex or a cache in memory protects only one process. With a second one, also during a rolling deployment, the same funds can be spent twice.',
     repair:
       'Set `replicas: 2` to see the failure with its cause, and move the lock or the state into the database. If production never runs two processes, set `replicas: 1`: as an option for the hooks, and in `provider` for the service.',
@@ -95,7 +95,7 @@ export const SUITE_ADVICE = {
   },
   'violated-once': {
     tried:
-      'A case broke a rule in a way that a slow machine cannot explain. The case passed when the suite repeated it on a new process with longer timeouts.',
+      'A case broke a rule in a way that a slow machine cannot explain. The case passed when the suite repeated it on a new process, with longer timeouts or with the same replicas.',
     why: 'The violation has happened, so it can happen in production. The usual cause is a race that does not show in every run.',
     repair:
       'Read the failure in the message, and repeat its case with `--case ID` or the option `cases`. Do not accept the warning until you have found a cause outside the program.',

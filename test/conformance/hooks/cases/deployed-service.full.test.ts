@@ -205,6 +205,13 @@ test('a violation that does not repeat on two replicas is not blamed on them', a
   expect(factsIn(run.result)).not.toHaveProperty('needs');
 });
 
+test('a violation that comes once on the default replicas does not ask for one replica', async () => {
+  let deposits = 0;
+  const deposit: Ledger['deposit'] = (setting) => (++deposits === 2 ? undefined : ledger.deposit?.(setting));
+  const run = await tested('', ['reserve-statements'], { replicas: undefined, ledger: { ...ledger, deposit } });
+  expect([run.exitCode, warningsIn(run.result)], run.text).toEqual([2, ['violated-once:HOOK-RESERVE']]);
+});
+
 test('a top-up stays within maxFunds', async () => {
   const fundsAfterTopUps: number[] = [];
   const deposit: Ledger['deposit'] = async (setting) => {

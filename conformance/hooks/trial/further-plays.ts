@@ -1,0 +1,36 @@
+/**
+ * Decides how a case is played again after it has gone wrong. Two rules apply.
+ *
+ * A further play first makes only the attempt that has failed. If that fails again, the case has its verdict, and the hundreds of calls
+ * before that attempt are saved.
+ *
+ * The default replicas must not blame a program that is right as one process, such as one whose lock is a mutex. But a bug that shows by
+ * luck must not be blamed on the replicas either. So what goes wrong on replicas that the user has not asked for goes through these stages:
+ *
+ * | Stage | Processes | Attempts | If it goes wrong | If it passes |
+ * | --- | --- | --- | --- | --- |
+ * | `alone` | one | the failed one | the case fails | `again` |
+ * | `again` | two | the failed one | `last` | `all again` |
+ * | `all again` | two | all | `last` | the warning `violated-once` |
+ * | `last` | one | all | the case fails | the warning `needs-one-replica`, and later cases have one process |
+ */
+import type { AttemptId, Play } from '../fixture/play.ts';
+
+type Stage = NonNullable<Play['replicaStage']>;
+
+export function playAt(replicaStage: Stage, failedAttempt: AttemptId | undefined): Partial<Play> {
+  const isOneProcess = replicaStage === 'alone' || replicaStage === 'last';
+  const hasAllAttempts = replicaStage === 'all again' || replicaStage === 'last';
+  return { replicaStage, isOneProcess, onlyAttempt: hasAllAttempts ? undefined : failedAttempt };
+}
+
+/** Returns the play that follows one which has gone wrong on the default replicas. */
+export const playAfterTrouble = ({ replicaStage }: Play, failedAttempt: AttemptId | undefined): Partial<Play> =>
+  playAt(replicaStage === undefined ? 'alone' : 'last', failedAttempt);
+
+/** Returns the play that follows one which has passed, or undefined if that pass is the verdict of the case. */
+export function playAfterPass({ replicaStage, onlyAttempt }: Play): Partial<Play> | undefined {
+  if (replicaStage === 'alone') return playAt('again', onlyAttempt);
+  if (replicaStage === 'again') return playAt('all again', onlyAttempt);
+  return onlyAttempt === undefined ? undefined : { onlyAttempt: undefined };
+}
