@@ -22,7 +22,8 @@ function resultOfSqlite(method: string, returned: unknown): Partial<SqliteEntry>
 }
 
 export class NodeTracer {
-  private readonly origins = new Origins();
+  private readonly isTraced: () => boolean;
+  private readonly origins: Origins;
   private readonly log: number;
   private readonly unwrappers: (() => void)[] = [];
   /** What was last logged for each socket, and how many bytes had come back by then. */
@@ -31,7 +32,10 @@ export class NodeTracer {
   private readonly connections = new WeakMap<DatabaseSync, string>();
   private isClosed = false;
 
-  constructor(logPath: string) {
+  /** `isTraced` says whether the code that is running is the user's, if the harness shares the process. */
+  constructor(logPath: string, isTraced = (): boolean => true) {
+    this.isTraced = isTraced;
+    this.origins = new Origins(isTraced);
     this.log = openSync(logPath, 'a');
     this.add({ type: 'start' });
     this.wrap(Socket.prototype, 'write', (socket, _values, proceed) => {
@@ -55,10 +59,10 @@ export class NodeTracer {
   /** If other code wraps the method afterwards, this wrapper stays, and does nothing. */
   private wrap(owner: object, name: string, around: Around): void {
     const [method, wasOwn] = [Reflect.get(owner, name) as Method, Object.hasOwn(owner, name)];
-    const isClosed = (): boolean => this.isClosed;
+    const isActive = (): boolean => !this.isClosed && this.isTraced();
     const wrapper: Method = function (...values) {
       const proceed = (): unknown => method.apply(this, values);
-      return isClosed() ? proceed() : around(this, values, proceed);
+      return isActive() ? around(this, values, proceed) : proceed();
     };
     Reflect.set(owner, name, wrapper);
     this.unwrappers.push(() => {

@@ -3,7 +3,7 @@
  * stack: an ORM first awaits a connection, and a query builder starts only when it is awaited. So each promise, tick and timer remembers the
  * stack that has made it, and the one of them that was running then. The *origin* is the first stack in that chain with a line of the user.
  */
-import { createHook, executionAsyncResource } from 'node:async_hooks';
+import { type AsyncHook, createHook, executionAsyncResource } from 'node:async_hooks';
 import { ownFramesIn } from '../../io/thrown.ts';
 import { type Frame, MOST_FRAMES } from './entries.ts';
 
@@ -24,9 +24,15 @@ const HANDS_CONNECTION_ON = /^\s+at \S*(?:\b|_)release(?:Connection)? .*\/node_m
 
 export class Origins {
   private readonly links = new WeakMap<object, Link>();
-  private readonly hook = createHook({
-    init: (_id, type, _trigger, resource) => void this.links.set(resource, this.linkOfNow(!FOR_ONE_TASK.has(type))),
-  }).enable();
+  private readonly hook: AsyncHook;
+
+  /** A stack for each promise is dear, so it is kept only while `isTraced` returns true. */
+  constructor(isTraced: () => boolean) {
+    const init = (_id: number, type: string, _trigger: number, resource: object): void => {
+      if (isTraced()) this.links.set(resource, this.linkOfNow(!FOR_ONE_TASK.has(type)));
+    };
+    this.hook = createHook({ init }).enable();
+  }
 
   /**
    * Returns the frames of the origin. Returns undefined if that is not certain, as in the callback of a socket, where a driver goes on with

@@ -2,6 +2,7 @@
  * The harness's end of the log that traced programs write. A program adds its entry before it sends, and a relay asks after it has
  * received, so the latest entry of a port is that of the statement which has just arrived.
  */
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { closeSync, copyFileSync, mkdtempSync, openSync, readSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
@@ -29,6 +30,7 @@ export class SourceLog {
   private readonly ofSqlite: SqliteEntry[] = [];
   private starts = 0;
   private ofThisProcess: NodeTracer | undefined;
+  private readonly tracedWork = new AsyncLocalStorage<true>();
   private isClosed = false;
 
   /** The log gets a folder inside `parent`, which its owner removes. The programs must be allowed to write there. */
@@ -47,9 +49,11 @@ export class SourceLog {
     return { ...withPreload(env, nodeScript), PYTHONPATH, [LOG_VARIABLE]: this.path };
   };
 
-  /** For hooks that are a function. */
-  traceThisProcess(): void {
-    this.ofThisProcess ??= new NodeTracer(this.path);
+  /** Traces this work, and all that it starts. That is for hooks in this process, beside which other cases may run. */
+  inside<Result>(work: () => Result): Result {
+    if (this.isClosed) return work();
+    this.ofThisProcess ??= new NodeTracer(this.path, () => this.tracedWork.getStore() === true);
+    return this.tracedWork.run(true, work);
   }
 
   /** True if some process of Node or Python is traced. */
