@@ -39,6 +39,8 @@ export interface TrialSettings<Tested extends TargetBase = TargetBase> {
   readonly skipsPowerCut?: boolean;
   /** The user has asked by `verbose` for all values of the statements in a report. */
   readonly showsValues?: boolean;
+  /** No report shows this trial, as none shows a step of shrinking, so its failure needs no lines of code. */
+  readonly isUnreported?: boolean;
   /** Gets the messages of each trial that has failed or could not run. */
   readonly onTranscript?: (id: string, transcript: Transcript) => void;
 }

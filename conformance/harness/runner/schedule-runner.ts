@@ -37,7 +37,7 @@ interface RunOptions {
   /** Draws the faults while the first trial runs, in place of those of the schedule. A retry repeats the drawn faults. */
   readonly drawingInjector?: Injector<string>;
   readonly reuse?: ReuseSlot;
-  /** True for only one trial, whose failure may then be due to a busy machine. */
+  /** True for only one trial, whose failure may then be due to a busy machine, and is not reported. */
   readonly skipsRetries?: boolean;
 }
 
@@ -70,7 +70,9 @@ export class ScheduleRunner {
     const source = this.caseSourceOf(id, schedule, options.drawingInjector);
     const { testCase, result, facts, transcript } =
       options.skipsRetries === true
-        ? await state.lock.shared(() => runPlays(source, context))
+        ? await state.lock.shared(() =>
+            runPlays(source, { ...context, settings: { ...context.settings, isUnreported: true } }),
+          )
         : await runCase(source, context, state);
 
     // Later schedules need to know only whether the target works, whether they are still worth running, and how far its clock has come.

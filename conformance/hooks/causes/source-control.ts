@@ -40,7 +40,7 @@ function isWorthRepeating({ driver, canKill, options, findings }: HooksTrial): b
   const { fixture } = driver;
   const mayHaveSteps = fixture.stores.length > 0 || driver.hasSentRequests || fixture.hasFiles;
   const mayRepeat = canKill && options.power === undefined && fixture.problem === undefined;
-  return mayHaveSteps && mayRepeat && !findings.callsOtherMachine;
+  return mayHaveSteps && mayRepeat && options.isUnreported !== true && !findings.callsOtherMachine;
 }
 
 async function repeatNote(trial: HooksTrial, note: Note, { violation }: Failure): Promise<void> {
@@ -55,6 +55,7 @@ async function repeatNote(trial: HooksTrial, note: Note, { violation }: Failure)
   driver.note('timer', note.text);
   await clock.jump(note.skippedMs);
   await jobs.skip(AFTER_JUMP_MS);
+  driver.fixture.collectStatements();
   const { hook, code, moment } = violation;
   if (code === 'hooks/hold-ends-early') await money.compareAll({ hook, code }, moment);
 }

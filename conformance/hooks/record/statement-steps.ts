@@ -26,6 +26,9 @@ export interface StatementStep {
 /** Of the settings that a client sends, only these bear on what a transaction does. */
 const SETTING_THAT_MATTERS = /\b(savepoint|isolation|xa)\b/i;
 
+/** Of equal transactions that name no order and come between calls, so many of the latest are kept. */
+const MOST_REPEATS = 2;
+
 export const wasInterrupted = ({ fault, wasHeld }: StatementRecord): boolean => fault !== undefined || wasHeld === true;
 
 const isUpkeep = ({ statement }: OwnedStatement): boolean =>
@@ -75,9 +78,19 @@ function stepsOfTransaction(transaction: readonly OwnedStatement[]): readonly St
   }));
 }
 
+/** A worker may write its heartbeat thousands of times while time is skipped. */
+function withoutOlderRepeats(transactions: readonly (readonly OwnedStatement[])[]) {
+  const isRoutine = ({ namedBy, isDuringCall, statement }: OwnedStatement): boolean =>
+    namedBy === undefined && !isDuringCall && !wasInterrupted(statement);
+  const routines = transactions.filter((transaction) => transaction.every(isRoutine));
+  const byShapes = Map.groupBy(routines, (transaction) => transaction.map(({ statement }) => statement.shape).join());
+  const older = new Set([...byShapes.values()].flatMap((repeats) => repeats.slice(0, -MOST_REPEATS)));
+  return transactions.filter((transaction) => !older.has(transaction));
+}
+
 /** Returns the steps in no particular order. */
 export const statementStepsOf = (trace: Trace, names: Names): readonly StatementStep[] =>
-  transactionsOf(trace, names).flatMap(stepsOfTransaction);
+  withoutOlderRepeats(transactionsOf(trace, names)).flatMap(stepsOfTransaction);
 
 /** Returns the earlier step with the COMMIT of the later one, or undefined if the two must stay apart. */
 export function joinedWithCommit(earlier: StatementStep, { owned }: StatementStep): StatementStep | undefined {

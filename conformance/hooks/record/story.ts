@@ -6,6 +6,7 @@
  * the update of an account counts before the record of a key. If nothing has changed them, it is the fault, the wait or the kill. If a
  * response is wrong, that response is marked.
  */
+import { tablesOf } from '../../harness/stores/statements.ts';
 import { hookFor } from '../../kit/sink/hooks.ts';
 import { isProbe } from './calls.ts';
 import type { Counterexample } from './counterexample.ts';
@@ -80,6 +81,31 @@ function mayHaveEndedHold(step: Step): boolean {
   return step.owned.orders.some((order) => order !== called.order && order.phase === 'held');
 }
 
+/** A statement with several tables does not tell which of them has the key. */
+function tableOf({ owned: { statement } }: StatementStep): string | undefined {
+  const { names } = tablesOf(statement.shape, isWrite(statement) ? 'write' : 'read');
+  return names.length === 1 ? names[0] : undefined;
+}
+
+/**
+ * Returns the last update of an account, or else the last change. An ORM finds a row by its id, so an account is known by its table, in which
+ * no statement has had a key. A change without any name may be the heartbeat of a worker, and counts only if there is no other.
+ */
+function likeliestChange(changes: readonly StatementStep[], all: readonly StatementStep[]): StatementStep | undefined {
+  const tablesWithKeys = new Set(all.flatMap((step) => (step.owned.hasOwnKey && tableOf(step)) || []));
+  const isOfAccount = (step: StatementStep): boolean =>
+    step.owned.statement.kind === 'update' && !step.owned.hasOwnKey && !tablesWithKeys.has(tableOf(step) ?? '');
+  const named = changes.filter(({ owned }) => owned.namedBy !== undefined);
+  const duringCalls = changes.filter(({ owned }) => owned.isDuringCall);
+  return (
+    named.findLast(isOfAccount) ??
+    duringCalls.findLast(isOfAccount) ??
+    named.at(-1) ??
+    changes.findLast(isOfAccount) ??
+    changes.at(-1)
+  );
+}
+
 function stepThatHasChangedBooks(steps: readonly Step[], found: Counterexample): Step | undefined {
   const { violation, trace } = found;
   const suspects = steps.filter((step) => {
@@ -92,13 +118,11 @@ function stepThatHasChangedBooks(steps: readonly Step[], found: Counterexample):
   const statements = suspects.filter(isStatement);
   const lost = statements.findLast(({ owned: { statement } }) => statement.fault && statement.fault.effect !== 'now');
   const changes = statements.filter(({ isLasting }) => isLasting);
-  const ofAccount = changes.findLast(({ owned }) => owned.statement.kind === 'update' && !owned.hasOwnKey);
   const isMoneyMissing = violation.moved === 'too little';
   return (
     (isMoneyMissing ? lost : undefined) ??
     suspects.findLast((step) => step.type === 'request' && step.kind === 'effect') ??
-    ofAccount ??
-    changes.at(-1) ??
+    likeliestChange(changes, steps.filter(isStatement)) ??
     lost ??
     (violation.code === 'hooks/hold-ends-early' ? suspects.findLast(isWaitOrKill) : undefined)
   );
@@ -150,8 +174,9 @@ export function storyOf(found: Counterexample): Story {
   const { trace, violation } = found;
   const { names, steps } = plainStoryOf(trace);
   const events = found.events.flatMap((index) => trace.events[index] ?? []);
-  const changed = OF_BOOKS.includes(violation.code) ? stepThatHasChangedBooks(steps, found) : undefined;
-  const marked = changed ?? events.at(-1);
+  const ofBooks = (): Step | undefined =>
+    stepThatHasChangedBooks(steps, found) ?? events.findLast((event) => mayConcernAccount(event, found));
+  const marked = (OF_BOOKS.includes(violation.code) ? ofBooks() : undefined) ?? events.at(-1);
   const statements = statementsToShow(steps, new Set(events), marked, found);
   /** A statement names its call, so the start of that call needs no step. */
   const senders = new Set(statements.map(callOfStep));

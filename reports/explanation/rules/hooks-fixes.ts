@@ -20,6 +20,7 @@ const BALANCE: readonly Symptom[] = ['wrong-balance'];
 const RIVALS = ['concurrent copy', 'rival of its key', 'rival of another key', 'top-up'] as const;
 const FAULTS = ['lost request', 'late request', 'lost reply', 'error'] as const;
 const FAULTS_AND_KILLS = [...FAULTS, 'kill'] as const;
+const NO_FAULT_OR_RACE = ['plain call', 'repeat', 'late reserve', 'release without reservation', 'wait'] as const;
 const JOBS = ['of the call', 'timed'] as const;
 
 const ONE_STEP = 'one atomic step, such as a transaction, a script or a single update';
@@ -82,9 +83,9 @@ const ROWS: readonly (readonly [symptoms: readonly Symptom[], when: When, fix: s
   [[...ANY_SYMPTOM, 'posted-after-release'], { after: ['many orders'] },
     'find each record by `key` itself, or read every page of a list. Let reserve check each limit, since post must accept whatever reserve has promised'],
 
-  [BALANCE, { moved: ['another amount'] },
+  [BALANCE, { after: NO_FAULT_OR_RACE, moved: ['another amount'] },
     'let {hook} compute in whole minor units, and move exactly the amount of the act. If the difference is a fee, let `ledger.balance` add the expected fees to `free`'],
-  [BALANCE, { moved: ['more than the funds'] },
+  [BALANCE, { after: NO_FAULT_OR_RACE, moved: ['more than the funds'] },
     'let {hook} answer refused, also on a repeat, unless the funds less all open reservations cover the amount'],
   [BALANCE, { after: ['plain call'], response: ['refused', 'not now'] },
     'let {hook} undo all of its writes before it answers {response}'],

@@ -78,6 +78,21 @@ test('if money is missing, the statement that has met the fault is marked', () =
   );
 });
 
+test('an ORM updates rows by their ids, and the update of the account is marked, not that of the hold or a heartbeat', () => {
+  const script = new Script();
+  const order = script.order();
+  const end = script.call('reserve', order);
+  script.sql('a', 'BEGIN');
+  script.sql('a', 'SELECT id FROM holds WHERE key = $1', { parameters: [order.key], row: { id: '3' } });
+  for (const text of ['UPDATE accounts SET free = 9 WHERE id = 7', 'UPDATE holds SET n = 1 WHERE id = 3', 'COMMIT'])
+    script.sql('a', text);
+  end('done');
+  for (let beat = 0; beat < 50; beat++) script.sql('b', `UPDATE workers SET beat = ${beat}`);
+  const report = script.report(WRONG_BALANCE, order);
+  expect(report).toContain('> reserve(key-1)  UPDATE accounts SET free = 9 WHERE id = 7 → 1 row');
+  expect(report.filter((line) => line.includes('workers'))).toHaveLength(2);
+});
+
 test('a write that was rolled back is not marked', () => {
   const script = new Script();
   const order = script.order();
