@@ -61,7 +61,7 @@ function expectShort(output: string) {
   const gaps = output.match(/Not tested.*/g) ?? [];
   expect(gaps.length, output).toBeGreaterThan(0);
   expect(gaps).toEqual([...new Set(gaps)]);
-  expect(gaps.join(' ').split(' ').length, output).toBeLessThanOrEqual(120);
+  expect(gaps.join(' ').split(' ').length, output).toBeLessThanOrEqual(100);
   expect(Number(/(\d+) skipped/.exec(output)?.[1]), output).toBeLessThanOrEqual(6);
 }
 

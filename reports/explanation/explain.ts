@@ -1,7 +1,7 @@
 /** Turns the evidence of one failure into an explanation: harm, steps, cause, fix, and the command that replays it. */
 import type { RuleReason } from '../../properties/results/reasons/index.ts';
 import { stepText } from '../../properties/results/step-grammar.ts';
-import type { Timeline } from '../../properties/results/timeline.ts';
+import type { SourceLine, Timeline } from '../../properties/results/timeline.ts';
 import { type Step, stepNumbers } from '../../properties/results/timeline-steps.ts';
 import type { Evidence } from '../check.ts';
 import { withProvider } from '../html/page/provider.ts';
@@ -79,6 +79,11 @@ function explanationOf(evidence: Evidence): Explanation {
     ...(evidence.timeline?.codeFrame && { codeFrame: evidence.timeline.codeFrame }),
     replay: evidence.replay,
   };
+}
+
+/** Returns the line at which a CI system shows the failure. Such a system knows no file outside the project. */
+export function lineInProject({ codeFrame }: Explanation): SourceLine | undefined {
+  return codeFrame === undefined || /^(\.\.|[a-z]:)?[/\\]/i.test(codeFrame.file) ? undefined : codeFrame;
 }
 
 // Harm, cause and fix.

@@ -1,5 +1,5 @@
 /** The explanation of a failure, and the count of a run's checks, which every format shows alike. */
 export { type Cause, causesOf, inCauseOrder, isExplained } from './causes.ts';
 export { harmOfRules } from './diagnosis.ts';
-export { type Explanation, explain } from './explain.ts';
+export { type Explanation, explain, lineInProject } from './explain.ts';
 export { countedChecks, OUTCOMES, type Outcome, outcomeOf, summedClauses, tallyOf, tallyText } from './tally.ts';

@@ -6,7 +6,7 @@
 import { isWarning } from '../../properties/results/remarks/index.ts';
 import { counted, oneLine, truncated } from '../characters.ts';
 import { shownNameOf } from '../comparison-checks.ts';
-import { causesOf, isExplained } from '../explanation/index.ts';
+import { causesOf, isExplained, lineInProject } from '../explanation/index.ts';
 import { PLAIN } from '../paint.ts';
 import { warningText } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
@@ -47,9 +47,10 @@ function errorsOf(run: RunRecord): readonly string[] {
   if (open.length === 0) return [];
   const { artifact } = run.header;
   const causes = causesOf(checks).map((cause) => {
-    const { check, evidence } = cause.example;
+    const { check, evidence, explanation } = cause.example;
     const lines = causeLines([cause], PLAIN, false).slice(0, -1);
-    return command('error', evidence.file ?? artifact, `violated: ${shownNameOf(check)}`, lines);
+    const { file = evidence.file ?? artifact, line } = lineInProject(explanation) ?? {};
+    return command('error', file, `violated: ${shownNameOf(check)}`, lines, line);
   });
   const others = open
     .filter((check) => !isExplained(check))
@@ -62,8 +63,10 @@ function command(
   file: string | null,
   title: string,
   lines: readonly string[],
+  lineInFile?: number,
 ): string {
-  const place = file === null || file === '' ? '' : `file=${property(oneLine(file))},`;
+  const place =
+    file === null || file === '' ? '' : `file=${property(oneLine(file))},${lineInFile ? `line=${lineInFile},` : ''}`;
   const message = lines.map((line) => truncated(oneLine(line), LONGEST_LINE)).join('\n');
   return `::${kind} ${place}title=${property(truncated(oneLine(title), LONGEST_TITLE))}::${data(message)}\n`;
 }

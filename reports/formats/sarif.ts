@@ -1,5 +1,5 @@
 /**
- * SARIF 2.1.0 for code scanning. Violations are findings that point at the run's own file. Checks that could not be
+ * SARIF 2.1.0 for code scanning. Violations are findings that point at their line of code, or else at the run's own file. Checks that could not be
  * judged are not findings: each makes the invocation unsuccessful and adds a notification, so that an empty list is
  * never taken for a pass.
  */
@@ -8,7 +8,7 @@ import { isWarning } from '../../properties/results/remarks/index.ts';
 import { counted, oneLine, truncated } from '../characters.ts';
 import type { Check, Evidence } from '../check.ts';
 import { causesOf, repeatedFailures } from '../explanation/causes.ts';
-import type { Explanation } from '../explanation/index.ts';
+import { type Explanation, lineInProject } from '../explanation/index.ts';
 import { warningText } from '../remarks.ts';
 import { remarksOfRun } from '../run/about.ts';
 import type { RunRecord } from '../run/record.ts';
@@ -230,12 +230,13 @@ function messageOf({ check, evidence, explanation }: Finding): string {
   return lines.map(plain).join('\n');
 }
 
-/** GitHub requires a line. A finding is about the behaviour of the whole file, so it has the first. */
-function locationOf({ evidence }: Finding, uri: string): object {
+/** GitHub requires a line. A finding without one is about the behaviour of the whole file, so it has the first. */
+function locationOf({ evidence, explanation }: Finding, uri: string): object {
+  const { file = evidence?.file ?? '', line = 1 } = (explanation && lineInProject(explanation)) ?? {};
   const pointer =
     evidence?.where.name === 'pointer' && evidence.where.value.startsWith('/') ? evidence.where.value : '';
   return {
-    physicalLocation: { artifactLocation: { uri: uriOf(evidence?.file ?? '') || uri }, region: { startLine: 1 } },
+    physicalLocation: { artifactLocation: { uri: uriOf(file) || uri }, region: { startLine: line } },
     ...(pointer === '' ? {} : { logicalLocations: [{ fullyQualifiedName: pointer }] }),
   };
 }

@@ -14,8 +14,9 @@ export function standingAfter({ steps, oddities }: CheckupResult): 'well' | 'fai
   return bad.length === 0 ? 'well' : 'fails';
 }
 
-export function checkupText(result: CheckupResult, paint: Paint): string {
-  const { target, role, steps, oddities } = result;
+/** `command` tests the same target. There is none for a target that only the user's code has. */
+export function checkupText(result: CheckupResult, paint: Paint, command?: string): string {
+  const { target, steps, oddities } = result;
   const lines = steps.flatMap(({ step, ok, saw, fix }) => [
     ...(saw.trim() === '' ? [''] : wrapped(saw, WIDTH)).map((line, index) =>
       index === 0
@@ -24,7 +25,7 @@ export function checkupText(result: CheckupResult, paint: Paint): string {
     ),
     ...(fix === null ? [] : labelled('', STEP + 6, wrapped(`fix: ${fix}`, WIDTH).map(paint.cyan))),
   ]);
-  const command = `finality test ${role}`;
+  const next = command === undefined ? '' : `: ${oneLine(command)}`;
   return [
     paint.bold(`Checkup of ${oneLine(target)}`),
     ...indented(lines),
@@ -33,8 +34,8 @@ export function checkupText(result: CheckupResult, paint: Paint): string {
       : ['', paint.bold('Not in the contract'), ...indented(oddities.flatMap((each) => wrapped(each, WIDTH)))]),
     '',
     {
-      well: paint.green(`it can be tested: ${command}`),
-      fails: paint.red(`it can be tested, and what is BAD above fails there too: ${command}`),
+      well: paint.green(`it can be tested${next}`),
+      fails: paint.red(`it can be tested, and what is BAD above fails there too${next}`),
       unusable: paint.red('it cannot be tested yet'),
     }[standingAfter(result)],
   ].join('\n');

@@ -212,28 +212,34 @@ export class ConformanceRun {
     const unseen = survivesKill
       ? result.unseen.toSpliced(Number(this.role.name === 'hooks'), 0, survivesKill)
       : result.unseen;
-    const variables = hooksOptionsIn(options);
+    /** A function or a URL is left to a variable of the user's test. A number or a flag is written out. */
+    const given = Object.entries(options).filter(([name]) => hooksOptionsIn(options).includes(name));
+    const literals = Object.fromEntries(given.filter(([, value]) => ['number', 'boolean'].includes(typeof value)));
+    const variables = hooksOptionsIn(options).filter((name) => !(name in literals));
     const inCode = {
       ...(typeof input !== 'string' && { variable }),
-      options: optionsToRepeat(options, conceal.command),
+      options: { ...literals, ...optionsToRepeat(options, conceal.command) },
       ...(variables.length > 0 && { variables }),
     };
     return {
       ...result,
       target: this.shown,
       ...(flags.length > 0 && { options: flags.join(' ') }),
-      ...((this.place !== undefined || typeof input !== 'string' || variables.length > 0) && { inCode }),
+      ...((this.place !== undefined || typeof input !== 'string' || given.length > 0) && { inCode }),
       unseen: [...unseen, ...(isAbsent ? [NO_PROGRAM] : [])],
     };
   }
 
   finish(judged: ConformanceResult): Conformance {
     const { options, conceal } = this;
-    const [record, result, logs] = [this.open(), this.described(judged), [...this.logs.values()]];
+    const [record, result] = [this.open(), this.described(judged)];
     /** A saved schedule has only the options of the target, and not those that judge. */
     const schedules = savedSchedules({ ...result, options: targetOptionsIn(options, conceal.command) ?? '' });
+    const outcome = finishTest(record, { result, schedules }, options);
+    /** A case that has passed may have a log of an earlier play, which shows no failure. */
+    const logs = outcome.ok ? [] : [...this.logs.values()];
     if (record.isStored) for (const each of logs) written(logPath(each.id), logText(each));
-    return { ...finishTest(record, { result, schedules }, options), logs, schedules };
+    return { ...outcome, logs, schedules };
   }
 
   private open(target?: TargetBase): OpenRun {

@@ -4,6 +4,7 @@ import { examine } from '../../conformance/harness/runner/doctor.ts';
 import type { CreateHooks } from '../../conformance/kit/hooks/instance.ts';
 import type { AnyAct } from '../../conformance/kit/sink/hooks.ts';
 import type { CheckupResult } from '../../properties/results/result.ts';
+import { quoted, withOptions } from '../../reports/evidence.ts';
 import { checkupText, PLAIN, standingAfter } from '../../reports/index.ts';
 import { EXIT } from '../exit.ts';
 import { type Count, integerFrom } from '../inputs/documents.ts';
@@ -12,7 +13,7 @@ import { refuseIdle } from './given.ts';
 import type { AsRole, OptionsFor } from './options-for.ts';
 import type { Control, Outcome, ReportOptions } from './outcome.ts';
 import { type AnyTarget, type RoleName, roleFrom, type TargetInput, withTarget } from './target.ts';
-import type { TargetOptions } from './target-options.ts';
+import { type TargetOptions, targetOptionsIn } from './target-options.ts';
 import type { ModelOptions } from './tester.ts';
 import { testerNamed } from './testers.ts';
 
@@ -60,6 +61,19 @@ export async function doctor(
     const lives = { target, dataDir: scratch.folder(), responseTimeoutMs, version: VERSION, ...more };
     const result = { ...conceal(await examine(role.checkup(lives), lives)), target: target.name };
     const exitCode = signal?.aborted === true ? EXIT.interrupted : CODES[standingAfter(result)];
-    return { ok: exitCode === EXIT.held, exitCode, result, text: checkupText(result, options.paint ?? PLAIN) };
+    const command = typeof input === 'string' ? commandToTest(roleName, input, options, conceal.command) : undefined;
+    return { ok: exitCode === EXIT.held, exitCode, result, text: checkupText(result, options.paint ?? PLAIN, command) };
   });
+}
+
+function commandToTest(
+  role: string,
+  target: string,
+  options: DoctorOptions,
+  conceal: (text: string) => string,
+): string {
+  const { system, as } = options;
+  const ofModel = withOptions({ system: typeof system === 'string' ? system : undefined, as }).options;
+  const words = ['finality test', role, quoted(conceal(target)), ofModel, targetOptionsIn(options, conceal)];
+  return words.filter((word) => word !== undefined).join(' ');
 }

@@ -1,4 +1,4 @@
-/** The suites of one test file mostly have the same gaps, so only the first suite that has a gap prints it. */
+/** Keeps the output of a green suite short. The suites of one test file mostly have the same gaps, so only the first suite that has a gap prints it. */
 import { counted } from '../../reports/characters.ts';
 import type { SuitePlace } from './test-runner.ts';
 
@@ -27,4 +27,18 @@ export function withoutRepeats(gaps: readonly string[], title: string, place: Su
   }
   const references = [...repeatsOfSuite].map(([other, count]) => `${counted(count, 'gap')} that "${other}" has named`);
   return [...newGaps, ...references];
+}
+
+/** A green run prints at most so many words, since a longer text is not read. */
+const MOST_WORDS = 100;
+
+const wordsIn = (lines: readonly string[]): number => lines.join(' ').split(/\s+/).length;
+
+/** Returns as many of the first lines as fit, and a line that counts the others. The largest gap comes first. */
+export function withinWordLimit(lines: readonly string[]): readonly string[] {
+  for (let count = lines.length; ; count--) {
+    const more = `\`verbose: true\` prints ${counted(lines.length - count, 'more gap or note', 'more gaps and notes')}.`;
+    const shown = count === lines.length ? lines : [...lines.slice(0, count), more];
+    if (count === 0 || wordsIn(shown) <= MOST_WORDS) return shown;
+  }
 }

@@ -22,7 +22,7 @@ import { InputError } from '../input-error.ts';
 import { KEEPS_ITS_VERDICT, type Ruling } from '../store/gating.ts';
 import { ConformanceRun } from './conformance.ts';
 import type { ConformanceOptions } from './conformance-plan.ts';
-import { withoutRepeats } from './named-gaps.ts';
+import { withinWordLimit, withoutRepeats } from './named-gaps.ts';
 import { optionsInProject, targetInProject } from './project-paths.ts';
 import { type AnyTarget, type RoleName, roleFrom } from './target.ts';
 import type { SuitePlace } from './test-runner.ts';
@@ -63,7 +63,7 @@ const NOT_IN_SHORT_RUN: Verdict = { is: 'skipped', text: 'the short run of this 
 const FAKE_TIMERS =
   'Fake timers are on. The harness keeps real ones, but the timers of your own code do not fire. If it waits for one, use vi.useFakeTimers({ shouldAdvanceTime: true }). In Jest, that option is advanceTimers.';
 
-/** Its stack is that of the vendor's exception, if there was one, so that the runner shows that code and not ours. */
+/** Its stack is that of the vendor's exception, or the line of the marked step, so that the runner shows that code and not ours. */
 function testFailure(message: string, frames: readonly string[] = []): Error {
   const stack = [`Error: ${message}`, ...frames.map((frame) => `    at ${resolve(frame)}`)].join('\n');
   return Object.assign(new Error(message), { stack });
@@ -82,8 +82,13 @@ function jointFailure(failures: readonly CaseFailure[]): Error {
   return Object.assign(new Error(message), { stack: `Error: ${message}${frames}` });
 }
 
-const framesOf = ({ example }: Cause): readonly string[] =>
-  example.evidence.reasons?.flatMap(({ facts: { stack } }) => (stack ? String(stack).split(', ') : [])) ?? [];
+function framesOf({ example: { evidence, explanation } }: Cause): readonly string[] {
+  const ofException =
+    evidence.reasons?.flatMap(({ facts: { stack } }) => (stack ? String(stack).split(', ') : [])) ?? [];
+  const { codeFrame } = explanation;
+  if (ofException.length > 0 || codeFrame === undefined) return ofException;
+  return [`${codeFrame.file}:${codeFrame.line}:${codeFrame.column ?? 1}`];
+}
 
 const whySkipped = ({ verdict, why }: Check): string =>
   verdict === 'violated' ? `it breaks only clauses that do not count at this level: ${why}` : why;
@@ -181,7 +186,8 @@ export class SuiteTests {
     const ownGaps = result.isShortRun === true ? allGaps.slice(0, 1) : [];
     const gaps = [...ownGaps, ...withoutRepeats(allGaps.slice(ownGaps.length), title, place)];
     const lines = [...gaps.map((gap) => `Not tested: ${gap}.`), ...textsOfKind('note').map((text) => `Note: ${text}.`)];
-    return lines.map((line) => withOptionNames(oneLine(line))).join('\n') || undefined;
+    const all = lines.map((line) => withOptionNames(oneLine(line)));
+    return (this.options.verbose === true ? all : withinWordLimit(all)).join('\n') || undefined;
   }
 
   private ruling(ofTest?: readonly Check[]): Ruling {

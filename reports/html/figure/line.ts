@@ -2,12 +2,15 @@
 
 import { aroundParty } from '../../../properties/results/step-grammar.ts';
 import type { Timeline, TimelineEvent } from '../../../properties/results/timeline.ts';
+import { placeOf } from '../../../properties/results/timeline-steps.ts';
 import { grouped } from '../../characters.ts';
 import { html, type Markup, name, type Part } from '../markup.ts';
 
 /** Some texts name their party themselves. */
-export function lineOf({ parties }: Timeline, { party, text, form, isOfAll }: TimelineEvent): Markup {
+export function lineOf({ parties }: Timeline, event: TimelineEvent): Markup {
+  const { party, text, form, isOfAll, sender, source } = event;
   if (isOfAll === true) return html`${text}`;
+  if (sender !== undefined) return html`<b>${name(sender)}</b> ${source && `${placeOf(source)} `}${text}`;
   const who = parties[party]?.name ?? '';
   const did = text.startsWith(`${who} `) ? text.slice(who.length + 1) : text;
   const [before, after] = aroundParty(form);

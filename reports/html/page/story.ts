@@ -2,8 +2,11 @@
 import type { Timeline } from '../../../properties/results/timeline.ts';
 import { stepNumbers } from '../../../properties/results/timeline-steps.ts';
 import type { Explanation } from '../../explanation/index.ts';
+import { codeFrameLines } from '../../text/failure.ts';
 import { lineOf, stepMark } from '../figure/index.ts';
 import { html, type Markup, name, type Part, prose } from '../markup.ts';
+
+import { concurrentCalls } from './concurrent-calls.ts';
 
 const MAX_SEEN = 3;
 /** A diagram of so many steps is read as quickly as a selection of them. */
@@ -11,15 +14,17 @@ const SHORT = 14;
 
 /** `isDrawn` says that a diagram follows. A short diagram shows the steps well enough, so their list is then folded. */
 export function story(explanation: Explanation, timeline: Timeline | undefined, isDrawn = false): Markup {
-  const { steps, keySteps, cause, fix, seen, notes, replay } = explanation;
+  const { steps, keySteps, cause, fix, seen, notes, replay, codeFrame } = explanation;
   const list =
     keySteps.length > 0 &&
     html`<ol class="story">${keySteps.map(
       ({ number, text, isMarked }) =>
         html`<li>${stepMark(number, isMarked)}${isMarked ? html`<b>${text}</b>` : text}</li>`,
     )}</ol>`;
-  const isFolded = list !== false && isDrawn && steps.length <= SHORT;
-  return html`${!isFolded && list}<dl class="fields">${[
+  const table = timeline && concurrentCalls(keySteps, timeline);
+  const isFolded = list !== false && (table !== undefined || (isDrawn && steps.length <= SHORT));
+  return html`${table}${!isFolded && list}<dl class="fields">${[
+    field('Code', codeFrame && html`<pre>${codeFrameLines(codeFrame).join('\n')}</pre>`, 'lead'),
     field('Cause', prose(cause), 'lead'),
     field('Fix', prose(fix), 'lead'),
     field('Seen', seenLines(seen)),

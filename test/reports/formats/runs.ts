@@ -16,7 +16,7 @@ const LATE: FailureSummary['schedule'] = [
   { text: 'drops its reservation', from: 'pay', to: 'provider' },
 ];
 
-const SINK: ConformanceResult = {
+export const SINK: ConformanceResult = {
   target: 'stdio:python3 sink.py',
   role: 'sink',
   sink: { name: 'Zahlwerk', version: '2.1', sinkId: 'https://sink.example/pay' },
@@ -92,7 +92,7 @@ const SINK: ConformanceResult = {
   unseen: ['what it holds with the provider: it has no probe'],
 };
 
-function runOf(report: Report, artifact: string | null): RunRecord {
+export function runOf(report: Report, artifact: string | null): RunRecord {
   const checks = checksOf(report);
   return {
     header: {

@@ -15,5 +15,5 @@ test.each([
 ] as const)('after the steps %j a target is %s: %s', (steps, standing, words) => {
   const result = { target: 'redis:redis://localhost', role: 'log', steps, oddities: [] };
   expect(standingAfter(result)).toBe(standing);
-  expect(checkupText(result, PLAIN).split('\n').at(-1)).toBe(words);
+  expect(checkupText(result, PLAIN, 'finality test log').split('\n').at(-1)).toBe(words);
 });

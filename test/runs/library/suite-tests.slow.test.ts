@@ -122,7 +122,9 @@ test('the one test of a group is skipped if no case applies, passes if one does,
 
 test('a suite only counts the gaps that another suite of its test file has printed', async () => {
   const gapsOf = async (name: string, file: string) =>
-    (await shown(cards(), { cases: ['hooks-plain'], name }, /./, name, join(project.path, file))).notes.join();
+    (
+      await shown(cards(), { cases: ['hooks-plain'], name, verbose: true }, /./, name, join(project.path, file))
+    ).notes.join();
   const first = await gapsOf('pay', 'a.test.ts');
   expect(await gapsOf('stock', 'a.test.ts')).toBe(
     `Not tested: ${first.split('\n').length} gaps that "pay conformance" has named.`,
