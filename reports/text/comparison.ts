@@ -46,6 +46,10 @@ const isUnfinished = ({ verdict, upTo }: ComparedVerdict): boolean => upTo !== n
 /** A violation of the second draft counts however far the searches got. Any other outcome needs finished searches. */
 const isUndecided = (each: ComparedProperty): boolean => !isWorse(each) && isUnfinished(each.verdicts[CHANGED]);
 
+/** The changed draft claims the property, and has no verdict on it, for a reason that the verdict gives. */
+const isLeftOpen = ({ change, verdicts: [, now] }: ComparedProperty): boolean =>
+  change === 'same' && isUnjudged(now) && now.claimed;
+
 const mayBeRepaired = (each: ComparedProperty): boolean =>
   isUndecided(each) && each.verdicts[BASELINE].verdict === 'violated';
 
@@ -100,6 +104,7 @@ export function limitLines(result: ComparisonResult): readonly string[] {
   const { drafts, children, settings, properties } = result;
   return [
     ...labelled('Undecided', LABEL_WIDTH, undecidedLines(properties.filter(isUndecided))),
+    ...labelled('Not judged', LABEL_WIDTH, unjudgedLines(properties.filter(isLeftOpen))),
     ...labelled('Proofs', LABEL_WIDTH, proofLines(result)),
     ...labelled('Draft A', LABEL_WIDTH, baselineLines(result)),
     ...labelled('Hidden', LABEL_WIDTH, hiddenLines(properties, oneLine(drafts[BASELINE]), children > 0)),
@@ -109,9 +114,7 @@ export function limitLines(result: ComparisonResult): readonly string[] {
 
 /** The summary, which says what the changed draft breaks and what it repairs. */
 export function lastLines({ drafts, properties, claims = [] }: ComparisonResult): readonly string[] {
-  const open = properties.filter(
-    ({ change, verdicts: [, now] }) => change === 'same' && isUnjudged(now) && now.claimed,
-  );
+  const open = properties.filter(isLeftOpen);
   const unknown = open.length === 0 ? '' : `; it is NOT JUDGED by ${namesOf(open)}`;
   const byLies = claims.filter((claim) => claim.required && isBrokenByDishonesty(claim));
   const broken = [
@@ -168,6 +171,11 @@ function hiddenLines(
 
 const undecidedLines = ({ length }: readonly ComparedProperty[]): readonly string[] =>
   length === 0 ? [] : [`${counted(length, 'property', 'properties')}. The search stopped at --max-states.`];
+
+function unjudgedLines(properties: readonly ComparedProperty[]): readonly string[] {
+  const byReason = Map.groupBy(properties, ({ verdicts }) => verdicts[CHANGED].why ?? '');
+  return [...byReason].flatMap(([why, group]) => wrapped(`${namesOf(group)}: ${oneLine(why)}`));
+}
 
 function incompleteLines(settings: ComparisonResult['settings']): readonly string[] {
   const cut = settings.filter(({ upTo }) => upTo.some((steps) => steps !== null));

@@ -10,9 +10,10 @@ afterAll(remove);
 const LONG = { ...KNOWN, timeout: 600_000 };
 const FALSE_RECEIPT = /^broken +No false receipt \(RCPT\)/m;
 
+const draftNamed = (name: string): string => fileURLToPath(new URL(`unbounded/${name}.ts`, import.meta.url));
+
 function expectBroken(name: string, claim: RegExp, ...flags: readonly string[]): void {
-  const draft = fileURLToPath(new URL(`unbounded/${name}.ts`, import.meta.url));
-  const { code, out } = finality(['compare', 'reference', draft, '--workers', '1', ...flags]);
+  const { code, out } = finality(['compare', 'reference', draftNamed(name), '--workers', '1', ...flags]);
   expect([code, out]).toEqual([1, expect.stringMatching(claim)]);
 }
 
@@ -35,4 +36,13 @@ test('a claim that the prover does not take is searched with one child more than
 
 test('a silent role does not hide a receipt that is false only under two kinds of fault', LONG, () => {
   expectBroken('audited-presumed-abort', FALSE_RECEIPT);
+});
+
+test('a fold that counts too far for a search leaves the receipt not judged, and says why', LONG, () => {
+  const { code, out } = finality(['compare', 'reference', draftNamed('receipt-after-eight'), '--workers', '1']);
+  expect([code, out]).toEqual([2, expect.stringMatching(/^Not judged .*RCPT[^"]*"9\s+children/m)]);
+});
+
+test("a draft's own property is searched with one child more than a fold counts", LONG, () => {
+  expectBroken('own-rule-after-three', /breaks CLOSE,\s+endsLast/);
 });

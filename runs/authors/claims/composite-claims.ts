@@ -9,6 +9,7 @@
  * If a written transition is still untaken after that, the claims are proved or searched again with all faults.
  */
 
+import { isDeepStrictEqual } from 'node:util';
 import { withDishonestCoordinator } from '../../../model/composite/dishonest.ts';
 import type { Draft } from '../../../model/composite/draft.ts';
 import { withTables } from '../../../model/composite/tables-for-proof.ts';
@@ -19,7 +20,11 @@ import { COMPOSITE_THEOREMS } from '../../../properties/theorems.ts';
 import type { Provable } from '../../../sims/prover/provable.ts';
 import { REFUTATION_STATES } from '../../../sims/prover/refutation.ts';
 import { allowedNames } from '../../../sims/systems/composite/model-checked/allow-option.ts';
-import { type CompositeBounds, FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
+import {
+  type CompositeBounds,
+  FAULT_FREE,
+  isWithinBounds,
+} from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
 import { eachUpTo, everyFaultOf } from '../../../sims/systems/composite/proved/faults.ts';
 import { isRequired } from '../../../sims/systems/composite/required.ts';
@@ -28,6 +33,7 @@ import { CompositeSystem } from '../../../sims/systems/composite/system.ts';
 import type { ComparedRuns } from '../comparison/compared-runs.ts';
 import { compositeSettings, hasOneComposite, needsGenericEngine } from '../comparison/composite-settings.ts';
 import { type CompositeOptions, genericIn, provableUnder } from '../comparison/generic-comparison.ts';
+import type { PropertyPlan } from '../comparison/judgment.ts';
 import type { Pair } from '../comparison/options.ts';
 import { faultsAround, faultsAroundText, proofScope, setsToProve } from '../judge/faults-of-proofs.ts';
 import { judgeBy } from '../judge/judge.ts';
@@ -83,27 +89,45 @@ const anyNumberOf = (faults: CompositeBounds): CompositeBounds => eachUpTo(fault
 export const provableIn = (draft: Draft, options: CompositeOptions): Provable =>
   provableUnder(draft, [anyNumberOf(faultsOf(draft, options))], options);
 
-/** The prover's searches for a counterexample in the changed draft. By default they have the faults of `provableIn`. */
-export function refutationsOf(
+/** The prover's searches for a counterexample in the changed draft. They need not end, and so have a lower limit. */
+function refutationsIn(
   drafts: Pair<Draft>,
+  settings: readonly CompositeSetting[],
   options: CompositeOptions,
-  faults: readonly CompositeBounds[] = [anyNumberOf(faultsOf(drafts[CHANGED], options))],
 ): readonly ClaimSearch[] {
-  return refutationSettings(drafts[CHANGED], faults, focusOf(options)).flatMap((setting) => {
+  const settingOf = new Map<ClaimSearch, CompositeSetting>();
+  for (const setting of settings) {
     const ofSpecialised = REFUTATION_STATES[setting.judgedBy === 'steps' ? 'safety' : 'liveness'];
     const mostStates = needsGenericEngine(drafts) ? LIMITS_WITHOUT_PROOF.generic.least : ofSpecialised;
-    return searchesIn(drafts, [setting], { ...options, mostStates });
-  });
+    const isWithin = (other: ClaimSearch): boolean => isSafetySearchWithin(setting, settingOf.get(other));
+    for (const search of searchesIn(drafts, [setting], { ...options, mostStates }))
+      settingOf.set({ ...search, isWithin }, setting);
+  }
+  return [...settingOf.keys()];
 }
 
-/** Those of the prover's searches for safety that have an optional child or more than two children, such as one more than a fold counts. */
-export function searchesWithOtherChildren(drafts: Pair<Draft>, options: CompositeOptions): readonly ClaimSearch[] {
+const isSafetySearchWithin = (inner: CompositeSetting, outer: CompositeSetting | undefined): boolean =>
+  inner.judgedBy === 'steps' &&
+  outer?.judgedBy === 'steps' &&
+  isDeepStrictEqual(inner.act, outer.act) &&
+  isWithinBounds(inner.bounds, outer.bounds);
+
+/** Whether a search for safety has an optional child or more than two children, such as one more than a fold counts. */
+const hasOtherChildren = ({ judgedBy, act: { children } }: CompositeSetting): boolean =>
+  judgedBy === 'steps' && (children.length > 2 || children.some(({ required }) => !required));
+
+/** The searches that a property gets in place of a proof. Together they have the sizes and the faults of `provableIn`. */
+export function searchesWithoutProof(
+  drafts: Pair<Draft>,
+  options: CompositeOptions,
+): Required<Pick<PropertyPlan, 'otherChildren' | 'otherFaults'>> {
   const [, changed] = drafts;
-  const settings = refutationSettings(changed, [anyNumberOf(faultsOf(changed, options))]).filter(
-    ({ judgedBy, act: { children } }) =>
-      judgedBy === 'steps' && (children.length > 2 || children.some(({ required }) => !required)),
-  );
-  return searchesIn(drafts, settings, options);
+  const settings = refutationSettings(changed, [anyNumberOf(faultsOf(changed, options))], focusOf(options));
+  const withOtherFaults = settings.filter((setting) => !hasOtherChildren(setting));
+  return {
+    otherChildren: searchesIn(drafts, settings.filter(hasOtherChildren), options),
+    otherFaults: refutationsIn(drafts, withOtherFaults, options),
+  };
 }
 
 /** This property has its first occasion to fail when a child posts. */
@@ -195,10 +219,8 @@ function withAllFaults(
 ): readonly ComparisonCheck[] {
   const provableOf = (side: Side): Provable => provableUnder(drafts[side], everyFaultOf(drafts[side]), options);
   const proof = { ...checks.proof(provableOf, proofScope('all faults'), ['proved']), isForUntaken: true };
-  const searches = checks.larger(
-    refutationsOf(drafts, options, everyFaultOf(drafts[CHANGED])),
-    'few children and any kind of fault',
-  );
+  const settings = refutationSettings(drafts[CHANGED], everyFaultOf(drafts[CHANGED]), focusOf(options));
+  const searches = checks.larger(refutationsIn(drafts, settings, options), 'few children and any kind of fault');
   return [proof, { ...searches, isSkipped: (soFar) => !soFar.findingsOf(proof)?.gaps?.size }];
 }
 

@@ -27,6 +27,8 @@ export interface SearchFindings {
 export interface ClaimSearch {
   readonly name: string;
   checks(property: PropertyId): boolean;
+  /** Whether every run of this search is also a run of the other search. This search is then left out after the other one has ended. */
+  isWithin?(other: ClaimSearch): boolean;
   run(side: Side, properties: readonly PropertyId[]): Promise<SearchFindings>;
 }
 
@@ -92,14 +94,16 @@ export function checkOfSearches(
     const exercised: string[] = [];
     const tables: Tables[] = [];
     const gaps = new Map<string, string>();
+    const ended: ClaimSearch[] = [];
     const isOpen = (id: string): boolean => !counterexamples.some(({ property }) => property === id);
     for (const search of searches) {
       const asked = (properties as readonly PropertyId[]).filter((id) => search.checks(id) && isOpen(id));
-      if (asked.length === 0 || stop()) continue;
+      if (asked.length === 0 || stop() || ended.some((other) => search.isWithin?.(other))) continue;
       onSearch?.(search.name);
       const found = await search.run(side, asked);
       counterexamples.push(...found.violations.map((each) => ({ ...each, property: each.run.property, search })));
       exercised.push(...found.exercised);
+      if (found.unfinished === undefined) ended.push(search);
       tables.push(...(found.tables ?? []));
       for (const id of found.unfinished === undefined ? [] : asked.filter(isOpen))
         if (!gaps.has(id)) gaps.set(id, `the search "${search.name}" did not end: ${found.unfinished}`);

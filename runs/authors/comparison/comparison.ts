@@ -114,12 +114,16 @@ async function judgeBoth(
   options: ComparisonOptions,
 ): Promise<Pair<DraftJudgment>> {
   const isOther = (id: string): boolean => !idsOf(claims).includes(id);
+  const isOtherAndClaimed = (id: string): boolean => isOther(id) && plan.isClaimed(CHANGED, id);
+  // A broken claim fails the comparison, so the searches that only guard a pass are left out.
+  const hasFailed = claims.some((claim) => claim.required && claim.verdict === 'broken' && claim.inBaseline !== true);
   const changed = await judgeDraft(
     CHANGED,
     plan,
     {
       proves: isOther,
-      refutes: (id) => isOther(id) && plan.isClaimed(CHANGED, id),
+      refutes: isOtherAndClaimed,
+      searchesOpen: (id) => !hasFailed && isOtherAndClaimed(id),
       repeatsSurveys: options.comparesProofs && !claims.some((claim) => claim.required && claim.verdict === 'broken'),
     },
     known[CHANGED],
@@ -128,6 +132,6 @@ async function judgeBoth(
   const refutes = (id: string): boolean => changed.properties.get(id)?.isRefuted === true;
   const proves = (id: string): boolean =>
     isOther(id) && (refutes(id) || changed.properties.get(id)?.whyNoProof !== undefined);
-  const effort = { proves, refutes, repeatsSurveys: false };
+  const effort = { proves, refutes, searchesOpen: refutes, repeatsSurveys: false };
   return [await judgeDraft(BASELINE, plan, effort, known[BASELINE], options), changed];
 }

@@ -17,8 +17,7 @@ import {
   compositeClaimPlan,
   preventsEveryCommit,
   provableIn,
-  refutationsOf,
-  searchesWithOtherChildren,
+  searchesWithoutProof,
 } from '../claims/composite-claims.ts';
 import { type Rereading, repairsAnswer } from '../claims/repairs.ts';
 import { ComparedRuns } from './compared-runs.ts';
@@ -73,8 +72,7 @@ function propertyPlan(
     surveys: [...(isGeneric ? [] : [surveyOfTables(runner, drafts, options)]), ...(generic ? [generic] : [])],
     seededRuns: isGeneric ? genericIn(options).seededRuns(drafts, options) : seededRuns,
     provableOf: (side) => provableIn(drafts[side], options),
-    refutations: refutationsOf(drafts, options),
-    otherChildren: searchesWithOtherChildren(drafts, options),
+    ...searchesWithoutProof(drafts, options),
   };
 }
 

@@ -5,7 +5,7 @@ import { isAttempted, type Provable } from '../../../sims/prover/provable.ts';
 import { type ClaimSearch, type ComparedViolation, type ComparisonCheck, checkOfSearches } from '../claims/search.ts';
 import type { KnownEvidence } from '../judge/evidence.ts';
 import { judge } from '../judge/judge.ts';
-import type { Answer, Check, Progression } from '../judge/plan.ts';
+import type { Answer, Check, Progression, Standing } from '../judge/plan.ts';
 import { proofCheck } from '../judge/proof-checks.ts';
 import type { ComparisonOptions } from './options.ts';
 import type { Survey, SurveyedSetting, SurveyFindings } from './surveys.ts';
@@ -24,10 +24,10 @@ export interface PropertyPlan {
   readonly seededRuns?: (ClaimSearch & { runsOf?(side: Side): number | undefined }) | undefined;
   /** Absent if the prover does not take this kind of model. */
   readonly provableOf?: ((side: Side) => Provable) | undefined;
-  /** The searches for a counterexample to a property whose proof has failed. */
-  readonly refutations?: readonly ClaimSearch[];
   /** The searches with more children, or other kinds of them, than the surveys have. A proof would have covered those. */
   readonly otherChildren?: readonly ClaimSearch[];
+  /** The searches that combine or repeat the faults which a survey takes one kind at a time. A proof would have covered those too. */
+  readonly otherFaults?: readonly ClaimSearch[];
 }
 
 export interface JudgedProperty {
@@ -50,6 +50,8 @@ export interface DraftJudgment {
 export interface Effort {
   proves(property: string): boolean;
   refutes(property: string): boolean;
+  /** Whether the properties that the prover does not take get the searches with other children and faults. */
+  searchesOpen(property: string): boolean;
   /** Whether a survey that was cut off is made again, without the monitors of the properties that are settled. */
   readonly repeatsSurveys: boolean;
 }
@@ -68,15 +70,13 @@ export async function judgeDraft(
   const surveys = plan.surveys.map(surveyCheck);
   const repeats = effort.repeatsSurveys ? plan.surveys.map((each, index) => repeatCheck(each, surveys[index])) : [];
   const provable = options.comparesProofs ? plan.provableOf?.(side) : undefined;
-  const refutation = refutationCheck(plan, effort, options);
-  const otherChildren = otherChildrenCheck(plan, effort);
+  const withoutProof = checksWithoutProof(plan, effort, options);
   const checks = [
     ...surveys,
     ...seededRunChecks(plan),
     ...(provable === undefined ? [] : [proofOfProperties(provable, effort, options)]),
     ...repeats,
-    otherChildren,
-    refutation,
+    ...withoutProof,
   ];
   const questions = plan.properties.map((property) => ({ property }));
   const doubtAbout = ({ property }: { readonly property: string }) => plan.whyUnjudged?.(side, property);
@@ -97,7 +97,7 @@ export async function judgeDraft(
       return {
         ...common,
         violation: answer.counterexample,
-        isRefuted: [otherChildren, refutation].includes(answer.by),
+        isRefuted: withoutProof.includes(answer.by),
       };
     return { ...common, whyNoProof: answer.failedProof?.obstacle ?? (provable && whyNotAttempted(provable, property)) };
   }
@@ -152,23 +152,31 @@ function proofOfProperties(provable: Provable, { proves }: Effort, { show }: Com
 }
 
 /**
- * A property that is still open has no proof, and has not lost one either, so no warning would tell of a size that was left out.
- * These searches must therefore end. Only one draft may get them, so they do not count towards what has been exercised.
+ * A property without a proof has passed the surveys, and may fail with more faults or other children. If the proof has failed, a warning
+ * says so, and these searches need not end. If the prover does not take the property, no warning would tell of a size that was left out,
+ * so the searches with other children must end. Only one draft may get these searches, so they do not count as exercising a property.
  */
-function otherChildrenCheck({ otherChildren = [], own = [] }: PropertyPlan, { refutes }: Effort): ComparisonCheck {
-  const { role, run } = checkOfSearches('search', otherChildren);
-  return {
-    role,
-    takes: ({ property }, standing) => standing === 'open' && !own.includes(property) && refutes(property),
-    run: async (...given) => ({ ...(await run(...given)), exercised: [] }),
-  };
-}
-
-/** A property without a proof has passed the surveys, and may fail with other children or more faults. */
-function refutationCheck({ refutations = [] }: PropertyPlan, { refutes }: Effort, { show }: ComparisonOptions) {
-  const onSearch = (name: string): void => show?.(`Looking for a run that explains a lost proof (${name})`);
-  const takes: ComparisonCheck['takes'] = ({ property }, standing) => standing === 'unproved' && refutes(property);
-  return { ...checkOfSearches('extra search', refutations, onSearch), takes };
+function checksWithoutProof(
+  { otherChildren = [], otherFaults = [], own = [] }: PropertyPlan,
+  { refutes, searchesOpen }: Effort,
+  { show }: ComparisonOptions,
+): readonly ComparisonCheck[] {
+  const onSearch = (name: string): void => show?.(`Searching the rules that have no proof (${name})`);
+  function check(role: ComparisonCheck['role'], searches: readonly ClaimSearch[], taken: Standing): ComparisonCheck {
+    const { run } = checkOfSearches(role, searches, onSearch);
+    const isWanted = taken === 'open' ? searchesOpen : refutes;
+    return {
+      role,
+      takes: ({ property }, standing) => standing === taken && !own.includes(property) && isWanted(property),
+      run: async (...given) => ({ ...(await run(...given)), exercised: [] }),
+    };
+  }
+  return [
+    check('search', otherChildren, 'open'),
+    // The later searches cover many of the earlier ones, which are then left out.
+    check('extra search', otherFaults.toReversed(), 'open'),
+    check('extra search', [...otherFaults, ...otherChildren], 'unproved'),
+  ];
 }
 
 /** The prover is not given a property that the draft does not claim. */

@@ -17,6 +17,7 @@ import { BASELINE, CHANGED, otherSide, type Side } from '../../../properties/res
 import type { Verified } from '../../../sims/model-checker/verification-result.ts';
 import { FAULT_FREE } from '../../../sims/systems/composite/model-checked/bounds.ts';
 import { plainAct } from '../../../sims/systems/composite/model-checked/searchable.ts';
+import { sizesBeyondCounts } from '../../../sims/systems/composite/proved/searches.ts';
 import { isLeftOut } from '../../../sims/systems/composite/required.ts';
 import { whyNotJudged } from '../../../sims/systems/composite/switch-support.ts';
 import { type ComparedViolation, TOO_MANY_STATES } from '../../authors/claims/search.ts';
@@ -53,6 +54,15 @@ export function setupsOf(drafts: Pair<Draft>, options: ComparisonOptions, onlyOw
   ];
 }
 
+/** A draft's own properties have no proof, so they are also searched with one child more than each fold counts. */
+function setupsBeyondCounts(drafts: Pair<Draft>): readonly Setup[] {
+  if (drafts.every(({ open }) => Object.keys(open?.properties ?? {}).length === 0)) return [];
+  return [...new Set(drafts.flatMap(sizesBeyondCounts))].map((children) => ({
+    name: `${children} children, which is one more than a fold counts`,
+    search: { act: plainAct(children), bounds: FAULT_FREE, mode: 'search', onlyOwn: true },
+  }));
+}
+
 /** `onlyOwn`: the built-in properties are left to the specialised engines. */
 export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, onlyOwn: boolean): GenericSurvey {
   const systems = drafts.map((draft) => new OpenCompositeSystem(draft));
@@ -76,7 +86,7 @@ export function genericSurvey(drafts: Pair<Draft>, options: ComparisonOptions, o
     },
     async run(side, ids, ended) {
       const properties = ids.flatMap((id) => propertyIn(side, id) ?? []);
-      const setups = setupsOf(drafts, options, onlyOwn)
+      const setups = [...setupsOf(drafts, options, onlyOwn), ...setupsBeyondCounts(drafts)]
         .map((setup) => (onlyOwn ? { ...setup, name: `own properties: ${setup.name}` } : setup))
         .filter((setup) => !ended.includes(setup.name) && properties.some((each) => isCheckedIn(setup, each)));
       const searched: Searched[] = [];

@@ -34,6 +34,7 @@ const inAll = (support: Support<never>): Row<never> => ({
   generic: support,
 });
 
+const ONE_COMPOSITE = 'the generic engine runs only one composite';
 const MODELLED_BY_ALL = inAll({ kind: 'modelled' });
 const ONLY_LINT = inAll(irrelevant('it changes only which documents the lint accepts'));
 
@@ -65,7 +66,7 @@ export const SWITCH_SUPPORT: { readonly [Name in CompositeSwitchName]: Row<Switc
   cdl_key: {
     ...MODELLED_BY_ALL,
     prove: notJudged('id', 'all', 'one composite can decide another, and a view has only one'),
-    generic: notJudged('id', ['EXTRA', 'BIND'], 'the generic engine runs only one composite'),
+    generic: notJudged('id', ['EXTRA', 'BIND'], ONE_COMPOSITE),
   },
   log_gc: MODELLED_BY_ALL,
   effect_frozen: MODELLED_BY_ALL,
@@ -82,9 +83,11 @@ export const SWITCH_SUPPORT: { readonly [Name in CompositeSwitchName]: Row<Switc
 /** Why the engine cannot pass a property under this draft. Undefined if it can. A violation that it finds counts anyway. */
 export function whyNotJudged(
   engine: Engine,
-  { switches }: Pick<Draft, 'switches'>,
+  { switches, rules }: Pick<Draft, 'switches' | 'rules'>,
   id: PropertyId,
 ): string | undefined {
+  if (engine === 'generic' && rules.decisionFor === 'whatever_is_pending')
+    return `decisionFor=${rules.decisionFor} is not modelled: ${ONE_COMPOSITE}`;
   for (const [name, { [engine]: support }] of Object.entries(SWITCH_SUPPORT)) {
     if (support.kind !== 'not judged' || switches[name as CompositeSwitchName] !== support.value) continue;
     if (support.properties === 'all' || support.properties.includes(id))

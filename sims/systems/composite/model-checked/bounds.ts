@@ -49,3 +49,14 @@ export function namedBounds(bounds: CompositeBounds): readonly { readonly name: 
     return [{ name, value: value === true ? 'yes' : String(value) }];
   });
 }
+
+/** Whether `outer` allows each fault of `inner` at least as often, with the same composites and the same accesses to the log. */
+export function isWithinBounds(inner: CompositeBounds, outer: CompositeBounds): boolean {
+  const hasSameShape = inner.logAccess === outer.logAccess && inner.composites === outer.composites;
+  const isAllowed = (name: keyof CompositeBounds): boolean => {
+    const [limit, outerLimit] = [inner[name], outer[name]];
+    if (typeof limit === 'number' && typeof outerLimit === 'number') return limit <= outerLimit;
+    return limit === FAULT_FREE[name] || limit === outerLimit;
+  };
+  return hasSameShape && (Object.keys(FAULT_FREE) as (keyof CompositeBounds)[]).every(isAllowed);
+}

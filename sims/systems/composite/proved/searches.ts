@@ -15,7 +15,6 @@ import { mixesComposites, SETTINGS } from '../model-checked/settings.ts';
 import { countSpecialChildren } from '../model-checked/small-closure.ts';
 import { eachUpTo, pairsAround, USUAL } from './faults.ts';
 
-const MAX_CHILDREN = 8;
 const MAX_FAULTS = 5;
 const WITH_OPTIONAL_CHILD = true;
 const BOUND_NAMES = Object.keys(FAULT_FREE) as readonly (keyof CompositeBounds)[];
@@ -25,6 +24,10 @@ export interface CompositeSearch extends BoundedSearch {
   readonly act: Act;
   readonly bounds: CompositeBounds;
 }
+
+/** A fold that counts to k may go wrong only with k + 1 children. */
+export const sizesBeyondCounts = ({ written }: Draft): readonly number[] =>
+  (written?.folds ?? []).flatMap(({ quantifier }) => ('count' in quantifier ? [quantifier.count + 1] : []));
 
 /**
  * `act` has children of every kind, and `faults` has the proof's sets of faults. `focus` names those of the faults that a
@@ -82,10 +85,6 @@ export function searchesFor(
   ].flatMap(restrictedTo);
   /** A draft file may give the first or the last child a machine of its own, and each of those needs a child. */
   const fewestChildren = Math.max(1, countSpecialChildren(draft));
-  /** A fold that counts to k may go wrong only with k + 1 children. */
-  const sizesBeyondCounts = (draft.written?.folds ?? []).flatMap(({ quantifier }) =>
-    'count' in quantifier && quantifier.count < MAX_CHILDREN ? [quantifier.count + 1] : [],
-  );
   return [
     // The first round has no faults, and the second one kind at a time. The third looks where the change is, and the fourth has many kinds together.
     searchesWith(2, [...withoutFaults, ...(mixesComposites(draft) ? [{ ...FAULT_FREE, composites: 2 } as const] : [])]),
@@ -98,7 +97,7 @@ export function searchesFor(
     // This round has each pair of the usual faults and a lost message.
     searchesWith(2, faultSets({ ...USUAL, losses: 1 }, 2).flatMap(restrictedTo)),
     // These rounds have more children, and the last round repeats each kind of fault.
-    ...[3, 4, ...sizesBeyondCounts].map((children) =>
+    ...[3, 4, ...sizesBeyondCounts(draft)].map((children) =>
       searchesWith(children, restrictedTo({ ...FAULT_FREE, refusals: true })),
     ),
     searchesWith(

@@ -22,7 +22,12 @@ import type { CompositeBounds } from '../../../../sims/systems/composite/model-c
 import { STEP_PROPERTIES } from '../../../../sims/systems/composite/model-checked/observer.ts';
 import { plainAct, searchableComposite } from '../../../../sims/systems/composite/model-checked/searchable.ts';
 import { provableComposite } from '../../../../sims/systems/composite/proved/provable.ts';
-import { ENGINES, type Engine, SWITCH_SUPPORT } from '../../../../sims/systems/composite/switch-support.ts';
+import {
+  ENGINES,
+  type Engine,
+  SWITCH_SUPPORT,
+  whyNotJudged,
+} from '../../../../sims/systems/composite/switch-support.ts';
 import { CompositeSystem } from '../../../../sims/systems/composite/system.ts';
 import { UNINTERRUPTED } from '../../../runs/authors/control.ts';
 import { allowing, attemptOn, named } from '../../prover/proofs.ts';
@@ -194,4 +199,10 @@ test('seeded runs of the generic engine do not pass what it cannot judge', async
     verdict: 'not judged',
     required: true,
   });
+});
+
+test('the generic engine passes no property of a draft in which the decision of one composite ends another', () => {
+  const draft = named('reference+PY-01a');
+  expect(whyNotJudged('generic', draft, 'T1')).toContain('only one composite');
+  expect(whyNotJudged('verify', draft, 'T1')).toBeUndefined();
 });
