@@ -1,6 +1,10 @@
 /**
- * The roles that a draft file adds, as the prover sees them. A role is *called* if each message to or from it arrives within the step
- * that sends the message. The states of all such roles together are one number, `roles`, which is 0 at the start.
+ * The interface through which the prover runs the roles that a draft file adds, such as the acceptors of a replicated
+ * log. A role is *called* if each message to or from it arrives within the step that sends the message, like a function
+ * call.
+ *
+ * The states of all such roles together are one number, `roles`, which is 0 at the start. A method that takes a step
+ * returns every result that the step can have.
  */
 import { MachineRefused } from '../machine/machine-refused.ts';
 import type { LogValue } from '../names.ts';
@@ -13,17 +17,20 @@ export class ProofRefused extends MachineRefused {
   }
 }
 
-/** One way in which a chain of calls can end. */
+/** One way in which a chain of calls can end. `roles` is the state of all roles afterwards. */
 export interface RoleStep {
   readonly roles: number;
   /** A party that was down has missed one of the calls, which is a fault. */
   readonly missesCall: boolean;
 }
 
-/** A log client belongs to one access, so its state is a number of its own. */
+/**
+ * One result of a step of a log client, which is the role that carries out a read or write of the log for a party. A
+ * client lives for only one such access, so its state is a separate number, `client`.
+ */
 export interface ClientStep extends RoleStep {
   readonly client: number;
-  /** Undefined if the access goes on. */
+  /** The value that the client reports to its caller. It is undefined while the access goes on. */
   readonly answer: LogValue | 'unknown' | undefined;
 }
 
@@ -40,10 +47,12 @@ export interface CalledRoles {
   readonly hasLogClient: boolean;
   /** The head or a child sends a message to a role, or to one of its parties. */
   send(roles: number, to: string, message: Message): readonly RoleStep[];
+  /** A party starts a read or write of the log, which a new log client carries out. */
   beginAccess(roles: number, access: LogAccess): readonly ClientStep[];
-  /** The client takes one of its spontaneous events. */
+  /** The log client takes one of the events that need no message, which its role lists as `spontaneous`. */
   continueAccess(roles: number, client: number): readonly ClientStep[];
+  /** Lists what can happen in this state without a message. */
   eventsIn(roles: number): readonly RoleEvent[];
-  /** The state of each party in words. */
+  /** Describes the state of each party for a report. */
   describe(roles: number): readonly string[];
 }

@@ -1,6 +1,7 @@
 /**
- * The transitions that a draft changes, by machine, state and event, compared with the draft that it starts from. An
- * engine that has run the draft knows which of them came up. If none did, the change had no effect in that run.
+ * Lists the transitions in which a draft differs from the draft that it is based on, and checks whether a run has
+ * exercised any of them. A table records each state and event that an engine has looked up. If no changed transition is
+ * among those, a pass says nothing about the change, and the author is warned.
  */
 
 import { eventKey } from '../machine/setup.ts';
@@ -10,8 +11,9 @@ import { MACHINES, type MachineKind, machineOf } from './machines.ts';
 
 export interface ChangedTransition {
   readonly machine: MachineKind;
-  /** Key of the state, as in the machine's table. */
+  /** The key of the state: the JSON of its XState value, context and status. */
   readonly state: string;
+  /** The `eventKey` of the event, such as `DECISION{evidence:true,value:ABORT}`. */
   readonly event: string;
 }
 
@@ -19,25 +21,28 @@ export interface ChangedTransition {
 export type Tables = { readonly [Kind in MachineKind]?: MachineTable | undefined };
 
 /**
- * What a draft is compared with: the draft that its file extends, the draft without its mutation, or the base without
- * its readings. Undefined for a base itself.
+ * Returns the draft to compare with: the one that the draft's file extends, or the draft without its mutation, or else
+ * plain `reference` or `published`. For those two themselves it returns undefined.
  */
 export function startOf(draft: Draft): Draft | undefined {
   const from =
     draft.written !== undefined
-      ? named(draft.written.from)
+      ? draftNamed(draft.written.from)
       : draft.mutation
         ? withoutMutation(draft)
-        : named(draft.base);
+        : draftNamed(draft.base);
   return from?.name === draft.name ? undefined : from;
 }
 
-function named(name: string): Draft | undefined {
+function draftNamed(name: string): Draft | undefined {
   const draft = parseDraft(name);
   return draft.ok ? draft.value : undefined;
 }
 
-/** Transitions out of states that both drafts have. A state that only one draft has is reached through one of these. */
+/**
+ * Compares only the states that both drafts have. A state that only one draft has is reached by a changed transition
+ * from such a state.
+ */
 export function changedTransitions(draft: Draft, from: Draft): readonly ChangedTransition[] {
   return MACHINES.flatMap((machine) => {
     const sources = [draft, from].map((each) => machineOf(each, machine));
@@ -55,8 +60,9 @@ export function changedTransitions(draft: Draft, from: Draft): readonly ChangedT
   });
 }
 
-/** Per state and event: the target and the actions, as text. Ignored events are left out. */
+/** Maps each state and event to the JSON of the next state and the outputs. Ignored events are left out. */
 function transitionsOf(table: MachineTable): ReadonlyMap<string, ReadonlyMap<string, string>> {
+  // Computes all rows of the table.
   table.close();
   const events = table.events.map(eventKey);
   return new Map(
@@ -73,16 +79,16 @@ function transitionsOf(table: MachineTable): ReadonlyMap<string, ReadonlyMap<str
   );
 }
 
-/** Whether an engine with these tables has met one of the changes, that is, whether the event came up in the state. */
+/** Whether, for one of the changes, the machine has received that event in that state during the run. */
 export function cameUp(changes: readonly ChangedTransition[], tables: Tables): boolean {
   return changes.some(({ machine, state, event }) => tables[machine]?.hasHeard(state, event) === true);
 }
 
-const SHOWN = 3;
+const MAX_LISTED_CHANGES = 3;
 
 /**
- * One line for the author of a change that had no effect: none of the changed transitions came up in these tables.
- * Undefined if one did, or if no machine is changed.
+ * Returns a warning if the runs on these tables have exercised no changed transition. It returns undefined if they have
+ * exercised one, or if no machine is changed.
  */
 export function withoutEffect(draft: Draft, from: Draft | undefined, tables: readonly Tables[]): string | undefined {
   const changes = from === undefined ? [] : changedTransitions(draft, from);
@@ -93,12 +99,14 @@ export function withoutEffect(draft: Draft, from: Draft | undefined, tables: rea
 export function idleText(draft: Draft, from: Draft, changes: readonly ChangedTransition[]): string {
   const names = changes.map(({ machine, state, event }) => `${machine} ${nameOf(state)} on ${typeOf(event)}`);
   const distinct = [...new Set(names)];
-  const more = distinct.length > SHOWN ? ` and ${distinct.length - SHOWN} more` : '';
-  const what = `${distinct.slice(0, SHOWN).join(', ')}${more}`;
+  const more = distinct.length > MAX_LISTED_CHANGES ? ` and ${distinct.length - MAX_LISTED_CHANGES} more` : '';
+  const what = `${distinct.slice(0, MAX_LISTED_CHANGES).join(', ')}${more}`;
   return `the change had no effect here: what ${draft.name} changes in ${from.name} never came up (${what})`;
 }
 
-/** `PREPARED.waiting` for a key. The context in a key only separates variants that a reader takes for one state. */
+/**
+ * Returns the dotted path of the state with this key, such as `PREPARED.waiting`. The context in the key is ignored.
+ */
 export function nameOf(key: string): string {
   const [value] = JSON.parse(key) as readonly [unknown];
   const parts: string[] = [];

@@ -18,10 +18,10 @@ export interface ChildContext {
   /** A retry has reserved a second time, under another key. */
   readonly again: boolean;
   /** How the child has answered the first and the second attempt to compensate its effect. */
-  readonly first: Outcome;
-  readonly second: Outcome;
+  readonly first: CompensationResult;
+  readonly second: CompensationResult;
 }
-type Outcome = 'none' | 'reversed' | 'refused';
+type CompensationResult = 'none' | 'reversed' | 'refused';
 
 /** The context of a child that has not promised, or whose promise has ended. */
 export const NOTHING: ChildContext = {
@@ -35,31 +35,31 @@ export const NOTHING: ChildContext = {
   second: 'none',
 };
 
-/** What a guard is given. */
+/** The argument that XState passes to a guard. */
 export interface Situation {
   readonly event: ChildEvent;
   readonly context: ChildContext;
 }
 
-const failed = (code: Verification) => (now: Situation) =>
-  now.event.type === 'PREPARE' && now.event.verification === code;
+const hasFailedWith = (code: Verification) => (guardArgs: Situation) =>
+  guardArgs.event.type === 'PREPARE' && guardArgs.event.verification === code;
 const isRefused = ({ event }: Situation): boolean => 'act' in event && event.act === 'refused';
-const isAttempt = (attempt: 1 | 2) => (now: Situation) =>
-  now.event.type === 'COMPENSATE' && now.event.attempt === attempt;
-const isRefusedAttempt = (attempt: 1 | 2) => (now: Situation) => isAttempt(attempt)(now) && isRefused(now);
+const isAttempt = (attempt: 1 | 2) => (guardArgs: Situation) =>
+  guardArgs.event.type === 'COMPENSATE' && guardArgs.event.attempt === attempt;
+const isRefusedAttempt = (attempt: 1 | 2) => (guardArgs: Situation) => isAttempt(attempt)(guardArgs) && isRefused(guardArgs);
 /** Whether the event repeats this attempt to compensate, which the child has already answered with `outcome`. */
-export const wasAttempt = (attempt: 1 | 2, outcome: Outcome) => (now: Situation) =>
-  isAttempt(attempt)(now) && now.context[attempt === 1 ? 'first' : 'second'] === outcome;
+export const wasAttempt = (attempt: 1 | 2, outcome: CompensationResult) => (guardArgs: Situation) =>
+  isAttempt(attempt)(guardArgs) && guardArgs.context[attempt === 1 ? 'first' : 'second'] === outcome;
 
 export const CHILD_GUARDS = {
   /** The consume store is down. */
-  'failed EF-081': failed('EF-081'),
+  'failed EF-081': hasFailedWith('EF-081'),
   /** The handle is invalid, or is for another sink, composite or child. */
-  'failed EF-040': failed('EF-040'),
+  'failed EF-040': hasFailedWith('EF-040'),
   /** The staged act is not the one that the handle permits. */
-  'failed EF-023': failed('EF-023'),
+  'failed EF-023': hasFailedWith('EF-023'),
   /** The handle is expired or revoked. */
-  'failed EF-041': failed('EF-041'),
+  'failed EF-041': hasFailedWith('EF-041'),
   'act refused': isRefused,
   'the TTL has expired': ({ context }: Situation): boolean => context.expired,
   'it cannot post': ({ context }: Situation): boolean => context.unable,

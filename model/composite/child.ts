@@ -1,7 +1,7 @@
 /**
  * The reference chart of a child: a participant of two-phase commit that never acts on silence. After it has promised,
  * its timer and the coordinator's messages only make it read the decision log, and the log's answer makes it post,
- * release or wait in HOLD (CEF-TIM-01..07, CEF-HLD-01..06). The README has the figure.
+ * release or wait in HOLD (CEF-TIM-01..07, CEF-HLD-01..06).
  *
  * All states are durable except PREPARING and those that wait for the log. CRASH drops what is volatile: a provisional
  * reservation, a log access under way, and running timers. RESTART resumes the timers with their old deadlines.

@@ -79,7 +79,7 @@ const keySchema = z
   .readonly();
 
 /** How many parties besides the children may have access to the log, such as coordinators. */
-const MOST_OTHER_PARTIES = 8;
+const MAX_OTHER_PARTIES = 8;
 
 /** Properties of the Composite Decision Log, as the deployment states them (CEF-LOG-01, 04, 05, 07, 12, 13, 15). */
 const logSchema = z
@@ -97,7 +97,7 @@ const logSchema = z
     /** Ids of the coordinator and the children that can read the log and try to write. */
     access: z
       .array(idSchema)
-      .max(LIMITS.children + MOST_OTHER_PARTIES)
+      .max(LIMITS.children + MAX_OTHER_PARTIES)
       .readonly(),
   })
   .readonly();
@@ -137,7 +137,7 @@ const documentSchema = z
     coordinator: z.strictObject({ coordinator_id: idSchema, sink_type: z.literal('COMPOSITE') }).readonly(),
     children: z.array(childSchema).max(LIMITS.children).readonly(),
     join_rule: joinRuleSchema,
-    /** ms since the epoch. Lint has no clock, so it also judges handles at this moment. */
+    /** ms since the epoch. Lint has no clock, so it also verifies handles at this moment. */
     issued_at: instantSchema,
     expires_at: instantSchema,
     /** For each child, the generation that its handle must have to count as current. Without an entry it is 0. */
@@ -171,7 +171,7 @@ export function readCompositeDocument(bytes: Uint8Array): Parsed<CompositeDocume
   return readDocument(bytes, { name: 'composite document', kind: /^composite$/, read: compositeOf, namesLines: true });
 }
 
-/** The schema accepts only texts that parse. */
+/** Parses the document's join rule. The schema has already checked the text, so the fallback is never used. */
 export function joinRuleOf(document: CompositeDocument): JoinRule {
   return parseJoinRule(document.join_rule) ?? { kind: 'ALL_REQUIRED' };
 }

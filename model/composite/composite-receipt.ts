@@ -114,14 +114,14 @@ export function verifySettlement(
 function childProblem(receipt: ChildReceipt, listed: ListedChild, expected: ExpectedSettlement): string | undefined {
   const problem = signatureProblem(receipt, receipt.signature, listed.verifyingKeys, 'receipt');
   if (problem !== undefined) return `is not its sink's: ${problem}`;
-  const bound = [
+  const bindings = [
     ['composite id', receipt.compositeId, expected.compositeId],
     ['composite digest', receipt.compositeDigest, expected.compositeDigest],
     ['sink', receipt.sinkId, listed.sinkId],
     ['act digest', receipt.actDigest, listed.actDigest],
     ['handle', receipt.handleId, listed.handleId],
   ] as const;
-  const other = bound.find(([, has, needed]) => has !== needed);
+  const other = bindings.find(([, has, needed]) => has !== needed);
   if (other !== undefined) return `names the ${other[0]} "${other[1]}", not "${other[2]}"`;
   // An optional child may be reported as skipped; it neither proves nor prevents settlement (CEF-JOIN-09).
   return receipt.outcome === 'EFFECTUATED' || !listed.required ? undefined : `says ${receipt.outcome}`;

@@ -32,7 +32,9 @@ export const partialReceipt = (state: 'COMPENSATING' | 'STALLED') =>
 export const abortReceipt = (code: string | null) =>
   observe({ type: 'receipt', state: 'ABORTED', ...(code === null ? {} : { code }) });
 
+/** An action that stores the reason for an abort in the context. */
 const because = (reason: AbortReason | null) => ({ type: 'note reason', params: { reason } }) as const;
+/** A state that waits for the timer `retry`, and then goes to the state `next`. */
 const pauseBefore = <const State extends string>(next: State) =>
   ({ entry: [start('retry')], exit: [disarm('retry')], on: { 'TIMER.retry': next } }) as const;
 

@@ -99,7 +99,7 @@ function withReadOnly({ tags, least, ...fold }: Fold): Fold {
 }
 
 function foldsOfStrict(rules: Rules): readonly Fold[] {
-  const settled: readonly LegTag[] = ['effectuated', 'cannot'];
+  const postedOrCannot: readonly LegTag[] = ['effectuated', 'cannot'];
   return [
     ...REJECTION_CODES.map(
       (code): Fold => ({
@@ -113,7 +113,7 @@ function foldsOfStrict(rules: Rules): readonly Fold[] {
     allEffectuated(rules),
     { event: { type: 'FOLD.all_cannot' }, tags: ['cannot'], quantifier: EVERY },
     { event: { type: 'FOLD.some_cannot' }, tags: ['cannot'], quantifier: SOME },
-    { event: { type: 'FOLD.all_settled' }, tags: settled, quantifier: EVERY, needs: settled },
+    { event: { type: 'FOLD.all_settled' }, tags: postedOrCannot, quantifier: EVERY, needs: postedOrCannot },
     ...compensationFolds(['compensated', 'cannot']),
     { event: { type: 'FOLD.all_ended' }, tags: ['ended'], quantifier: EVERY },
   ];
@@ -133,7 +133,7 @@ const compensationFolds = (nothingToReverse: readonly LegTag[]): readonly Fold[]
 function foldsOfMitigation(rules: Rules, joinRule: JoinRule): readonly Fold[] {
   const count = joinRule.kind === 'QUORUM' ? joinRule.k : joinRule.kind === 'BEST_EFFORT' ? 1 : Number.MAX_SAFE_INTEGER;
   const over = 'preparing';
-  const settled: readonly LegTag[] = ['effectuated', 'cannot'];
+  const postedOrCannot: readonly LegTag[] = ['effectuated', 'cannot'];
   const answered: readonly LegTag[] = ['voted', ...refusedTags];
   const least = { tags: ['effectuated'], count } as const;
   const miscountsVotes = rules.commitRequires !== 'every_vote' || rules.onRejectedVote !== 'abort';
@@ -152,11 +152,11 @@ function foldsOfMitigation(rules: Rules, joinRule: JoinRule): readonly Fold[] {
     { event: { type: 'FOLD.enough_votes' }, over, tags: ['voted'], quantifier: { kind: 'at_least', count } },
     { event: { type: 'FOLD.too_few_votes' }, over, tags: ['voted'], quantifier: { kind: 'fewer_than', count } },
     { event: { type: 'FOLD.required_effectuated' }, tags: ['effectuated'], quantifier: EVERY },
-    { event: { type: 'FOLD.preparing_settled' }, over, tags: settled, quantifier: EVERY, least },
-    outcomeReached(rules, joinRule, { ...allEffectuated(rules), tags: settled, quantifier: EVERY, least }),
+    { event: { type: 'FOLD.preparing_settled' }, over, tags: postedOrCannot, quantifier: EVERY, least },
+    outcomeReached(rules, joinRule, { ...allEffectuated(rules), tags: postedOrCannot, quantifier: EVERY, least }),
     { event: { type: 'FOLD.all_cannot' }, tags: ['cannot', 'untried'], quantifier: EVERY, needs: ['cannot'] },
     { event: { type: 'FOLD.some_cannot' }, tags: ['cannot'], quantifier: SOME },
-    { event: { type: 'FOLD.all_settled' }, tags: [...settled, 'untried'], quantifier: EVERY, needs: settled },
+    { event: { type: 'FOLD.all_settled' }, tags: [...postedOrCannot, 'untried'], quantifier: EVERY, needs: postedOrCannot },
     ...compensationFolds(['compensated', 'cannot', 'untried', 'ended']),
     // Every child has answered the abort, and one has posted all the same, which is a split.
     { event: { type: 'FOLD.ended_apart' }, over, tags: ['ended'], quantifier: EVERY, needs: ['ended effectuated'] },

@@ -1,18 +1,20 @@
 /**
- * What a crash does to the machine of a head or a child. docs/explanation/drafts.md ("What a crash does") has the whole rule, which all
- * engines follow. A party that is down has no timers and no access to the log, so its reaction to CRASH cannot start any.
+ * Removes the outputs that cannot take effect when the coordinator's head or a child crashes. A party that is down has
+ * no timers and no access to the log, so its reaction to CRASH can neither start a timer (`arm`) nor call the log. All
+ * engines follow this rule, which docs/explanation/drafts.md states under "What a crash does".
  */
 import type { ClosedMachine } from '../machine/closed-machine.ts';
 import type { Output } from '../outputs.ts';
 
 const needsRunningParty = ({ type }: Output): boolean => type === 'arm' || type === 'call';
 
-/** The outputs of a reaction to this event that take effect. */
+/** Returns those outputs of a reaction to `event` that take effect. */
 export const effectiveOutputs = (event: string, outputs: readonly Output[]): readonly Output[] =>
   event === 'CRASH' && outputs.some(needsRunningParty) ? outputs.filter((each) => !needsRunningParty(each)) : outputs;
 
 const eventOfRow = ({ alphabet }: ClosedMachine, row: number): string => alphabet[row % alphabet.length]?.type ?? '';
 
+/** Applies `effectiveOutputs` to every row of a table. */
 export function withEffectiveOutputs(table: ClosedMachine): ClosedMachine {
   const rows = table.rows.map(
     ([row, next, outputs]) => [row, next, effectiveOutputs(eventOfRow(table, row), outputs)] as const,
@@ -20,7 +22,7 @@ export function withEffectiveOutputs(table: ClosedMachine): ClosedMachine {
   return { ...table, rows };
 }
 
-/** A warning for each timer and call that a crash swallows. */
+/** Returns a warning for each timer and call that is lost because it is a reaction to CRASH. */
 export function lostInCrash(table: ClosedMachine): readonly string[] {
   return table.rows
     .flatMap(([row, , outputs]) => (eventOfRow(table, row) === 'CRASH' ? outputs.filter(needsRunningParty) : []))

@@ -1,12 +1,14 @@
 /**
- * Act digests and the composite digest d(C). CEF-DIG-06, CEF-DIG-07, CEF-DIG-08, CEF-DIG-09; AMB-30 (d(C) covers what
- * the formula lists and nothing else).
+ * Computes the digest of an act, and the digest of a composite, which the source calls d(C). Handles are signed over
+ * these digests, so any change of the hashed text makes existing handles and documents invalid.
+ *
+ * d(C) covers the join rule and four fields of each child, and nothing else (CEF-DIG-06 to CEF-DIG-09, AMB-30).
  */
 import { hash } from 'node:crypto';
 import { canonicalJson } from '../json/canonical-json.ts';
 import { type BindingRules, REFERENCE_BINDING } from './binding-rules.ts';
 
-/** One (id_i, d(C_i), S_i, required_i) of CEF-DIG-06. S_i is the sink's id; its other properties are not covered. */
+/** The fields of one child that d(C) covers. The source writes them as (id_i, d(C_i), S_i, required_i). */
 export interface ChildTuple {
   readonly childId: string;
   readonly actDigest: string;
@@ -14,7 +16,10 @@ export interface ChildTuple {
   readonly required: boolean;
 }
 
-/** "sha256:" and lower-case hex of SHA-256 over the UTF-8 of the RFC 8785 text. Throws NotIJson on other values. */
+/**
+ * Returns `sha256:` and the lower-case hex SHA-256 of the act's canonical JSON (RFC 8785). It throws `NotIJson` for a
+ * value that JSON cannot hold exactly.
+ */
 export function actDigest(act: unknown): string {
   return hashOf(canonicalJson(act));
 }
@@ -24,8 +29,9 @@ function hashOf(text: string): string {
 }
 
 /**
- * d(C) = Hash(Canon(join_rule, sort_by_id[(id_i, d(C_i), S_i, required_i)])), CEF-DIG-06.
- * Canon is canonical JSON of nested arrays: strings keep their quotes, so no two lists share a text (M-04).
+ * Computes d(C) = Hash(Canon(join_rule, sort_by_id[(id_i, d(C_i), S_i, required_i)])), as CEF-DIG-06 defines it. Canon
+ * is the canonical JSON of nested arrays, in which no two lists have the same text. Only mutations pass `rules`, in
+ * order to plant a bug.
  */
 export function compositeDigest(
   joinRule: string,
@@ -47,12 +53,12 @@ export function compositeDigest(
   return hashOf(text([joinRule, ordered]));
 }
 
-/** M-04: without boundaries, two different lists can give the same text. */
+/** The planted bug M-04 joins the fields without boundaries, so two different lists can give the same text. */
 function concatenated(value: readonly unknown[]): string {
   return value.flat(2).map(String).join('');
 }
 
-/** By UTF-16 code units, as in RFC 8785; a locale's order would differ between machines. */
+/** Compares by UTF-16 code units, as RFC 8785 does. The order of a locale would differ between computers. */
 function byCodeUnit(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;

@@ -49,7 +49,9 @@ export function withDishonestCoordinator(honest: Draft): Draft {
   };
 }
 
-/** The lies of a built-in machine, read from its initial state. A false receipt is left out: it reaches no child. */
+/**
+ * Reads the lies of a built-in machine from its initial state. A false receipt is left out, since it reaches no child.
+ */
 function builtInLies(rogue: RoleMachine): readonly Handler[] {
   const table = new MachineTable(rogue);
   return rogue.alphabet
@@ -58,8 +60,9 @@ function builtInLies(rogue: RoleMachine): readonly Handler[] {
 }
 
 /**
- * A lie for each message that the draft file adds to this machine, which a liar may send at any time. It cannot forge
- * the log's signed answer (`evidence`), and it cannot reply without a message to reply to.
+ * Makes a lie for each message that the draft file adds to this machine, since a liar may send that message at any
+ * time. A liar cannot forge the log's signed response (`evidence`), and cannot reply (`to: SENDER`) without a message
+ * to reply to.
  */
 function addedLies(at: Lie['at'], outputs: readonly Output[], builtIn: readonly Output[]): readonly (Handler & Lie)[] {
   const known = new Set(builtIn.flatMap((output) => (output.type === 'send' ? eventKey(output.message) : [])));

@@ -1,7 +1,9 @@
 /**
- * A draft as a file defines it: the draft that it starts from, what it changes, and what is claimed for it. A JSON file
- * holds `extends`, `switches` and `claims`. A TypeScript file can also change rules, and change machines with XState's
- * `provide()` or replace them.
+ * Defines what a draft file exports (`defineDraft`), checks that export (`readDefinition`), and makes a `Draft` of it
+ * (`draftOf`). A file names the draft that it extends, and says what it changes and claims. A JSON file holds
+ * `extends`, `switches` and `claims`. A TypeScript file can also change rules and machines.
+ *
+ * The comments on the fields of `DraftDefinition` are published in docs/guides/authors.md.
  */
 
 import type { AnyStateMachine } from 'xstate';
@@ -33,7 +35,10 @@ import { isRuleName, RULE_NAMES, type Rules, switchFor, valuesOfRule } from './r
 import type { STATE_NAMES } from './state-names.ts';
 import { SWITCH_NAMES, type Switches } from './switches.ts';
 
-/** Makes the machine of a role from the machine that the rules give. */
+/**
+ * A function of a draft file that edits a machine. It gets the built-in machine under the draft's rules, and returns
+ * the edited one.
+ */
 export type MachineChange<Names extends StateNames = Record<never, never>> = (
   given: GivenMachine<Names>,
   rules: Rules,
@@ -101,15 +106,18 @@ export function defineDraft<Base extends string = string>(
   definition: { readonly extends: Base } & Extending<Base>,
 ): Extending<Base>;
 export function defineDraft(...given: [definition: object]): object {
+  // This returns the definition unchanged. `withoutSurplus` only throws if there is a second argument.
   return withoutSurplus('defineDraft', (definition: object) => definition)(...given);
 }
 
 /** The fields of a draft in JSON, and those of a draft in TypeScript. */
-const JSON_MEMBERS = ['extends', 'switches', 'claims', ...WARNING_FIELDS] as const;
-const MEMBERS = [...JSON_MEMBERS, 'rules', 'machines', 'timers', 'folds', 'unreachable', ...OPEN_MEMBERS] as const;
+const JSON_FIELDS = ['extends', 'switches', 'claims', ...WARNING_FIELDS] as const;
+const FIELDS = [...JSON_FIELDS, 'rules', 'machines', 'timers', 'folds', 'unreachable', ...OPEN_MEMBERS] as const;
 
 /**
- * Checks every member of what a file exports. `onlySwitches`: the file is JSON, which cannot hold rules or machines.
+ * Checks every field of what a file exports. `onlySwitches` says that the file is JSON, which cannot hold rules or
+ * machines. `problemsIn` calls its function for each field of an object, and adds a pointer to each complaint (a reason
+ * and a remedy).
  */
 export function readDefinition(file: unknown, onlySwitches = false): Parsed<DraftDefinition> {
   const content = withoutVersion(file, 'draft');
@@ -122,7 +130,7 @@ export function readDefinition(file: unknown, onlySwitches = false): Parsed<Draf
     return refused('', onlySwitches ? 'a draft is an object' : 'the file exports no draft as its default', where);
   }
   const problems = [
-    ...problemsIn(value, [], (name) => memberComplaint(name, onlySwitches)),
+    ...problemsIn(value, [], (name) => fieldComplaint(name, onlySwitches)),
     ...(typeof value.extends === 'string' ? [] : [NO_BASE]),
     ...claimProblems(value.claims),
     ...warningFieldProblems(value),
@@ -130,12 +138,12 @@ export function readDefinition(file: unknown, onlySwitches = false): Parsed<Draf
     ...problemsIn(value.rules, ['rules'], (name, reading) => ruleComplaint(name, String(reading))),
     ...problemsIn(value.machines, ['machines'], machineComplaint),
     ...problemsIn(value.unreachable, ['unreachable'], markComplaint),
-    ...SHAPES.flatMap(({ member, each, most, remedy }) => {
+    ...MAP_FIELDS.flatMap(({ field, each, most, remedy }) => {
       const complaintOf = (_: string, given: unknown, index: number) =>
         each.safeParse(given).success && index < most
           ? undefined
           : { reason: `${JSON.stringify(given)} is not possible here`, remedy };
-      return problemsIn(value[member], [member], complaintOf, remedy);
+      return problemsIn(value[field], [field], complaintOf, remedy);
     }),
     // The fields for the generic engine, such as `roles` and `properties`, have a schema of their own.
     ...openProblems(value),
@@ -149,9 +157,9 @@ const NO_BASE: InputProblem = {
   remedy: 'write "reference" or "published"',
 };
 
-function memberComplaint(name: string, onlySwitches: boolean): Complaint {
-  const members: readonly string[] = onlySwitches ? JSON_MEMBERS : MEMBERS;
-  if (members.includes(name)) return undefined;
+function fieldComplaint(name: string, onlySwitches: boolean): Complaint {
+  const fields: readonly string[] = onlySwitches ? JSON_FIELDS : FIELDS;
+  if (fields.includes(name)) return undefined;
   return onlySwitches
     ? {
         reason: 'a draft in JSON has switches and claims only',
@@ -159,7 +167,7 @@ function memberComplaint(name: string, onlySwitches: boolean): Complaint {
       }
     : {
         reason: 'a draft has no such field',
-        remedy: `${nearestText(name, members)}; a draft has ${members.join(', ')}`,
+        remedy: `${nearestText(name, fields)}; a draft has ${fields.join(', ')}`,
       };
 }
 
@@ -210,23 +218,23 @@ function claimProblems(claims: unknown): readonly InputProblem[] {
   );
 }
 
-const MOST_FOLDS = 8;
+const MAX_FOLDS = 8;
 /** The fields that map names to values: the schema of `each` value, and how many entries there may be at `most`. */
-const SHAPES = [
+const MAP_FIELDS = [
   {
-    member: 'timers',
+    field: 'timers',
     most: Number.POSITIVE_INFINITY,
     each: z.union([z.int().min(1).max(1e9), z.strictObject({ ttls: z.number().positive().max(100) })]),
     remedy: 'write a number of milliseconds, or { ttls: 2 } for twice the TTL',
   },
   {
-    member: 'folds',
-    most: MOST_FOLDS,
+    field: 'folds',
+    most: MAX_FOLDS,
     each: z.strictObject({
       legs: z.union([z.enum(['all', 'some']), z.int().min(1)]),
       tags: z.array(z.string()).min(1),
     }),
-    remedy: `write { legs: 'all', tags: ['acknowledged'] }, with 'all', 'some' or a least number; at most ${MOST_FOLDS} folds`,
+    remedy: `write { legs: 'all', tags: ['acknowledged'] }, with 'all', 'some' or a least number; at most ${MAX_FOLDS} folds`,
   },
 ] as const;
 
@@ -247,13 +255,15 @@ export function foldsOfDefinition({ folds = {} }: Pick<DraftDefinition, 'folds'>
 
 /**
  * What is known only after the file's machines have been built and checked, such as the timers that they start.
- * `Written` in `draft.ts` describes each field, and `draftOf` only passes them on.
+ * `DraftFileChanges` in `draft.ts` describes each field, and `draftOf` only passes them on.
  */
 export type Added = Pick<Written, 'timers' | 'folds' | 'starts' | 'digest' | 'isOpen' | 'unreachable' | 'unchecked'>;
 
 /**
- * The draft that a definition describes. If it only sets switches, it gets the usual name for those switches; otherwise
- * its name is `file`. `more` holds what follows the file name, as in `./my-draft.ts+profile=mitigation_cdl`.
+ * Returns the draft that a definition describes. If the definition only sets switches, the draft gets the usual name
+ * for those switches. Otherwise its name is `file`, and its field `written` holds the file's changes. `machines` has
+ * the tables of the edited machines. `more` holds the parts of the name after the file, such as
+ * `['profile=mitigation_cdl']`.
  */
 export function draftOf(
   {
@@ -267,20 +277,22 @@ export function draftOf(
   more: readonly string[] = [],
   added: Added = {},
 ): Parsed<Draft> {
-  const said = Object.entries(switches).map(([name, value]) => `${name}=${value}`);
-  const draft = parseDraft([base, ...said, ...more].join('+'));
+  const switchSettings = Object.entries(switches).map(([name, value]) => `${name}=${value}`);
+  const draft = parseDraft([base, ...switchSettings, ...more].join('+'));
   if (!draft.ok) return draft;
-  const own = Object.entries(rules).filter(([name, value]) => draft.value.rules[name as keyof Rules] !== value);
-  if (own.length === 0 && Object.keys({ ...machines, ...added }).length === 0 && claims === undefined) return draft;
+  const changedRules = Object.entries(rules).filter(([name, value]) => draft.value.rules[name as keyof Rules] !== value);
+  if (changedRules.length === 0 && Object.keys({ ...machines, ...added }).length === 0 && claims === undefined) return draft;
   return parsed({
     ...draft.value,
     name: [file, ...more].join('+'),
     rules: { ...draft.value.rules, ...rules },
     written: {
       from: draft.value.name,
-      rules: own.map(([name]) => name as keyof Rules),
+      rules: changedRules.map(([name]) => name as keyof Rules),
       machines,
-      /** Without duplicates and in a fixed order, so that drafts with the same claims are equal. */
+      /**
+       * The claims are stored without duplicates and in a fixed order, so that drafts with the same claims are equal.
+       */
       ...(claims === undefined ? {} : { claims: CLAIM_NAMES.filter((name) => claims.includes(name)) }),
       ...added,
     },

@@ -1,5 +1,5 @@
 /**
- * XState for draft files. They must import this instance wherever the file lies, because it also compiles their
- * machines.
+ * Exports this package's copy of XState. A draft file must get this copy wherever the file lies, because the same copy
+ * compiles the file's machines.
  */
 export * as xstate from 'xstate';

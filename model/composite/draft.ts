@@ -32,17 +32,20 @@ import {
 
 export interface Draft {
   /**
-   * Canonical name: base, switches that differ in table order, mutation. Two drafts are equal if and only if their
-   * names are.
+   * The canonical name: the base, then the switches that differ from it in the order of `SWITCH_NAMES`, then the
+   * mutation. Two drafts are equal if and only if their names are.
    */
   readonly name: string;
   readonly base: 'reference' | 'published';
   readonly switches: Switches;
   readonly mutation?: Mutation;
-  /** Instead of a mutation: the piece that is left out of a statechart. */
+  /** The handler, branch or output that is left out of a chart. A draft has this or a mutation, never both. */
   readonly omission?: LeftOut<MachineKind>;
   readonly rules: Rules;
-  /** Set only if the draft's file says more than a name can express; `name` is then the name of the file. */
+  /**
+   * The changes that the draft's file makes. This is set only if a name cannot express them, and `name` is then the
+   * name of the file.
+   */
   readonly written?: Written;
   /**
    * The functions of the draft's file, which only the generic engine can run. It is set if the file has roles or
@@ -62,17 +65,21 @@ export interface Lie {
   readonly event: EventObject;
 }
 
-/** In milliseconds, or in TTLs of the child that has the timer; for a coordinator, of the shortest. */
+/**
+ * The length of a timer, in ms or as a multiple of the child's TTL. For the coordinator, the shortest TTL of all
+ * children counts.
+ */
 export type Duration = number | { readonly ttls: number };
 
 /** What a draft file says beyond the draft that it extends, as plain data that can be sent to another thread. */
 export interface Written {
-  /** Name of the draft that the file starts from, with its readings. Properties need it to judge traces. */
+  /** The name of the draft that the file extends, with its switches. The properties need it to check traces. */
   readonly from: string;
-  /** Rules and machines that the file changes. */
+  /** The names of the rules that the file changes. */
   readonly rules: readonly (keyof Rules)[];
+  /** The transition tables of the machines that the file edits. */
   readonly machines: OwnMachines;
-  /** What the file claims for the draft. Absent: what the profile promises. */
+  /** The guarantees that the file claims. If this is absent, those of the profile are checked. */
   readonly claims?: readonly ClaimName[];
   /** The timers that the file adds. */
   readonly timers?: Readonly<Record<string, Duration>>;
@@ -95,7 +102,7 @@ export interface Written {
   readonly unchecked?: readonly string[];
 }
 
-/** The timers of a draft; an engine knows each by its place here. */
+/** Lists the built-in timers and those that the file adds. An engine identifies a timer by its index in this list. */
 export const timersOf = ({ written }: Pick<Draft, 'written'>): readonly Timer[] => [
   ...TIMERS,
   ...(Object.keys(written?.timers ?? {}) as Timer[]),
@@ -115,18 +122,18 @@ function defaultSwitches(base: Draft['base'], profile: Switches['profile']): Swi
 }
 
 /** Makes a draft. Its name lists only the switches that differ from what its base and its profile imply. */
-function build(base: Draft['base'], chosen: Switches, mutated?: Mutation): Draft {
+function build(base: Draft['base'], chosen: Switches, planted?: Mutation): Draft {
   const { profile } = chosen;
   const switches: Switches = profile === 'mitigation_nocdl' ? { ...chosen, ...WITHOUT_LOG } : chosen;
   const implied: Switches = { ...defaultSwitches(base, profile), profile: BASES[base].profile };
   const changed = SWITCH_NAMES.filter((name) => switches[name] !== implied[name]);
-  const name = [base, ...changed.map((each) => `${each}=${switches[each]}`), ...(mutated ? [mutated.id] : [])].join(
+  const name = [base, ...changed.map((each) => `${each}=${switches[each]}`), ...(planted ? [planted.id] : [])].join(
     '+',
   );
-  if (mutated === undefined) return { name, base, switches, rules: rulesOf(switches) };
-  /** A mutation's settings are part of the draft that is judged; the name does not repeat them. */
-  const needed: Switches = { ...switches, ...mutated.setting };
-  return { name, base, switches: needed, mutation: mutated, rules: rulesOf(needed, mutated.change) };
+  if (planted === undefined) return { name, base, switches, rules: rulesOf(switches) };
+  /** A mutation's settings are part of the draft that is checked, but the name does not repeat them. */
+  const needed: Switches = { ...switches, ...planted.setting };
+  return { name, base, switches: needed, mutation: planted, rules: rulesOf(needed, planted.change) };
 }
 
 /** The same draft without its mutation or omission. Settings that the mutation needs are kept. */
@@ -171,10 +178,10 @@ export function parseDraft(text: string): Parsed<Draft> {
   }
   const read = readParts(parts, { valuesOf: (name, value) => valuesOfSwitch(name, value, BASES[base]), mutationOf });
   if (!read.ok) return read;
-  const { said, mutation: mutated, omitted } = read.value;
-  const contradiction = contradictionIn(said);
+  const { switches: chosen, mutation: planted, omitted } = read.value;
+  const contradiction = contradictionIn(chosen);
   if (contradiction !== undefined) return contradiction;
-  const draft = build(base, { ...BASES[base], ...said }, mutated);
+  const draft = build(base, { ...BASES[base], ...chosen }, planted);
   return omitted === undefined ? parsed(draft) : withOmission(draft, leftOutOf(draft.rules, omitted));
 }
 
@@ -182,10 +189,10 @@ export function parseDraft(text: string): Parsed<Draft> {
  * A profile without a log overrides some switches. If the name sets one of them to another value, it is refused, not
  * ignored.
  */
-function contradictionIn(said: NameParts<Mutation>['said']): Parsed<never> | undefined {
-  if (said.profile !== 'mitigation_nocdl') return undefined;
+function contradictionIn(chosen: NameParts<Mutation>['switches']): Parsed<never> | undefined {
+  if (chosen.profile !== 'mitigation_nocdl') return undefined;
   for (const [name, value] of Object.entries(WITHOUT_LOG)) {
-    const other = said[name];
+    const other = chosen[name];
     if (other === undefined || other === value) continue;
     const remedy = `leave it out: ${name} is ${value} there`;
     return refused(`${name}=${other}`, 'under profile=mitigation_nocdl there is no log to ask', remedy);
@@ -221,7 +228,7 @@ function mutationOf(part: string): Parsed<Mutation> {
   return refused(part, `no mutation "${part}" can be run`, `use one of ${MUTATIONS.map((m) => m.id).join(', ')}`);
 }
 
-/** Switches whose value in this draft differs from the reference although no machine reads them yet. */
+/** Lists the switches in which this draft differs from the reference, although no machine reads them. */
 export function switchesWithoutEffect(draft: Draft): readonly SwitchName[] {
   return SWITCH_NAMES.filter(
     (name) =>

@@ -1,7 +1,11 @@
 /**
- * Finds the faults whose events a changed transition handles, so that the checks of a draft can look where the change is. The
- * charts show what an author has written. The tables also show what follows from that, such as a new action on entering a state.
- * States are compared by their paths, so that a draft with a new variable still has the states of its baseline.
+ * Finds out which faults must be injected to exercise the transitions that a draft changes. If an author edits a
+ * child's handler of RESTART, for example, the result has `child-crash`, and the checks of that draft can allow that
+ * fault.
+ *
+ * Both charts and tables are compared. The charts show what the author has written. The tables also show what follows
+ * from that, such as a new action on entering a state. States are compared by their dotted paths, so that a draft with
+ * a new context variable still has the states of its baseline.
  */
 import { isHandledBy } from '../machine/dead-handlers.ts';
 import type { OutlineChange } from '../machine/outline-changes.ts';
@@ -14,11 +18,12 @@ import { builtInMachine, CHARTS, kindOfChart, MACHINES, type MachineKind, machin
 
 interface Transition {
   readonly path: string;
+  /** The `eventKey` of the event, which has its type and its fields. */
   readonly event: string;
   readonly type: string;
   /** The fault without which the event never comes. */
   readonly fault: string | undefined;
-  /** The target and the outputs. Empty if the event is ignored. */
+  /** The JSON of the next state and the outputs. It is empty if the event is ignored. */
   readonly effect: string;
 }
 
@@ -42,15 +47,18 @@ function transitionsOf(draft: Draft, machine: MachineKind): readonly Transition[
   );
 }
 
-/** A new state has changed only what no old state does, since it inherits the handlers of its parents. */
+/**
+ * Returns the transitions of `now` that `before` lacks. A new state inherits the handlers of its parents, so one of its
+ * transitions counts only if no old state reacts to that event in the same way.
+ */
 function changesIn(now: readonly Transition[], before: readonly Transition[]): readonly Transition[] {
   const oldPaths = new Set(before.map(({ path }) => path));
   const oldEvents = new Set(before.map(({ event }) => event));
-  const inPlace = new Set(before.map(({ path, event, effect }) => `${path} ${event} ${effect}`));
-  const anywhere = new Set(before.map(({ event, effect }) => `${event} ${effect}`));
+  const oldInState = new Set(before.map(({ path, event, effect }) => `${path} ${event} ${effect}`));
+  const oldInAnyState = new Set(before.map(({ event, effect }) => `${event} ${effect}`));
   return now.filter(({ path, event, effect }) => {
-    if (oldPaths.has(path) && oldEvents.has(event)) return !inPlace.has(`${path} ${event} ${effect}`);
-    return effect !== '' && !anywhere.has(`${event} ${effect}`);
+    if (oldPaths.has(path) && oldEvents.has(event)) return !oldInState.has(`${path} ${event} ${effect}`);
+    return effect !== '' && !oldInAnyState.has(`${event} ${effect}`);
   });
 }
 
@@ -58,14 +66,16 @@ function changesIn(now: readonly Transition[], before: readonly Transition[]): r
 const isWithoutTables = ({ written }: Draft): boolean => written?.isOpen === true;
 
 /**
- * A first or last child multiplies the size of a proof, and so does each fault. So in a draft with such a child, a transition that treats
- * every PREPARE alike is not taken to be about the many ways in which a PREPARE can be wrong. It is still about a refusal, which is common.
+ * Whether the draft gives the first or the last child a chart of its own. Such a child multiplies the size of a proof,
+ * and so does each fault, so fewer faults are reported for such a draft. A transition that treats every PREPARE alike
+ * then does not bring in the many faults that make a PREPARE invalid. It still brings in `refusal`, which is common.
  */
-const isSparing = ({ written }: Draft): boolean =>
+const hasSpecialChild = ({ written }: Draft): boolean =>
   (written?.starts?.firstChild ?? written?.starts?.lastChild) !== undefined;
 const isCommon = (fault: string | undefined): boolean => fault === 'refusal';
 
-function withoutIndifferent(changes: readonly Transition[]): readonly Transition[] {
+/** Drops each change that also happens on an event of the same type without a fault, unless its fault is common. */
+function withoutFaultIndependent(changes: readonly Transition[]): readonly Transition[] {
   const reactionOf = ({ path, type, effect }: Transition): string => `${path} ${type} ${effect}`;
   const withoutFault = new Set(changes.filter(({ fault }) => fault === undefined).map(reactionOf));
   return changes.filter((each) => isCommon(each.fault) || !withoutFault.has(reactionOf(each)));
@@ -75,13 +85,17 @@ function faultsOfChangedRows(baseline: Draft, changed: Draft): readonly string[]
   if ([baseline, changed].some(isWithoutTables)) return [];
   return MACHINES.filter((machine) => machineOf(changed, machine) !== machineOf(baseline, machine))
     .map((machine) => changesIn(transitionsOf(changed, machine), transitionsOf(baseline, machine)))
-    .flatMap((changes) => (isSparing(changed) ? withoutIndifferent(changes) : changes))
+    .flatMap((changes) => (hasSpecialChild(changed) ? withoutFaultIndependent(changes) : changes))
     .flatMap(({ fault }) => fault ?? []);
 }
 
 type Handler = Pick<OutlineChange, 'machine' | 'trigger' | 'rows'>;
 
-/** A transition handles the events of its rows. One without rows handles every event of its type. */
+/**
+ * Returns the fault that each event of a handler needs, with undefined for an event that needs none. `rows` names the
+ * table rows that take the transition, and each name ends with the key of an event. Without `rows`, all events that
+ * match `trigger` count.
+ */
 function faultsOfEvents(draft: Draft, { machine: name, trigger, rows }: Handler): readonly (string | undefined)[] {
   const chart = CHARTS.find((each) => each === name);
   if (chart === undefined) return [];
@@ -105,7 +119,7 @@ export function faultsOfChange(
 ): readonly string[] {
   const ofCharts = transitions
     .map((each) => faultsOfEvents(changed, each))
-    .flatMap((faults) => (isSparing(changed) && faults.includes(undefined) ? faults.filter(isCommon) : faults))
+    .flatMap((faults) => (hasSpecialChild(changed) && faults.includes(undefined) ? faults.filter(isCommon) : faults))
     .filter((fault) => fault !== undefined);
   return [...new Set([...ofCharts, ...faultsOfChangedRows(baseline, changed)])].sort();
 }

@@ -27,7 +27,7 @@ export const instantSchema = z.int().min(0);
 /** A handle counts only while its generation is the current one, so a newer generation withdraws older handles. */
 export const generationSchema = z.int().min(0);
 
-/** Strict, because the signature would not cover a fourth member. */
+/** This schema is strict, because the signature would not cover a fourth field. */
 const signatureSchema = z.strictObject({ alg: z.string(), kid: z.string(), value: z.string() }).readonly();
 
 /**
@@ -36,7 +36,7 @@ const signatureSchema = z.strictObject({ alg: z.string(), kid: z.string(), value
  */
 const digestSchema = idSchema;
 
-const commonMembers = {
+const commonFields = {
   handleId: idSchema,
   issuer: idSchema,
   compositeId: nameSchema,
@@ -48,7 +48,7 @@ const commonMembers = {
 
 export const executionHandleSchema = z
   .looseObject({
-    ...commonMembers,
+    ...commonFields,
     handleType: z.never({ error: 'a child handle has no handleType; only a composite handle has' }).optional(),
     childId: nameSchema,
     actDigest: digestSchema,
@@ -62,7 +62,7 @@ export const executionHandleSchema = z
 /** A composite handle has a type and no act, child or sink, so it cannot be mistaken for a child's (CEF-DIG-21). */
 export const compositeHandleSchema = z
   .looseObject({
-    ...commonMembers,
+    ...commonFields,
     handleType: z.literal('COMPOSITE'),
     coordinatorId: idSchema,
     signature: signatureSchema,

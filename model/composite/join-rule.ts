@@ -1,6 +1,7 @@
 /**
- * Join rules: how many required children must take effect, and the name of the outcome. CEF-JOIN-01..05, CEF-PRE-14,
- * AMB-10, AMB-11.
+ * Parses the join rule of a composite, which says how many of the required children must post: all of them, k
+ * (`QUORUM(k)`), or one (`BEST_EFFORT`). The rule also decides what the coordinator calls a success (CEF-JOIN-01..05,
+ * CEF-PRE-14, AMB-10, AMB-11).
  */
 import * as z from 'zod';
 import type { CompositeState } from '../names.ts';
@@ -15,14 +16,17 @@ export type JoinOutcome = Extract<CompositeState, 'EFFECTUATED' | 'QUORUM_MET' |
 
 const QUORUM = /^QUORUM\((0|[1-9][0-9]{0,5})\)$/;
 
-/** Null if the text is not a join rule. */
+/** Returns null if the text is not a join rule. */
 export function parseJoinRule(text: string): JoinRule | null {
   if (text === 'ALL_REQUIRED' || text === 'ALL_THEN_OPTIONAL' || text === 'BEST_EFFORT') return { kind: text };
   const k = QUORUM.exec(text)?.[1];
   return k === undefined ? null : { kind: 'QUORUM', k: Number(k) };
 }
 
-/** One spelling per rule, because d(C) covers the text: QUORUM(02) would give another digest than QUORUM(2). */
+/**
+ * Each rule has only one spelling, because the composite's digest covers the text: QUORUM(02) would give another digest
+ * than QUORUM(2).
+ */
 export const joinRuleSchema = z
   .string()
   .refine((rule) => parseJoinRule(rule) !== null, {
@@ -31,7 +35,7 @@ export const joinRuleSchema = z
   })
   .meta({ pattern: `^(ALL_REQUIRED|ALL_THEN_OPTIONAL|BEST_EFFORT)$|${QUORUM.source}` });
 
-/** How many of the `children` of R must take effect: all of them, k, or one under BEST_EFFORT. */
+/** Returns how many children must post, if `children` is the number of required ones. */
 export function leastOf(rule: JoinRule, children: number): number {
   switch (rule.kind) {
     case 'ALL_REQUIRED':

@@ -51,30 +51,30 @@ export function startOfChild({ written }: Pick<WithMachines, 'written'>, place: 
 }
 
 /** How many machines of each kind are cached. */
-const MAX_KEPT = 16;
+const MAX_CACHED = 16;
 
 /** Caches `build` by the rules that it reads, so that drafts which agree on those share the computed transitions. */
-function shared<Name extends RuleName>(
+function cachedByRules<Name extends RuleName>(
   names: readonly Name[],
   build: (rules: Pick<Rules, NoInfer<Name>>) => RoleMachine,
 ): (rules: Rules) => RoleMachine {
-  const kept = new Map<string, RoleMachine>();
+  const cache = new Map<string, RoleMachine>();
   return (rules) => {
     const key = names.map((name) => rules[name]).join();
-    const machine = kept.get(key) ?? build({ ...rules });
-    if (kept.size >= MAX_KEPT) kept.clear();
-    kept.set(key, machine);
+    const machine = cache.get(key) ?? build({ ...rules });
+    if (cache.size >= MAX_CACHED) cache.clear();
+    cache.set(key, machine);
     return machine;
   };
 }
 
 /** For each kind, the function that builds its machine from the rules. */
 export const BUILT: Readonly<Record<MachineKind, (rules: Rules) => RoleMachine>> = {
-  head: shared(READ_BY.coordinator, headMachine),
-  leg: shared(READ_BY.coordinator, legMachine),
-  child: shared(READ_BY.child, childMachine),
-  log: shared(READ_BY.log, decisionLogMachine),
-  operator: shared(READ_BY.log, operatorMachine),
+  head: cachedByRules(READ_BY.coordinator, headMachine),
+  leg: cachedByRules(READ_BY.coordinator, legMachine),
+  child: cachedByRules(READ_BY.child, childMachine),
+  log: cachedByRules(READ_BY.log, decisionLogMachine),
+  operator: cachedByRules(READ_BY.log, operatorMachine),
 };
 
 /** The tables of the machines that a draft file has edited. */

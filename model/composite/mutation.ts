@@ -14,8 +14,8 @@ export interface Mutation {
   /** The property that must fail when the bug is planted in the reference. */
   readonly caughtBy: string;
   /**
-   * If this is set, the command `finality main`, which CI runs, hunts this mutation. Its counterexample must then
-   * shrink to at most so many steps, where a step is one party handling one event.
+   * If this is set, the command `finality main`, which CI runs, searches for a counterexample to this mutation. That
+   * counterexample must then shrink to at most so many steps, where a step is one party handling one event.
    */
   readonly atMost?: number;
 }

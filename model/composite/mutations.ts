@@ -319,7 +319,7 @@ export const MUTATIONS = (
 
 export type MutationId = (typeof MUTATIONS)[number]['id'];
 
-/** A mutation of the registry, or a wrong behaviour seen in the field. */
+/** Finds a mutation by its id, among those of the registry and the bugs from public reports. */
 export function mutation(id: string): Mutation | undefined {
   return [...MUTATIONS, ...FIELD_BEHAVIOURS].find((candidate) => candidate.id === id);
 }

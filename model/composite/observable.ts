@@ -4,9 +4,9 @@
  * does not allow. The log's answers, timers, crashes, stops and revocations are reported by the engine.
  *
  * - `acts` are what the machine does itself, and it may report them in any step.
- * - `facts` are about the outside, and each has a test of whether the event that caused the step bears it out. A
- *   message that the draft file has added (`isAddedMessage`) passes, since the engine cannot know what it means.
- *   `injected` accepts only the named events, and only if they come from the engine.
+ * - `facts` are about the outside, and each has a test of whether the event that caused the step confirms it. A message
+ *   that the draft file has added (`isAddedMessage`) passes, since the engine cannot know what it means. `injected`
+ *   accepts only the named events, and only if they come from the engine.
  */
 import { injected, type Observable } from '../machine/attested.ts';
 import { LOG_REPLIES } from '../outputs.ts';

@@ -2,7 +2,7 @@
  * Finds misspelt and unconnected names in a draft file that runs on the generic engine: a message that no state of its
  * receiver handles, a handler for an event that nobody sends, a timer that is stopped but never started.
  *
- * The messages of such a file may carry any data, so its charts cannot be made into tables, as `own-machines.ts` does
+ * The messages of such a file may carry any data, so its charts cannot be made into tables, as `edited-tables.ts` does
  * for other files. The names are therefore read from the charts as they are written. What an action computes is checked
  * only when it runs.
  */
@@ -19,11 +19,14 @@ import { Chart } from '../system/chart.ts';
 import { legEvent } from './heard-events.ts';
 import { BUILT, CHARTS, type ChartName, kindOfChart, MACHINES, type MachineKind } from './machines.ts';
 import { CALLER, computedIn, LOG_CLIENT, type OpenPart, outputsIn } from './open-part.ts';
-import { type Surroundings, within } from './own-machines.ts';
+import { namingMachineInErrors, type Surroundings } from './own-machines.ts';
 import { checkOutput, checkTags, LOG_OF_ROLES, tagsOf } from './own-outputs.ts';
 
-/** A message, order or timer on its way. `to`: a role; undefined if it is computed, or a reply. */
-interface Sent {
+/**
+ * An event that a message, an order or a timer causes. `to` is the receiving role or party. It is undefined for a
+ * reply, or if the receiver is computed at run time.
+ */
+interface SentEvent {
   readonly type: string;
   readonly to: string | undefined;
 }
@@ -35,7 +38,7 @@ const ADDRESSED: readonly string[] = ['head', 'child'];
  * The event that an output of a built-in role causes, and who gets it. A child sends to its leg unless it says
  * otherwise.
  */
-function sentBy(kind: MachineKind, output: Output): readonly Sent[] {
+function sentBy(kind: MachineKind, output: Output): readonly SentEvent[] {
   if (output.type === 'tell') return [{ type: output.order, to: 'leg' }];
   if (output.type === 'arm') return [{ type: `TIMER.${output.timer}`, to: kind }];
   if (output.type !== 'send') return [];
@@ -48,27 +51,27 @@ function sentBy(kind: MachineKind, output: Output): readonly Sent[] {
 const roleOf = (address: string): string => address.replace(/ \d+$/, '');
 
 /** The check of one draft file. It throws `NameRefused` at the first mistake, and collects warnings in `notes`. */
-class Names {
+class NameCheck {
   readonly notes: ModelRemark[] = [];
   private readonly open: OpenPart;
   /** The draft's rules and folds, and the handlers that the file marks as unreachable on purpose. */
-  private readonly surroundings: Surroundings;
+  private readonly draftContext: Surroundings;
   /** The built-in charts that the file has edited. */
-  private readonly own: readonly (readonly [ChartName, RoleMachine])[];
+  private readonly editedCharts: readonly (readonly [ChartName, RoleMachine])[];
   /** The roles that the file adds. */
   private readonly roles: ReadonlyMap<string, Chart>;
   /** What each of those charts and roles sends. */
-  private readonly sent: ReadonlyMap<string, readonly Sent[]>;
+  private readonly sent: ReadonlyMap<string, readonly SentEvent[]>;
   /** The source text of every function that computes an output at run time. */
   private readonly computed: readonly string[];
 
-  constructor(open: OpenPart, surroundings: Surroundings) {
+  constructor(open: OpenPart, draftContext: Surroundings) {
     this.open = open;
-    this.surroundings = surroundings;
-    this.own = CHARTS.flatMap((name) => (open.charts[name] === undefined ? [] : [[name, open.charts[name]] as const]));
+    this.draftContext = draftContext;
+    this.editedCharts = CHARTS.flatMap((name) => (open.charts[name] === undefined ? [] : [[name, open.charts[name]] as const]));
     this.roles = new Map(Object.entries(open.roles).map(([role, { machine }]) => [role, new Chart(machine)]));
-    this.sent = new Map<string, readonly Sent[]>([
-      ...this.own.map(
+    this.sent = new Map<string, readonly SentEvent[]>([
+      ...this.editedCharts.map(
         ([name, { machine }]) => [name, outputsIn(machine).flatMap((each) => sentBy(kindOfChart(name), each))] as const,
       ),
       ...[...this.roles].map(
@@ -76,14 +79,14 @@ class Names {
       ),
     ]);
     this.computed = [
-      ...this.own.flatMap(([name, role]) => computedIn(role, this.builtIn(name))),
+      ...this.editedCharts.flatMap(([name, role]) => computedIn(role, this.builtIn(name))),
       ...[...this.roles.values()].flatMap(({ computed }) => computed),
     ];
   }
 
-  /** The timers that the charts add. */
+  /** The names of the timers that the edited charts start, without the built-in ones. */
   get timers(): readonly string[] {
-    const started = this.own
+    const started = this.editedCharts
       .flatMap(([, { machine }]) => outputsIn(machine))
       .flatMap((each) => (each.type === 'arm' ? [each.timer] : []));
     return [...new Set(started)].filter((timer) => !TIMERS.includes(timer));
@@ -96,10 +99,10 @@ class Names {
 
   check(): void {
     this.checkRoles();
-    for (const [sender, all] of this.sent) within(sender, () => all.map((sent) => this.checkSent(sent)));
-    for (const [name, role] of this.own) within(name, () => this.checkChart(name, role));
-    for (const [role, chart] of this.roles) within(role, () => this.checkRole(role, chart));
-    for (const { event, tags } of this.surroundings.folds) {
+    for (const [sender, all] of this.sent) namingMachineInErrors(sender, () => all.map((sent) => this.checkSent(sent)));
+    for (const [name, role] of this.editedCharts) namingMachineInErrors(name, () => this.checkChart(name, role));
+    for (const [role, chart] of this.roles) namingMachineInErrors(role, () => this.checkRole(role, chart));
+    for (const { event, tags } of this.draftContext.folds) {
       this.checkSent({ type: event.type, to: 'head' });
       const carried = tagsOf(this.open.charts.leg ?? this.builtIn('leg'));
       const tag = tags.find((each) => !carried.includes(each));
@@ -108,7 +111,7 @@ class Names {
   }
 
   private builtIn(name: ChartName): RoleMachine {
-    return BUILT[kindOfChart(name)](this.surroundings.rules);
+    return BUILT[kindOfChart(name)](this.draftContext.rules);
   }
 
   /** Checks the names of the added roles, and the demands on a role that replaces the log. */
@@ -130,7 +133,7 @@ class Names {
       );
     const client = roles[LOG_CLIENT];
     if (client === undefined) return;
-    if (charts.log !== undefined || this.surroundings.rules.log !== 'linearizable')
+    if (charts.log !== undefined || this.draftContext.rules.log !== 'linearizable')
       throw new NameRefused(
         LOG_CLIENT,
         `the ${LOG_CLIENT} replaces the log, so a change of the log has no effect`,
@@ -153,14 +156,14 @@ class Names {
   private handlersOf(role: string): readonly string[] {
     const chart = this.roles.get(role);
     if (chart !== undefined) return [...chart.handlers.keys()];
-    const own = this.own.flatMap(([name, each]) => (kindOfChart(name) === role ? [each] : []));
-    return [...own, ...(role in this.open.charts ? [] : [this.builtIn(role as MachineKind)])].flatMap(({ machine }) =>
+    const edited = this.editedCharts.flatMap(([name, each]) => (kindOfChart(name) === role ? [each] : []));
+    return [...edited, ...(role in this.open.charts ? [] : [this.builtIn(role as MachineKind)])].flatMap(({ machine }) =>
       handledBy(machine),
     );
   }
 
   /** Checks that the receiver exists, and that it can handle the event. */
-  private checkSent({ type, to }: Sent): void {
+  private checkSent({ type, to }: SentEvent): void {
     const role = to === undefined ? undefined : roleOf(to);
     // A log client addresses the party that it serves as `caller`, and may only answer that party's call.
     if (role === CALLER && type === 'ANSWER') return;
@@ -178,8 +181,8 @@ class Names {
     throw new NameRefused(type.replace(/^(TIMER|VOTE|FOLD)\./, ''), reason, nearestText(type, known));
   }
 
-  /** What may come to a role, beside what the engine sends. */
-  private comingTo(role: string): readonly string[] {
+  /** Lists the types of the events that the edited charts and added roles may cause at this role. */
+  private eventsSentTo(role: string): readonly string[] {
     const mayBeReplied = role !== 'leg' && role !== 'log' && role !== 'operator';
     return [...this.sent.values()]
       .flat()
@@ -188,7 +191,7 @@ class Names {
 
   /** Refuses a handler for an event that is not among those `coming`, unless the file marks it as unreachable. */
   private refuseUnsentEvents(name: string, handlers: readonly string[], coming: readonly string[]): void {
-    const unmarked = handlers.filter((handler) => !isMarked(this.surroundings.unreachable, name, handler));
+    const unmarked = handlers.filter((handler) => !isMarked(this.draftContext.unreachable, name, handler));
     const event = unmarked.find(
       (handler) =>
         !coming.some((type) => isHandledBy(handler, type)) && !this.mayBeComputed(handler.replace(/^TIMER\./, '')),
@@ -199,7 +202,7 @@ class Names {
 
   private checkChart(name: ChartName, role: RoleMachine): void {
     const kind = kindOfChart(name);
-    const { folds, readsTag } = this.surroundings;
+    const { folds, readsTag } = this.draftContext;
     const outputs = outputsIn(role.machine);
     // Only a run shows which call the log answers. So an answer is checked against itself, which tests just its name.
     const eventFor = (output: Output): string => (output.type === 'answer' ? output.reply : '');
@@ -210,7 +213,7 @@ class Names {
       ...this.builtIn(name).alphabet.map(({ type }) => type),
       ...(kind === 'head' ? folds.map(({ event }) => event.type) : []),
       ...new Chart(role.machine).raises,
-      ...this.comingTo(kind),
+      ...this.eventsSentTo(kind),
     ];
     this.refuseUnsentEvents(name, handledBy(role.machine), coming);
     for (const output of outputs) {
@@ -243,7 +246,7 @@ class Names {
     this.refuseUnsentEvents(
       role,
       [...chart.handlers.keys()],
-      ['RESTART', ...accesses, ...internalEvents, ...chart.raises, ...this.comingTo(role)],
+      ['RESTART', ...accesses, ...internalEvents, ...chart.raises, ...this.eventsSentTo(role)],
     );
   }
 }
@@ -254,10 +257,10 @@ class Names {
  */
 export function checkedNames(
   open: OpenPart,
-  surroundings: Surroundings,
+  draftContext: Surroundings,
   timersWithLength: readonly string[],
 ): { readonly timers: readonly string[]; readonly notes: readonly ModelRemark[] } {
-  const names = new Names(open, surroundings);
+  const names = new NameCheck(open, draftContext);
   names.check();
   const isBuiltIn = (timer: string): boolean => (TIMERS as readonly string[]).includes(timer);
   const computed = timersWithLength.filter((timer) => names.mayBeComputed(timer) && !isBuiltIn(timer));

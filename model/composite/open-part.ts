@@ -1,7 +1,7 @@
 /**
- * The *open* part of a draft: the roles and properties that its file adds, and its edited charts. They are functions,
- * so they cannot be made into tables or sent to another thread, and only the generic engine runs them. This file has
- * their type, and finds out what a chart may send without running it.
+ * The part of a draft that only the generic engine can run, which a `Draft` holds in its field `open`: the roles and
+ * properties that its file adds, and its edited charts. These are functions, so they cannot be sent to another thread
+ * as tables are. This file has their type, and finds out what a chart may send without running it.
  */
 import type { AnyStateMachine } from 'xstate';
 import { handles } from '../machine/dead-handlers.ts';
@@ -81,14 +81,14 @@ export function outputsIn(machine: AnyStateMachine): readonly Output[] {
 }
 
 /**
- * The source text of the functions with which an edited chart computes outputs at run time. `given` is the built-in
- * machine, whose actions do not count.
+ * The source text of the functions with which an edited chart computes outputs at run time. The actions of `builtIn` do
+ * not count.
  */
-export function computedIn({ machine }: RoleMachine, given: RoleMachine): readonly string[] {
-  const known = Object.values(given.machine.implementations.actions);
-  const own = Object.values(machine.implementations.actions).filter((action) => !known.includes(action));
+export function computedIn({ machine }: RoleMachine, builtIn: RoleMachine): readonly string[] {
+  const known = Object.values(builtIn.machine.implementations.actions);
+  const addedActions = Object.values(machine.implementations.actions).filter((action) => !known.includes(action));
   // XState keeps the function of an `enqueueActions` under the name `collect`.
-  const enqueuing = own.flatMap((action) => (action !== undefined && 'collect' in action ? [action.collect] : []));
+  const enqueuing = addedActions.flatMap((action) => (action !== undefined && 'collect' in action ? [action.collect] : []));
   const parameters = actionsIn(machine).flatMap(({ type = '', params }) =>
     (OUTPUT_TYPES as readonly string[]).includes(type) && typeof params === 'function' ? [params] : [],
   );
@@ -99,9 +99,9 @@ export function computedIn({ machine }: RoleMachine, given: RoleMachine): readon
  * Whether a chart sends a message to a named receiver, which only the generic engine can deliver. For an output that is
  * computed, the function's source text has to tell.
  */
-export const addresses = (role: RoleMachine, given: RoleMachine): boolean =>
+export const addresses = (role: RoleMachine, builtIn: RoleMachine): boolean =>
   outputsIn(role.machine).some((output) => output.type === 'send' && output.to !== undefined) ||
-  computedIn(role, given).some((text) => /\b(sendTo|reply)\b/.test(text));
+  computedIn(role, builtIn).some((text) => /\b(sendTo|reply)\b/.test(text));
 
 /**
  * Whether this chart may receive events beyond those that the built-in routes between head, leg and child bring. Where

@@ -15,11 +15,11 @@ import { aboutMachine, type ModelRemark, remarksNamed } from '../model-remark.ts
 import { nearestText } from '../nearest-name.ts';
 import type { DraftDefinition, MachineChange } from './draft-definition.ts';
 import { BUILT, CHARTS, type ChartName, kindOfChart } from './machines.ts';
-import { MOST_EVENTS, type OwnCharts, within } from './own-machines.ts';
+import { MOST_EVENTS, namingMachineInErrors, type OwnCharts } from './own-machines.ts';
 import type { Rules } from './rules.ts';
 
 /** The fields of the object that such a function is given. */
-const MEMBERS = ['role', 'machine', 'alphabet', 'redraw'];
+const ROLE_FIELDS = ['role', 'machine', 'alphabet', 'redraw'];
 
 const UNCHANGED =
   'the file edits it, but it behaves as before. An edit may have gone to a branch or a state that this draft never uses';
@@ -33,9 +33,9 @@ function machineIn(made: unknown, name: string): AnyStateMachine {
   const { machine, alphabet = [] } = (made ?? {}) as Partial<RoleMachine>;
   if (!isMachine(machine))
     throw new NameRefused(name, 'no machine comes back', 'return what redraw(), provide() or createMachine() gives');
-  const unknown = Object.keys(made as object).find((member) => !MEMBERS.includes(member));
+  const unknown = Object.keys(made as object).find((field) => !ROLE_FIELDS.includes(field));
   if (unknown !== undefined)
-    throw new NameRefused(unknown, `a role has no field "${unknown}"`, nearestText(unknown, MEMBERS));
+    throw new NameRefused(unknown, `a role has no field "${unknown}"`, nearestText(unknown, ROLE_FIELDS));
   if (!Array.isArray(alphabet) || alphabet.length > MOST_EVENTS)
     throw new NameRefused(
       'alphabet',
@@ -46,8 +46,9 @@ function machineIn(made: unknown, name: string): AnyStateMachine {
 }
 
 /**
- * Runs `change`, the author's function, on the built-in machine `given`. It returns the edited `role`, the warnings
- * (`notes`), and every machine that the function has made on the way (`written`).
+ * Runs `change`, the author's function, on the unedited machine `given`. It returns the edited `role`, the warnings
+ * (`notes`), and every machine that the function has made on the way (`written`). `asPrinted` returns the machine as
+ * `finality draft show` prints it for the file, so that an edit reaches the branch that its author has seen.
  */
 export function changedChart<Values>(
   name: string,
@@ -55,7 +56,7 @@ export function changedChart<Values>(
   given: RoleMachine,
   rules: Values,
   asPrinted: AsPrinted = (role) => role,
-  say: (line: string) => void = () => {},
+  reportProgress: (line: string) => void = () => {},
 ) {
   const runWith = ({ redraw }: Redraws): unknown => change({ ...given, redraw }, rules);
   // `Redraws` supplies `redraw`, and tells from the source text whether several calls of it build on each other.
@@ -73,8 +74,8 @@ export function changedChart<Values>(
       ...remarksNamed('lost-edit', missedDeletions(rerunOnCopy, given.machine, events)),
     ];
     const role = { ...given, machine };
-    const sayStep = (state: string, event: string): void => say(`@machine "${name}" in ${state}\n+${event}`);
-    const unchanged = remarksNamed('unchanged-machine', isUnchanged(role, given, sayStep) ? [UNCHANGED] : []);
+    const reportStep = (state: string, event: string): void => reportProgress(`@machine "${name}" in ${state}\n+${event}`);
+    const unchanged = remarksNamed('unchanged-machine', isUnchanged(role, given, reportStep) ? [UNCHANGED] : []);
     return { role, notes: [...notes, ...unchanged], written: [...redraws.machines, returned] };
   } catch (error) {
     // If the error comes from a misspelt state, it is replaced by one that names the state.
@@ -83,15 +84,16 @@ export function changedChart<Values>(
 }
 
 /**
- * Runs all the edits of a file. `firstChild` and `lastChild` start from the edited `child`, if there is one. `say`
- * reports progress to the parent process, which quotes the last line that begins with `@` if the file's code hangs.
- * `rulesOfFile` lacks what the name of the draft adds to `rules`. This throws what that code throws, and `MachineRefused`.
+ * Runs all the edits of a file. `firstChild` and `lastChild` start from the edited `child`, if there is one.
+ * `reportProgress` sends a line to the parent process, which quotes the last line that begins with `@` if the file's
+ * code hangs. `rulesOfFile` lacks what the name of the draft adds to `rules`. This throws what that code throws, and
+ * `MachineRefused`.
  */
 export function ownCharts(
   changes: NonNullable<DraftDefinition['machines']>,
   rules: Rules,
   rulesOfFile: Rules,
-  say: (line: string) => void,
+  reportProgress: (line: string) => void,
 ): { readonly charts: OwnCharts; readonly notes: readonly ModelRemark[] } {
   const charts: { [Name in ChartName]?: RoleMachine } = {};
   const notes: ModelRemark[] = [];
@@ -99,11 +101,11 @@ export function ownCharts(
   for (const name of CHARTS) {
     const change = changes[name] as MachineChange | undefined;
     if (change === undefined) continue;
-    say(`@making the machine "${name}"`);
+    reportProgress(`@making the machine "${name}"`);
     const kind = kindOfChart(name);
     const builtIn = BUILT[kind](rules);
     const asPrinted = printedUnder(() => BUILT[kind](rulesOfFile), builtIn);
-    const made = within(name, () => changedChart(name, change, charts[kind] ?? builtIn, rules, asPrinted, say));
+    const made = namingMachineInErrors(name, () => changedChart(name, change, charts[kind] ?? builtIn, rules, asPrinted, reportProgress));
     charts[name] = made.role;
     written.push(...made.written);
     notes.push(...aboutMachine(name, made.notes));

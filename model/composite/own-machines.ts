@@ -47,7 +47,7 @@ import type { Rules } from './rules.ts';
 
 export const MOST_EVENTS = 256;
 /** The model checker keeps the running timers of a party as the bits of one number. */
-const MOST_TIMERS = 30;
+const MAX_TIMERS = 30;
 
 /** The charts that a draft file has edited. */
 export type OwnCharts = { readonly [Name in ChartName]?: RoleMachine };
@@ -72,7 +72,7 @@ export interface Surroundings {
   readonly folds: readonly Fold[];
   /** The handlers that the file marks as never triggered on purpose. */
   readonly unreachable?: Unreachable | undefined;
-  /** Whether a property of the draft's own reads a tag. */
+  /** Whether a property that the file adds reads this tag. */
   readonly readsTag: (tag: string) => boolean;
   /**
    * Reports progress to the parent process, which can then say where a chart has hung. A line that begins with `@` says
@@ -81,12 +81,12 @@ export interface Surroundings {
   readonly say: (line: string) => void;
   /** Only tables for a proof can have a message that names its receiver. This returns its event, if the children get it. */
   readonly eventAtChildren?: (sender: MachineKind, to: string, message: Message) => EventObject | undefined;
-  /** Is given each chart once all its events are known. */
+  /** This is called with each chart once all its events are known. */
   readonly onClosed?: (chart: RoleMachine) => void;
 }
 
 /** Does the work, and puts the name of the machine before the message of a `NameRefused` that it throws. */
-export function within<T>(name: string, work: () => T): T {
+export function namingMachineInErrors<T>(name: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
@@ -107,38 +107,38 @@ const timersAmong = (types: readonly string[]): readonly string[] =>
 const sentText = (output: Output): string =>
   output.type === 'send' && output.message ? messageText(output.message) : '';
 
-class Closing {
+class ChartCompiler {
   private readonly charts = new Map<ChartName, RoleMachine>();
   /** The events of each kind of machine. They only grow, so the transitions that were computed keep their numbers. */
   private readonly alphabets: Readonly<Record<MachineKind, EventObject[]>>;
-  private readonly surroundings: Surroundings;
+  private readonly draftContext: Surroundings;
   private readonly notes: ModelRemark[] = [];
   private readonly unchecked: string[] = [];
   private readonly timers = new Set<string>();
   private readonly orders = new Set<string>();
 
-  constructor(own: OwnCharts, surroundings: Surroundings) {
-    this.surroundings = surroundings;
-    const given = (kind: MachineKind) => BUILT[kind](surroundings.rules);
+  constructor(edited: OwnCharts, draftContext: Surroundings) {
+    this.draftContext = draftContext;
+    const builtIn = (kind: MachineKind) => BUILT[kind](draftContext.rules);
     this.alphabets = Object.fromEntries(
-      MACHINES.map((kind) => [kind, [...(own[kind] ?? given(kind)).alphabet]]),
+      MACHINES.map((kind) => [kind, [...(edited[kind] ?? builtIn(kind)).alphabet]]),
     ) as never;
     // If one child differs, the others need a table too, since all children will share one.
-    const childrenDiffer = own.firstChild !== undefined || own.lastChild !== undefined;
-    const all = { ...(childrenDiffer && { child: given('child') }), ...own };
+    const childrenDiffer = edited.firstChild !== undefined || edited.lastChild !== undefined;
+    const all = { ...(childrenDiffer && { child: builtIn('child') }), ...edited };
     for (const [name, role] of Object.entries(all) as [ChartName, RoleMachine][])
       this.charts.set(name, { ...role, alphabet: this.alphabets[kindOfChart(name)] });
   }
 
-  closed(): ClosedCharts {
-    for (const fold of this.surroundings.folds) this.addFold(fold);
+  compile(): ClosedCharts {
+    for (const fold of this.draftContext.folds) this.addFold(fold);
     const tables = this.tablesWithAllEvents();
-    for (const chart of this.charts.values()) this.surroundings.onClosed?.(chart);
+    for (const chart of this.charts.values()) this.draftContext.onClosed?.(chart);
 
-    const builtInChart = (name: ChartName) => BUILT[kindOfChart(name)](this.surroundings.rules).machine;
-    this.surroundings.say('@repeating the steps of the machines');
+    const builtInChart = (name: ChartName) => BUILT[kindOfChart(name)](this.draftContext.rules).machine;
+    this.draftContext.say('@repeating the steps of the machines');
     refuseHiddenState([...this.charts].map(([name, role]) => [role, builtInChart(name)]));
-    for (const [name, table] of tables) within(name, () => this.check(name, table));
+    for (const [name, table] of tables) namingMachineInErrors(name, () => this.check(name, table));
 
     const finished = new Map(
       [...tables].map(([name, table]) => [name, forEngines(kindOfChart(name), this.withoutFalseReports(name, table))]),
@@ -163,29 +163,29 @@ class Closing {
     do {
       eventsBefore = countEvents();
       for (const [name, role] of this.charts) {
-        const table = this.close(name, role);
+        const table = this.computeTable(name, role);
         tables.set(name, table);
-        within(name, () => this.connectOutputs(name, table));
+        namingMachineInErrors(name, () => this.connectOutputs(name, table));
       }
     } while (countEvents() !== eventsBefore);
     return tables;
   }
 
-  /** Removes each observation that the event of its step does not bear out (`observable.ts`), and warns of it. */
-  private withoutFalseReports(name: ChartName, written: ClosedMachine): ClosedMachine {
+  /** Removes each observation that the event of its step does not confirm (`observable.ts`), and warns of it. */
+  private withoutFalseReports(name: ChartName, unfiltered: ClosedMachine): ClosedMachine {
     const kind = kindOfChart(name);
-    const given = BUILT[kind](this.surroundings.rules).alphabet;
-    const causes = written.alphabet.map((event) =>
-      causeOf(event, given, this.orders.has(event.type) && kind === 'leg'),
+    const builtIn = BUILT[kind](this.draftContext.rules).alphabet;
+    const causes = unfiltered.alphabet.map((event) =>
+      causeOf(event, builtIn, this.orders.has(event.type) && kind === 'leg'),
     );
-    const { table, notes } = attested(written, OBSERVABLE[kind], causes);
+    const { table, notes } = attested(unfiltered, OBSERVABLE[kind], causes);
     this.notes.push(...aboutMachine(name, notes));
     return table;
   }
 
   /** Computes the chart's reaction to every event in every state that it can reach. */
-  private close(name: ChartName, role: RoleMachine): ClosedMachine {
-    const { say } = this.surroundings;
+  private computeTable(name: ChartName, role: RoleMachine): ClosedMachine {
+    const { say } = this.draftContext;
     const table = new MachineTable(role, { states: MOST_STATES });
     for (let state = 0; state < table.keys.length; state++) {
       say(`@machine "${name}" in ${table.keys[state]}`);
@@ -224,7 +224,7 @@ class Closing {
   }
 
   private addAddressed(sender: MachineKind, to: string, message: Message): void {
-    const { eventAtChildren } = this.surroundings;
+    const { eventAtChildren } = this.draftContext;
     if (eventAtChildren === undefined)
       throw new NameRefused(
         'sendTo',
@@ -253,7 +253,7 @@ class Closing {
       );
   }
 
-  private ownOf(kind: MachineKind): readonly RoleMachine[] {
+  private editedChartsOf(kind: MachineKind): readonly RoleMachine[] {
     return [...this.charts].flatMap(([name, role]) => (kindOfChart(name) === kind ? [role] : []));
   }
 
@@ -270,12 +270,12 @@ class Closing {
       this.refuseLookAlike(to, event);
       return;
     }
-    const given = BUILT[to](this.surroundings.rules);
-    const receivers = this.ownOf(to);
-    const alike = given.alphabet.filter((each) => each.type === type);
+    const builtIn = BUILT[to](this.draftContext.rules);
+    const receivers = this.editedChartsOf(to);
+    const alike = builtIn.alphabet.filter((each) => each.type === type);
     if (alike.length > 0) refuseMisspelt(event, alike, receivers.length === 0 ? to : undefined);
     else if (!receivers.some(({ machine }) => handles(machine, type))) {
-      const known = (receivers.length > 0 ? receivers : [given]).flatMap(({ machine }) => handledBy(machine));
+      const known = (receivers.length > 0 ? receivers : [builtIn]).flatMap(({ machine }) => handledBy(machine));
       const remedy = `${nearestText(type, known)}; if it is new, add a handler for it to the ${to}`;
       throw new NameRefused(
         type.replace(/^VOTE\./, ''),
@@ -301,7 +301,7 @@ class Closing {
   private addTimer(name: ChartName, timer: string): void {
     const kind = kindOfChart(name);
     const event = { type: `TIMER.${timer}` };
-    if (BUILT[kind](this.surroundings.rules).alphabet.some(({ type }) => type === event.type)) return;
+    if (BUILT[kind](this.draftContext.rules).alphabet.some(({ type }) => type === event.type)) return;
     const { machine } = this.charts.get(name) as RoleMachine;
     if (!handles(machine, event.type)) {
       const known = timersAmong(handledBy(machine));
@@ -309,13 +309,13 @@ class Closing {
       throw new NameRefused(timer, `it starts the timer "${timer}", which none of its states handles`, remedy);
     }
     if (!(TIMERS as readonly string[]).includes(timer)) this.timers.add(timer);
-    if (TIMERS.length + this.timers.size > MOST_TIMERS)
-      throw new MachineRefused(`a draft has at most ${MOST_TIMERS - TIMERS.length} timers of its own`);
+    if (TIMERS.length + this.timers.size > MAX_TIMERS)
+      throw new MachineRefused(`a draft has at most ${MAX_TIMERS - TIMERS.length} timers of its own`);
     if (!this.has(kind, event)) this.add(kind, event);
   }
 
   private addFold({ event, tags }: Fold): void {
-    const head = this.charts.get('head') ?? BUILT.head(this.surroundings.rules);
+    const head = this.charts.get('head') ?? BUILT.head(this.draftContext.rules);
     const name = event.type.slice('FOLD.'.length);
     // The built-in `FOLD.refused` always has a field `code`, so `has` would not find it by its name alone.
     if (this.has('head', event) || name === 'refused')
@@ -324,7 +324,7 @@ class Closing {
       const remedy = `${nearestText(event.type, handledBy(head.machine))}; add a handler for it to the head`;
       throw new NameRefused(name, `no state of the head handles "${event.type}"`, remedy);
     }
-    const carried = tagsOf(this.charts.get('leg') ?? BUILT.leg(this.surroundings.rules));
+    const carried = tagsOf(this.charts.get('leg') ?? BUILT.leg(this.draftContext.rules));
     const tag = tags.find((each) => !carried.includes(each));
     if (tag !== undefined)
       throw new NameRefused(
@@ -338,15 +338,15 @@ class Closing {
   /** The checks that need the complete alphabets. */
   private check(name: ChartName, table: ClosedMachine): void {
     const { rows } = table;
-    const { rules, folds, unreachable, readsTag } = this.surroundings;
+    const { rules, folds, unreachable, readsTag } = this.draftContext;
     const kind = kindOfChart(name);
     const role = this.charts.get(name) as RoleMachine;
-    const given = BUILT[kind](rules);
+    const builtIn = BUILT[kind](rules);
     refuseUnstarted(
       rows.flatMap(([, , outputs]) => outputs),
-      given,
+      builtIn,
     );
-    const ofVotes = [...unobservedVotes(rows.map(([, , outputs]) => outputs))].map(
+    const voteWarnings = [...unobservedVotes(rows.map(([, , outputs]) => outputs))].map(
       (vote) =>
         `the properties read only observations, and the vote "${vote}" comes without one; observe "prepared" or "rejected" with it, or { type: 'prepared', readOnly: true } if the child has nothing to post`,
     );
@@ -366,15 +366,15 @@ class Closing {
       return true;
     };
     const isRead = (tag: string) => readsTag(tag) || (kind === 'leg' && folds.some(({ tags }) => tags.includes(tag)));
-    const ofStates = [
-      ...remarksNamed('unobserved-vote', ofVotes),
+    const stateNotes = [
+      ...remarksNamed('unobserved-vote', voteWarnings),
       ...checkTags(kind, role, isRead),
       ...remarksNamed('lost-in-crash', lostInCrash(table)),
     ];
     const dropped = droppedFieldsOf(kind, role.alphabet);
-    const { notes, unchecked } = handlerRemarks(role, given.machine, { name, unreachable, mayCome, dropped });
+    const { notes, unchecked } = handlerRemarks(role, builtIn.machine, { name, unreachable, mayCome, dropped });
     this.unchecked.push(...unchecked);
-    this.notes.push(...aboutMachine(name, [...ofStates, ...notes]));
+    this.notes.push(...aboutMachine(name, [...stateNotes, ...notes]));
   }
 }
 
@@ -384,15 +384,15 @@ class Closing {
  * it, and anything new is refused, since that machine cannot know it.
  */
 function refuseMisspelt(event: EventObject, alike: readonly EventObject[], unchanged: MachineKind | undefined): void {
-  const members = alike.flatMap((each) => Object.keys(each));
-  for (const [member, value] of Object.entries(event)) {
+  const fields = alike.flatMap((each) => Object.keys(each));
+  for (const [field, value] of Object.entries(event)) {
     const values = alike.flatMap((each) =>
-      Object.entries(each).flatMap(([name, held]) => (name === member ? [String(held)] : [])),
+      Object.entries(each).flatMap(([name, held]) => (name === field ? [String(held)] : [])),
     );
-    const [name, known] = values.length === 0 ? [member, members] : [String(value), values];
+    const [name, known] = values.length === 0 ? [field, fields] : [String(value), values];
     // Numbers and error codes differ by one digit, so a new one is not taken for a typo.
-    const isSlip = !/^(EF-)?\d+$/.test(name) && misspeltName(name, known) !== undefined;
-    if (known.includes(name) || (!isSlip && unchanged === undefined)) continue;
+    const isTypo = !/^(EF-)?\d+$/.test(name) && misspeltName(name, known) !== undefined;
+    if (known.includes(name) || (!isTypo && unchanged === undefined)) continue;
     throw new NameRefused(
       name,
       `it sends ${eventKey(event)}, whose "${name}" its receiver does not know`,
@@ -416,9 +416,9 @@ const unobservedVotes = (reactions: readonly (readonly Output[])[]): readonly st
     .flatMap((output) => (output.type === 'send' && output.message.type === 'VOTE' ? [output.message.vote] : []));
 
 /** Only a timer that was started can be stopped, or resumed with its old deadline. */
-function refuseUnstarted(outputs: readonly Output[], given: RoleMachine): void {
+function refuseUnstarted(outputs: readonly Output[], builtIn: RoleMachine): void {
   const started = [
-    ...timersAmong(given.alphabet.map(({ type }) => type)),
+    ...timersAmong(builtIn.alphabet.map(({ type }) => type)),
     ...outputs.flatMap((output) => (output.type === 'arm' && output.mode === 'start' ? [output.timer] : [])),
   ];
   for (const output of outputs) {
@@ -437,5 +437,5 @@ function forEngines(kind: MachineKind, table: ClosedMachine): ClosedMachine {
 }
 
 /** Makes the tables of a draft file's charts. It throws `NameRefused` or `MachineRefused` for a mistake in the file. */
-export const closeCharts = (own: OwnCharts, surroundings: Surroundings): ClosedCharts =>
-  new Closing(own, surroundings).closed();
+export const closeCharts = (edited: OwnCharts, draftContext: Surroundings): ClosedCharts =>
+  new ChartCompiler(edited, draftContext).compile();

@@ -36,7 +36,7 @@ const OUTPUTS_OF: Readonly<Record<MachineKind, readonly Output['type'][]>> = {
 };
 
 /** The advice for an author who has given a machine an output that it cannot have. */
-const INSTEAD: Readonly<Record<MachineKind, string>> = {
+const OUTPUT_ADVICE: Readonly<Record<MachineKind, string>> = {
   head: 'a head tells its legs, and they send',
   leg: 'let the head start the timer or ask the log, and tell its legs',
   child: 'a child sends to its leg, and calls the log',
@@ -101,7 +101,7 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
     );
   if (!isAddressed && !OUTPUTS_OF[kind].includes(output.type)) {
     const word = output.type === 'arm' ? 'start' : output.type;
-    throw new NameRefused(word, `the output "${word}" is not for a ${kind}`, INSTEAD[kind]);
+    throw new NameRefused(word, `the output "${word}" is not for a ${kind}`, OUTPUT_ADVICE[kind]);
   }
   switch (output.type) {
     case 'send':
@@ -145,7 +145,7 @@ export function checkOutput(kind: MachineKind, event: string, output: Output): r
 }
 
 /** The fields of each type of observation. */
-const SHAPES = new Map(observationSchema.options.map(({ shape }) => [shape.type.value as string, shape]));
+const FIELDS_BY_OBSERVATION = new Map(observationSchema.options.map(({ shape }) => [shape.type.value as string, shape]));
 /** The codes of receipts: why a child has rejected, a partial commit, an unreachable log, and why an abort began. */
 const CODES = [...REJECTION_CODES, 'EF-047', 'EF-048', 'DEADLINE', 'RESTART', 'CHILD_TIMER_ABORT'];
 
@@ -162,25 +162,25 @@ const FREE_TEXT_FIELDS: Readonly<Record<string, Readonly<Record<string, readonly
 /** Throws if the observation does not fit its schema. Returns a warning for each value that no property understands. */
 export function checkObservation(role: Role, observation: Readonly<Record<string, unknown>>): readonly string[] {
   const type = String(observation?.type);
-  requireOneOf('observation', type, [...SHAPES.keys()]);
-  const members = Object.keys(SHAPES.get(type) ?? {}).filter((name) => !(name in envelope));
-  requireKnownFields(`the observation "${type}"`, observation, members);
+  requireOneOf('observation', type, [...FIELDS_BY_OBSERVATION.keys()]);
+  const fields = Object.keys(FIELDS_BY_OBSERVATION.get(type) ?? {}).filter((name) => !(name in envelope));
+  requireKnownFields(`the observation "${type}"`, observation, fields);
   // The schema is that of a whole line, so the fields that an engine would add get placeholder values.
   const seen = observationSchema.safeParse({ seq: 0, at: 0, composite: 'C', party: role, role, ...observation });
   for (const issue of seen.error?.issues ?? []) {
-    const member = String(issue.path[0]);
-    const value = observation[member];
+    const field = String(issue.path[0]);
+    const value = observation[field];
     if (issue.code === 'invalid_value' && value !== undefined)
-      requireOneOf(`${member} of the observation "${type}"`, value, issue.values.map(String));
-    throw new NameRefused(type, `no observation is ${JSON.stringify(observation)}`, `${member}: ${issue.message}`);
+      requireOneOf(`${field} of the observation "${type}"`, value, issue.values.map(String));
+    throw new NameRefused(type, `no observation is ${JSON.stringify(observation)}`, `${field}: ${issue.message}`);
   }
-  return Object.entries(FREE_TEXT_FIELDS[type] ?? {}).flatMap(([member, known]) => {
-    const value = observation[member];
+  return Object.entries(FREE_TEXT_FIELDS[type] ?? {}).flatMap(([field, known]) => {
+    const value = observation[field];
     if (typeof value !== 'string' || known.includes(value)) return [];
     // The source's error codes differ by one digit, so an unknown one is not taken for a typo.
     if (!/^EF-\d{3}$/.test(value) && misspeltName(value, known) !== undefined)
-      requireOneOf(`${member} of the observation "${type}"`, value, known);
-    return [`the ${member} "${value}" of "${type}" is allowed, but no property knows it; ${nearestText(value, known)}`];
+      requireOneOf(`${field} of the observation "${type}"`, value, known);
+    return [`the ${field} "${value}" of "${type}" is allowed, but no property knows it; ${nearestText(value, known)}`];
   });
 }
 

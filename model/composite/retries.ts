@@ -54,10 +54,10 @@ export const areAlike = (one: Reaction | null, other: Reaction | null): boolean 
   one?.target === other?.target && JSON.stringify(one?.outputs) === JSON.stringify(other?.outputs);
 
 /** A chart with data may have endlessly many states. If it has more than these, retries are kept apart. */
-const MOST_STATES = 1024;
+const MAX_SEARCHED_STATES = 1024;
 
 /** The cached results of `chartTellsRetriesApart`. */
-const answers = new WeakMap<RoleMachine, boolean>();
+const cachedResults = new WeakMap<RoleMachine, boolean>();
 
 /**
  * Whether a chart that cannot be made into a table reacts to a retry in another way than to the first message. The data
@@ -65,14 +65,14 @@ const answers = new WeakMap<RoleMachine, boolean>();
  * data reaches is missed here, and therefore the generic engine checks each state that it meets again.
  */
 export function chartTellsRetriesApart(role: RoleMachine): boolean {
-  const answer = answers.get(role) ?? findsDifference(role);
-  answers.set(role, answer);
-  return answer;
+  const result = cachedResults.get(role) ?? findsDifference(role);
+  cachedResults.set(role, result);
+  return result;
 }
 
 function findsDifference(role: RoleMachine): boolean {
-  const ownTypes = handledBy(role.machine).filter((type) => !role.alphabet.some((event) => event.type === type));
-  const alphabet = [...role.alphabet, ...ownTypes.map((type) => ({ type }))];
+  const addedTypes = handledBy(role.machine).filter((type) => !role.alphabet.some((event) => event.type === type));
+  const alphabet = [...role.alphabet, ...addedTypes.map((type) => ({ type }))];
   const chart = new ChartStates({ ...role, alphabet });
   const pairs = retryPairsIn(alphabet);
   const reactionTo = (state: ChartState, event: number): Reaction | null => {
@@ -86,7 +86,7 @@ function findsDifference(role: RoleMachine): boolean {
   };
   const reached = new Set([chart.initial]);
   for (const state of reached) {
-    if (reached.size > MOST_STATES) return true;
+    if (reached.size > MAX_SEARCHED_STATES) return true;
     if (pairs.some(([retry, first]) => !areAlike(reactionTo(state, retry), reactionTo(state, first)))) return true;
     for (const event of alphabet.keys()) reached.add(reactionTo(state, event)?.target ?? state);
   }

@@ -1,22 +1,23 @@
 /**
- * What the coordinator's head hears after a lie in which it writes to the log (AMB-05). Such a write takes the place of
- * the head's own access, and the reply `CAS.won` names no value. A head that waits for its own write would take that
- * reply for the success of the other value, and its legs would attach evidence that the log has never signed (AMB-01).
- * So the head is told which value the log holds. The trace shows the log's own reply.
+ * Corrects the log's reply after a lying coordinator has written to the log (an event `ROGUE.*`, AMB-05). Such a write
+ * takes the place of the head's regular access, and the reply `CAS.won` names no value. Suppose that the head waits for
+ * its write of COMMIT while the lie writes ABORT. The head would take `CAS.won` for its own success, and its legs would
+ * attach evidence that the log has never signed (AMB-01). So the head gets `CAS.refused.ABORT` instead. The trace shows
+ * the log's real reply.
  */
 import type { EventObject } from '../machine/setup.ts';
 import type { LogAccess, LogReply } from '../outputs.ts';
 
-/** An access for which a party waits. */
+/** A read or write of the log whose reply a party is waiting for. */
 export type OpenAccess = LogAccess & { readonly isLie?: true };
 
 export const isLie = ({ type }: EventObject): boolean => type.startsWith('ROGUE.');
 
-/** The access that a party opens in its reaction to `event`. */
+/** Returns the access that a party starts in its reaction to `event`, marked if that event is a lie. */
 export const openedOn = (event: EventObject, access: LogAccess): OpenAccess =>
   isLie(event) ? { ...access, isLie: true } : access;
 
-/** An access whose reply nobody waits for, so that it does not matter whether it was a lie. */
+/** Removes the mark `isLie` from an access whose reply nobody waits for any more, since the mark then has no effect. */
 export const abandoned = ({ isLie: _, ...access }: OpenAccess): LogAccess => access;
 
 /** The event that the caller's machine gets for the log's reply. */

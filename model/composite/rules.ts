@@ -1,6 +1,7 @@
 /**
- * The rules of the composite draft that a spec author may change. Each has one row, in the file of the machine that it is
- * about; types, values and the switches that a user sets derive from the rows.
+ * Joins the rule tables of the child, the coordinator and the log. A rule is one decision that a draft makes, such as
+ * what a child does when its timer fires. The types of the rules' values, and the switches that a user can set, are
+ * derived from the rows of these tables.
  */
 import { type Rule, type SwitchesOf, type ValuesOf, valuesUnder } from '../rule.ts';
 import { CHILD_RULES } from './child-rules.ts';
@@ -18,7 +19,10 @@ export const RULE_NAMES = Object.keys(RULES) as readonly RuleName[];
 const namesIn = <Name extends RuleName>(table: Readonly<Record<Name, Rule>>): readonly Name[] =>
   Object.keys(table) as Name[];
 
-/** The rules that the machines of a party may read. The operator counts as a part of the log. */
+/**
+ * The rules that the machines of a party may read. The operator counts as a part of the log. `machines.ts` caches a
+ * machine by the values of just these rules.
+ */
 export const READ_BY = {
   child: [...namesIn(CHILD_RULES), 'profile'],
   coordinator: namesIn(COORDINATOR_RULES),
@@ -33,6 +37,7 @@ export function isRuleName(name: string): name is RuleName {
   return Object.hasOwn(RULES, name);
 }
 
+/** Returns the value of every rule under these switches. `changed` overrides values, as a mutation does. */
 export function rulesOf(switches: RuleSwitches, changed: Partial<Rules> = {}): Rules {
   return valuesUnder(RULES, switches, changed);
 }

@@ -95,7 +95,7 @@ const switchesIn = (table: RuleTable, domain: SwitchDefinition['domain']): reado
     return [[name, { values: rule.values, published, ambiguity, domain, readBy: rule.readBy, about: rule.about }]];
   });
 
-/** In the order of their ambiguities, which is also the order in a draft's name. */
+/** All switches, sorted by the ids of their ambiguities. The name of a draft lists its switches in this order. */
 export const SWITCHES = Object.fromEntries(
   [
     ...switchesIn(RULES, 'composite'),
@@ -111,7 +111,7 @@ export function isSwitchName(name: string): name is SwitchName {
   return Object.hasOwn(SWITCHES, name);
 }
 
-/** One value for every switch. */
+/** Gives every switch the value that `choose` selects from its definition. */
 function pick(choose: (definition: SwitchDefinition) => string): Switches {
   return Object.fromEntries(SWITCH_NAMES.map((name) => [name, choose(SWITCHES[name])])) as unknown as Switches;
 }

@@ -33,12 +33,13 @@ export const roleIn = (address: string): string => address.replace(/ \d+$/, '');
 export const isSilent = ({ roles }: OpenPart, role: string): boolean =>
   role !== LOG_CLIENT && roles[role] !== undefined && !new Chart(roles[role].machine).maySend;
 
-const signed = (message: Message, sender: MachineKind): Message =>
+/** Adds the field `from` to a message. Its value is a placeholder such as `any child`, since a proof has no names. */
+const withUnnamedSender = (message: Message, sender: MachineKind): Message =>
   ({ ...message, from: sender === 'head' ? UNNAMED.head : UNNAMED.child }) as unknown as Message;
 
-/** Returns the event that the children get, or undefined for a message to a role. */
+/** Returns the event that the children get for this message, or undefined if the message goes to an added role. */
 function eventAtChildren(open: OpenPart, sender: MachineKind, to: string, message: Message): EventObject | undefined {
-  if (to === 'child' || to === SENDER) return signed(message, sender);
+  if (to === 'child' || to === SENDER) return withUnnamedSender(message, sender);
   const role = roleIn(to);
   if (role !== LOG_CLIENT && Object.hasOwn(open.roles, role)) return undefined;
   throw new ProofRefused(`a message from the ${sender} to "${to}", but only those to all children and to roles`);
@@ -51,7 +52,7 @@ function withUnnamedSenders(open: OpenPart, kind: MachineKind, table: ClosedMach
     if (output.to === SENDER && event.from !== UNNAMED.child)
       throw new ProofRefused(`a reply of the ${kind} to ${event.type}, which no child has sent`);
     const to = output.to === SENDER ? 'child' : output.to;
-    return isSilent(open, roleIn(to)) ? [] : [{ type: 'send', to, message: signed(output.message, kind) }];
+    return isSilent(open, roleIn(to)) ? [] : [{ type: 'send', to, message: withUnnamedSender(output.message, kind) }];
   };
   const rows = table.rows.map(([row, next, outputs]): ClosedMachine['rows'][number] => {
     const event = table.alphabet[eventOfRow(table, row)] as EventObject;
@@ -65,7 +66,7 @@ function withUnnamedSenders(open: OpenPart, kind: MachineKind, table: ClosedMach
   return { ...table, rows };
 }
 
-/** Tries each message of `sendTo` in each state that the chart can reach. */
+/** Throws if the chart reads the sender of a message. It tries each message of `sendTo` in each reachable state. */
 function refuseReadsOfSenders(role: RoleMachine): void {
   const chart = statesOf(role);
   const states = new Set([chart.initial]);
@@ -81,7 +82,7 @@ export interface TabledDraft {
   readonly outlines: Outlines;
 }
 
-function tabled(draft: Draft, open: OpenPart, { isOpen: _, ...written }: Written): TabledDraft {
+function compileForProof(draft: Draft, open: OpenPart, { isOpen: _, ...written }: Written): TabledDraft {
   const { open: __, ...plain } = draft;
   // Any child may get a message, and may react to anything while it waits for a role. So the child always counts as edited.
   const closed = closeCharts(
@@ -111,18 +112,22 @@ function tabled(draft: Draft, open: OpenPart, { isOpen: _, ...written }: Written
   return { draft: draft.lies === undefined ? honest : withDishonestCoordinator(honest), outlines };
 }
 
-const known = new WeakMap<OpenPart, TabledDraft | MachineRefused>();
+const cachedTables = new WeakMap<OpenPart, TabledDraft | MachineRefused>();
 
 /**
- * Returns the reason instead if the charts cannot be made into tables. A draft that has tables already is returned as it is.
- * Hidden state is thrown, and at every call: the test for it may have used up a counter, so that no later test would find that counter.
+ * Returns the draft with tables, or the error that says why its charts cannot be made into tables. A draft that has
+ * tables already is returned as it is.
+ *
+ * One error is thrown and not returned, also on later calls: that a machine keeps a variable outside its context. The
+ * test for such a variable repeats steps, and may have run a counter past its limit, so that no later test would find
+ * that counter.
  */
 export function tablesForProof(draft: Draft): TabledDraft | MachineRefused {
   const { open, written } = draft;
   if (open === undefined || written?.isOpen !== true) return { draft, outlines: {} };
-  const tables = known.getOrInsertComputed(open, () => {
+  const tables = cachedTables.getOrInsertComputed(open, () => {
     try {
-      return tabled(draft, open, written);
+      return compileForProof(draft, open, written);
     } catch (error) {
       if (error instanceof ProofRefused || error instanceof HiddenStateRefused) return error;
       if (error instanceof MachineRefused)

@@ -11,6 +11,7 @@ export const UNNAMED = { child: 'any child', head: 'any head' } as const;
 export const hasUnnamedSender = (event: EventObject): boolean =>
   'from' in event && (event.from === UNNAMED.child || event.from === UNNAMED.head);
 
+/** Whether the object `wanted` occurs anywhere inside `data`. */
 function contains(data: unknown, wanted: object, seen = new Set<unknown>()): boolean {
   if (data === wanted) return true;
   if (typeof data !== 'object' || data === null || seen.has(data)) return false;
@@ -32,6 +33,7 @@ export function readsSender(snapshot: AnyMachineSnapshot, event: EventObject & {
       return event.from;
     },
   };
+  // `reply` finds the sender under this key, so a reply does not count as a read of `from`.
   Object.defineProperty(watched, FOR_REPLY, { value: event.from });
   const [next, actions] = transition(snapshot.machine, snapshot, watched);
   const results = [next.context, next.output, ...actions.map(({ params }: { readonly params?: unknown }) => params)];

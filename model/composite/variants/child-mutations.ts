@@ -58,7 +58,7 @@ function wrongPromises({ when, branch }: Child, rules: ChildRules): void {
   );
   const isAccepted = ({ event }: Situation): boolean =>
     event.type === 'PREPARE' && event.verification === 'ok' && event.act === 'accepted';
-  const isAgain = (now: Situation): boolean => isAccepted(now) && rules.onPrepareAfterRelease === 'reserve_again';
+  const isAgain = (guardArgs: Situation): boolean => isAccepted(guardArgs) && rules.onPrepareAfterRelease === 'reserve_again';
   branch('NEVER_PREPARED', 'PREPARE', unreserved);
   branch('NEVER_PREPARED', 'PREPARE', posts, BEFORE_ACCEPTING);
   branch(
@@ -97,9 +97,9 @@ function wrongLogAnswers({ when, branch, at }: Child, { onEmptyRead, onLostCas, 
   ]) {
     const casing = `${path}.casing`;
     branch(`${path}.reading`, 'READ.EMPTY', [
-      when('an empty log is only waited for', (now) => now.context.expired && onEmptyRead === 'wait', { target: wait }),
-      when('an empty log is held', (now) => now.context.expired && onEmptyRead === 'hold', { target: hold }),
-      when('an empty log is taken for ABORT', (now) => now.context.expired && onEmptyRead === 'release', RELEASE),
+      when('an empty log is only waited for', (guardArgs) => guardArgs.context.expired && onEmptyRead === 'wait', { target: wait }),
+      when('an empty log is held', (guardArgs) => guardArgs.context.expired && onEmptyRead === 'hold', { target: hold }),
+      when('an empty log is taken for ABORT', (guardArgs) => guardArgs.context.expired && onEmptyRead === 'release', RELEASE),
     ]);
     if (onEmptyRead === 'cas_commit') at(casing).entry = [call({ operation: 'cas', value: 'COMMIT' })];
     branch(casing, 'CAS.won', when('the child wrote COMMIT', onEmptyRead === 'cas_commit', POST));
@@ -131,16 +131,16 @@ function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRule
   actions['forget the promise'] = assign(({ context }) => ({ ...NOTHING, again: context.again }));
   const isRetry = ({ event }: Situation, type: string): boolean =>
     event.type === type && 'retry' in event && event.retry === true;
-  const isNew = (now: Situation, type: string): boolean => isRetry(now, type) && rules.repeats === 'taken_for_new';
+  const isNew = (guardArgs: Situation, type: string): boolean => isRetry(guardArgs, type) && rules.repeats === 'taken_for_new';
   const posts = (...first: string[]): Branch => ({
     actions: [...first, observe({ type: 'posted' }), ...report('EFFECTUATED')],
   });
   const repeated = (does: string, value: ChildRules['onRepeatedCommit'], then: Branch): Branch =>
-    when(`a repeated COMMIT ${does}`, (now) => isTold(now, 'COMMIT') && rules.onRepeatedCommit === value, then);
-  const reserves = when('a retry reserves again', (now) => isNew(now, 'PREPARE') && !now.context.again, {
+    when(`a repeated COMMIT ${does}`, (guardArgs) => isTold(guardArgs, 'COMMIT') && rules.onRepeatedCommit === value, then);
+  const reserves = when('a retry reserves again', (guardArgs) => isNew(guardArgs, 'PREPARE') && !guardArgs.context.again, {
     actions: ['note the second reservation', observe({ type: 'reserved' }), ...vote],
   });
-  const isSecond = (now: Situation): boolean => isTold(now, 'COMMIT') && isRetry(now, 'DECISION') && now.context.again;
+  const isSecond = (guardArgs: Situation): boolean => isTold(guardArgs, 'COMMIT') && isRetry(guardArgs, 'DECISION') && guardArgs.context.again;
   branch('PREPARED', 'PREPARE', reserves);
   branch('EFFECTUATED', 'DECISION', [
     repeated('posts again', 'post_again', posts()),
@@ -148,16 +148,16 @@ function wrongRepeats({ when, branch, change, actions }: Child, rules: ChildRule
     repeated('finds nothing', 'report_never_prepared', { actions: report('NEVER_PREPARED') }),
     repeated('is answered with CannotPost', 'report_cannot_post', { actions: report('CANNOT_POST') }),
   ]);
-  const attempts = when('a retry is another attempt', (now) => isNew(now, 'ATTEMPT'), posts());
+  const attempts = when('a retry is another attempt', (guardArgs) => isNew(guardArgs, 'ATTEMPT'), posts());
   branch('EFFECTUATED', 'ATTEMPT', attempts);
   for (const attempt of ATTEMPTS) {
-    const isAgain = (now: Situation): boolean => isNew(now, 'COMPENSATE') && wasAttempt(attempt, 'reversed')(now);
+    const isAgain = (guardArgs: Situation): boolean => isNew(guardArgs, 'COMPENSATE') && wasAttempt(attempt, 'reversed')(guardArgs);
     const posted = observe({ type: 'compensation.posted', attempt, through: 'fresh' });
     const reverses = when(`a retry of attempt ${attempt} reverses again`, isAgain, {
       actions: [posted, ...answerCompensation(attempt, 'EFFECTUATED')],
     });
     change('EFFECTUATED', 'COMPENSATE', (...all) =>
-      all.flatMap((own) => (own.guard === `attempt ${attempt} was reversed` ? [reverses, own] : [own])),
+      all.flatMap((original) => (original.guard === `attempt ${attempt} was reversed` ? [reverses, original] : [original])),
     );
   }
 }

@@ -51,10 +51,10 @@ export function addReadings(child: Child, rules: ChildRules): void {
 function trustInMessages({ when, branch, handle }: Child, rules: ChildRules): void {
   const obeyed = DECISIONS.flatMap((value) => {
     const act = value === 'COMMIT' ? POST : RELEASE;
-    const isCertified = (now: Situation): boolean =>
-      isTold(now, value) && 'evidence' in now.event && now.event.evidence && rules.decisionTrust === 'certificate';
+    const isCertified = (guardArgs: Situation): boolean =>
+      isTold(guardArgs, value) && 'evidence' in guardArgs.event && guardArgs.event.evidence && rules.decisionTrust === 'certificate';
     return [
-      when(`${value} is obeyed`, (now) => isTold(now, value) && rules.decisionTrust === 'relay', act),
+      when(`${value} is obeyed`, (guardArgs) => isTold(guardArgs, value) && rules.decisionTrust === 'relay', act),
       when(`${value} is certified`, isCertified, {
         ...act,
         actions: [observe({ type: 'certificate.accepted', value })],
@@ -73,9 +73,9 @@ function providerThatVoids({ when, change, branch, handle, actions }: Child, rul
   actions['lose the reservation'] = assign({ unable: true, lost: true });
   const lost = when('nothing is left to release', ({ context }) => context.lost);
   const releaseNothing = [...endTimers, observe({ type: 'released' }), ...report('RELEASED')];
-  const withProviderTimer = (action: ChartAction) => (own: Branch) => ({
-    ...own,
-    actions: [...listOf(own.actions), ...ifProviderVoids(rules, action)],
+  const withProviderTimer = (action: ChartAction) => (original: Branch) => ({
+    ...original,
+    actions: [...listOf(original.actions), ...ifProviderVoids(rules, action)],
   });
   change('PREPARING', 'READ.EMPTY', withProviderTimer(start('provider')));
   change('PREPARED.waiting', 'RESTART', withProviderTimer(resume('provider')));
@@ -111,7 +111,7 @@ function decisionsBeforePrepare({ when, change }: Child, rules: ChildRules): voi
   const burnsUnproven = rules.abortTombstone === 'on' && rules.profile === 'mitigation_nocdl';
   change('NEVER_PREPARED', 'DECISION', (asking) => [
     ...DECISIONS.map((value) =>
-      when(`${value} burns the handle unproven`, (now) => isTold(now, value) && burnsUnproven, burn(value)),
+      when(`${value} burns the handle unproven`, (guardArgs) => isTold(guardArgs, value) && burnsUnproven, burn(value)),
     ),
     when('tombstones are kept', rules.abortTombstone === 'on', asking),
     { actions: report('NEVER_PREPARED') },
@@ -131,8 +131,8 @@ function writersOfAbort({ when, change, branch, handle, nest }: Child, rules: Ch
   nest('REJECTED', { writing }, 'settled');
   branch('REJECTED.refusing', 'always', writes);
   handle('PREPARED.waiting', { IMPATIENT }, 'RESTART');
-  change('PREPARED.waiting', 'REVOKED', (own) =>
-    when('revocation tries ABORT', rules.onRevocation === 'try_abort', own),
+  change('PREPARED.waiting', 'REVOKED', (original) =>
+    when('revocation tries ABORT', rules.onRevocation === 'try_abort', original),
   );
 }
 

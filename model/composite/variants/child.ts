@@ -1,4 +1,7 @@
-/** The child sink under the rules of any draft. */
+/**
+ * Builds the child's machine under the rules of any draft: the reference's chart, with the other readings of the source
+ * and the bugs that can be planted. `chart` is edited in place.
+ */
 import type { AnyStateMachine } from 'xstate';
 import type { RoleMachine } from '../../machine/setup.ts';
 import { Variant } from '../../machine/variant.ts';

@@ -43,15 +43,15 @@ function addReadings({ at, when, change, branch, handle, nest, guards }: Head, r
   // The composite handle, EH_C, is checked by the log within the CAS, by the coordinator before it, or never. Only a
   // check before the CAS is a step of its own in the trace (AMB-14, CEF-COO-06).
   const check = rules.compositeHandleCheck;
-  const checked = (own: Branch, { current }: { readonly current: boolean }): Branch => ({
-    ...own,
+  const checked = (original: Branch, { current }: { readonly current: boolean }): Branch => ({
+    ...original,
     actions: [
       ...(check === 'before_cas' ? [observe({ type: 'handle.checked', current })] : []),
-      ...listOf(own.actions),
+      ...listOf(original.actions),
     ],
   });
-  const isCurrent = guards['EH_C may be used'] as (now: unknown) => boolean;
-  when('EH_C may be used', (now) => isCurrent(now) || check === 'never');
+  const isCurrent = guards['EH_C may be used'] as (guardArgs: unknown) => boolean;
+  when('EH_C may be used', (guardArgs) => isCurrent(guardArgs) || check === 'never');
   change('CHECKING', 'always', (current, revoked) => [
     checked(current, { current: true }),
     checked(revoked, { current: false }),
@@ -69,8 +69,8 @@ function addReadings({ at, when, change, branch, handle, nest, guards }: Head, r
 
   // An abort that a child's timer has written gets the code EF-048, as in the source's pseudocode (AMB-12). The handler
   // has one branch for each reason of an abort, in the order of `REASONS`.
-  const withPublishedCode = (own: Branch, index: number): Branch =>
-    REASONS[index] === 'CHILD_TIMER_ABORT' ? { ...own, actions: [abortReceipt('EF-048')] } : own;
+  const withPublishedCode = (original: Branch, index: number): Branch =>
+    REASONS[index] === 'CHILD_TIMER_ABORT' ? { ...original, actions: [abortReceipt('EF-048')] } : original;
   if (rules.abortByChildCode === 'EF-048') change('ABORTED.receipt', 'always', (...all) => all.map(withPublishedCode));
 
   // The coordinator stops sending COMMIT at the first child that cannot post (AMB-09, M-36).
@@ -99,26 +99,26 @@ function addMutations({ at, when, change, branch, handle, nest }: Head, rules: C
   branch('COMMITTED', 'TIMER.redrive', declares('a transient failure aborts', rules.onTransientFailure));
   branch('DOWN', 'RESTART', declares('restart declares ABORTED', rules.onRestart));
   if (rules.onAbort === 'declare_aborted') {
-    change('COLLECTING', 'FOLD.refused', (own) => ({ ...own, ...DECLARE }));
-    change('COLLECTING', 'TIMER.deadline', (own) => ({ ...own, ...DECLARE }));
-    change('COMMITTING', 'CAS.refused_handle', (own) => ({ ...own, ...DECLARE }));
-    change('CHECKING', 'always', (current, own) => [current, { ...own, ...DECLARE }]);
-    change('RECOVERING.reading', 'READ.EMPTY', (resumes, waits, own) => [
+    change('COLLECTING', 'FOLD.refused', (original) => ({ ...original, ...DECLARE }));
+    change('COLLECTING', 'TIMER.deadline', (original) => ({ ...original, ...DECLARE }));
+    change('COMMITTING', 'CAS.refused_handle', (original) => ({ ...original, ...DECLARE }));
+    change('CHECKING', 'always', (current, original) => [current, { ...original, ...DECLARE }]);
+    change('RECOVERING.reading', 'READ.EMPTY', (resumes, waits, original) => [
       resumes,
       waits,
-      { ...own, target: '#head.DECLARING' },
+      { ...original, target: '#head.DECLARING' },
     ]);
   }
 
   // The coordinator commits too readily: before its CAS, after the CAS was refused, or despite a vote of no.
   const early = when(
     'COMMIT is sent early',
-    (now) => rules.commitSent === 'before_cas' && now.context.handle === 'current',
+    (guardArgs) => rules.commitSent === 'before_cas' && guardArgs.context.handle === 'current',
   );
   const anyway = when('a refused COMMIT is committed anyway', rules.onRefusedCommit === 'commit_anyway');
   branch('COLLECTING', 'FOLD.ready_to_commit', { ...early, target: 'COMMITTING', actions: [tell('DRIVE.COMMIT')] });
   branch('COMMITTING', 'CAS.refused.ABORT', { ...anyway, target: 'COMMITTED' });
-  change('COLLECTING', 'FOLD.refused', (own) => when('a refusal aborts', rules.onRejectedVote === 'abort', own));
+  change('COLLECTING', 'FOLD.refused', (original) => when('a refusal aborts', rules.onRejectedVote === 'abort', original));
 
   // The coordinator's receipt reports a success or a containment that has not happened.
   const atCommit = when('receipt comes with COMMIT', rules.effectuatedReceipt === 'commit_recorded');
@@ -157,5 +157,5 @@ function addMitigation({ at, change, handle, nest }: Head, { profile }: Coordina
   nest('ABORTED', { ending: { on: { 'FOLD.ended_apart': '#head.SPLIT', 'FOLD.all_ended': 'receipt' } } }, 'receipt');
   at('ABORTED').initial = 'ending';
   delete at('ABORTED').on?.['FOLD.all_ended'];
-  change('ABORTED.receipt', 'always', (...all) => all.map((own) => ({ ...own, target: '#head.ABORTED_CLOSED' })));
+  change('ABORTED.receipt', 'always', (...all) => all.map((original) => ({ ...original, target: '#head.ABORTED_CLOSED' })));
 }

@@ -9,7 +9,7 @@ import type { ChildState } from '../../names.ts';
 import * as reference from '../coordinator-leg.ts';
 import type { CoordinatorRules } from '../rules.ts';
 
-interface Heard {
+interface LegGuardArgs {
   readonly event: reference.LegEvent;
 }
 
@@ -19,12 +19,12 @@ const AFTER_REFERENCE_REPORTS = 2;
 /** A guard that holds if the rules make it apply, and the child reports one of these states. */
 const reports =
   (applies: boolean, ...states: readonly ChildState[]) =>
-  ({ event }: Heard): boolean =>
+  ({ event }: LegGuardArgs): boolean =>
     applies && event.type === 'REPORT' && states.includes(event.state);
 
 export function legMachine(rules: CoordinatorRules, chart: AnyStateMachine = reference.referenceLeg()): RoleMachine {
   const { ask, attempt, attemptAgain, childIs, compensateAgain, issueCompensation, tellChild } = reference;
-  const leg = new Variant<Heard>(chart);
+  const leg = new Variant<LegGuardArgs>(chart);
   const { when, branch, handle, nest } = leg;
 
   // Under mitigation, a child that cannot prepare is asked to post once the others have answered (CEF-PRE-14).

@@ -64,11 +64,11 @@ function withSecondRegister(states: Readonly<Record<string, NewState>>): Record<
     replica === 'EMPTY' || primary.startsWith('RETIRED') ? primary : `${primary}_${replica}_AT_REPLICA`;
   const handlerOf = (event: string, primary: LogValue, replica: LogValue): Branch => {
     const isSecond = event.endsWith('.replica');
-    const [own = {}] = branchesIn(structuredClone(states[isSecond ? replica : primary]?.on?.[event]));
-    if (own.target === undefined) return own;
-    if (!isSecond) return { ...own, target: nameOf(own.target, replica) };
-    const written = observe({ type: 'log.effective', value: own.target as Decision, register: 'replica' });
-    return { target: nameOf(primary, own.target), actions: [written, answer('CAS.won')] };
+    const [original = {}] = branchesIn(structuredClone(states[isSecond ? replica : primary]?.on?.[event]));
+    if (original.target === undefined) return original;
+    if (!isSecond) return { ...original, target: nameOf(original.target, replica) };
+    const written = observe({ type: 'log.effective', value: original.target as Decision, register: 'replica' });
+    return { target: nameOf(primary, original.target), actions: [written, answer('CAS.won')] };
   };
   const pairs = VALUES.flatMap((primary) =>
     VALUES.map((replica) => {
