@@ -1,4 +1,4 @@
-/** A machine that does nothing, for a role that a model does not have. */
+/** Makes a machine that does nothing. It stands in for a role that an engine expects and that a model does not have. */
 import { createMachine } from 'xstate';
 import type { RoleMachine } from './setup.ts';
 

@@ -1,6 +1,10 @@
 /**
- * A step is computed once and then looked up, so its result must not depend on the clock or on chance. Reading them does no
- * harm in itself, as when a step logs the time. So a computation that reads one is tried again with many other readings.
+ * Detects whether a user's guard, action or condition depends on the clock or on `Math.random()`, which are here called
+ * *ambient* sources. The engines compute a step once and then look it up, so its result must not depend on either.
+ *
+ * `watchingAmbient` runs a computation, and reports which sources it has read. A read may be harmless, as when a step
+ * logs the time. So `ambientProblem` repeats the computation with many false readings, and looks for a different
+ * result. Both replace globals such as `Date` while they run, so the computation must be synchronous.
  */
 
 export type AmbientSource = 'the clock' | 'Math.random()';
@@ -10,20 +14,20 @@ export interface Watched<Value> {
   readonly read: readonly AmbientSource[];
 }
 
-/** What a trial makes of a true reading. */
+/** Turns the true reading of a source into the value that the computation gets. */
 type Distortion = (source: AmbientSource, reading: number) => number;
 
-/** From a millisecond to thirty years, each a quarter longer than the one before. */
-const SPANS: number[] = [];
-for (let span = 1; span < 1e12; span = Math.ceil(span * 1.25)) SPANS.push(span);
+/** The clock is shifted by each of these ms. They go from 1 ms to 30 years, each a quarter longer than the last. */
+const CLOCK_SHIFTS: number[] = [];
+for (let span = 1; span < 1e12; span = Math.ceil(span * 1.25)) CLOCK_SHIFTS.push(span);
 
 const HOUR = 3_600_000;
 const HOURS_IN_A_WEEK = 7 * 24;
-/** About 63 years in ms, which is beyond the longest of the `SPANS`. */
+/** About 63 years in ms, which is beyond the longest of the `CLOCK_SHIFTS`. */
 const FAR_FUTURE = 2e12 + 1;
 const ALMOST_ONE = 1 - Number.EPSILON;
 /** So many evenly spread values between 0 and 1 are tried as the result of `Math.random()`. */
-const CHANCES = 256;
+const RANDOM_VALUES_TRIED = 256;
 
 const shifted =
   (ms: number): Distortion =>
@@ -35,62 +39,63 @@ const fixed =
   (source, reading) =>
     source === only ? value : reading;
 
-/** The extremes come first, since a quick trial has only those. */
+/** The false readings to try for each source. The extremes come first, since a quick test tries only those. */
 const DISTORTIONS: Readonly<Record<AmbientSource, readonly Distortion[]>> = {
   'the clock': [
     fixed('the clock', 0),
     shifted(FAR_FUTURE),
-    ...SPANS.flatMap((span) => [shifted(span), shifted(-span)]),
+    ...CLOCK_SHIFTS.flatMap((span) => [shifted(span), shifted(-span)]),
     ...Array.from({ length: HOURS_IN_A_WEEK }, (_, hours) => shifted(hours * HOUR)),
   ],
-  'Math.random()': [0, ALMOST_ONE, ...Array.from({ length: CHANCES }, (_, index) => (index + 0.5) / CHANCES)].map(
+  'Math.random()': [0, ALMOST_ONE, ...Array.from({ length: RANDOM_VALUES_TRIED }, (_, index) => (index + 0.5) / RANDOM_VALUES_TRIED)].map(
     (value) => fixed('Math.random()', value),
   ),
 };
 /** The number of extremes at the beginning of each of those lists. */
-const EXTREMES = 2;
+const EXTREME_COUNT = 2;
 
-/** The results of `askingNow`, so that no constructor is wrapped twice. */
-const dates = new WeakMap<DateConstructor, DateConstructor>();
+/** The results of `dateThatCallsNow`, so that no constructor is wrapped twice. */
+const wrappedDates = new WeakMap<DateConstructor, DateConstructor>();
 
 /** `new Date()` and `Date()` read the clock without calling `Date.now`. This version of `Date` does call it. */
-function askingNow(real: DateConstructor): DateConstructor {
-  const known = dates.get(real);
+function dateThatCallsNow(real: DateConstructor): DateConstructor {
+  const known = wrappedDates.get(real);
   if (known !== undefined) return known;
   const asking = new Proxy(real, {
     construct: (target, given, newTarget) =>
       Reflect.construct(target, given.length > 0 ? given : [target.now()], newTarget),
     apply: (target) => new target(target.now()).toString(),
   });
-  dates.set(real, asking).set(asking, asking);
+  wrappedDates.set(real, asking).set(asking, asking);
   return asking;
 }
 
 /** The distortion of the computation that is being watched or tried. It is undefined outside such a computation. */
-let current: Distortion | undefined;
+let activeDistortion: Distortion | undefined;
 
 /** Whether an engine is computing a step, or testing a condition. */
-export const isInStep = (): boolean => current !== undefined;
+export const isInStep = (): boolean => activeDistortion !== undefined;
 
+/** Wraps the real function of a source, so that its result goes through the active distortion if there is one. */
 const standIn =
   (source: AmbientSource, real: () => number): (() => number) =>
   () =>
-    current === undefined ? real() : current(source, real());
+    activeDistortion === undefined ? real() : activeDistortion(source, real());
 
-/** Two of the stand-ins, while they are installed. */
+/** The replacements of `Date.now` and `Math.random` while they are installed, so that they are not wrapped twice. */
 let installed: { readonly now: () => number; readonly random: () => number } | undefined;
 
-/** The monotonic clocks of Node.js. */
+/** Replaces `process.uptime` and `process.hrtime`, and returns the function that restores them. */
 function installInProcess(): () => void {
   const { uptime, hrtime } = process;
   const ms = standIn('the clock', () => Number(hrtime.bigint()) / 1e6);
-  const bigint = (): bigint => (current === undefined ? hrtime.bigint() : BigInt(Math.round(ms() * 1e6)));
-  const secondsAndRest = (since: readonly [number, number] = [0, 0]): [number, number] => {
+  const bigint = (): bigint => (activeDistortion === undefined ? hrtime.bigint() : BigInt(Math.round(ms() * 1e6)));
+  const secondsAndNanoseconds = (since: readonly [number, number] = [0, 0]): [number, number] => {
     const passed = bigint() - BigInt(since[0]) * 1_000_000_000n - BigInt(since[1]);
     return [Number(passed / 1_000_000_000n), Number(passed % 1_000_000_000n)];
   };
   process.uptime = () => standIn('the clock', () => uptime() * 1e3)() / 1e3;
-  process.hrtime = Object.assign(secondsAndRest, { bigint });
+  process.hrtime = Object.assign(secondsAndNanoseconds, { bigint });
   return () => {
     process.uptime = uptime;
     process.hrtime = hrtime;
@@ -98,18 +103,18 @@ function installInProcess(): () => void {
 }
 
 /**
- * Replaces the clock and chance by stand-ins, and returns the function that puts them back. A user's file is loaded with the
- * stand-ins, since it may keep one, as in `const clock = { now: Date.now }`.
+ * Replaces the clocks and `Math.random` by stand-ins, and returns the function that puts them back. A user's file is
+ * loaded with the stand-ins, since it may keep one, as in `const clock = { now: Date.now }`.
  */
 export function installStandIns(): () => void {
   if (Date.now === installed?.now && Math.random === installed.random) return () => {};
   const outer = installed;
-  const timing: Pick<typeof performance, 'now'> = Object.getPrototypeOf(performance);
-  const real = { date: Date, now: Date.now, sinceStart: timing.now, random: Math.random };
+  const performancePrototype: Pick<typeof performance, 'now'> = Object.getPrototypeOf(performance);
+  const real = { date: Date, now: Date.now, sinceStart: performancePrototype.now, random: Math.random };
   Date.now = standIn('the clock', real.now);
-  timing.now = standIn('the clock', () => real.sinceStart.call(performance));
+  performancePrototype.now = standIn('the clock', () => real.sinceStart.call(performance));
   Math.random = standIn('Math.random()', real.random);
-  globalThis.Date = askingNow(real.date);
+  globalThis.Date = dateThatCallsNow(real.date);
   const restoreProcess = installInProcess();
   installed = { now: Date.now, random: Math.random };
   return () => {
@@ -117,19 +122,19 @@ export function installStandIns(): () => void {
     restoreProcess();
     globalThis.Date = real.date;
     Math.random = real.random;
-    timing.now = real.sinceStart;
+    performancePrototype.now = real.sinceStart;
     Date.now = real.now;
   };
 }
 
 function distorted<Value>(distortion: Distortion, compute: () => Value): Value {
-  const outer = current;
+  const outer = activeDistortion;
   const restore = installStandIns();
-  current = distortion;
+  activeDistortion = distortion;
   try {
     return compute();
   } finally {
-    current = outer;
+    activeDistortion = outer;
     restore();
   }
 }
@@ -144,8 +149,8 @@ export function watchingAmbient<Value>(compute: () => Value): Watched<Value> {
 }
 
 /**
- * Why a computation that has read these sources is refused, or undefined if `isSame` holds with all other readings.
- * `isQuick`: only the extremes are tried.
+ * Explains why a computation that has `read` these sources is refused, or returns undefined. `isSame` repeats the
+ * computation, and must be true under every false reading. With `isQuick`, only the extremes are tried.
  */
 export function ambientProblem(
   read: readonly AmbientSource[],
@@ -159,7 +164,7 @@ export function ambientProblem(
       return true;
     }
   };
-  const source = read.find((each) => DISTORTIONS[each].slice(0, isQuick ? EXTREMES : undefined).some(differsWith));
+  const source = read.find((each) => DISTORTIONS[each].slice(0, isQuick ? EXTREME_COUNT : undefined).some(differsWith));
   return source && dependsOn(source);
 }
 

@@ -1,6 +1,7 @@
 /**
- * The names in a chart that an author wrote. XState passes over a member that it does not know, and over a guard or action
- * that is provided but never used, so a slip of the pen would change the machine without a word.
+ * Checks the names in a chart that an author has written. XState ignores a field that it does not know, and a guard or
+ * action that is provided but never used. A typo such as `gaurd` would therefore silently change the machine, so
+ * `checkedChart` refuses it.
  */
 
 import { type AnyStateMachine, createMachine } from 'xstate';
@@ -9,7 +10,10 @@ import { OUTPUT_TYPES } from '../outputs.ts';
 import { MachineRefused } from './machine-refused.ts';
 import { branchesIn, copyOf, handlersIn, listOf, type NewState, statesIn } from './redraw.ts';
 
-/** A name that would have no effect. `unknown` is that name, by which the line in the file of the author is found. */
+/**
+ * The error for a name that would have no effect. `unknown` is that name, which is searched for in the author's file to
+ * report a line. `remedy` tells the author what to do.
+ */
 export class NameRefused extends MachineRefused {
   readonly unknown: string;
   readonly remedy: string;
@@ -21,7 +25,7 @@ export class NameRefused extends MachineRefused {
   }
 }
 
-const STATE_MEMBERS = [
+const STATE_FIELDS = [
   ...['id', 'type', 'initial', 'states', 'on', 'always', 'onDone', 'entry', 'exit', 'tags', 'after', 'invoke'],
   ...[
     'context',
@@ -37,22 +41,22 @@ const STATE_MEMBERS = [
     'order',
   ],
 ];
-const BRANCH_MEMBERS = ['guard', 'target', 'actions', 'reenter', 'meta', 'description'];
+const BRANCH_FIELDS = ['guard', 'target', 'actions', 'reenter', 'meta', 'description'];
 
 type Part = 'guards' | 'actions';
-type Use = (part: Part, used: unknown, place: string) => unknown;
+type Replacer = (part: Part, used: unknown, place: string) => unknown;
 
-/** Replaces each guard and action of a chart by what `use` makes of it. */
-function visit(chart: NewState, use: Use): void {
+/** Checks the fields of each state and branch, and replaces each guard and action in place by the result of `use`. */
+function visit(chart: NewState, use: Replacer): void {
   for (const [state, path] of statesIn(chart)) {
     const place = path.length === 0 ? 'the root' : path.join('.');
-    refuseMembers(state, STATE_MEMBERS, place);
-    refuseIdleMembers(state, path, place);
+    refuseUnknownFields(state, STATE_FIELDS, place);
+    refuseMisplacedFields(state, path, place);
     const actions = (list: unknown) => listOf(list).map((each) => use('actions', each, place));
     for (const when of ['entry', 'exit'] as const)
       if (state[when] !== undefined) Object.assign(state, { [when]: actions(state[when]) });
     for (const branch of branchesIn(handlersIn(state))) {
-      refuseMembers(branch, BRANCH_MEMBERS, `a transition of ${place}`);
+      refuseUnknownFields(branch, BRANCH_FIELDS, `a transition of ${place}`);
       if (branch.actions !== undefined) Object.assign(branch, { actions: actions(branch.actions) });
       if (branch.guard !== undefined) Object.assign(branch, { guard: use('guards', branch.guard, place) });
     }
@@ -60,7 +64,7 @@ function visit(chart: NewState, use: Use): void {
 }
 
 /** XState knows these fields, but reads them only in the root, in a history state, or in a state with inner states. */
-function refuseIdleMembers(state: NewState, path: readonly string[], place: string): void {
+function refuseMisplacedFields(state: NewState, path: readonly string[], place: string): void {
   const refuse = (field: string, remedy: string): never => {
     throw new NameRefused(field, `${place} has a field "${field}" that XState does not read there`, remedy);
   };
@@ -71,7 +75,7 @@ function refuseIdleMembers(state: NewState, path: readonly string[], place: stri
     refuse('initial', 'add the inner state to its `states`');
 }
 
-function refuseMembers(value: object, known: readonly string[], place: string): void {
+function refuseUnknownFields(value: object, known: readonly string[], place: string): void {
   const unknown = Object.keys(value).find((name) => !known.includes(name));
   if (unknown !== undefined)
     throw new NameRefused(
@@ -92,8 +96,9 @@ function namesIn(used: unknown): readonly string[] {
 }
 
 /**
- * The machine with a name for each inline guard and action. Throws if it uses a name that it lacks, or if it is derived
- * from `given` and provides a name that it does not use.
+ * Returns the machine with a generated name, such as `inline 1 in HOLD`, for each inline guard and action. It throws if
+ * the chart uses a name that the machine lacks. It also throws if the machine is derived from the built-in one,
+ * `given`, and provides a name that it does not use.
  */
 export function checkedChart(machine: AnyStateMachine, given: AnyStateMachine): AnyStateMachine {
   const chart = copyOf(machine.config) as NewState;

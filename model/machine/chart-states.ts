@@ -1,8 +1,9 @@
 /**
- * The states of a chart and their reactions, as XState's pure `transition` computes them. Each reaction is computed once,
- * however many tables are made from the chart.
+ * Asks XState's pure `transition` how each state of a chart reacts to each event, and caches the answers. `table.ts`
+ * builds its rows from them, so each reaction is computed once, however many tables are made from the chart. A chart
+ * that no finite table could represent is refused with `MachineRefused`.
  *
- * The key of a state is the canonical JSON of [value, context, status].
+ * A state is identified by its key, which is the canonical JSON of [value, context, status].
  */
 
 import {
@@ -37,11 +38,11 @@ export interface Reaction {
 
 type Action = Parameters<AnyActorScope['actionExecutor']>[0];
 
-const known = new WeakMap<RoleMachine, ChartStates>();
+const statesByRole = new WeakMap<RoleMachine, ChartStates>();
 
 export function statesOf(role: RoleMachine): ChartStates {
-  const states = known.get(role) ?? new ChartStates(role);
-  known.set(role, states);
+  const states = statesByRole.get(role) ?? new ChartStates(role);
+  statesByRole.set(role, states);
   return states;
 }
 
@@ -49,20 +50,23 @@ export function statesOf(role: RoleMachine): ChartStates {
  * One of several snapshots that have the same key. Their contexts have equal data, but differ in the order of keys or
  * in which objects are shared. A table has one state for all of them, so they must react alike.
  */
-interface Twin {
+interface SameKeySnapshot {
   readonly snapshot: AnyMachineSnapshot;
   /** The events on which it is known to react like its state. */
   readonly compared: Set<number>;
 }
 
-/** A context with the order of its keys, and a number for each object that it has met before. Undefined if it has no objects. */
+/**
+ * Returns a text that differs for contexts whose keys are in another order, or that share objects differently. An
+ * object that occurs again is written as its number. The result is undefined if the context contains no objects.
+ */
 function shapeOf(context: object): string | undefined {
   if (!Object.values(context).some((value) => typeof value === 'object' && value !== null)) return undefined;
-  const met: unknown[] = [];
+  const seenObjects: unknown[] = [];
   return JSON.stringify(context, (_, value: unknown) => {
     if (typeof value !== 'object' || value === null) return value;
-    if (met.includes(value)) return `the object ${met.indexOf(value)}`;
-    met.push(value);
+    if (seenObjects.includes(value)) return `the object ${seenObjects.indexOf(value)}`;
+    seenObjects.push(value);
     return value;
   });
 }
@@ -74,7 +78,10 @@ const mayHandle = ({ _nodes }: AnyMachineSnapshot, { type }: EventObject): boole
 const areAlike = (one: Reaction | null, other: Reaction | null): boolean =>
   one?.target === other?.target && JSON.stringify(one?.outputs) === JSON.stringify(other?.outputs);
 
-/** Throws `HiddenStateRefused`. Call it once the tables of these machines are closed. */
+/**
+ * Throws `HiddenStateRefused` if an edited machine keeps a variable outside its context. Each entry has the edited
+ * machine and the built-in one. Call this after all rows are computed, since it repeats only the steps that are known.
+ */
 export function refuseHiddenState(edited: readonly (readonly [role: RoleMachine, given?: AnyStateMachine])[]): void {
   const problem = hiddenStateIn(edited.map(([role, given]) => statesOf(role).computed(given)));
   if (problem !== undefined) throw new HiddenStateRefused(problem);
@@ -85,11 +92,11 @@ export class ChartStates {
   private readonly source: RoleMachine;
   private readonly byKey = new Map<string, ChartState>();
   /** By key, and then by `shapeOf`: the snapshots that have objects in their context. The first is that of the state. */
-  private readonly twins = new Map<string, Map<string, Twin>>();
+  private readonly sameKeySnapshots = new Map<string, Map<string, SameKeySnapshot>>();
   /** The actions that XState has run and the transitions that it has taken, in the step that is being computed. */
   private actions: Action[] = [];
   private taken: object[] = [];
-  /** One for all transitions, because making it costs more than a transition. Its actor is never started. */
+  /** All transitions share this scope, because making one costs more than a transition. Its actor is never started. */
   private readonly scope: AnyActorScope;
 
   constructor(source: RoleMachine) {
@@ -122,16 +129,16 @@ export class ChartStates {
     };
   }
 
-  /** Null if the state ignores the event. */
+  /** Returns null if the state ignores the event. `event` is an index into the alphabet. */
   reaction(state: ChartState, event: number): Reaction | null {
     if (state.reactions[event] === undefined) {
       state.reactions[event] = this.react(state, event);
-      this.compareTwins(state);
+      this.compareSameKeySnapshots(state);
     }
     return state.reactions[event];
   }
 
-  /** The reactions so far. `given`: the built-in machine that this one was made from. */
+  /** Returns the steps computed so far, for `hidden-state.ts` to repeat. `given` is the machine before the edits. */
   computed(given?: AnyStateMachine): ComputedMachine {
     const { role, alphabet } = this.source;
     const states = [...this.byKey.values()];
@@ -168,22 +175,25 @@ export class ChartStates {
     return { target: this.stateOf(after), outputs, taken };
   }
 
-  /** A machine of a draft has no side effects, so it has no other use for the clock than its result. */
+  /**
+   * Like `after`, but refuses a step that reads the clock or `Math.random()`. A machine of a draft has no side effects,
+   * so such a reading could only go into the step's result.
+   */
   private checkedAfter(snapshot: AnyMachineSnapshot, key: string, event: EventObject): AnyMachineSnapshot | undefined {
     const { value, read } = watchingAmbient(() => this.after(snapshot, key, event));
     if (read[0] === undefined) return value;
     throw new MachineRefused(`${this.source.role}: ${key} on ${eventKey(event)}: ${dependsOn(read[0])}`);
   }
 
-  /** Snapshots with one key may differ in the order of their keys, or in which objects are one. No reaction may show that. */
-  private compareTwins(state: ChartState): void {
-    const twins = this.twins.get(state.key);
-    if (twins === undefined || twins.size < 2) return;
-    for (const twin of [...twins.values()].slice(1))
+  /** Throws if two snapshots with this state's key react differently to an event whose reaction is computed. */
+  private compareSameKeySnapshots(state: ChartState): void {
+    const sameKeySnapshots = this.sameKeySnapshots.get(state.key);
+    if (sameKeySnapshots === undefined || sameKeySnapshots.size < 2) return;
+    for (const variant of [...sameKeySnapshots.values()].slice(1))
       for (const [event, reaction] of state.reactions.entries()) {
-        if (reaction === undefined || twin.compared.has(event)) continue;
-        twin.compared.add(event);
-        const other = this.react({ ...state, snapshot: twin.snapshot }, event);
+        if (reaction === undefined || variant.compared.has(event)) continue;
+        variant.compared.add(event);
+        const other = this.react({ ...state, snapshot: variant.snapshot }, event);
         if (areAlike(other, reaction)) continue;
         const on = eventKey(this.source.alphabet[event] as EventObject);
         throw new MachineRefused(
@@ -192,7 +202,10 @@ export class ChartStates {
       }
   }
 
-  /** Undefined if the event is ignored. If a guard or action throws, the draft is at fault. */
+  /**
+   * Returns the snapshot after the event, or undefined if the event is ignored. It also fills `actions` and `taken`. An
+   * error of a guard or action is reported as a mistake in the draft.
+   */
   private after(snapshot: AnyMachineSnapshot, key: string, event: EventObject): AnyMachineSnapshot | undefined {
     const { role, machine } = this.source;
     this.actions = [];
@@ -209,22 +222,22 @@ export class ChartStates {
 
   private stateOf(snapshot: AnyMachineSnapshot): ChartState {
     const key = stateKey(snapshot);
-    /** Checked before the look-up, because a NaN or a Set would have the key of another state. */
+    /** This is checked before the look-up, because a NaN or a Set would have the key of another state. */
     const bad = snapshotViolations(snapshot as never);
     if (bad.length > 0) throw new MachineRefused(`${this.source.role}: ${key}: ${bad.join('; ')}`);
     const state = this.byKey.get(key) ?? { key, tags: new Set<string>(snapshot.tags), snapshot, reactions: [] };
     this.byKey.set(key, state);
     const shape = shapeOf(snapshot.context);
-    if (shape !== undefined && this.twins.get(key)?.has(shape) !== true) {
-      const twins = this.twins.get(key) ?? new Map<string, Twin>();
-      this.twins.set(key, twins.set(shape, { snapshot, compared: new Set() }));
-      this.compareTwins(state);
+    if (shape !== undefined && this.sameKeySnapshots.get(key)?.has(shape) !== true) {
+      const sameKeySnapshots = this.sameKeySnapshots.get(key) ?? new Map<string, SameKeySnapshot>();
+      this.sameKeySnapshots.set(key, sameKeySnapshots.set(shape, { snapshot, compared: new Set() }));
+      this.compareSameKeySnapshots(state);
     }
     return state;
   }
 }
 
-/** Canonical JSON of [value, context, status], with members in code-unit order. */
+/** Returns the JSON of [value, context, status], with the fields of each object sorted by UTF-16 code units. */
 export function stateKey(snapshot: Pick<AnyMachineSnapshot, 'value' | 'context' | 'status'>): string {
   return JSON.stringify(sorted([snapshot.value, snapshot.context, snapshot.status]));
 }

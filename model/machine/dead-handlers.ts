@@ -1,22 +1,27 @@
-/** The handlers of a chart, and the events that they take. */
+/**
+ * Lists the event handlers of a chart without running it, and tells whether a machine has a handler for an event. The
+ * checks of draft files use this to find messages that nothing handles, and handlers that nothing triggers.
+ */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 
+/** One branch of a handler. `place` is the dotted path of its state, and `transition` is XState's object for it. */
 export interface Handled {
   readonly node: AnyStateNode;
   readonly place: string;
-  /** As the chart names the event: it may end in a wildcard. */
+  /** The event as the chart names it, which may end in a wildcard, as in `FOLD.*`. */
   readonly event: string;
   readonly transition: object;
   readonly guard: unknown;
-  /** Equal for the same branch in two charts. */
+  /** This text is equal for the same branch in two charts. */
   readonly key: string;
-  /** Without target and actions, it only keeps an outer handler from being taken. */
+  /** The branch has no target and no actions, so it only keeps the handler of a parent state from being taken. */
   readonly isInert: boolean;
 }
 
+/** Lists the branches of a state and of all states inside it, without those for XState's internal events. */
 export function handlersOf(node: AnyStateNode): readonly Handled[] {
   const place = node.path.join('.') || 'the root';
-  const own = [...node.transitions].flatMap(([event, transitions]) =>
+  const ofThisNode = [...node.transitions].flatMap(([event, transitions]) =>
     transitions.map((transition) => {
       const { guard, target = [], actions } = transition;
       const key = JSON.stringify([place, event, guard, target.map(({ path }) => path), actions]);
@@ -24,12 +29,12 @@ export function handlersOf(node: AnyStateNode): readonly Handled[] {
     }),
   );
   return [
-    ...own.filter(({ event }) => !event.startsWith('xstate.')),
+    ...ofThisNode.filter(({ event }) => !event.startsWith('xstate.')),
     ...Object.values(node.states).flatMap(handlersOf),
   ];
 }
 
-/** `handler` may end in a wildcard. */
+/** Whether an event of this `type` matches the event name of a `handler`, which may end in a wildcard. */
 export const isHandledBy = (handler: string, type: string): boolean =>
   handler === type || handler === '*' || (handler.endsWith('.*') && `${type}.`.startsWith(handler.slice(0, -1)));
 

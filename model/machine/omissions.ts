@@ -30,10 +30,10 @@ type Node = NewState & { readonly after?: Readonly<Record<string, unknown>>; rea
 
 const actionOf = (value: unknown): Action => (typeof value === 'string' ? { type: value } : (value as Action));
 /** All values inside a value, as strings. */
-const wordsIn = (value: unknown): readonly string[] =>
-  typeof value === 'object' && value !== null ? Object.values(value).flatMap(wordsIn) : [String(value)];
+const valuesIn = (value: unknown): readonly string[] =>
+  typeof value === 'object' && value !== null ? Object.values(value).flatMap(valuesIn) : [String(value)];
 /** A name is typed on a command line, so spaces and other special characters become `_`. */
-const plain = (text: string): string => text.replace(/[^\w.-]+/g, '_').replace(/^_|_$/g, '');
+const commandLineName = (text: string): string => text.replace(/[^\w.-]+/g, '_').replace(/^_|_$/g, '');
 
 /**
  * `isOwn` says that a user has written the machine for `defineSystem`. Its actions are then any XState actions, and not
@@ -75,7 +75,7 @@ export function omissionsOf({ config, isOwn }: Charted): readonly Omission[] {
   const paths = nodes.map(([, path]) => path);
   return nodes.flatMap(([node, path]) => {
     const keysOfState = path.flatMap((name) => ['states', name]);
-    const shortPath = shortest(path, paths);
+    const shortPath = shortestUniqueSuffix(path, paths);
     /** `name` and `keys` are relative to the state. */
     const piece = (name: string, keys: ConfigPath, count = 1): Omission => ({
       name: [...shortPath, name].join('.'),
@@ -88,7 +88,7 @@ export function omissionsOf({ config, isOwn }: Charted): readonly Omission[] {
     const ofHandler = ({ event, branches, keys }: HandlerOfState): readonly Omission[] => {
       const all = listOf(branches).map(branchOf);
       const hasSeveral = all.length > 1;
-      const names = hasSeveral ? distinct(all.map((each) => `${event}:${labelOf(each)}`)) : [event];
+      const names = hasSeveral ? numberedIfRepeated(all.map((each) => `${event}:${labelOf(each)}`)) : [event];
       const ofBranches = all.flatMap((branch, index) => {
         const name = names[index] as string;
         return [
@@ -108,7 +108,7 @@ export function omissionsOf({ config, isOwn }: Charted): readonly Omission[] {
 }
 
 /** The shortest end of a path that is not the end of another path. */
-function shortest(path: readonly string[], all: readonly (readonly string[])[]): readonly string[] {
+function shortestUniqueSuffix(path: readonly string[], all: readonly (readonly string[])[]): readonly string[] {
   for (let length = 1; length < path.length; length++) {
     const end = path.slice(-length);
     const alike = all.filter((other) => other.slice(-length).join('.') === end.join('.'));
@@ -121,11 +121,11 @@ const labelOf = ({ guard }: BranchConfig): string => {
   if (guard === undefined) return 'otherwise';
   if (typeof guard === 'function') return 'if';
   const { type, params } = actionOf(guard);
-  return plain([type, ...wordsIn(params ?? {})].join(' '));
+  return commandLineName([type, ...valuesIn(params ?? {})].join(' '));
 };
 
 /** Adds a number to the second and later uses of a name. */
-function distinct(names: readonly string[]): readonly string[] {
+function numberedIfRepeated(names: readonly string[]): readonly string[] {
   return names.map((name, index) => {
     const before = names.slice(0, index).filter((each) => each === name).length;
     return before === 0 ? name : `${name}-${before + 1}`;
@@ -139,9 +139,9 @@ type ActionPieces = readonly { readonly name: string; readonly index: number; re
 function piecesOfUserActions(actions: unknown): ActionPieces {
   const names = listOf(actions).map((action) => {
     const { type = 'action', sends } = actionOf(action) as Partial<Action> & { sends?: { message: string } };
-    return plain(sends?.message ?? type.replace(/^xstate\./, ''));
+    return commandLineName(sends?.message ?? type.replace(/^xstate\./, ''));
   });
-  return distinct(names).map((name, index) => ({ name, index, count: 1 }));
+  return numberedIfRepeated(names).map((name, index) => ({ name, index, count: 1 }));
 }
 
 /** An observation directly before a message reports that message, so the two can only be left out together. */
@@ -152,7 +152,7 @@ function piecesOfOutputs(actions: unknown): ActionPieces {
     const isReported = action.type === 'send' && all[index - 1]?.type === 'observe';
     return [{ name: outputName(action), index: isReported ? index - 1 : index, count: isReported ? 2 : 1 }];
   });
-  const names = distinct(pieces.map(({ name }) => name));
+  const names = numberedIfRepeated(pieces.map(({ name }) => name));
   return pieces.map((each, index) => ({ ...each, name: names[index] as string }));
 }
 
@@ -161,20 +161,20 @@ function outputName({ type, params = {} }: Action): string {
   switch (type) {
     case 'send':
     case 'observe':
-      return plain(String((inner as Readonly<Record<string, unknown>>).type));
+      return commandLineName(String((inner as Readonly<Record<string, unknown>>).type));
     case 'call': {
       // The name is `read`, `cas_COMMIT` or `cas_ABORT`. Further fields of the access are no part of it.
-      const operationAndValue = wordsIn(inner).slice(0, 2);
-      return plain(operationAndValue.join(' '));
+      const operationAndValue = valuesIn(inner).slice(0, 2);
+      return commandLineName(operationAndValue.join(' '));
     }
     case 'tell':
     case 'answer':
     case 'later':
-      return plain(String(inner));
+      return commandLineName(String(inner));
     case 'arm':
-      return plain(`${params.mode} ${params.timer}`);
+      return commandLineName(`${params.mode} ${params.timer}`);
     default:
-      return plain([type, ...wordsIn(params)].join(' '));
+      return commandLineName([type, ...valuesIn(params)].join(' '));
   }
 }
 

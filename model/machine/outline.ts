@@ -48,19 +48,19 @@ export const rowsHeardIn = (table: MachineTable): readonly string[] =>
 export const signatureOf = ({ from, trigger, guard, to, actions }: OutlinedTransition): string =>
   JSON.stringify([from, trigger, guard, to, actions]);
 
-function outlined(transition: AnyTransitionDefinition, words: ChartWords): OutlinedTransition {
+function outlined(transition: AnyTransitionDefinition, printer: ChartWords): OutlinedTransition {
   const { source, guard, target = [], actions } = transition;
   return {
     from: pathOf(source),
     trigger: triggerOf(transition),
-    guard: words.ofGuard(guard),
+    guard: printer.ofGuard(guard),
     to: target.map(pathOf).join(' and '),
-    actions: words.ofActions(actions),
+    actions: printer.ofActions(actions),
   };
 }
 
 /** Lists what a state has besides transitions. The root state also lists the variables of the context. */
-function partsOfState(node: AnyStateNode, words: ChartWords): readonly OutlinedTransition[] {
+function partsOfState(node: AnyStateNode, printer: ChartWords): readonly OutlinedTransition[] {
   const part = { from: pathOf(node), guard: '', to: '', actions: '' };
   const variables = node.parent === undefined ? Object.entries(Object(node.machine.config.context)) : [];
   return [
@@ -71,8 +71,8 @@ function partsOfState(node: AnyStateNode, words: ChartWords): readonly OutlinedT
     })),
     { ...part, trigger: 'initial', to: node.type === 'compound' ? node.initial.target.map(pathOf).join() : '' },
     { ...part, trigger: 'tags', actions: node.tags.join(', ') },
-    { ...part, trigger: 'entry', actions: words.ofActions(node.entry) },
-    { ...part, trigger: 'exit', actions: words.ofActions(node.exit) },
+    { ...part, trigger: 'entry', actions: printer.ofActions(node.entry) },
+    { ...part, trigger: 'exit', actions: printer.ofActions(node.exit) },
   ].filter(({ to, actions }) => to !== '' || actions !== '');
 }
 
@@ -83,10 +83,10 @@ export function wholeOutline(
   machine: AnyStateMachine,
   builtIn: AnyStateMachine = machine,
 ): readonly OutlinedTransition[] {
-  const words = new ChartWords(machine, builtIn);
+  const printer = new ChartWords(machine, builtIn);
   return nodesOf(machine.root).flatMap((node) => [
-    ...partsOfState(node, words),
-    ...transitionsOf(node).map((transition) => outlined(transition, words)),
+    ...partsOfState(node, printer),
+    ...transitionsOf(node).map((transition) => outlined(transition, printer)),
   ]);
 }
 
@@ -95,11 +95,11 @@ export function writtenTransitionsOf(
   machine: AnyStateMachine,
   builtIn: AnyStateMachine,
 ): ReadonlyMap<AnyTransitionDefinition, OutlinedTransition> {
-  const words = new ChartWords(machine, builtIn);
+  const printer = new ChartWords(machine, builtIn);
   const builtInSignatures = new Set(wholeOutline(builtIn).map(signatureOf));
   const all = nodesOf(machine.root)
     .flatMap(transitionsOf)
-    .map((transition) => [transition, outlined(transition, words)] as const);
+    .map((transition) => [transition, outlined(transition, printer)] as const);
   return new Map(
     all.filter(([, each]) => !builtInSignatures.has(signatureOf(each)) && (each.to !== '' || each.actions !== '')),
   );
@@ -137,7 +137,7 @@ function unprintedGuardsOf(builtIn: RoleMachine): (transition: AnyTransitionDefi
  * its reachable parts are listed. What the author has written is listed even if it is unreachable.
  */
 export function outlineOf(role: RoleMachine, builtIn: AnyStateMachine = role.machine): readonly OutlinedTransition[] {
-  const words = new ChartWords(role.machine, builtIn);
+  const printer = new ChartWords(role.machine, builtIn);
   const used = usedIn(role);
   const builtInSignatures = new Set(wholeOutline(builtIn).map(signatureOf));
   const isBuiltIn = (each: OutlinedTransition): boolean => builtInSignatures.has(signatureOf(each));
@@ -152,18 +152,18 @@ export function outlineOf(role: RoleMachine, builtIn: AnyStateMachine = role.mac
     !used.has(transition) &&
     String(transition.guard) in builtIn.implementations.guards &&
     transitionsOf(transition.source).some(
-      (other) => used.has(other) && triggerOf(other) === triggerOf(transition) && !isBuiltIn(outlined(other, words)),
+      (other) => used.has(other) && triggerOf(other) === triggerOf(transition) && !isBuiltIn(outlined(other, printer)),
     ) &&
     hasUnprintedGuard(transition);
   const listed = (transition: AnyTransitionDefinition): readonly OutlinedTransition[] => {
-    const each = outlined(transition, words);
+    const each = outlined(transition, printer);
     if (isBuiltIn(each)) return used.has(transition) ? [each] : [];
     if (isUnprintedCompanion(transition)) return [];
     /** A transition that does nothing makes the machine ignore the event, and an ignored event has no row. */
     return each.to === '' && each.actions === '' ? [each] : [{ ...each, rows: rowsThatTake(transition, role) }];
   };
   return nodesOf(role.machine.root).flatMap((node) => [
-    ...partsOfState(node, words).filter((each) => used.has(node) || !isBuiltIn(each)),
+    ...partsOfState(node, printer).filter((each) => used.has(node) || !isBuiltIn(each)),
     ...transitionsOf(node).flatMap(listed),
   ]);
 }

@@ -1,4 +1,11 @@
-/** Editing a copy of a machine's chart, with types that fit an author's edits: states by their names, lists that are always there. */
+/**
+ * Lets a draft file edit a copy of a built-in chart, as in `redraw(({ PREPARED }) => { PREPARED.on.STOP = 'RELEASED';
+ * })`. The copy is made easy to edit: every state has `tags`, `entry`, `exit`, `on` and `states`, even if they are
+ * empty, and the types know the states by name.
+ *
+ * This file also has the types of a chart's config, and the helpers with which the rest of the folder walks through
+ * one.
+ */
 
 import {
   type ActionFunction,
@@ -26,7 +33,9 @@ type Inline = ActionFunction<
   never
 >;
 
-/** A name from the machine's `setup`, one of `outputs`, or XState's `assign`, `raise` or `enqueueActions`. */
+/**
+ * An action is a name from the machine's `setup`, one of `outputs`, or XState's `assign`, `raise` or `enqueueActions`.
+ */
 export type ChartAction = string | ParameterizedObject | Inline;
 export type ChartGuard =
   | string
@@ -61,7 +70,7 @@ export interface StateNames {
   readonly [name: string]: StateNames;
 }
 
-/** A state that the chart has. */
+/** A state that the chart already has, as an edit gets it. `Inside` has the names of its inner states. */
 export interface DrawnState<Inside extends StateNames = Record<never, never>> extends NewState {
   tags: string[];
   entry: ChartAction[];
@@ -75,7 +84,7 @@ export type DrawnStates<Names extends StateNames> = { [Name in keyof Names]: Dra
   NewState
 >;
 
-/** `chart` is the root: its `on` applies in every state. */
+/** An author's edit, which changes its arguments in place. `chart` is the root, whose `on` applies in every state. */
 export type Redrawing<Names extends StateNames> = (
   states: DrawnStates<Names>,
   chart: DrawnState<Names> & { context: MachineContext },
@@ -96,7 +105,7 @@ export function copyOf<T>(value: T): T {
   return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, copyOf(item)])) as T;
 }
 
-/** Of a machine that a draft file edits. */
+/** The most states that a machine may have after a draft file has edited it. */
 export const MOST_STATES = 1024;
 export const TOO_DEEP = `its states are nested too deeply: a machine may have at most ${MOST_STATES} states`;
 
@@ -111,7 +120,9 @@ export function* statesIn(
     if (isObject(inner)) yield* statesIn(inner, [...path, name]);
 }
 
-/** Whatever a state has for leaving it or for entering a state inside it, each as it is written. */
+/**
+ * Returns every field of a state that can hold a transition, as it is written: `on`, `always`, `onDone` and `initial`.
+ */
 export const handlersIn = ({ on = {}, always, onDone, initial }: NewState): readonly Handler[] => [
   ...Object.values(on),
   always,
@@ -127,7 +138,10 @@ export const branchesIn = (handler: Handler): Branch[] =>
         typeof each === 'string' ? { target: each } : each,
       );
 
-/** The branches of a state's handler, to be edited in place; each has a list of actions. */
+/**
+ * Returns the branches of a state's handler, each with a list of actions, for the author to edit in place. It throws if
+ * the state has no such handler, or if it gets a third argument.
+ */
 export const branchesOf = withoutSurplus('branchesOf', editedBranches);
 
 function editedBranches(state: NewState, event: string): (Branch & { actions: ChartAction[] })[] {
@@ -139,7 +153,10 @@ function editedBranches(state: NewState, event: string): (Branch & { actions: Ch
   return branches;
 }
 
-/** The machine with an edited copy of its chart. Guards and actions keep their names. */
+/**
+ * Returns a new machine, whose chart is a copy that `change` has edited. It has the same guards and actions.
+ * `watched-edits.ts` passes another `copy`, which records what the edit reads.
+ */
 export function redraw<Names extends StateNames = StateNames>(
   machine: AnyStateMachine,
   change: Redrawing<Names>,

@@ -1,13 +1,16 @@
 /**
- * What all role machines share: the output actions of `outputs.ts` as XState actions with params. The implementations
- * are empty on purpose: a machine never acts; `transition()` returns its outputs to the engine.
+ * The actions with which the built-in machines write their outputs, such as `send({ type: 'PREPARE' })`, and the types
+ * that all machines share. `../outputs.ts` says what each output means.
+ *
+ * The implementations in `OUTPUT_ACTIONS` are empty on purpose. A machine never acts by itself: XState's `transition()`
+ * returns its actions as data, and the engine carries them out.
  */
 import type { AnyStateMachine, EventObject } from 'xstate';
 import type { Decision, Timer } from '../names.ts';
 import type { ObservationBody } from '../observation.ts';
 import type { LegOrder, LogAccess, LogReply, Message } from '../outputs.ts';
 
-/** For engines, which use events but never import XState. */
+/** The engines use this type, and never import XState themselves. */
 export type { EventObject } from 'xstate';
 
 export const OUTPUT_ACTIONS = {
@@ -31,7 +34,7 @@ export const answer = (reply: LogReply) => ({ type: 'answer', params: { reply } 
 export const later = (write: Decision) => ({ type: 'later', params: { write } }) as const;
 export const observe = (observation: ObservationBody) => ({ type: 'observe', params: { observation } }) as const;
 
-/** A role: its machine and every event that an engine may send to it. */
+/** The machine of a role, with its alphabet: every event that an engine may send to the machine. */
 export interface RoleMachine {
   readonly role: string;
   readonly machine: AnyStateMachine;
@@ -40,7 +43,10 @@ export interface RoleMachine {
 
 const textOf = (value: unknown): string => (typeof value === 'object' ? JSON.stringify(value) : String(value));
 
-/** The key of an event: its type, then its parameters in alphabetical order. */
+/**
+ * Returns the text that identifies an event: its type, then its fields in alphabetical order, as in
+ * `DECISION{evidence:true,value:ABORT}`.
+ */
 export function eventKey(event: EventObject): string {
   const { type } = event;
   const parameters = event as EventObject & Record<string, unknown>;

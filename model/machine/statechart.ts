@@ -23,7 +23,7 @@ export function chartOf(machine: ClosedMachine): Chart {
   for (const [row, next, outputs] of rows) {
     const source = stateOfRow(machine, row);
     const outputsText = outputs.flatMap(visibleTextOf).join(', ');
-    /** No arrow for an event that changes nothing and has no output. */
+    /** An event that changes nothing and has no visible output gets no arrow. */
     if (places[source] === places[next] && outputsText === '') continue;
     const [from, to] = [indexOf(source), indexOf(next)];
     const arrow = arrows.get(`${from} ${to}`) ?? { from, to, labels: new Set<string>() };
@@ -57,7 +57,7 @@ export function withoutIdleTimers(machine: ClosedMachine): ClosedMachine {
   return { ...machine, rows: possible.filter(([row]) => !isCutOff(sourceOf(row))) };
 }
 
-/** As a Mermaid state diagram. */
+/** Returns the text of a Mermaid state diagram. */
 export function statechart(machine: ClosedMachine): string {
   const { states, arrows } = chartOf(machine);
   return [
@@ -68,7 +68,7 @@ export function statechart(machine: ClosedMachine): string {
   ].join('\n');
 }
 
-/** The same as a Graphviz graph. */
+/** Returns the diagram as a Graphviz graph. */
 export function statechartDot(machine: ClosedMachine): string {
   const { states, arrows } = chartOf(machine);
   const text = JSON.stringify;

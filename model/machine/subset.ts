@@ -1,8 +1,11 @@
 /**
- * The part of XState that a machine may use so that its states can be compiled to a finite table. Refused when a
- * machine is loaded, with the path of the state: invoke, spawn, sendTo, `after` and delayed raise (use `arm`), history,
- * emit, inline actions, actions that are neither outputs nor assigns, and context values that could give two different
- * states the same key.
+ * Checks that a machine uses only the subset of XState that can be compiled to a finite table. `chart-states.ts`
+ * refuses a machine with any of these, and names the state:
+ * - other actors (`invoke`, `spawn`, `sendTo`) and `emit`;
+ * - `after` and a delayed `raise`, for which a machine must use the output `arm`;
+ * - history states, and cycles of `always` transitions;
+ * - inline guards and actions, and actions other than outputs, `assign`, `raise` and `enqueueActions`;
+ * - context values that could give two different states the same key, such as a Set or NaN.
  */
 
 import type { AnyStateMachine, MachineSnapshot } from 'xstate';
@@ -12,12 +15,12 @@ import { OUTPUT_TYPES } from '../outputs.ts';
 import { branchesIn, handlersIn, listOf, type NewState, statesIn } from './redraw.ts';
 
 export interface SubsetViolation {
-  /** Dotted path of the state node, '' for the root. */
+  /** The dotted path of the state, which is empty for the root. */
   readonly state: string;
   readonly reason: string;
 }
 
-/** Everything in a machine that is outside the subset; empty if it can be compiled. */
+/** Lists everything in a machine that is outside the subset. The list is empty if the machine can be compiled. */
 export function subsetViolations(machine: AnyStateMachine): readonly SubsetViolation[] {
   const chart = machine.config as NewState;
   const found = [...statesIn(chart)].flatMap(([state, path]) =>
@@ -74,19 +77,19 @@ function alwaysCycles(chart: NewState): readonly SubsetViolation[] {
     );
     if (targets.length > 0) next.set(name, [...(next.get(name) ?? []), ...targets]);
   }
-  const returns = (start: string): boolean => {
+  const leadsBackToItself = (start: string): boolean => {
     const seen = new Set<string>();
-    const open = [...(next.get(start) ?? [])];
-    for (let name = open.pop(); name !== undefined; name = open.pop()) {
+    const pending = [...(next.get(start) ?? [])];
+    for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
       if (name === start) return true;
       if (seen.has(name)) continue;
       seen.add(name);
-      open.push(...(next.get(name) ?? []));
+      pending.push(...(next.get(name) ?? []));
     }
     return false;
   };
   return [...next.keys()]
-    .filter(returns)
+    .filter(leadsBackToItself)
     .map((state) => ({ state, reason: 'its `always` steps come back to it; they may never end' }));
 }
 
@@ -115,7 +118,7 @@ export function contextViolations(value: unknown, path = 'context'): readonly st
   }
 }
 
-/** Problems with a reached snapshot, for machines whose config is correct but whose assigns are not. */
+/** Checks a state that the machine has reached, since an `assign` may put a forbidden value into a valid context. */
 export function snapshotViolations(
   snapshot: MachineSnapshot<never, never, never, never, never, never, never, never>,
 ): readonly string[] {

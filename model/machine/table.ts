@@ -1,9 +1,14 @@
 /**
- * A machine compiled to a table. States and events are small integers; `chart-states.ts` gives each row on first use.
- * XState thus defines the behaviour, but costs time only once per row.
+ * A machine compiled to a transition table, in which the engines look up each step. States and events are small
+ * integers, and a *row* is the number `state * events.length + event`. `chart-states.ts` computes a row when it is
+ * first used, so XState defines the behaviour, but costs time only once for each row. The table also records which rows
+ * the runs have used.
  *
- * A row is *ignored* if the state cannot take the event. A row that takes the event but changes nothing and has no output
- * is not ignored.
+ * A row is *ignored* if the state cannot take the event. A row that takes the event but changes nothing and has no
+ * output is not ignored.
+ *
+ * `next` and `ignored` are replaced by larger arrays when states are added, so read them again after `row` or
+ * `receive`.
  */
 import type { Output } from '../outputs.ts';
 import { type ChartState, type ChartStates, statesOf } from './chart-states.ts';
@@ -26,20 +31,21 @@ export class MachineTable {
   readonly events: readonly EventObject[];
   /** `next[state * events.length + event]`: the next state, or -1 if the row is not computed yet. */
   next: Int32Array;
-  /** Outputs per row, in order. A row always returns the same array object. */
+  /** The outputs of each row, in order. A row always has the same array object. */
   readonly outputs: (readonly Output[])[] = [];
-  /** 1 if the state ignores the event. */
+  /** This has a 1 for each row whose state ignores the event. */
   ignored: Uint8Array;
-  /** 1 for each row that is heard: its event has come up in its state in some run. */
-  private came = new Uint8Array(0);
+  /** This has a 1 for each row whose event the machine has received in that state, in some run. */
+  private isReceived = new Uint8Array(0);
   /** The rows of messages that the model checker has removed from the network, because they can change nothing. */
   private readonly dropped = new Set<number>();
+  /** The tags and the key of each state, by its number. */
   readonly tags: ReadonlySet<string>[] = [];
   readonly keys: string[] = [];
   private readonly states: ChartState[] = [];
   private readonly numbers = new Map<ChartState, number>();
   private readonly eventByKey = new Map<string, number>();
-  /** Absent if the table was made from computed rows. */
+  /** This is undefined if the table was made from a `ClosedMachine`, whose rows are all computed. */
   private readonly chart: ChartStates | undefined;
   private readonly limits: TableLimits;
 
@@ -51,7 +57,7 @@ export class MachineTable {
     if (isClosed(source)) {
       this.next = new Int32Array(source.states.length * this.events.length);
       this.ignored = new Uint8Array(this.next.length).fill(1);
-      this.take(source);
+      this.copyFrom(source);
       return;
     }
     this.chart = statesOf(source);
@@ -62,55 +68,56 @@ export class MachineTable {
 
   readonly initial = 0;
 
+  /** Returns the number of an event, and throws if the alphabet lacks it. */
   event(event: EventObject): number {
     const index = this.eventByKey.get(eventKey(event));
     if (index === undefined) throw new MachineRefused(`${this.role}: event ${eventKey(event)} is not in its alphabet`);
     return index;
   }
 
-  /** The row of a state and an event; computed if necessary. */
+  /** Returns the row of a state and an event, and computes it if necessary. */
   row(state: number, event: number): number {
     const row = state * this.events.length + event;
     if (this.next[row] === -1) this.fill(state, event, row);
     return row;
   }
 
-  /** Like `row`, for an event that came up in a run: the table records that, even if the machine ignores the event. */
+  /** Like `row`, but also records that the event was received in a run, even if the machine ignores it. */
   heard(state: number, event: number): number {
     const row = this.row(state, event);
-    if (row >= this.came.length) {
-      const grown = new Uint8Array(Math.max(row + 1, this.came.length * 2));
-      grown.set(this.came);
-      this.came = grown;
+    if (row >= this.isReceived.length) {
+      const grown = new Uint8Array(Math.max(row + 1, this.isReceived.length * 2));
+      grown.set(this.isReceived);
+      this.isReceived = grown;
     }
-    this.came[row] = 1;
+    this.isReceived[row] = 1;
     return row;
   }
 
-  /** A search has dropped this event, which would otherwise come up in the state if the machine got there. */
+  /** Records that the model checker has dropped a message which the machine could have received in this state. */
   noteDropped(state: number, event: number): void {
     this.dropped.add(state * this.events.length + event);
   }
 
-  /** A dropped event counts as heard if the machine has been in the state, which any other heard row there shows. */
-  private hasComeUp(state: number, event: number): boolean {
+  /** A dropped event counts as received if the machine has been in the state, as any received row there shows. */
+  private wasReceived(state: number, event: number): boolean {
     const first = state * this.events.length;
-    if (this.came[first + event] === 1) return true;
-    return this.dropped.has(first + event) && this.came.subarray(first, first + this.events.length).includes(1);
+    if (this.isReceived[first + event] === 1) return true;
+    return this.dropped.has(first + event) && this.isReceived.subarray(first, first + this.events.length).includes(1);
   }
 
-  /** Whether an event came up in a state; both are given by key. */
+  /** Whether the machine has received an event in a state. Both are given by their keys. */
   hasHeard(state: string, event: string): boolean {
     const index = this.eventByKey.get(event);
     const at = this.keys.indexOf(state);
-    return index !== undefined && at >= 0 && this.hasComeUp(at, index);
+    return index !== undefined && at >= 0 && this.wasReceived(at, index);
   }
 
-  /** Each state with each event that came up in it, by their keys. */
+  /** Lists the keys of each state and event that the machine has received there. */
   heardRows(): readonly { readonly state: string; readonly event: string }[] {
     const events = this.events.map(eventKey);
     return this.keys.flatMap((state, number) =>
-      events.filter((_, index) => this.hasComeUp(number, index)).map((event) => ({ state, event })),
+      events.filter((_, index) => this.wasReceived(number, index)).map((event) => ({ state, event })),
     );
   }
 
@@ -142,27 +149,30 @@ export class MachineTable {
     };
   }
 
-  /** The part of the table that begins in some states: their rows, and the states that they lead to. */
+  /**
+   * Returns a small table with only the rows of these states. It also lists the states that those rows lead to. The
+   * states get new numbers, beginning with the given ones.
+   */
   partFrom(states: readonly number[]): ClosedMachine {
-    const own = new Map(states.map((state, place) => [state, place]));
-    const placeOf = (state: number): number => {
-      const place = own.get(state) ?? own.size;
-      own.set(state, place);
-      return place;
+    const newNumbers = new Map(states.map((state, newNumber) => [state, newNumber]));
+    const newNumberOf = (state: number): number => {
+      const newNumber = newNumbers.get(state) ?? newNumbers.size;
+      newNumbers.set(state, newNumber);
+      return newNumber;
     };
-    const rows = [...own].flatMap(([state, place]) =>
+    const rows = [...newNumbers].flatMap(([state, newNumber]) =>
       this.events.flatMap((_, event): ClosedMachine['rows'] => {
         const row = this.row(state, event);
         if (this.ignored[row] === 1) return [];
         return [
-          [place * this.events.length + event, placeOf(this.next[row] as number), this.outputs[row] ?? NO_OUTPUT],
+          [newNumber * this.events.length + event, newNumberOf(this.next[row] as number), this.outputs[row] ?? NO_OUTPUT],
         ];
       }),
     );
     return {
       role: this.role,
       alphabet: this.events,
-      states: [...own.keys()].map((state) => ({
+      states: [...newNumbers.keys()].map((state) => ({
         key: this.keys[state] as string,
         tags: [...(this.tags[state] ?? [])],
       })),
@@ -171,7 +181,7 @@ export class MachineTable {
   }
 
   /** Copies a closed table. A row that it lacks is ignored, and leads back to its own state. */
-  private take({ states, rows }: ClosedMachine): void {
+  private copyFrom({ states, rows }: ClosedMachine): void {
     for (const [state, { key, tags }] of states.entries()) {
       this.keys.push(key);
       this.tags.push(new Set(tags));

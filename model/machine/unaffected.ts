@@ -1,8 +1,11 @@
-/** A chart that a draft file has replaced may no longer read the rules, so that a switch or a mutation does nothing to it. */
+/**
+ * Finds the edited machines on which a switch or a mutation has no effect. If a draft file replaces a chart, the new
+ * chart may not read the rules any more. `./my-draft.ts+M-17` would then check the same machine as `./my-draft.ts`.
+ */
 import type { ClosedMachine, RoleSource } from './closed-machine.ts';
 import { MachineTable } from './table.ts';
 
-/** An edited machine, and the built-in one that its file was given. */
+/** An edited machine, and the built-in machine (`given`) from which the file has made it. */
 export interface EditedMachine {
   readonly name: string;
   readonly edited: ClosedMachine;
@@ -17,7 +20,10 @@ function behaviourOf(source: RoleSource): string {
 const behaveAlike = (one: RoleSource, other: RoleSource): boolean =>
   one === other || behaviourOf(one) === behaviourOf(other);
 
-/** Takes the machines of one file under two sets of rules. Names those that stay the same although their built-in machines differ. */
+/**
+ * `before` and `after` are the machines of one file under two sets of rules. This returns the names of those that
+ * behave alike under both, although their built-in machines differ.
+ */
 export function unaffectedMachines(
   before: readonly EditedMachine[],
   after: readonly EditedMachine[],
@@ -25,8 +31,8 @@ export function unaffectedMachines(
   // Both lists have the same machines in the same order. A name recurs if a machine is built for several tasks.
   const pairs = after.flatMap((now, index) => (before[index] === undefined ? [] : [{ now, former: before[index] }]));
   return [...new Set(after.map(({ name }) => name))].filter((name) => {
-    const own = pairs.filter(({ now }) => now.name === name);
-    const staysTheSame = own.every(({ now, former }) => behaveAlike(now.edited, former.edited));
-    return staysTheSame && own.some(({ now, former }) => !behaveAlike(now.given, former.given));
+    const ofThisMachine = pairs.filter(({ now }) => now.name === name);
+    const staysTheSame = ofThisMachine.every(({ now, former }) => behaveAlike(now.edited, former.edited));
+    return staysTheSame && ofThisMachine.some(({ now, former }) => !behaveAlike(now.given, former.given));
   });
 }

@@ -1,33 +1,39 @@
-/** A machine that a draft file has edited may still behave as before. The edit is then lost, and a pass says nothing about it. */
+/**
+ * Detects that a machine which a draft file has edited still behaves like the built-in one. The edit is then lost, and
+ * a pass would say nothing about it, so the author gets a warning.
+ */
 import { type ChartState, statesOf } from './chart-states.ts';
 import { handlersOf, isHandledBy } from './dead-handlers.ts';
 import type { RoleMachine } from './setup.ts';
 
-/** The built-in alphabet cannot show what such a handler does: it waits for a new event, or its guard may read new data. */
-function hasHandlerBeyondAlphabet({ machine }: RoleMachine, given: RoleMachine): boolean {
-  const known = new Set(handlersOf(given.machine.root).map(({ key }) => key));
-  const isOwnGuard = (guard: unknown): boolean =>
-    guard !== undefined && !(String(guard) in given.machine.implementations.guards);
+/**
+ * Whether the edit adds a handler whose effect the built-in events cannot show: it waits for a new event, or has a new
+ * guard, which may read new data.
+ */
+function hasHandlerBeyondAlphabet({ machine }: RoleMachine, builtIn: RoleMachine): boolean {
+  const known = new Set(handlersOf(builtIn.machine.root).map(({ key }) => key));
+  const isUserGuard = (guard: unknown): boolean =>
+    guard !== undefined && !(String(guard) in builtIn.machine.implementations.guards);
   return handlersOf(machine.root).some(
     ({ key, event, guard }) =>
-      !known.has(key) && (isOwnGuard(guard) || !given.alphabet.some(({ type }) => isHandledBy(event, type))),
+      !known.has(key) && (isUserGuard(guard) || !builtIn.alphabet.some(({ type }) => isHandledBy(event, type))),
   );
 }
 
-const nameOf = ({ key, tags }: ChartState): string => `${key} ${[...tags].sort()}`;
+const keyAndTagsOf = ({ key, tags }: ChartState): string => `${key} ${[...tags].sort()}`;
 
-/** Is called before the edited machine gets an event, since the author's code may never return from that. */
+/** This reports progress before the edited machine gets an event, since the author's code may never return. */
 type OnStep = (stateKey: string, eventType: string) => void;
 
 /** Follows both machines through every event, up to the first difference. */
-function reactAlike(edited: RoleMachine, given: RoleMachine, onStep: OnStep): boolean {
-  const [ours, theirs] = [statesOf(edited), statesOf(given)];
-  const pairs = new Map([[ours.initial, theirs.initial]]);
-  for (const [state, twin] of pairs) {
-    if (nameOf(state) !== nameOf(twin)) return false;
-    for (const [event, { type }] of given.alphabet.entries()) {
+function reactAlike(edited: RoleMachine, builtIn: RoleMachine, onStep: OnStep): boolean {
+  const [editedStates, builtInStates] = [statesOf(edited), statesOf(builtIn)];
+  const pairs = new Map([[editedStates.initial, builtInStates.initial]]);
+  for (const [state, builtInState] of pairs) {
+    if (keyAndTagsOf(state) !== keyAndTagsOf(builtInState)) return false;
+    for (const [event, { type }] of builtIn.alphabet.entries()) {
       onStep(state.key, type);
-      const [now, before] = [ours.reaction(state, event), theirs.reaction(twin, event)];
+      const [now, before] = [editedStates.reaction(state, event), builtInStates.reaction(builtInState, event)];
       if (JSON.stringify(now?.outputs) !== JSON.stringify(before?.outputs)) return false;
       if (now?.target.key !== before?.target.key) return false;
       if (now !== null && before !== null) pairs.set(now.target, before.target);
@@ -36,11 +42,11 @@ function reactAlike(edited: RoleMachine, given: RoleMachine, onStep: OnStep): bo
   return true;
 }
 
-export function isUnchanged(edited: RoleMachine, given: RoleMachine, onStep: OnStep): boolean {
-  if (edited.machine === given.machine) return true;
-  if (hasHandlerBeyondAlphabet(edited, given)) return false;
+export function isUnchanged(edited: RoleMachine, builtIn: RoleMachine, onStep: OnStep): boolean {
+  if (edited.machine === builtIn.machine) return true;
+  if (hasHandlerBeyondAlphabet(edited, builtIn)) return false;
   try {
-    return reactAlike({ ...edited }, given, onStep);
+    return reactAlike({ ...edited }, builtIn, onStep);
   } catch {
     // The built-in machine runs without an error. The edited one gets its message when its table is made.
     return false;

@@ -1,4 +1,8 @@
-/** The field `unreachable` of a system, a protocol or a draft: the handlers that its author knows never to be triggered. */
+/**
+ * Reads and checks the field `unreachable` of a system, a protocol or a draft. A handler that nothing can trigger
+ * usually gets a warning or an error. With `unreachable: { child: ['TIMER.retry'] }`, the author says that this is
+ * intended.
+ */
 import type { AnyStateMachine } from 'xstate';
 import * as z from 'zod';
 import type { Complaint } from '../input.ts';
@@ -6,7 +10,7 @@ import { nearestText } from '../nearest-name.ts';
 import { NameRefused } from './chart-names.ts';
 import { handledBy } from './dead-handlers.ts';
 
-/** By the name of a machine: the events whose handlers are meant. `always` stands for the transitions without an event. */
+/** Maps the name of a machine to the events of such handlers. `always` stands for the transitions without an event. */
 export type Unreachable = Readonly<Record<string, readonly string[] | undefined>>;
 
 export const unreachableSchema = z.record(
@@ -28,7 +32,10 @@ export interface UnknownMark {
   readonly remedy: string;
 }
 
-/** The first name in the field that is no machine, or no event that its machine handles. */
+/**
+ * Finds the first name in the field that is no machine, or no event that its machine handles. `handled` maps each
+ * machine to the events for which it has handlers.
+ */
 export function unknownMark(
   unreachable: Unreachable | undefined,
   handled: ReadonlyMap<string, readonly string[]>,
@@ -52,7 +59,7 @@ export function unknownMark(
   return undefined;
 }
 
-/** The same for the machines of a draft. It throws `NameRefused`. */
+/** Throws `NameRefused` if `unknownMark` finds such a name for the machines of a draft. */
 export function refuseUnknownMark(
   unreachable: Unreachable | undefined,
   machines: Iterable<readonly [string, AnyStateMachine]>,
@@ -61,7 +68,7 @@ export function refuseUnknownMark(
   if (mark !== undefined) throw new NameRefused(mark.name, mark.reason, mark.remedy);
 }
 
-/** For the readers of drafts, which check each member by hand. */
+/** Checks the form of one entry. The readers of draft files use this in place of `unreachableSchema`. */
 export const markComplaint = (_: string, events: unknown): Complaint =>
   Array.isArray(events) && events.every((each) => typeof each === 'string')
     ? undefined

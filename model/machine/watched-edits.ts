@@ -1,13 +1,16 @@
 /**
- * Edits of a chart that miss: JavaScript deletes a member that is not there without a word, and its error for a state that
- * is not there does not name the state. So the author's function is run once more, on copies that record what it asks for.
+ * Finds the misspelt name in an author's edit of a chart. JavaScript silently deletes a field that is not there, and
+ * its TypeError for `PREPARED.states.waitng.on` does not say which state is missing. So the author's function is run
+ * once more, on proxies that record what it reads and deletes.
  */
 import type { AnyStateMachine } from 'xstate';
 import { nearestText } from '../nearest-name.ts';
 import { NameRefused } from './chart-names.ts';
 import { copyOf, type NewState, statesIn } from './redraw.ts';
 
-/** `copy` takes the place of `structuredClone` and of the copy that `redraw` makes. */
+/**
+ * Runs the author's function again. `copy` takes the place of `structuredClone` and of the copy that `redraw` makes.
+ */
 export type Edit = (copy: <T>(value: T) => T) => unknown;
 
 /** A field that the function has read or deleted, and that the object does not have. */
@@ -66,13 +69,16 @@ function watched(edit: Edit): Watch {
   return watch;
 }
 
-/** For an edit that has thrown: the same error with the nearest name, if a name was its cause. */
-export function explained(error: unknown, edit: Edit, given: AnyStateMachine): unknown {
+/**
+ * Takes the error that an edit has thrown. If a wrong name has caused it, this returns a `NameRefused` with advice, and
+ * otherwise the error itself.
+ */
+export function explained(error: unknown, edit: Edit, builtIn: AnyStateMachine): unknown {
   if (!(error instanceof Error)) return error;
   const target = /Child state (?:node )?'#?([^']+)' does not exist/.exec(error.message)?.[1];
   if (target !== undefined) {
-    const states = [...statesIn(given.config as NewState)].flatMap(([, path]) => path.slice(-1));
-    const remedy = `${nearestText(target, states)}; a state that is no sibling is named from the root, as "#${given.id}.STATE"`;
+    const states = [...statesIn(builtIn.config as NewState)].flatMap(([, path]) => path.slice(-1));
+    const remedy = `${nearestText(target, states)}; a state that is no sibling is named from the root, as "#${builtIn.id}.STATE"`;
     return new NameRefused(target, error.message.replaceAll('\n', ' '), remedy);
   }
   const [, field, onlyTarget] = /Cannot create property '([^']+)' on string '([^']*)'/.exec(error.message) ?? [];
@@ -87,13 +93,16 @@ export function explained(error: unknown, edit: Edit, given: AnyStateMachine): u
   return new NameRefused(miss.name, `the chart has no "${miss.name}" there`, nearestText(miss.name, miss.known));
 }
 
-/** Throws if the edit deletes a name that the chart lacks. Returns notes about names that it deletes where they are not. */
-export function missedDeletions(edit: Edit, given: AnyStateMachine, events: readonly string[]): readonly string[] {
+/**
+ * Throws if the edit deletes a name that the chart lacks. Returns a warning for each name that the chart has, but not
+ * where the edit deletes it. `events` are the types in the machine's alphabet.
+ */
+export function missedDeletions(edit: Edit, builtIn: AnyStateMachine, events: readonly string[]): readonly string[] {
   const { missed, deleted } = watched(edit);
-  const inChart = [...statesIn(given.config as NewState)].flatMap(([state, path]) => [...Object.keys(state), ...path]);
+  const inChart = [...statesIn(builtIn.config as NewState)].flatMap(([state, path]) => [...Object.keys(state), ...path]);
   // A loop may delete one name from every state. So a miss counts only if the name was deleted nowhere.
-  const idle = new Map(missed.filter(({ name }) => !deleted.has(name)).map((miss) => [miss.name, miss]));
-  return [...idle.values()].map(({ name, known }) => {
+  const neverDeleted = new Map(missed.filter(({ name }) => !deleted.has(name)).map((miss) => [miss.name, miss]));
+  return [...neverDeleted.values()].map(({ name, known }) => {
     if (!inChart.includes(name) && !events.includes(name))
       throw new NameRefused(name, `"${name}" is deleted, but the chart has no such name`, nearestText(name, known));
     return `"${name}" is deleted where the chart does not have it; ${nearestText(name, known)}`;

@@ -1,7 +1,10 @@
-/** The engines read a few fields of XState that it does not promise. Without one of them, they would misread a machine in silence. */
+/**
+ * The engines read a few fields of XState that are no part of its public interface. If a new version of XState dropped
+ * one, they would silently misread machines. This file checks that the installed version has them all.
+ */
 import { and, assign, createActor, createMachine, enqueueActions, raise, stateIn } from 'xstate';
 
-/** The names of those that the installed XState lacks. */
+/** Returns the missing fields, as in `snapshot._nodes`. Add a field here when code begins to rely on it. */
 export function lackingInternals(): readonly string[] {
   const microsteps: object[] = [];
   const machine = createMachine({ initial: 'off', states: { off: { on: { GO: 'on' } }, on: {} } });
