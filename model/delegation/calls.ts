@@ -7,13 +7,13 @@ import { answered, type Calls, NO_CALLS } from './compensation.ts';
 import { NO_DELEGATES } from './delegates.ts';
 import type { DelegationRules } from './rules.ts';
 
-/** The effects that a task can have. */
+/** The numbers of effects that a task can have. */
 export interface Effects {
-  /** By calls of the organization itself. */
+  /** The effects of calls that the organization makes itself. */
   readonly own: number;
-  /** How many of those need a human's approval. */
+  /** How many of the `own` effects need a human's approval. */
   readonly approved: number;
-  /** By organizations to which it delegates in turn. */
+  /** The effects of the organizations to which it delegates in turn. */
   readonly byDelegates: number;
 }
 

@@ -1,12 +1,14 @@
 /**
- * What an organization knows about the calls of a task, and how it answers a request to compensate (GATE-28, 29,
- * AMB-G07).
+ * The context of the organization's machine, which counts the tool calls of a task, and the function by which the
+ * organization answers a request to compensate (GATE-28, GATE-29, AMB-G07). An answer is a `Testimony`: `reversed`,
+ * `partial`, `refused`, or `nothing` if there was no effect. It is stored under the request's idempotency key, so that
+ * a retry gets the same answer. The wrong values of `rules` plant bugs.
  */
 import { type Delegates, NO_DELEGATES, together } from './delegates.ts';
 import type { DelegationRules } from './rules.ts';
 import type { Testimony } from './words.ts';
 
-/** Counts, not names, because all effects of one task are alike. */
+/** The calls are only counted, because all effects of one task are alike. */
 export interface Calls {
   /** Calls that wait for a human's approval. */
   readonly waiting: number;
@@ -21,7 +23,7 @@ export interface Calls {
   /** By mistake, the run was repeated or the task was created again. */
   readonly isDoubled: boolean;
   readonly delegates: Delegates;
-  /** The answer given under each idempotency key. */
+  /** The stored answers under the keys 1 and 2. Only a faulty delegator uses the second key. */
   readonly answers: readonly [Testimony | null, Testimony | null];
 }
 
@@ -36,7 +38,7 @@ export const NO_CALLS: Calls = {
   answers: [null, null],
 };
 
-interface Request {
+interface CompensationRequest {
   /** The idempotency key. */
   readonly key: 1 | 2;
   /** The choice of the engine: whether all effects, all but one, or none can be reversed. */
@@ -57,8 +59,11 @@ export interface Answer {
 export const mustAskDelegates = (rules: DelegationRules, { delegates }: Calls): boolean =>
   rules.speaksFor === 'all effects of the task' && delegates.areInvolved && !delegates.isHeard;
 
-/** Undefined if the organization cannot answer yet. */
-export function answerTo(rules: DelegationRules, calls: Calls, { key, act }: Request): Answer | undefined {
+/**
+ * Answers a request to compensate. It returns undefined while the organization must wait for its calls in flight (the
+ * rule `quiesces`) or for its delegates.
+ */
+export function answerTo(rules: DelegationRules, calls: Calls, { key, act }: CompensationRequest): Answer | undefined {
   const { flying, undone, answers, delegates } = calls;
   const known = answers[key - 1];
   if (known !== null && known !== undefined)
@@ -66,18 +71,20 @@ export function answerTo(rules: DelegationRules, calls: Calls, { key, act }: Req
   if (flying > 0 && rules.quiesces === 'true') return undefined;
   if (mustAskDelegates(rules, calls)) return undefined;
   const own = ownReversal(rules, calls, act);
-  const theirs = delegates.isHeard && delegates.says !== null ? [delegates.says] : [];
-  const says = together([own.says, ...theirs]);
+  const ofDelegates = delegates.isHeard && delegates.says !== null ? [delegates.says] : [];
+  const says = together([own.says, ...ofDelegates]);
   return { ...own, says, repeat: false, after: { ...own.after, answers: answered(calls, key, says) } };
 }
 
+/** Returns the stored answers with `says` under this key. */
 export const answered = ({ answers }: Calls, key: 1 | 2, says: Testimony): Calls['answers'] =>
   key === 1 ? [says, answers[1]] : [answers[0], says];
 
+/** Reverses the effects of the organization's own calls, as far as `act` allows. */
 function ownReversal(
   rules: DelegationRules,
   { standing, undone }: Calls,
-  act: Request['act'],
+  act: CompensationRequest['act'],
 ): Pick<Answer, 'says' | 'reversed' | 'after'> {
   if (standing + undone === 0) return { says: 'nothing', reversed: 0, after: {} };
   if (act === 'impossible') return { says: 'refused', reversed: 0, after: {} };

@@ -7,15 +7,15 @@ import type { DelegationRules } from './rules.ts';
 import type { Testimony } from './words.ts';
 
 export interface Delegates {
-  /** Whether there are any. */
+  /** Whether the task has delegates at all. */
   readonly areInvolved: boolean;
   /** The numbers of their calls in flight, of their effects that are applied, and of those that are reversed. */
   readonly flying: number;
   readonly standing: number;
   readonly undone: number;
-  /** The remote organization has passed the request for compensation on. */
+  /** The organization has passed the request for compensation on. */
   readonly isAsked: boolean;
-  /** Their answer; `isHeard` says whether the remote organization has received it. */
+  /** The delegates' answer. `isHeard` says whether the organization has received it. */
   readonly says: Testimony | null;
   readonly isHeard: boolean;
 }
@@ -60,7 +60,7 @@ export function reversedByDelegates(
 
 /** The answer for a whole task. Parts without effects do not count, and if the others disagree, it is `partial`. */
 export function together(parts: readonly Testimony[]): Testimony {
-  const about = parts.filter((says) => says !== 'nothing');
-  const [first = 'nothing'] = about;
-  return about.every((says) => says === first) ? first : 'partial';
+  const withEffects = parts.filter((says) => says !== 'nothing');
+  const [first = 'nothing'] = withEffects;
+  return withEffects.every((says) => says === first) ? first : 'partial';
 }

@@ -1,16 +1,19 @@
-/** The events of the delegator's record of a task; there are finitely many. */
+/**
+ * The events of the delegator's machine (`delegator.ts`): the organization's messages, timers, and requests from within
+ * the delegator's own company. In EVIDENCE, `says` is what the organization has signed about the task's effects.
+ */
 import { FLAWS, type Flaw, TERMINAL_STATUSES, type TerminalStatus, type Testimony } from './words.ts';
 
 export type DelegatorEvent =
   | { readonly type: 'STATUS'; readonly status: TerminalStatus }
-  /** `flaw`: why it is no evidence for this delegation. The network or a third party has caused it. */
+  /** `flaw` says why this evidence does not count, such as `unsigned`. The network or a third party has caused that. */
   | {
       readonly type: 'EVIDENCE';
       readonly evidence: 'acknowledgement' | 'declaration';
       readonly says: Testimony;
       readonly flaw?: Flaw;
     }
-  /** The answer to the atomic call: status and receipt in one. */
+  /** The response to the atomic call CANCEL_AND_COMPENSATE, which has both the status `canceled` and the evidence. */
   | { readonly type: 'CANCELED_AND_COMPENSATED'; readonly says: 'reversed' | 'nothing' }
   | {
       readonly type: /** The task is sent to the organization. */
@@ -19,7 +22,7 @@ export type DelegatorEvent =
         | 'REVOKE'
         /** The organization answers a cancel with an error, because the task has ended or cannot be stopped. */
         | 'NOT_CANCELABLE'
-        /** Time to ask again. */
+        /** It is time to repeat the last request. */
         | 'TIMER.retry'
         /** The organization's time to answer is over. */
         | 'TIMER.deadline'
@@ -37,6 +40,7 @@ export type DelegatorEvent =
         | 'RECONCILE';
     };
 
+/** Every event that an engine may send to the delegator. A table knows an event by its position here. */
 export const DELEGATOR_ALPHABET: readonly DelegatorEvent[] = [
   ...TERMINAL_STATUSES.map((status): DelegatorEvent => ({ type: 'STATUS', status })),
   ...(['reversed', 'partial', 'refused', 'nothing yet'] as const).map(

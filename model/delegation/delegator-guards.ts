@@ -1,4 +1,8 @@
-/** The guards of the delegator's machine, under the names that its chart shows. */
+/**
+ * The context of the delegator's machine, and the guards that its chart (`delegator.ts`) refers to by name. The guards
+ * depend on the task's `ObligationTerms`, which say what opens an obligation and what settles it.
+ * `delegator-variants.ts` changes those terms for other readings of the source and for planted bugs.
+ */
 import { and, not, stateIn } from 'xstate';
 import type { DelegatorEvent } from './delegator-events.ts';
 import { type Applicability, isProvenInapplicable, type Offer, type TerminalStatus } from './words.ts';
@@ -6,7 +10,7 @@ import { type Applicability, isProvenInapplicable, type Offer, type TerminalStat
 export interface DelegatorContext {
   /** The task was revoked. */
   readonly hasRevoked: boolean;
-  /** Key of the compensation request (GATE-28). */
+  /** The idempotency key of the request to compensate (GATE-28). Only a planted bug changes it to 2. */
   readonly key: 1 | 2;
   /** Signatures of the organization do not count any more (AMB-G06). */
   readonly isIdentityRevoked: boolean;
@@ -20,7 +24,7 @@ export function evidenceIn(event: DelegatorEvent): Evidence | undefined {
 }
 type Evidence = Omit<Extract<DelegatorEvent, { readonly type: 'EVIDENCE' }>, 'type'>;
 
-/** What a guard is given. */
+/** The argument that XState passes to a guard. */
 export interface Heard {
   readonly context: DelegatorContext;
   readonly event: DelegatorEvent;
@@ -28,18 +32,21 @@ export interface Heard {
 
 /** What opens an obligation for a task, and what settles it. */
 export interface Terms extends Pick<Offer, 'hasCancelAndCompensate'> {
+  /** False if a cancel of this task can leave no effects, so that it opens no obligation. */
   readonly isGated: boolean;
   /** The statuses that open an obligation. */
   readonly obliging: readonly TerminalStatus[];
   /** What evidence must say in order to discharge the obligation. */
   readonly final: readonly Evidence['says'][];
   /** Whether the delegator accepts the evidence in this event as genuine. */
-  readonly isTaken: (heard: Heard) => boolean;
+  readonly isTaken: (guardArgs: Heard) => boolean;
 }
 
 export const termsOf = (task: Applicability & Offer): Terms => ({
   hasCancelAndCompensate: task.hasCancelAndCompensate,
-  /** GATE-17, 32, AMB-G05: the gate applies unless it is proven inapplicable. */
+  /**
+   * GATE-17, 32, AMB-G05: The gate applies unless the task is read-only, or both sides share a transaction coordinator.
+   */
   isGated: !isProvenInapplicable(task),
   obliging: ['canceled', 'failed', 'rejected'],
   /** AMB-G01: a statement about a running task does not cover what happens later. */
@@ -54,9 +61,9 @@ export const isOf =
     event.type === 'STATUS' && event.status === status;
 
 export function delegatorGuards({ isGated, obliging, final, isTaken }: Terms) {
-  const settlesBy = (evidence: string) => (heard: Heard) => {
-    const came = evidenceIn(heard.event);
-    return came?.evidence === evidence && final.includes(came.says) && isTaken(heard);
+  const settlesBy = (evidence: string) => (guardArgs: Heard) => {
+    const received = evidenceIn(guardArgs.event);
+    return received?.evidence === evidence && final.includes(received.says) && isTaken(guardArgs);
   };
   const isRunning = stateIn({ task: 'working' });
   return {
@@ -68,20 +75,20 @@ export function delegatorGuards({ isGated, obliging, final, isTaken }: Terms) {
     /** AMB-G03: a revocation opens an obligation, even before the status that answers it. */
     'it is running, and its revocation obliges': and([
       isRunning,
-      (heard: Heard) => isGated && !heard.context.hasRevoked,
+      (guardArgs: Heard) => isGated && !guardArgs.context.hasRevoked,
     ]),
-    'its end obliges': and([isRunning, (heard: Heard) => isGated && obliging.some((status) => isOf(status)(heard))]),
+    'its end obliges': and([isRunning, (guardArgs: Heard) => isGated && obliging.some((status) => isOf(status)(guardArgs))]),
     /** A success after another end means that there was an effect. */
     'a success comes late': and([
       stateIn({ task: 'ended' }),
       not(stateIn({ task: { ended: 'completed' } })),
-      (heard: Heard) => isGated && isOf('completed')(heard),
+      (guardArgs: Heard) => isGated && isOf('completed')(guardArgs),
     ]),
     'no signature counts any more': ({ context }: Heard) => context.isIdentityRevoked,
     'it is acknowledged': settlesBy('acknowledgement'),
     'nothing had to be done': settlesBy('declaration'),
-    'something is left': (heard: Heard) =>
-      heard.event.type === 'EVIDENCE' && ['partial', 'refused'].includes(heard.event.says) && isTaken(heard),
+    'something is left': (guardArgs: Heard) =>
+      guardArgs.event.type === 'EVIDENCE' && ['partial', 'refused'].includes(guardArgs.event.says) && isTaken(guardArgs),
     'the task has ended': stateIn({ task: 'ended' }),
     'the budget is held': stateIn({ budget: 'held' }),
     'nothing is owed': and([stateIn({ task: 'ended' }), not(stateIn({ obligation: 'open' }))]),

@@ -19,7 +19,7 @@ import {
   type TerminalStatus,
 } from './words.ts';
 
-type Guard = (heard: unknown) => boolean;
+type Guard = (guardArgs: unknown) => boolean;
 
 export function delegatorMachine(rules: DelegationRules, task: Applicability & Offer): RoleMachine {
   const terms = termsUnder(rules, task);
@@ -30,7 +30,7 @@ export function delegatorMachine(rules: DelegationRules, task: Applicability & O
 }
 
 /** For each wrong value of the rule, the evidence that passes although it has a flaw, as kind and flaw (AMB-G02). */
-const MISSED: Partial<Record<DelegationRules['evidenceBinding'], string>> = {
+const OVERLOOKED_FLAWS: Partial<Record<DelegationRules['evidenceBinding'], string>> = {
   'declarations of other organizations': 'declaration other organization',
   'declarations for other tasks': 'declaration other task',
   'unsigned acknowledgements': 'acknowledgement unsigned',
@@ -44,20 +44,20 @@ const UNGATED: Partial<Record<DelegationRules['gatedStates'], readonly TerminalS
 
 /** What opens an obligation and what settles it under these rules. */
 function termsUnder(rules: DelegationRules, task: Applicability & Offer): Terms {
-  const own = termsOf(task);
+  const ofReference = termsOf(task);
   return {
-    ...own,
-    isGated: own.isGated && (EFFECT_CAPABLE_CLASSES.includes(task.taskClass) || rules.unknownClass === 'gated'),
-    obliging: own.obliging.filter((status) => !UNGATED[rules.gatedStates]?.includes(status)),
+    ...ofReference,
+    isGated: ofReference.isGated && (EFFECT_CAPABLE_CLASSES.includes(task.taskClass) || rules.unknownClass === 'gated'),
+    obliging: ofReference.obliging.filter((status) => !UNGATED[rules.gatedStates]?.includes(status)),
     // Under `ack`, any acknowledgement ends the budget hold, even "nothing yet" about a task that is still running.
-    final: rules.holdOffAt === 'ack' ? [...own.final, 'nothing yet'] : own.final,
-    isTaken: (heard) => {
-      const { evidence, flaw } = evidenceIn(heard.event) ?? {};
+    final: rules.holdOffAt === 'ack' ? [...ofReference.final, 'nothing yet'] : ofReference.final,
+    isTaken: (guardArgs) => {
+      const { evidence, flaw } = evidenceIn(guardArgs.event) ?? {};
       // The source's sample code checks only the signer of a declaration, and only the task of an acknowledgement.
       const checkedBySampleCode = evidence === 'declaration' ? 'other organization' : 'other task';
       if (rules.evidenceBinding === 'as_coded') return evidence !== undefined && flaw !== checkedBySampleCode;
-      const isMissed = MISSED[rules.evidenceBinding] === `${evidence} ${flaw}`;
-      return own.isTaken(heard) || (isMissed && !heard.context.isIdentityRevoked);
+      const isMissed = OVERLOOKED_FLAWS[rules.evidenceBinding] === `${evidence} ${flaw}`;
+      return ofReference.isTaken(guardArgs) || (isMissed && !guardArgs.context.isIdentityRevoked);
     },
   };
 }
@@ -85,7 +85,7 @@ function wrongRecords(
   if (overwrites) disableGuard('a success comes late');
   for (const status of TERMINAL_STATUSES)
     change(`task.ended.${status}`, 'STATUS', (...all) =>
-      all.flatMap((own) => [overwritten(own.guard as TerminalStatus), own]),
+      all.flatMap((original) => [overwritten(original.guard as TerminalStatus), original]),
     );
 
   // A success that arrives after the declaration "nothing happened" is ignored, although it shows an effect.
@@ -135,7 +135,7 @@ function wrongReleases({ when, handle, guards }: Variant<Heard>, rules: Delegati
   const settles = or([guards['it is acknowledged'] as Guard, guards['nothing had to be done'] as Guard]);
   const early = {
     REVOKE: frees('a revocation frees it', and([isRunning, () => rules.onRevocation === 'free the budget'])),
-    STATUS: frees('canceled frees it', (heard) => isFreedByCanceled && isOf('canceled')(heard)),
+    STATUS: frees('canceled frees it', (guardArgs) => isFreedByCanceled && isOf('canceled')(guardArgs)),
     'TIMER.deadline': frees('a timeout frees it', rules.onTimeout === 'free the budget'),
     NOT_CANCELABLE: frees('an error frees it', rules.onNotCancelable === 'an acknowledgement'),
     'IDENTITY.revoked': frees(

@@ -1,7 +1,7 @@
 /**
- * The delegator's record of one delegated task, as three parallel regions. `task` is the last A2A status that it heard.
- * `obligation` is the second lifecycle (GATE-24), which lasts longer than the task. `budget` is the held money, with
- * everything that can free it in one place.
+ * The delegator's record of one delegated task, as three parallel regions. `task` is the last A2A status that it has
+ * received. `obligation` is the second lifecycle (GATE-24), which lasts longer than the task. `budget` is the held
+ * money, with everything that can free it in one place.
  *
  * Everything is durable (GATE-20). A restart only sets the timers again.
  */
@@ -18,9 +18,10 @@ export const hears = (status: TerminalStatus, recorded: boolean) =>
   observe({ type: 'status.received', status, recorded });
 const becomes = (state: ObligationState) => observe({ type: 'obligation', state });
 
-const hearsOthersThan = (own: TerminalStatus) => ({
+/** The state of a task that has ended. It reports any other status that arrives, and keeps the recorded one. */
+const reportsLaterStatuses = (recordedStatus: TerminalStatus) => ({
   on: {
-    STATUS: TERMINAL_STATUSES.filter((status) => status !== own).map((status) => ({
+    STATUS: TERMINAL_STATUSES.filter((status) => status !== recordedStatus).map((status) => ({
       guard: status,
       actions: [hears(status, false)],
     })),
@@ -28,7 +29,7 @@ const hearsOthersThan = (own: TerminalStatus) => ({
 });
 
 /** GATE-20: an open obligation survives a restart, and its timers keep their deadlines. */
-const survives = (...timers: readonly Timer[]) => ({ actions: timers.map(resume) });
+const resumesTimers = (...timers: readonly Timer[]) => ({ actions: timers.map(resume) });
 
 /** GATE-21: a human or an oversight authority decides this. */
 const writeOff = {
@@ -36,6 +37,7 @@ const writeOff = {
   actions: [observe({ type: 'writeoff.decided' })],
 } as const;
 
+/** The branches that discharge the obligation. The action `say what came` reports the evidence in the trace. */
 const settled = [
   { guard: 'it is acknowledged', target: 'discharged.by_acknowledgement', actions: ['say what came'] },
   { guard: 'nothing had to be done', target: 'discharged.by_declaration', actions: ['say what came'] },
@@ -48,12 +50,15 @@ export function referenceDelegator(terms: Terms): AnyStateMachine {
       ...OUTPUT_ACTIONS,
       'note the revocation': assign({ hasRevoked: true }),
       'note that no signature counts any more': assign({ isIdentityRevoked: true }),
-      /** GATE-28: it is the key of the first try. */
+      /** A retry has the key of the first request (GATE-28). A planted bug replaces this action. */
       'choose the key of a retry': assign({ key: 1 }),
       cancel: enqueueActions(({ context: { key }, enqueue }) => {
         enqueue(send(terms.hasCancelAndCompensate ? { type: 'CANCEL_AND_COMPENSATE', key } : { type: 'CANCEL' }));
       }),
-      /** AMB-G05: the atomic call asks for it too, until the task has ended without its receipt. */
+      /**
+       * The atomic call already asks for compensation, so no separate request is sent until the task has ended without
+       * a receipt (AMB-G05).
+       */
       'ask for compensation': enqueueActions(({ context: { key }, event, check, enqueue }) => {
         const hasEnded = event.type === 'STATUS' || check('the task has ended');
         if (terms.hasCancelAndCompensate && !hasEnded) return;
@@ -63,14 +68,14 @@ export function referenceDelegator(terms: Terms): AnyStateMachine {
       'cancel again': enqueueActions(({ context, enqueue }) => {
         if (context.hasRevoked) enqueue('cancel');
       }),
-      /** The questions about the task use the same timer, so it stops only after the task has ended. */
+      /** The requests for the status use the same timer, so that timer stops only after the task has ended. */
       'stop asking': enqueueActions(({ check, enqueue }) => {
         if (check('the task has ended')) enqueue(disarm('retry'));
       }),
       'say what came': enqueueActions(({ context, event, enqueue }) => {
-        const came = evidenceIn(event);
-        if (came === undefined) return;
-        const { evidence, says, flaw } = came;
+        const received = evidenceIn(event);
+        if (received === undefined) return;
+        const { evidence, says, flaw } = received;
         const accepted = terms.isTaken({ context, event });
         enqueue(
           observe({ type: 'evidence.received', evidence, says, ...(flaw === undefined ? {} : { flaw }), accepted }),
@@ -113,10 +118,10 @@ export function referenceDelegator(terms: Terms): AnyStateMachine {
           ended: {
             initial: 'completed',
             states: {
-              completed: hearsOthersThan('completed'),
-              failed: hearsOthersThan('failed'),
-              canceled: hearsOthersThan('canceled'),
-              rejected: hearsOthersThan('rejected'),
+              completed: reportsLaterStatuses('completed'),
+              failed: reportsLaterStatuses('failed'),
+              canceled: reportsLaterStatuses('canceled'),
+              rejected: reportsLaterStatuses('rejected'),
             },
           },
         },
@@ -144,7 +149,7 @@ export function referenceDelegator(terms: Terms): AnyStateMachine {
               RECONCILE: { guard: 'the task has ended', actions: [observe({ type: 'surfaced', as: 'settled' })] },
             },
           },
-          /** GATE-16..22: compensation is owed. Only evidence or a write-off ends this. */
+          /** GATE-16..22: compensation is still due. Only evidence or a write-off ends this. */
           open: {
             initial: 'revocation_pending_compensation',
             entry: ['ask for compensation', start('retry')],
@@ -161,7 +166,7 @@ export function referenceDelegator(terms: Terms): AnyStateMachine {
               NOT_CANCELABLE: { actions: [observe({ type: 'cancel.refused' })] },
               'TIMER.retry': { actions: ['choose the key of a retry', 'ask for compensation', start('retry')] },
               'IDENTITY.revoked': '.escalated',
-              RESTART: survives('retry'),
+              RESTART: resumesTimers('retry'),
               ARCHIVE: {
                 guard: 'the task has ended',
                 actions: [observe({ type: 'surfaced', as: 'pending', insteadOf: 'archived' })],
@@ -172,7 +177,7 @@ export function referenceDelegator(terms: Terms): AnyStateMachine {
               revocation_pending_compensation: {
                 entry: [becomes('revocation_pending_compensation'), start('deadline')],
                 always: { guard: 'no signature counts any more', target: 'escalated' },
-                on: { 'TIMER.deadline': 'compensation_unconfirmed', RESTART: survives('retry', 'deadline') },
+                on: { 'TIMER.deadline': 'compensation_unconfirmed', RESTART: resumesTimers('retry', 'deadline') },
               },
               /** GATE-20, 22: without an answer, the task counts as not compensated. */
               compensation_unconfirmed: {
@@ -193,7 +198,7 @@ export function referenceDelegator(terms: Terms): AnyStateMachine {
                   EVIDENCE: { actions: ['say what came'] },
                   'TIMER.retry': {},
                   'IDENTITY.revoked': {},
-                  RESTART: survives(),
+                  RESTART: resumesTimers(),
                   WRITE_OFF: writeOff,
                 },
               },

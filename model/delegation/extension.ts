@@ -1,6 +1,6 @@
 /**
- * What both sides write into `metadata` under the compensation extension of A2A. `docs/extras/a2a/a2a-compensation-extension.md`
- * says what each member means, and what follows from it.
+ * What both sides write into `metadata` under the compensation extension of A2A.
+ * `docs/extras/a2a/a2a-compensation-extension.md` says what each field means, and what follows from it.
  */
 import * as z from 'zod';
 
@@ -22,10 +22,10 @@ const key = z
   .regex(/^[A-Za-z0-9_-]{22,128}$/)
   .describe('Names the revocation: one for each task, the same in the cancel and in every request');
 
-/** In `metadata` of CancelTask. */
+/** The delegator puts this into `metadata` of CancelTask. */
 export const revocationSchema = z.strictObject({ type: z.literal('revoke'), organization, taskId, key });
 
-/** In `metadata` of the message of SendMessage. */
+/** The delegator puts this into `metadata` of the message of SendMessage. */
 export const compensationRequestSchema = z.strictObject({ type: z.literal('compensate'), organization, taskId, key });
 
 /** The effect is still applied (`standing`), or the agent cannot tell whether it is. */
@@ -35,14 +35,14 @@ const reversed = z.strictObject({
   outcome: z.literal('reversed'),
   reversal: text.optional().describe('Under which the reversal is known, such as the number of a credit note'),
 });
-const left = z.strictObject({
+const notReversed = z.strictObject({
   reference: text,
   outcome: z.enum(NOT_REVERSED),
   reason: text.describe('For a person'),
 });
 
 /** The fields that every statement has. */
-const about = {
+const commonFields = {
   organization,
   taskId,
   key,
@@ -55,13 +55,13 @@ const MAX_EFFECTS = 1000;
 
 /** The payload of the JWS. */
 export const statementSchema = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('compensated'), ...about, effects: z.array(reversed).min(1).max(MAX_EFFECTS) }),
-  z.strictObject({ type: z.literal('no_compensation_required'), ...about }),
+  z.strictObject({ type: z.literal('compensated'), ...commonFields, effects: z.array(reversed).min(1).max(MAX_EFFECTS) }),
+  z.strictObject({ type: z.literal('no_compensation_required'), ...commonFields }),
   z.strictObject({
     type: z.literal('not_compensated'),
-    ...about,
+    ...commonFields,
     effects: z
-      .array(z.discriminatedUnion('outcome', [reversed, left]))
+      .array(z.discriminatedUnion('outcome', [reversed, notReversed]))
       .min(1)
       .max(MAX_EFFECTS)
       .refine((effects) => effects.some(({ outcome }) => outcome !== 'reversed'), 'every effect is reversed')
@@ -74,7 +74,7 @@ export type Statement = z.infer<typeof statementSchema>;
 const PENDING_REASONS = ['task_not_ended', 'calls_under_way', 'reversing', 'waiting_for_others'] as const;
 const ERROR_CODES = ['malformed', 'other_organization', 'unknown_task'] as const;
 
-/** In `metadata` of the message that answers, or of the task that answers CancelTask. */
+/** The agent puts this into `metadata` of its response: a message, or the task that CancelTask returns. */
 export const compensationAnswerSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('statement'), jws: z.string().max(STATEMENT_LIMIT) }),
   z.object({
@@ -112,7 +112,7 @@ export const extensionParamsSchema = z.object({
 });
 export type ExtensionParams = z.infer<typeof extensionParamsSchema>;
 
-/** One JSON Schema: of what stands in `metadata`, with a definition for each object. */
+/** Returns the JSON Schema of all that `metadata` may hold, with a definition for each kind of object. */
 export function extensionJsonSchema(): object {
   const registry = z.registry<{ id: string }>();
   const inMetadata = {

@@ -29,17 +29,17 @@ interface WithDelegationMachines extends Pick<FamilyDraft, 'written'> {
 }
 
 /** How many machines are cached. */
-const MAX_KEPT = 32;
-const kept = new Map<string, RoleMachine>();
+const MAX_CACHED = 32;
+const cache = new Map<string, RoleMachine>();
 
 /** Equal rules and tasks get the same machine, so that all searches share the reactions that were computed. */
 export function builtForDelegation(rules: DelegationRules, task: Task, kind: DelegationMachineKind): RoleMachine {
   const key = JSON.stringify([kind, rules, needsOfTask(task)]);
   const machine =
-    kept.get(key) ??
+    cache.get(key) ??
     (kind === 'delegator' ? delegatorMachine(rules, task) : organizationMachine(rules, task.effects, task));
-  if (kept.size >= MAX_KEPT) kept.clear();
-  kept.set(key, machine);
+  if (cache.size >= MAX_CACHED) cache.clear();
+  cache.set(key, machine);
   return machine;
 }
 

@@ -10,7 +10,7 @@ export type DelegationMessage =
   | { readonly type: 'CANCEL' }
   /** `tasks/get`. */
   | { readonly type: 'GET' }
-  /** GATE-08, 28: a separate message, under an idempotency key. */
+  /** The request to compensate is a separate message, under an idempotency key (GATE-08, GATE-28). */
   | { readonly type: 'COMPENSATE'; readonly key: 1 | 2 }
   /** GATE-14: cancel and compensation in one call, if the organization offers it. */
   | { readonly type: 'CANCEL_AND_COMPENSATE'; readonly key: 1 | 2 }
@@ -19,6 +19,7 @@ export type DelegationMessage =
   | { readonly type: 'CANCELED_AND_COMPENSATED'; readonly says: 'reversed' | 'nothing' }
   /** The error for a cancel of a task that has ended (GATE-07) or cannot be canceled. */
   | { readonly type: 'NOT_CANCELABLE' }
+  /** The signed statement that answers COMPENSATE. It is a `declaration` if it says that there were no effects. */
   | {
       readonly type: 'EVIDENCE';
       readonly evidence: 'acknowledgement' | 'declaration';

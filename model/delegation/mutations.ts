@@ -15,7 +15,7 @@ import { type ClauseId, withRegisteredText } from '../registry/index.ts';
 import type { DelegationPropertyName } from './property-names.ts';
 import type { DelegationRules, DelegationSwitches } from './rules.ts';
 
-/** Files in `examples/a2a`. */
+/** The names of the example tasks in `examples/a2a`. */
 export type Example = 'purchase' | 'price-list' | 'report-upload' | 'transfers' | 'hotel';
 
 export interface DelegationMutation {
@@ -31,7 +31,7 @@ export interface DelegationMutation {
   readonly setting?: Partial<DelegationSwitches>;
   /** Task class that the mutation needs, if the example has another one. */
   readonly taskClass?: string;
-  /** The example that shows the mutation. Absent: the purchase. */
+  /** The example task that shows the mutation. The default is `purchase`. */
   readonly example?: Example;
   /**
    * All of these must fail. If the list is empty, the delegator copes with the change, and a failure would be a false
@@ -169,7 +169,7 @@ const REGISTERED: readonly RegisteredMutation[] = [
 ];
 
 /** Bugs that the registry lacks, most of them from public reports about real systems. Their ids are only labels. */
-const SEEN_IN_THE_FIELD: readonly DelegationMutation[] = [
+const REPORTED_IN_REAL_SYSTEMS: readonly DelegationMutation[] = [
   {
     id: 'AG-03',
     title: 'a repeated request to create the task creates another task, which neither side tracks',
@@ -286,7 +286,7 @@ const SEEN_IN_THE_FIELD: readonly DelegationMutation[] = [
 
 export const DELEGATION_MUTATIONS: readonly DelegationMutation[] = [
   ...REGISTERED.map((row) => withRegisteredText(row)),
-  ...SEEN_IN_THE_FIELD,
+  ...REPORTED_IN_REAL_SYSTEMS,
 ];
 
 export function delegationMutation(id: string): DelegationMutation | undefined {

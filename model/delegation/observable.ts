@@ -4,9 +4,9 @@
  * what these tables do not allow.
  *
  * - `acts` are what the machine does itself, and it may report them in any step.
- * - `facts` are about the outside, and each has a test of whether the event that caused the step bears it out. A
- *   message that the draft file has added (`isAddedMessage`) passes, since the engine cannot know what it means.
- *   `injected` accepts only the named events, and only if they come from the engine.
+ * - `facts` are about the outside, and each has a test of whether the event that caused the step confirms it. A message
+ *   that the draft file has added (`isAddedMessage`) passes, since the engine cannot know what it means. `injected`
+ *   accepts only the named events, and only if they come from the engine.
  */
 import { type Cause, injected, type Observable } from '../machine/attested.ts';
 import { eventKey } from '../machine/setup.ts';
@@ -43,8 +43,8 @@ export const BY_DELEGATOR: Observable = {
     'status.received': (cause, { status }) => bringsStatus(cause, status),
     'late.success': (cause) => bringsStatus(cause, 'completed'),
     'evidence.received': ({ event, isAddedMessage }, { evidence, says, flaw }) => {
-      const came = evidenceIn(event as DelegatorEvent);
-      return isAddedMessage || (came?.evidence === evidence && came.says === says && came.flaw === flaw);
+      const received = evidenceIn(event as DelegatorEvent);
+      return isAddedMessage || (received?.evidence === evidence && received.says === says && received.flaw === flaw);
     },
   },
 };
@@ -66,7 +66,7 @@ const endsTheHold = (observation: ObservationBody): boolean =>
   observation.type === 'budget.released' ||
   (observation.type === 'obligation' && !OPEN_OBLIGATIONS.includes(observation.state));
 
-const observed = (observation: ObservationBody): Output => ({ type: 'observe', observation });
+const observationOf = (observation: ObservationBody): Output => ({ type: 'observe', observation });
 
 /**
  * The outputs of one step of an edited delegator. If the step frees the budget or closes the obligation, and the trace
@@ -85,10 +85,10 @@ export function withCause(cause: Cause, outputs: readonly Output[]): readonly Ou
     // not taken for a timeout, so it always gets a line.
     const onlyRepeatsRequests = REPEATS.includes(timer);
     if (observedBefore.length === 0 && !onlyRepeatsRequests) return outputs;
-    return outputs.toSpliced(end, 0, observed({ type: 'stepped', step: 'timer', text: `acts on its timer ${timer}` }));
+    return outputs.toSpliced(end, 0, observationOf({ type: 'stepped', step: 'timer', text: `acts on its timer ${timer}` }));
   }
   const hasReportedCause = observedBefore.some((type) => type === 'cancel.sent' || type in BY_DELEGATOR.facts);
   if (hasReportedCause) return outputs;
-  if (isWriteOff(cause)) return [observed({ type: 'writeoff.decided' }), ...outputs];
-  return [observed({ type: 'stepped', step: 'message', text: `hears ${eventKey(cause.event)}` }), ...outputs];
+  if (isWriteOff(cause)) return [observationOf({ type: 'writeoff.decided' }), ...outputs];
+  return [observationOf({ type: 'stepped', step: 'message', text: `hears ${eventKey(cause.event)}` }), ...outputs];
 }

@@ -39,7 +39,7 @@ const endsWithRollback = (status: TerminalStatus) =>
     },
   ] as const;
 
-interface Heard {
+interface GuardArgs {
   readonly context: Calls;
   readonly event: OrganizationEvent;
 }
@@ -56,40 +56,40 @@ const isAccepted = (rules: DelegationRules, flaw: ApprovalFlaw | undefined): boo
  * `isDoubled`, and none happens once that is set, which keeps the counters, and so the machine, finite.
  */
 function guards(rules: DelegationRules, { hasSharedCoordinator }: Offer) {
-  const isApproved = ({ event }: Heard) => event.type === 'APPROVAL' && isAccepted(rules, event.flaw);
+  const isApproved = ({ event }: GuardArgs) => event.type === 'APPROVAL' && isAccepted(rules, event.flaw);
   return {
-    'it makes another task': ({ context }: Heard) => rules.onRepeatedCreation === 'another task' && !context.isDoubled,
-    'it calls again': ({ context }: Heard) =>
+    'it makes another task': ({ context }: GuardArgs) => rules.onRepeatedCreation === 'another task' && !context.isDoubled,
+    'it calls again': ({ context }: GuardArgs) =>
       rules.onRepeatedRun === 'call again' && !context.isDoubled && context.standing > 0,
-    'a call is under way': ({ context }: Heard) => context.flying > 0,
+    'a call is under way': ({ context }: GuardArgs) => context.flying > 0,
     /** An unseen call belongs to a task that the organization has forgotten, or has created twice. */
-    'an unseen call is under way': ({ context }: Heard) => context.unseen > 0,
-    'a call of its delegates is under way': ({ context }: Heard) => context.delegates.flying > 0,
-    'a call waits, and this is a yes': (heard: Heard) => heard.context.waiting > 0 && isApproved(heard),
-    'a call waits, and this is a no': ({ context, event }: Heard) =>
+    'an unseen call is under way': ({ context }: GuardArgs) => context.unseen > 0,
+    'a call of its delegates is under way': ({ context }: GuardArgs) => context.delegates.flying > 0,
+    'a call waits, and this is a yes': (guardArgs: GuardArgs) => guardArgs.context.waiting > 0 && isApproved(guardArgs),
+    'a call waits, and this is a no': ({ context, event }: GuardArgs) =>
       context.waiting > 0 && event.type === 'APPROVAL' && event.flaw === 'declined',
-    'a call waits': ({ context }: Heard) => context.waiting > 0,
-    'no call is left': ({ context }: Heard) => context.flying + context.waiting === 0 && context.delegates.flying === 0,
-    'nothing has landed': ({ context }: Heard) => context.standing + context.delegates.standing === 0,
-    'something has landed': ({ context }: Heard) => hasEffects(context),
-    'something has landed, and its status may be overwritten': ({ context }: Heard) =>
+    'a call waits': ({ context }: GuardArgs) => context.waiting > 0,
+    'no call is left': ({ context }: GuardArgs) => context.flying + context.waiting === 0 && context.delegates.flying === 0,
+    'nothing has landed': ({ context }: GuardArgs) => context.standing + context.delegates.standing === 0,
+    'something has landed': ({ context }: GuardArgs) => hasEffects(context),
+    'something has landed, and its status may be overwritten': ({ context }: GuardArgs) =>
       hasEffects(context) && rules.ownStatus === 'overwritten',
-    'it has an answer': ({ context, event }: Heard) =>
+    'it has an answer': ({ context, event }: GuardArgs) =>
       event.type === 'COMPENSATE' && answerTo(rules, context, event) !== undefined,
-    'its delegates have to answer first': ({ context }: Heard) => mustAskDelegates(rules, context),
-    'its delegates can answer': ({ context: { delegates }, event }: Heard) =>
+    'its delegates have to answer first': ({ context }: GuardArgs) => mustAskDelegates(rules, context),
+    'its delegates can answer': ({ context: { delegates }, event }: GuardArgs) =>
       event.type === 'DELEGATES.reverse' &&
       delegates.isAsked &&
       !delegates.isHeard &&
       reversedByDelegates(rules, delegates, event.act) !== undefined,
-    'their answer is on its way': ({ context: { delegates } }: Heard) => delegates.says !== null && !delegates.isHeard,
-    'their answer can be lost': ({ context: { delegates } }: Heard) =>
+    'their answer is on its way': ({ context: { delegates } }: GuardArgs) => delegates.says !== null && !delegates.isHeard,
+    'their answer can be lost': ({ context: { delegates } }: GuardArgs) =>
       delegates.says !== null && !delegates.isHeard && rules.answers === 'lost on restart',
     'a shared coordinator takes everything back': () => hasSharedCoordinator,
-    'it can do both at once': ({ event }: Heard) => event.type === 'CANCEL_AND_COMPENSATE' && event.act === 'possible',
+    'it can do both at once': ({ event }: GuardArgs) => event.type === 'CANCEL_AND_COMPENSATE' && event.act === 'possible',
     'it stops, and says nothing': () => rules.onCancel === 'stop, and say nothing',
     'answers are volatile': () => rules.answers === 'lost on restart',
-    'the record is volatile': ({ context }: Heard) => rules.taskRecord === 'lost on restart' && !context.isDoubled,
+    'the record is volatile': ({ context }: GuardArgs) => rules.taskRecord === 'lost on restart' && !context.isDoubled,
   };
 }
 
@@ -157,9 +157,9 @@ export function organizationMachine(rules: DelegationRules, effects: Effects, of
       }),
       'say what is so far': enqueueActions(({ event, enqueue }) => {
         if (event.type !== 'COMPENSATE') return;
-        const said = { evidence: 'acknowledgement', says: 'nothing yet' } as const;
-        enqueue(observe({ type: 'evidence.sent', ...said, key: event.key }));
-        enqueue(send({ type: 'EVIDENCE', ...said }));
+        const provisional = { evidence: 'acknowledgement', says: 'nothing yet' } as const;
+        enqueue(observe({ type: 'evidence.sent', ...provisional, key: event.key }));
+        enqueue(send({ type: 'EVIDENCE', ...provisional }));
       }),
       'answer about compensation': enqueueActions(({ context, event, enqueue }) => {
         if (event.type !== 'COMPENSATE') return;

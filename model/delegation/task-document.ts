@@ -1,6 +1,7 @@
 /**
- * The document of a delegated task that `finality sim` and `finality verify` read. It keeps the field names of the
- * source's own record (`task_id`, `task_class`, `remote_org`, `has_shared_coordinator`).
+ * The schema and the reader of the document that describes a delegated task, which `finality sim` and `finality verify`
+ * take. It keeps the field names of the source's own record (`task_id`, `task_class`, `remote_org`,
+ * `has_shared_coordinator`).
  */
 import * as z from 'zod';
 import { bySchema, readDocument } from '../files/document.ts';
@@ -16,10 +17,11 @@ const taskSchema = z
     /** The class in the delegator's catalog. A task of an unknown class may have any effect (AMB-G05). */
     task_class: idSchema,
     remote_org: idSchema,
+    /** Both sides share a transaction coordinator, which rolls a canceled task back. */
     has_shared_coordinator: z.boolean(),
     /** GATE-14: whether one call cancels, reverses, and returns the receipt. */
     has_cancel_and_compensate: z.boolean().default(false),
-    /** The effects that the task may have in the organization's domain. Only an oracle sees which of them happened. */
+    /** The effects that the task may have at the organization. The delegator cannot see which of them have happened. */
     effects: z
       .array(
         z

@@ -1,10 +1,13 @@
-/** The words of a delegation, spelled as in A2A and in the source. */
+/**
+ * The names that the machines, the trace and the properties of a delegated task share, spelled as in A2A and in the
+ * source. Most of them are stored in traces, so they must not change.
+ */
 
 /** Terminal A2A statuses: the task record does not change after them. */
 export const TERMINAL_STATUSES = ['completed', 'failed', 'canceled', 'rejected'] as const;
 export type TerminalStatus = (typeof TERMINAL_STATUSES)[number];
 
-/** The second lifecycle of a delegation record (GATE-20, GATE-24, AMB-G04). `none`: nothing is owed. */
+/** The second lifecycle of a delegation record (GATE-20, GATE-24, AMB-G04). In `none`, no compensation is due. */
 export const OBLIGATION_STATES = [
   'none',
   'revocation_pending_compensation', // The delegator has asked for compensation, and waits.
@@ -44,7 +47,7 @@ export type ApprovalFlaw = (typeof APPROVAL_FLAWS)[number];
 export const EFFECT_CAPABLE_CLASSES: readonly string[] = ['procurement', 'payment', 'provisioning', 'shipment'];
 export const READ_ONLY_CLASS = 'read_only';
 
-/** Decides whether the gate applies to a delegation (GATE-10..14). */
+/** The facts about a task that decide whether the gate applies to it (GATE-10..14). */
 export interface Applicability {
   readonly taskClass: string;
   readonly hasSharedCoordinator: boolean;
