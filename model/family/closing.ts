@@ -1,11 +1,11 @@
 /**
- * Runs the code of a draft file for the delegation gate or for sagas, and *closes* the machines that it edits: computes
- * their whole transition tables. The machines depend on the act (the task or workflow), so this is done once for each
- * act. The result is plain data, and can be sent to other threads.
+ * Runs the code of a draft file for the delegation gate or for sagas, and computes the whole transition tables of the
+ * machines that it edits. The machines depend on the act (the task or workflow), so this is done once for each act. The
+ * result is plain data, and can be sent to other threads.
  */
 
 import { changedChart } from '../composite/own-charts.ts';
-import { within as namingMachineInErrors } from '../composite/own-machines.ts';
+import { namingMachineInErrors } from '../composite/own-machines.ts';
 import type { InputProblem } from '../input.ts';
 import type { OutlinedTransition, Outlines } from '../machine/outline.ts';
 import { printedUnder } from '../machine/printed-handlers.ts';
@@ -23,6 +23,7 @@ export interface Acts {
 }
 
 export interface ClosedForActs {
+  /** The file's export without its functions. */
   readonly data: FamilyData;
   /** The tables for each act. */
   readonly closed: readonly OwnMachines[];
@@ -32,7 +33,7 @@ export interface ClosedForActs {
   readonly notes: readonly ModelRemark[];
 }
 
-interface Context {
+interface CompileOptions {
   /** The path of the draft file. */
   readonly path: string;
   /** The parts of the draft's name after that path: `['M-62']` for `--draft my-file.ts+M-62`. */
@@ -42,7 +43,7 @@ interface Context {
   readonly say: (line: string) => void;
 }
 
-interface ClosedForAct {
+interface CompiledForAct {
   readonly tables: OwnMachines;
   readonly outlines: Outlines;
   /** Warnings, which do not change a verdict. */
@@ -51,14 +52,14 @@ interface ClosedForAct {
   readonly unchecked: ReadonlySet<string>;
 }
 
-function closedForAct(
+function compileForAct(
   family: Family,
   draft: FamilyDraft,
   draftOfFile: FamilyDraft,
   { machines: edits = {}, unreachable }: FamilyDefinition,
   act: unknown,
-  say: Context['say'],
-): ClosedForAct {
+  say: CompileOptions['say'],
+): CompiledForAct {
   const notes: ModelRemark[] = [];
   const unchecked = new Set<string>();
   const outlines: Record<string, readonly OutlinedTransition[]> = {};
@@ -67,6 +68,8 @@ function closedForAct(
     const edit = edits[name];
     if (edit === undefined) return undefined;
     say(`@making the machine "${name}"`);
+    // An edit must reach the branch that `finality draft show` prints for the file alone (`draftOfFile`), even if the
+    // draft's name adds a mutation.
     const asPrinted = printedUnder(() => family.given(draftOfFile, act, name), builtIn);
     const edited = namingMachineInErrors(name, () => changedChart(name, edit, builtIn, draft.rules, asPrinted, say));
     notes.push(...aboutMachine(name, edited.notes));
@@ -88,7 +91,7 @@ function closedForAct(
   return { tables, outlines, notes: withoutRepeats(notes), unchecked };
 }
 
-function joinedOutlines(results: readonly ClosedForAct[]): Outlines {
+function joinedOutlines(results: readonly CompiledForAct[]): Outlines {
   const joined: Record<string, readonly OutlinedTransition[]> = {};
   for (const { outlines } of results)
     for (const [name, outline] of Object.entries(outlines)) joined[name] = [...(joined[name] ?? []), ...outline];
@@ -99,7 +102,7 @@ function joinedOutlines(results: readonly ClosedForAct[]): Outlines {
 export function closedForActs(
   family: Family,
   exported: unknown,
-  { path, more, acts, say }: Context,
+  { path, more, acts, say }: CompileOptions,
 ): ClosedForActs | { readonly problems: readonly InputProblem[] } {
   const read = readFamilyDefinition(family, exported);
   if (!read.ok) return read;
@@ -110,7 +113,7 @@ export function closedForActs(
   const ofFile = familyDraftOf(family, data, [], path, []);
   const draftOfFile = ofFile.ok ? ofFile.value : draft.value;
   const actsOfFamily = acts?.kind === family.kind ? acts.all : [];
-  const results = actsOfFamily.map((act) => closedForAct(family, draft.value, draftOfFile, read.value, act, say));
+  const results = actsOfFamily.map((act) => compileForAct(family, draft.value, draftOfFile, read.value, act, say));
   // A handler that one act never triggers may be meant for another act. So only what holds for all acts is reported.
   const [first] = results;
   const unchecked = [...(first?.unchecked ?? [])].filter((text) => results.every((each) => each.unchecked.has(text)));

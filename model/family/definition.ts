@@ -46,7 +46,10 @@ export type GateDraftDefinition = DefinitionOf<
   typeof GATE_STATE_NAMES
 >;
 
-/** A released program may call a draft's function with rules and states of its own, so the types cannot demand those of holds. */
+/**
+ * The rule and the states for holds were added after a release. A program that was written for that release may call a
+ * draft's function with rules and states that lack them, so these types must not demand them.
+ */
 type SagaRulesOfDraft = Omit<SagaRules, 'holdsAtSuccess'> & Partial<Pick<SagaRules, 'holdsAtSuccess'>>;
 type SagaStates = typeof SAGA_STATE_NAMES;
 type SagaStatesOfDraft = Pick<SagaStates, 'provider' | 'owner'> & {

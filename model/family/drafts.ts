@@ -1,6 +1,7 @@
 /**
- * A draft of the gate or of sagas is data, like one of composites: switches, at most one mutation, and the rules that
- * follow. Its name begins with the family's prefix and `reference` or `published`.
+ * Builds and parses the built-in drafts of the delegation gate or of sagas, such as
+ * `gate-reference+durable=false+M-62`. Each of the two calls `draftsOf` with its rule table and its mutations. A draft
+ * is plain data: its switches, at most one mutation, and the values of the rules that follow from those.
  */
 import { readParts, withOmission } from '../draft-name.ts';
 import { type Parsed, parsed, refused } from '../input.ts';
@@ -11,7 +12,7 @@ import type { FamilyDraft } from './family.ts';
 interface RuleMutation<Table extends RuleTable> {
   readonly id: string;
   readonly change: Partial<ValuesOf<Table>>;
-  /** Switches that it needs. They are a part of the draft that is judged; the name does not repeat them. */
+  /** The switches that the mutation needs. They become part of the draft, but its name does not repeat them. */
   readonly setting?: Partial<SwitchesOf<Table>>;
 }
 
@@ -20,7 +21,7 @@ export interface DraftOf<Table extends RuleTable, Mutation, Chart extends string
   readonly switches: SwitchesOf<Table>;
   readonly rules: ValuesOf<Table>;
   readonly mutation?: Mutation;
-  /** Instead of a mutation: the piece that is left out of a statechart. */
+  /** The handler, branch or output that is left out of a chart. A draft has this or a mutation, never both. */
   readonly omission?: LeftOut<Chart>;
 }
 
@@ -47,15 +48,15 @@ export function draftsOf<Table extends RuleTable, Mutation extends RuleMutation<
     'switch' in rule ? [{ ...rule.switch, values: rule.values }] : [],
   );
 
-  /** `said` holds the switches that the name of the draft sets. */
-  const build = (base: string, said: Readonly<Record<string, string>>, mutation?: Mutation): Draft => {
+  /** `chosen` holds the switches that the name of the draft sets. */
+  const build = (base: string, chosen: Readonly<Record<string, string>>, mutation?: Mutation): Draft => {
     const ofBase = Object.fromEntries(
       switchesOfTable.map((each) => [each.name, base === published ? each.published : each.values[0]]),
     );
     const changed = switchesOfTable.flatMap(({ name }) =>
-      (said[name] ?? ofBase[name]) === ofBase[name] ? [] : `${name}=${said[name]}`,
+      (chosen[name] ?? ofBase[name]) === ofBase[name] ? [] : `${name}=${chosen[name]}`,
     );
-    const switches = { ...ofBase, ...said, ...mutation?.setting } as SwitchesOf<Table>;
+    const switches = { ...ofBase, ...chosen, ...mutation?.setting } as SwitchesOf<Table>;
     const rules = valuesUnder(table, switches, {
       ...(base === published ? printed : {}),
       ...mutation?.change,
@@ -87,8 +88,8 @@ export function draftsOf<Table extends RuleTable, Mutation extends RuleMutation<
       );
     const read = readParts(parts, { valuesOf, mutationOf });
     if (!read.ok) return read;
-    const { said, mutation, omitted } = read.value;
-    const draft = build(base, said, mutation);
+    const { switches: chosen, mutation, omitted } = read.value;
+    const draft = build(base, chosen, mutation);
     if (omitted === undefined) return parsed(draft);
     if (leftOut !== undefined) return withOmission(draft, leftOut(draft.rules, omitted));
     return refused(
@@ -97,7 +98,7 @@ export function draftsOf<Table extends RuleTable, Mutation extends RuleMutation<
       'change the chart in a draft file',
     );
   };
-  /** Settings that the mutation needs are kept. */
+  /** Returns the draft without its mutation. The switches that the mutation needs are kept. */
   const withoutMutation = ({ base, switches }: Draft): Draft => build(base, switches);
   return { ...sources, parse, withoutMutation, reference: build(reference, {}) };
 }

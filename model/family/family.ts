@@ -116,8 +116,9 @@ export function findOwnMachines(
   return written.closed.find(({ fits }) => needs.every((need) => fits.includes(need)));
 }
 
+/** Like `findEditedTables`, but throws if there are none. */
 export function ownMachinesOf(draft: Pick<FamilyDraft, 'written'>, needs: readonly string[]): OwnMachines {
-  const own = findOwnMachines(draft, needs);
-  if (own === undefined) throw new RangeError(`the draft file was not read for ${needs.join(', ')}`);
-  return own;
+  const tables = findOwnMachines(draft, needs);
+  if (tables === undefined) throw new RangeError(`the draft file was not read for ${needs.join(', ')}`);
+  return tables;
 }

@@ -9,7 +9,7 @@
 
 import type { AnyStateMachine } from 'xstate';
 import { outputsIn } from '../composite/open-part.ts';
-import { within as namingMachineInErrors } from '../composite/own-machines.ts';
+import { namingMachineInErrors } from '../composite/own-machines.ts';
 import { tagsOf } from '../composite/own-outputs.ts';
 import { attested, type Cause, causeOf } from '../machine/attested.ts';
 import { NameRefused } from '../machine/chart-names.ts';
@@ -33,7 +33,7 @@ export interface FileEdits {
   readonly chartOf: (name: string, builtIn: RoleMachine) => AnyStateMachine | undefined;
   /** Reports progress. If the author's code never returns, the last line that begins with `@` tells the user where. */
   readonly say: (line: string) => void;
-  /** Receives remarks for the author. */
+  /** Receives warnings for the author. */
   readonly note: (remarks: readonly ModelRemark[]) => void;
   /** Receives a mistake that keeps a handler from being checked. */
   readonly noteUnchecked: (text: string) => void;
@@ -133,7 +133,7 @@ function rowText(table: ClosedMachine, [row, next, outputs]: ClosedMachine['rows
   return JSON.stringify([chartStateOf(stateOfRow(table, row)), event, chartStateOf(next), outputs]);
 }
 
-/** The step that stands for an edited transition which has no observation of its own. */
+/** Makes an observation for an edited transition that has none, so that the trace shows its step. */
 function stepOfEdit({ event }: Cause, outputs: readonly Output[]): Output {
   const sent = outputs.flatMap((output) => (output.type === 'send' ? [`, and sends ${output.message.type}`] : []));
   const [step, what] = isTimerEvent(event.type)
@@ -151,17 +151,17 @@ function rowsWithCauses(
 ): ClosedMachine['rows'] {
   const original = new MachineTable(builtIn).closed();
   const builtInRows = new Set(original.rows.map((each) => rowText(original, each)));
-  return table.rows.map((whole) => {
-    const [row, next, outputs] = whole;
+  return table.rows.map((entry) => {
+    const [row, next, outputs] = entry;
     const eventNumber = eventOfRow(table, row);
     const cause = causes[eventNumber] as Cause;
     const { event } = cause;
     const isAddedMessageOrOrder = eventNumber >= builtIn.alphabet.length && !isTimerEvent(event.type);
     if (!isAddedMessageOrOrder) {
       const hasEffect = next !== stateOfRow(table, row) || outputs.length > 0;
-      const isUnseen = !outputs.some(({ type }) => type === 'observe') && !builtInRows.has(rowText(table, whole));
+      const isUnobservedEdit = !outputs.some(({ type }) => type === 'observe') && !builtInRows.has(rowText(table, entry));
       const explained = withCause?.(cause, outputs) ?? outputs;
-      return [row, next, hasEffect && isUnseen ? [stepOfEdit(cause, outputs), ...outputs] : explained];
+      return [row, next, hasEffect && isUnobservedEdit ? [stepOfEdit(cause, outputs), ...outputs] : explained];
     }
     const observation = { type: 'stepped', step: 'message', text: `hears ${eventKey(event)}` } as const;
     return [row, next, [{ type: 'observe', observation }, ...outputs]];

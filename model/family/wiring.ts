@@ -4,7 +4,7 @@
  * refused, because it is probably misspelt, and we would then check another protocol than the author means.
  */
 
-import { within as namingMachineInErrors } from '../composite/own-machines.ts';
+import { namingMachineInErrors } from '../composite/own-machines.ts';
 import { checkObservation } from '../composite/own-outputs.ts';
 import { NameRefused } from '../machine/chart-names.ts';
 import { handledBy, handles } from '../machine/dead-handlers.ts';
@@ -72,18 +72,18 @@ export class Wiring {
 
   private connectOne(from: WiredMachine, output: Output): void {
     const { sendsTo, tells, hasTimers = false } = this.family.parties[from.name] ?? {};
-    const [receiver, told] = [sendsTo, tells].map((name) => this.machines.find((each) => each.name === name));
+    const [receiver, orderReceiver] = [sendsTo, tells].map((name) => this.machines.find((each) => each.name === name));
     // The role `engine` is a placeholder, since the schema of a line demands some role.
     // This throws for a malformed observation. The warnings that it returns are for another protocol, and are ignored.
     if (output.type === 'observe') checkObservation('engine', output.observation);
     else if (output.type === 'send' && receiver !== undefined) this.connectMessage(output.message, from, receiver);
-    else if (output.type === 'tell' && told !== undefined) this.connectOrder(output.order, from, told);
+    else if (output.type === 'tell' && orderReceiver !== undefined) this.connectOrder(output.order, from, orderReceiver);
     else if (output.type === 'arm' && hasTimers && output.mode === 'start') this.connectTimer(from, output.timer);
     else if ((output.type === 'arm' || output.type === 'disarm') && hasTimers)
       this.stoppedOrResumed.push({ by: from, ...output });
     else {
       const word = output.type === 'arm' ? output.mode : output.type;
-      const usable = ['observe', receiver && 'send', told && 'tell', hasTimers && 'start, resume, disarm'];
+      const usable = ['observe', receiver && 'send', orderReceiver && 'tell', hasTimers && 'start, resume, disarm'];
       throw new NameRefused(word, `it has no output "${word}"`, `use ${usable.filter(Boolean).join(', ')}`);
     }
   }
