@@ -1,6 +1,6 @@
 /**
- * Reads a file that holds one document, however it was saved: JSON with or without comments, or YAML; UTF-8 or UTF-16; plain or
- * gzip. Every form gives the same value, and so the same digests and signatures.
+ * Reads a file that holds one document, however it was saved: JSON with or without comments, or YAML; UTF-8 or UTF-16;
+ * plain or gzip. Every form gives the same value, and so the same digests and signatures.
  */
 import { findNodeAtLocation, parseTree } from 'jsonc-parser';
 import type * as z from 'zod';
@@ -15,19 +15,20 @@ import { parseYaml, type YamlOptions } from './yaml.ts';
 
 const [TAB, LF, CR, SPACE, BACKTICK] = [0x09, 0x0a, 0x0d, 0x20, 0x60];
 
-/** The line of a member, by its JSON pointer. One that is missing has the line of the value that should contain it. */
+/** Returns the line of the value at a JSON pointer. A missing value has the line of the one that should contain it. */
 export type LineOf = (pointer: string) => number | undefined;
 
+/** What a caller expects of a file. `name` is used in messages, and `kind` matches the end of its field `format`. */
 export interface DocumentKind<T> extends Expected, YamlOptions {
-  /** It gets `lineOf` only if the kind `namesLines`. */
+  /** Checks the parsed value. It gets `lineOf` only if `namesLines` is true. */
   readonly read: (value: JsonValue, lineOf?: LineOf) => Parsed<T>;
-  /** LIMITS.documentBytes by default. */
+  /** The largest allowed size, which is `LIMITS.documentBytes` by default. */
   readonly maxBytes?: number;
-  /** Problems in JSON name their line too, as those in YAML always do. */
+  /** If this is true, problems in JSON name their line, as those in YAML always do. */
   readonly namesLines?: boolean;
 }
 
-/** The `read` of a kind that a schema describes. */
+/** Makes a `read` function from a zod schema. */
 export const bySchema =
   <T>(schema: z.ZodType<T>) =>
   (value: JsonValue): Parsed<T> => {
@@ -37,7 +38,7 @@ export const bySchema =
       : { ok: false, problems: problemsOf(result.error.issues, value, schema) };
   };
 
-/** Never throws. If the file is of another kind or another system, the one problem says so. */
+/** Reads and checks a document, and never throws. If the file has another known format, the only problem says so. */
 export function readDocument<T>(file: Uint8Array, kind: DocumentKind<T>): Parsed<T> {
   const { maxBytes = LIMITS.documentBytes } = kind;
   const bytes = utf8Of(file, maxBytes);
@@ -49,7 +50,7 @@ export function readDocument<T>(file: Uint8Array, kind: DocumentKind<T>): Parsed
   return cause === undefined ? document : { ok: false, problems: [cause] };
 }
 
-/** The end of the `format` of a document of ours, such as `workflow`. */
+/** Returns the kind of one of our documents: `workflow` for the `format` `composite-finality/workflow`. */
 export function formatOf(file: Uint8Array, maxBytes: number = LIMITS.documentBytes): string | undefined {
   const bytes = utf8Of(file, maxBytes);
   if (!bytes.ok) return undefined;
@@ -59,7 +60,10 @@ export function formatOf(file: Uint8Array, maxBytes: number = LIMITS.documentByt
   return typeof format === 'string' ? /^composite-finality\/(.+)$/.exec(format)?.[1] : undefined;
 }
 
-/** A text that was copied from Markdown with its code fence. The first line break stays, so that lines keep their numbers. */
+/**
+ * Removes the code fence of a text that was copied from Markdown. The first line break stays, so that lines keep their
+ * numbers.
+ */
 function withoutFence(bytes: Uint8Array): Uint8Array {
   if (bytes[0] !== BACKTICK) return bytes;
   const decoded = (part: Uint8Array) => new TextDecoder().decode(part);
@@ -69,7 +73,9 @@ function withoutFence(bytes: Uint8Array): Uint8Array {
   return isFenced ? bytes.subarray(start, end) : bytes;
 }
 
-/** JSON begins with a bracket or one of its comments; an empty file gets the message of JSON. */
+/**
+ * A text is taken for JSON if it begins with a bracket or a comment. So is an empty one, which gets that error message.
+ */
 function isJson(bytes: Uint8Array): boolean {
   const first = bytes.find((byte) => byte !== SPACE && byte !== LF && byte !== CR && byte !== TAB);
   return first === undefined || '{[/'.includes(String.fromCharCode(first));
@@ -94,9 +100,9 @@ function linesOfJson(bytes: Uint8Array): LineOf {
   return (pointer) => {
     let node = root;
     for (const name of pathOf(pointer)) {
-      const member = node && findNodeAtLocation(node, [node.type === 'array' ? Number(name) : name]);
-      if (member === undefined) break;
-      node = member;
+      const child = node && findNodeAtLocation(node, [node.type === 'array' ? Number(name) : name]);
+      if (child === undefined) break;
+      node = child;
     }
     return text.slice(0, node?.offset ?? 0).split('\n').length;
   };

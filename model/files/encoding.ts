@@ -1,11 +1,15 @@
-/** Turns the bytes of a text file into UTF-8 without a byte order mark, whole or chunk by chunk. */
+/**
+ * Turns the bytes of a text file into UTF-8 without a byte order mark (BOM). The file may be UTF-8, or UTF-16 with a
+ * BOM, as Windows tools save it. `utf8Of` and `textOf` take a whole file, and also unpack gzip. `Utf8Transcoder` takes
+ * a stream chunk by chunk.
+ */
 import { gunzipSync } from 'node:zlib';
 import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { LIMITS, type Parsed, parsed, refused } from '../input.ts';
 import { fenceProblem } from './pasted.ts';
 
-const NOTHING: Uint8Array = new Uint8Array(0);
-const LONGEST_MARK_BYTES = 3;
+const NO_BYTES: Uint8Array = new Uint8Array(0);
+const LONGEST_BOM_BYTES = 3;
 
 export function concatenated(pieces: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));
@@ -20,22 +24,22 @@ export function concatenated(pieces: readonly Uint8Array[]): Uint8Array {
 export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
 
 export class Utf8Transcoder {
-  /** The first bytes, until there are enough to tell the encoding. */
-  private head: Uint8Array | undefined = NOTHING;
+  /** The first bytes, until there are enough to tell the encoding. After that it is undefined. */
+  private head: Uint8Array | undefined = NO_BYTES;
   private utf16: InstanceType<typeof TextDecoder> | undefined;
 
-  /** UTF-8 passes through without a copy, and is validated by its reader. */
+  /** Returns the chunk as UTF-8. Input that is UTF-8 already is neither copied nor validated here. */
   write(chunk: Uint8Array, isLast = false): Parsed<Uint8Array> {
     if (this.head === undefined) return this.transcoded(chunk);
     const bytes = this.head.length === 0 ? chunk : concatenated([this.head, chunk]);
-    if (bytes.length < LONGEST_MARK_BYTES && !isLast) {
+    if (bytes.length < LONGEST_BOM_BYTES && !isLast) {
       this.head = Uint8Array.from(bytes);
-      return parsed(NOTHING);
+      return parsed(NO_BYTES);
     }
     this.head = undefined;
     const encoding = getBOMEncoding(bytes);
     if (encoding === null) return parsed(bytes);
-    if (encoding === 'utf-8') return parsed(bytes.subarray(LONGEST_MARK_BYTES));
+    if (encoding === 'utf-8') return parsed(bytes.subarray(LONGEST_BOM_BYTES));
     this.utf16 = new TextDecoder(encoding, { fatal: true });
     return this.transcoded(bytes);
   }
@@ -51,7 +55,7 @@ export class Utf8Transcoder {
   }
 }
 
-/** Why gzip data cannot be unpacked, from the error of zlib. */
+/** Turns zlib's error into a problem for the user. */
 export const damagedGzip = <T>(error: unknown): Parsed<T> =>
   refused(
     '',
@@ -75,13 +79,16 @@ export function utf8Of(file: Uint8Array, maxBytes: number): Parsed<Uint8Array> {
   return bytes.ok ? new Utf8Transcoder().write(bytes.value, true) : bytes;
 }
 
-/** A whole file that is not JSON, such as a PEM key or a program, as text. */
+/**
+ * Decodes a file that is not JSON, such as a PEM key or a program. `legacyHookDecode` follows the BOM, and else assumes
+ * UTF-8.
+ */
 export function textOf(file: Uint8Array, maxBytes: number): Parsed<string> {
   const bytes = unpacked(file, maxBytes);
   return bytes.ok ? parsed(legacyHookDecode(bytes.value)) : bytes;
 }
 
-/** The text of a draft, a protocol or a system. */
+/** Decodes the source code of a draft, a protocol or a system, and refuses it if it begins with a Markdown fence. */
 export function programTextOf(file: Uint8Array): Parsed<string> {
   const text = textOf(file, LIMITS.draftBytes);
   const fence = text.ok ? fenceProblem(text.value) : undefined;

@@ -1,7 +1,7 @@
 /**
  * Reads a stream of JSON objects, however it was saved: one on each line, pretty-printed, or as the items of an array;
  * with blank lines and comments; as UTF-8 or UTF-16. A damaged object is reported, and the reading goes on after it.
- * The reader holds one object at a time, up to a limit.
+ * The reader holds one object at a time, up to a limit. Call `write` with each chunk of the file, and then `end`.
  */
 
 import { createScanner, visit } from 'jsonc-parser';
@@ -11,7 +11,10 @@ import { type JsonLimits, parseJson, parseJsonText } from '../json/strict-json.t
 import { concatenated, Utf8Transcoder } from './encoding.ts';
 import { type Expected, HEAD_BYTES, otherFormatProblem } from './other-formats.ts';
 
-/** `line`: where the object begins, counted from 1. Pointers of a problem are relative to the object. */
+/**
+ * One object, or one damaged piece of text. `line` is where it begins, counted from 1. The pointer of a problem is
+ * relative to the object.
+ */
 export type JsonLine =
   | { readonly ok: true; readonly line: number; readonly value: JsonObject }
   | {
@@ -19,16 +22,20 @@ export type JsonLine =
       readonly line: number;
       readonly damage: 'syntax' | 'too long' | 'truncated' | 'encoding';
       readonly problem: InputProblem;
-      /** What there is of the object. */
+      /** The text of the damaged object, as far as it was read. */
       readonly text: string;
     };
 
-/** White space, commas, the byte order marks of joined files, comments, and the fence of a copy from Markdown. */
+/**
+ * Matches what may stand between objects: white space, a comma, the byte order mark of a joined file, a comment or a
+ * fence.
+ */
 const BETWEEN_OBJECTS = /[ \t\r\n,]+|\xEF\xBB\xBF|(?:\/\/|#|```)[^\n]*\n|\/\*[\s\S]*?\*\//y;
 const LAST_LINE_COMMENT = /^(?:\/\/|#|```)/;
-/** A log line such as `[info] started` opens no array. */
+/** Matches the start of an array of objects, but not a log line such as `[info] started`. */
 const ARRAY_OF_OBJECTS = /\[[ \t\r\n]*[{\]/#]/y;
-const UNDECIDED = /^(?:\[[ \t\r\n]*$|\/\*)/;
+/** Matches a `[` with nothing after it yet, or the start of a comment that is not closed. */
+const NEEDS_MORE_TEXT = /^(?:\[[ \t\r\n]*$|\/\*)/;
 const NOT_ASCII = /[\x80-\xFF]/;
 /** An object of this length is not searched for its end after every chunk, which would take quadratic time. */
 const LONG_OBJECT = 64 * 1024;
@@ -58,11 +65,11 @@ export class JsonLines {
 
   constructor(maxBytes: number = LIMITS.traceLineBytes, rules: JsonLimits = {}) {
     this.maxBytes = maxBytes;
-    /** Rounded, because a vendor's own fields may hold long numbers, and such lines are never hashed. */
+    /** Large integers are rounded, because a vendor's own fields may hold them, and such lines are never hashed. */
     this.limits = { bytes: maxBytes, integers: 'rounded', syntax: 'with comments', ...rules };
   }
 
-  /** The objects that this chunk completes. */
+  /** Yields the objects that this chunk completes. */
   *write(chunk: Uint8Array): Generator<JsonLine> {
     if (this.isStopped) return;
     const bytes = this.transcoder.write(chunk, this.hasEnded);
@@ -77,7 +84,7 @@ export class JsonLines {
     for (let next = this.next(); next !== undefined; next = this.next()) yield next;
   }
 
-  /** What is left when the file ends: a damaged last line, or what is cut off. */
+  /** Yields what is left when the file ends: a last line without a line break, or an object that is cut off. */
   *end(): Generator<JsonLine> {
     this.hasEnded = true;
     yield* this.write(new Uint8Array(0));
@@ -85,16 +92,16 @@ export class JsonLines {
     const rest = LAST_LINE_COMMENT.test(this.unread) ? '' : this.unread;
     const isCutOff = rest.startsWith('{') && extentOfObject(rest) === 'cut off';
     if (isCutOff) yield this.truncated('its last object is not whole JSON', rest);
-    else if (rest !== '' && !UNDECIDED.test(rest)) yield this.parse(rest);
+    else if (rest !== '' && !NEEDS_MORE_TEXT.test(rest)) yield this.parse(rest);
     else if (rest !== '' || this.outerArray === 'open') yield this.truncated('an array or a comment is not closed', '');
   }
 
-  /** What the file is instead, if its beginning shows that. */
+  /** Returns a problem that names the format of the file, if its beginning shows another one than expected. */
   otherFormat(expected: Expected): InputProblem | undefined {
     return otherFormatProblem(this.head, expected);
   }
 
-  /** Undefined if more bytes are needed. */
+  /** Reads the next object, or returns undefined if more bytes are needed. */
   private next(): JsonLine | undefined {
     if (this.isSkipping && !this.skipDamage()) return undefined;
     this.skipPunctuation();
@@ -119,7 +126,7 @@ export class JsonLines {
 
   /** The length of the next object, whole or damaged, or of the next line of other text. Undefined if its end has not come. */
   private lengthOfNext(): number | undefined {
-    if (UNDECIDED.test(this.unread)) return undefined;
+    if (NEEDS_MORE_TEXT.test(this.unread)) return undefined;
     if (!this.unread.startsWith('{')) return this.unread.includes('\n') ? this.unread.indexOf('\n') : undefined;
     const text = this.unread.slice(0, this.maxBytes + 1);
     const canWait = !this.hasEnded && text.length <= this.maxBytes;
@@ -133,12 +140,15 @@ export class JsonLines {
     return (this.outerArray === 'open' ? endOfBraces(text.slice(0, end)) : undefined) ?? end;
   }
 
-  /** A crash can cut a line off. So a damaged object ends before the next line that is not indented further. */
+  /**
+   * Finds the end of a damaged object. A crash can cut a line off, so the object ends before the next line that is not
+   * indented further.
+   */
   private endOfDamage(): number | undefined {
     return new RegExp(`\\n[ \\t]{0,${this.indentation}}[^\\s}]`).exec(this.unread)?.index;
   }
 
-  /** Returns whether the object that was too long has ended. */
+  /** Discards more of an object that was too long, and returns whether that object has ended. */
   private skipDamage(): boolean {
     const end = this.endOfDamage();
     const { indentation } = this;
@@ -164,6 +174,7 @@ export class JsonLines {
     }
   }
 
+  /** Consumes so many characters, and updates `line` and `indentation`. */
   private advance(length: number): void {
     const passed = this.unread.slice(0, length);
     for (let at = passed.indexOf('\n'); at !== -1; at = passed.indexOf('\n', at + 1)) {
@@ -214,7 +225,7 @@ type Extent = number | 'cut off' | 'damaged';
 /** Deeper than any reader allows, and shallow enough for the parser's recursion. */
 const DEEPEST = 1_000;
 
-/** `text` begins with a brace. */
+/** Finds the end of the JSON object with which `text` begins. */
 function extentOfObject(text: string): Extent {
   let extent: Extent = 'cut off';
   let depth = 0;

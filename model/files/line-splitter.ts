@@ -1,6 +1,6 @@
 /**
  * Splits a stream of bytes into lines. It holds at most one line, and that only up to a limit: a file without line
- * breaks is refused after its first mebibyte.
+ * breaks cannot fill the memory.
  */
 
 const LINE_BREAK = 0x0a;
@@ -14,7 +14,7 @@ export class LineSplitter {
   private readonly limit: number;
   /** Pieces of the incomplete line, copied because the caller may reuse its buffer. */
   private pieces: Uint8Array[] = [];
-  private held = 0;
+  private heldBytes = 0;
   /** The rest of a line that was too long is still to come. */
   private isSkipping = false;
 
@@ -28,7 +28,7 @@ export class LineSplitter {
     for (;;) {
       const end = chunk.indexOf(LINE_BREAK, from);
       const piece = chunk.subarray(from, end === -1 ? chunk.length : end);
-      if (this.isSkipping || this.held + piece.length > this.limit) {
+      if (this.isSkipping || this.heldBytes + piece.length > this.limit) {
         const beginning = this.pieces[0] ?? piece;
         this.clear();
         if (!this.isSkipping) yield { kind: 'too long', beginning };
@@ -39,7 +39,7 @@ export class LineSplitter {
       }
       if (end === -1) {
         if (piece.length > 0) this.pieces.push(new Uint8Array(piece));
-        this.held += piece.length;
+        this.heldBytes += piece.length;
         return;
       }
       yield { kind: 'line', bytes: this.join(piece) };
@@ -49,12 +49,12 @@ export class LineSplitter {
 
   /** The bytes after the last line break, if there are any. */
   rest(): Uint8Array | undefined {
-    return this.held === 0 ? undefined : this.join(new Uint8Array(0));
+    return this.heldBytes === 0 ? undefined : this.join(new Uint8Array(0));
   }
 
   private join(last: Uint8Array): Uint8Array {
-    if (this.held === 0) return last;
-    const line = new Uint8Array(this.held + last.length);
+    if (this.heldBytes === 0) return last;
+    const line = new Uint8Array(this.heldBytes + last.length);
     let at = 0;
     for (const piece of [...this.pieces, last]) {
       line.set(piece, at);
@@ -66,6 +66,6 @@ export class LineSplitter {
 
   private clear(): void {
     this.pieces = [];
-    this.held = 0;
+    this.heldBytes = 0;
   }
 }

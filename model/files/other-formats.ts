@@ -1,14 +1,16 @@
 /**
- * Says what a file is when it is not what was asked for, and how to get a verdict from it. Only the beginning of a file is
- * looked at, and only after its reader has refused it, so a stream needs no second pass.
+ * Recognizes a file of another format than a command has asked for, and tells the user what to do with it. If someone
+ * gives `finality check` a Jaeger trace, for example, the error names that format and says how to convert it. The
+ * readers call `otherFormatProblem` only after they have refused a file. It looks at the beginning alone, so a stream
+ * needs no second pass.
  */
 import type { InputProblem } from '../input.ts';
 
 /** How much of a file is looked at. */
 export const HEAD_BYTES = 64 * 1024;
 
-/** A member name in JSON or YAML. */
-const key = (names: string): RegExp => new RegExp(`(?:^|[\\s{,"'])(?:${names})["']? {0,8}:`);
+/** Makes a pattern for a field in JSON or YAML. `names` is a regular expression for its name. */
+const fieldNamed = (names: string): RegExp => new RegExp(`(?:^|[\\s{,"'])(?:${names})["']? {0,8}:`);
 
 const AS_TRACE = 'as lines of a trace (docs/extras/incidents.md), and run finality check on them';
 const AS_WORKFLOW =
@@ -21,10 +23,13 @@ const AS_SYSTEM =
   'Write its roles, messages and invariants as a system in TypeScript (docs/extras/own-models/own-systems.md), and run finality verify on that.';
 const UNPACK = 'Unpack it, and give the file inside; only gzip is read directly.';
 
-/** The `signs` are patterns that the head of a file of this format matches. */
-type Format = readonly [name: string, signs: readonly RegExp[], remedy: string];
+/** A file has this format if its beginning matches all the `patterns`. */
+type Format = readonly [name: string, patterns: readonly RegExp[], remedy: string];
 
-/** The first format that shows all its signs counts. */
+/**
+ * The first format that matches is reported, so specific formats must come before general ones. The text is decoded as
+ * UTF-8, so the bytes of a binary signature appear as U+FFFD or as control characters.
+ */
 const FORMATS: readonly Format[] = [
   ['a ZIP archive or a spreadsheet', [/^PK\p{Cc}\p{Cc}/u], UNPACK],
   ['packed with bzip2, xz or zstd', [/^(?:BZh\d1AY|\uFFFD7zXZ|\(\uFFFD\/\uFFFD)/], UNPACK],
@@ -49,12 +54,12 @@ const FORMATS: readonly Format[] = [
     [/^(?:syntax ?= ?["']proto[23]|edition ?= ?"20\d\d)/m],
     'To test a client of such a service, describe it for finality test effects, and name the port of the server under "allow" (docs/extras/effects/applications.md).',
   ],
-  ['an OpenTelemetry (OTLP) export', [key('resource_?(?:[Ss]pans|[Ll]ogs|[Mm]etrics)|scopeSpans')], SPANS],
-  ['a Jaeger trace', [key('traceID'), key('spanID|spans')], SPANS],
-  ['a Zipkin trace', [key('traceId'), key('localEndpoint')], SPANS],
-  ['an AWS X-Ray trace', [key('Segments|subsegments'), key('Id|trace_id')], SPANS],
-  ['a list of OpenTelemetry spans', [key('trace_?[Ii]d'), key('span_?[Ii]d')], SPANS],
-  ['an HTTP archive (HAR)', [key('log'), key('entries|pages'), key('creator|startedDateTime')], LEARN],
+  ['an OpenTelemetry (OTLP) export', [fieldNamed('resource_?(?:[Ss]pans|[Ll]ogs|[Mm]etrics)|scopeSpans')], SPANS],
+  ['a Jaeger trace', [fieldNamed('traceID'), fieldNamed('spanID|spans')], SPANS],
+  ['a Zipkin trace', [fieldNamed('traceId'), fieldNamed('localEndpoint')], SPANS],
+  ['an AWS X-Ray trace', [fieldNamed('Segments|subsegments'), fieldNamed('Id|trace_id')], SPANS],
+  ['a list of OpenTelemetry spans', [fieldNamed('trace_?[Ii]d'), fieldNamed('span_?[Ii]d')], SPANS],
+  ['an HTTP archive (HAR)', [fieldNamed('log'), fieldNamed('entries|pages'), fieldNamed('creator|startedDateTime')], LEARN],
   [
     'a Postman collection',
     [/_postman_id|schema\.(?:get)?postman\.com/],
@@ -62,38 +67,38 @@ const FORMATS: readonly Format[] = [
   ],
   [
     'the history of a Temporal or Cadence workflow',
-    [key('eventId'), key('[a-z][A-Za-z]{1,60}EventAttributes')],
+    [fieldNamed('eventId'), fieldNamed('[a-z][A-Za-z]{1,60}EventAttributes')],
     `To test the worker as it is, give it to finality test effects as a service without a port (docs/extras/effects/applications.md); finality learn -- COMMAND drafts such a file. To judge this one run: ${HISTORY}`,
   ],
-  ['the history of an AWS Step Functions execution', [key('previousEventId|[a-z][A-Za-z]{1,60}EventDetails')], HISTORY],
-  ['the history of a Durable Functions orchestration', [key('EventType'), /ExecutionStarted|TaskScheduled/], HISTORY],
-  ['a Seata state machine', [key('StartState|CompensateState')], AS_WORKFLOW],
-  ['an AWS Step Functions state machine', [key('StartAt'), key('States')], AS_WORKFLOW],
-  ['a Conductor workflow', [key('taskReferenceName')], AS_WORKFLOW],
-  ['a Serverless Workflow definition', [key('specVersion|dsl'), key('states|do')], AS_WORKFLOW],
-  ['an Argo workflow', [/argoproj\.io\//, key('kind')], AS_WORKFLOW],
+  ['the history of an AWS Step Functions execution', [fieldNamed('previousEventId|[a-z][A-Za-z]{1,60}EventDetails')], HISTORY],
+  ['the history of a Durable Functions orchestration', [fieldNamed('EventType'), /ExecutionStarted|TaskScheduled/], HISTORY],
+  ['a Seata state machine', [fieldNamed('StartState|CompensateState')], AS_WORKFLOW],
+  ['an AWS Step Functions state machine', [fieldNamed('StartAt'), fieldNamed('States')], AS_WORKFLOW],
+  ['a Conductor workflow', [fieldNamed('taskReferenceName')], AS_WORKFLOW],
+  ['a Serverless Workflow definition', [fieldNamed('specVersion|dsl'), fieldNamed('states|do')], AS_WORKFLOW],
+  ['an Argo workflow', [/argoproj\.io\//, fieldNamed('kind')], AS_WORKFLOW],
   [
     'a Kubernetes manifest',
-    [key('apiVersion'), key('kind')],
+    [fieldNamed('apiVersion'), fieldNamed('kind')],
     'Give a document of this harness (docs/reference/formats.md).',
   ],
-  ['a GitHub Actions workflow', [key('jobs'), key('runs-on')], 'docs/guides/ci.md shows how to run the harness in it.'],
-  ['an OpenAPI description', [key('openapi|swagger'), key('info|paths|components|definitions')], LEARN],
+  ['a GitHub Actions workflow', [fieldNamed('jobs'), fieldNamed('runs-on')], 'docs/guides/ci.md shows how to run the harness in it.'],
+  ['an OpenAPI description', [fieldNamed('openapi|swagger'), fieldNamed('info|paths|components|definitions')], LEARN],
   [
     'a Compose file',
-    [key('services'), /^ +(?:image|build):|"image" ?:/m],
+    [fieldNamed('services'), /^ +(?:image|build):|"image" ?:/m],
     'To test its services, draft a file for finality test effects from it: finality learn FILE.',
   ],
   [
     'an AsyncAPI description',
-    [key('asyncapi'), key('info')],
+    [fieldNamed('asyncapi'), fieldNamed('info')],
     'Write the operations that a saga calls as a workflow document (examples/workflows/) for finality lint, or put an adapter before the service (finality init) for finality test.',
   ],
-  ['an A2A agent card', [key('skills'), key('capabilities|protocolVersion')], 'Run finality test agent with its URL.'],
-  ['a list of CloudEvents', [key('specversion'), key('source')], `Write the events ${AS_TRACE}.`],
+  ['an A2A agent card', [fieldNamed('skills'), fieldNamed('capabilities|protocolVersion')], 'Run finality test agent with its URL.'],
+  ['a list of CloudEvents', [fieldNamed('specversion'), fieldNamed('source')], `Write the events ${AS_TRACE}.`],
   ['a Jepsen history (EDN)', [/:type :(?:invoke|ok|info)/, /:process /], `Write its operations ${AS_TRACE}.`],
-  ['an ITF trace', [key('#meta'), key('vars')], 'Give the trace that it was exported from.'],
-  ['a SARIF report', [/sarif/i, key('runs')], 'Give the record of the run, from .finality/runs or --events.'],
+  ['an ITF trace', [fieldNamed('#meta'), fieldNamed('vars')], 'Give the trace that it was exported from.'],
+  ['a SARIF report', [/sarif/i, fieldNamed('runs')], 'Give the record of the run, from .finality/runs or --events.'],
   [
     'a log with a prefix before the JSON of each line',
     [
@@ -111,7 +116,7 @@ const FORMATS: readonly Format[] = [
 ];
 
 /** Our own formats, by the end of `format`: what the file is, and which command takes it. */
-const OURS: readonly (readonly [kind: RegExp, name: string, command: string])[] = [
+const OUR_FORMATS: readonly (readonly [kind: RegExp, name: string, command: string])[] = [
   [/^composite$/, 'a composite document', 'finality lint, sim or verify'],
   [/^workflow$/, 'a workflow document', 'finality lint, sim or verify'],
   [/^task$/, 'a delegated task', 'finality sim or verify'],
@@ -125,11 +130,14 @@ const OURS: readonly (readonly [kind: RegExp, name: string, command: string])[] 
   [/^baseline$/, 'a baseline', 'finality gate --baseline'],
 ];
 
-/** What a reader expects: its name in a message, and the end of its `format` if it has one. */
+/**
+ * What a reader expects. `name` is used in messages, and `kind` matches the end of our field `format`, if the file has
+ * one.
+ */
 export interface Expected {
   readonly name: string;
   readonly kind?: RegExp;
-  /** The names of the other systems' formats that it reads. */
+  /** Matches the names of those formats in `FORMATS` that this reader accepts. */
   readonly formats?: RegExp;
 }
 
@@ -139,14 +147,14 @@ const OUR_FORMAT = /^(?:\s*(?:\[\s*)?\{[^{}]*?"|(?:[^{]*\n)?)format"?: *["']?com
 /** Matches our `format` in JSON where it follows a nested object. */
 const LATER_FORMAT = /^\s*\{[\s\S]*?"format" *: *"composite-finality\/(composite|workflow|task|effects|system)"/;
 
-/** Without a code fence or comments at its beginning. */
+/** Decodes the beginning of a file, without a code fence, comments or blank lines at its start. */
 const textOfHead = (head: Uint8Array): string =>
   new TextDecoder().decode(head.subarray(0, HEAD_BYTES)).replace(/^(?:(?:```|\/\/|#)[^\n]*\n|\r?\n)+/, '');
 
 /** The end of the `format` with which a file of ours begins, also if it is damaged further on. */
 export const declaredKind = (head: Uint8Array): string | undefined => OUR_FORMAT.exec(textOfHead(head))?.[1];
 
-/** Undefined if the file seems to be of the expected kind, or of no known one. */
+/** Returns undefined if the file seems to be of the expected kind, or of no known one. */
 export function otherFormatProblem(head: Uint8Array, expected: Expected): InputProblem | undefined {
   const text = textOfHead(head);
   const problem = (name: string, remedy: string) => ({
@@ -156,12 +164,12 @@ export function otherFormatProblem(head: Uint8Array, expected: Expected): InputP
   });
   const kind = declaredKind(head) ?? LATER_FORMAT.exec(text)?.[1];
   if (kind !== undefined) {
-    const ours = expected.kind?.test(kind) === true ? undefined : OURS.find(([each]) => each.test(kind));
+    const ours = expected.kind?.test(kind) === true ? undefined : OUR_FORMATS.find(([each]) => each.test(kind));
     return ours && problem(ours[1], `Give it to ${ours[2]}.`);
   }
   // A journal has no `format`. It is recognized by the fields `saga` and `entry` in its first line.
   if (/^\s*\{(?=[^\n]*"saga" ?:)[^\n]*"entry" ?:/.test(text))
     return expected.name === 'journal' ? undefined : problem("an orchestrator's journal", 'Give it to finality saga.');
-  const format = FORMATS.find(([, signs]) => signs.every((sign) => sign.test(text)));
+  const format = FORMATS.find(([, patterns]) => patterns.every((pattern) => pattern.test(text)));
   return format === undefined || expected.formats?.test(format[0]) === true ? undefined : problem(format[0], format[2]);
 }

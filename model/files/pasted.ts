@@ -1,7 +1,10 @@
-/** Names what a copy from a web page or a chat has added to a file, for a message about a file that cannot be used. */
+/**
+ * Recognizes two leftovers of a copy from a web page or a chat, no-break spaces and a code fence, so that the error for
+ * such a file can name the real cause.
+ */
 import type { InputProblem } from '../input.ts';
 
-/** Undefined unless a line is indented by no-break spaces, which neither JSON nor YAML counts as white space. */
+/** Reports the first line that is indented by no-break spaces, which neither JSON nor YAML counts as white space. */
 export function noBreakSpaceProblem(text: string): InputProblem | undefined {
   const index = text.split('\n').findIndex((line) => /^[ \t]*[\u00A0\u2007\u202F]/.test(line));
   if (index === -1) return undefined;
@@ -12,7 +15,7 @@ export function noBreakSpaceProblem(text: string): InputProblem | undefined {
   };
 }
 
-/** Undefined unless a program begins with a code fence, which JavaScript would run as a template. */
+/** Reports a program that begins with a code fence, which JavaScript would read as template strings. */
 export function fenceProblem(program: string): InputProblem | undefined {
   if (!program.trimStart().startsWith('```')) return undefined;
   return {

@@ -1,4 +1,8 @@
-/** Times in files are milliseconds since 1970, or on a simulated clock. This reads the other ways of writing them. */
+/**
+ * Converts the times in users' files to ms. Our formats use ms since 1970, or ms on a simulated clock that starts near
+ * 0. Real logs also have ISO 8601 strings, and seconds, microseconds or nanoseconds since 1970. The unit of a number is
+ * guessed from its size: 1700000000 is a date in this century only if it is in seconds.
+ */
 import { type InputProblem, type Parsed, parsed, refused } from '../input.ts';
 import { isJsonObject, type JsonObject, type JsonValue } from '../json/canonical-json.ts';
 
@@ -16,10 +20,11 @@ const IN_MS: Readonly<Record<TimeUnit, (time: number) => number>> = {
 };
 
 const isDate = (ms: number): boolean => ms >= FIRST_DATE && ms < LAST_DATE;
+/** Returns the unit in which this number is a date. It is undefined if the number is a date in ms, or in no unit. */
 export const unitOf = (time: number): TimeUnit | undefined =>
   isDate(time) ? undefined : TIME_UNITS.find((unit) => isDate(IN_MS[unit](time)));
 
-/** A date in any unit, in ms. */
+/** Converts a date in any unit to ms. Any other number is returned as it is. */
 export function dateInMs(time: number): number {
   const unit = unitOf(time);
   return unit === undefined ? time : IN_MS[unit](time);
@@ -40,7 +45,7 @@ const inStandardForm = (text: string): string =>
     .replace(DAY_BEFORE_ZONE, '$&T00:00')
     .replace(BELOW_NANOSECONDS, '');
 
-/** An ISO 8601 time with its zone, in ms. A time without a zone is ambiguous. */
+/** Converts an ISO 8601 time to ms. A time without a zone is ambiguous, and is refused. */
 function isoTime(text: string, pointer: string): Parsed<number> {
   const shown = JSON.stringify(text.slice(0, 60));
   try {
@@ -59,7 +64,10 @@ function isoTime(text: string, pointer: string): Parsed<number> {
   }
 }
 
-/** A document with the ISO times at these paths in ms. In a path, `*` stands for each item of an array. */
+/**
+ * Converts the ISO times at these paths to ms. The parts of a path are separated by slashes, and a star stands for each
+ * item of an array.
+ */
 export function withIsoTimes(document: JsonValue, paths: readonly string[]): Parsed<JsonValue> {
   const problems: InputProblem[] = [];
   const converted = (value: JsonValue, [name, ...rest]: readonly string[], pointer: string): JsonValue => {
@@ -77,12 +85,15 @@ export function withIsoTimes(document: JsonValue, paths: readonly string[]): Par
   return problems.length === 0 ? parsed(value) : { ok: false, problems };
 }
 
-/** The members of a line of a trace or a journal that are times. */
+/** The fields that hold times in a line of a trace or a journal. */
 const TIMES = ['at', 'deadline', 'reversibleUntil', 'expires'] as const;
 
-/** The clock of one trace or journal. If it shows a time before any date, it is simulated, and no unit is guessed. */
+/**
+ * Converts the times of one trace or journal, line by line. If the first number is too small to be a date in any unit,
+ * the clock is a simulated one, and no unit is guessed for small numbers.
+ */
 export class LineClock {
-  /** The first other unit that a time was found in. */
+  /** The first unit other than ms in which a time was found, for `unitWarning`. */
   unit: TimeUnit | undefined;
   private isSimulated: boolean | undefined;
 
@@ -90,12 +101,12 @@ export class LineClock {
   inMs(line: JsonObject): Parsed<JsonObject> {
     let converted = line;
     for (const name of TIMES) {
-      const given = line[name];
-      if (given === undefined || this.isInMs(given)) continue;
-      const time = this.timeOf(given, name);
+      const written = line[name];
+      if (written === undefined || this.isInMs(written)) continue;
+      const time = this.timeOf(written, name);
       /** Only `at` is needed on every line; the schema of the line decides about the others. */
-      if (!time.ok && (name === 'at' || LOOKS_LIKE_ISO.test(String(given)))) return time;
-      if (time.ok && time.value !== given) converted = { ...converted, [name]: time.value };
+      if (!time.ok && (name === 'at' || LOOKS_LIKE_ISO.test(String(written)))) return time;
+      if (time.ok && time.value !== written) converted = { ...converted, [name]: time.value };
     }
     return parsed(converted);
   }
@@ -105,8 +116,8 @@ export class LineClock {
     return (this.isSimulated && time < FIRST_DATE) || (isDate(time) && Number.isInteger(time));
   }
 
-  private timeOf(given: JsonValue, name: string): Parsed<JsonValue> {
-    const time = typeof given === 'string' && /^\d{1,19}$/.test(given) ? Number(given) : given;
+  private timeOf(written: JsonValue, name: string): Parsed<JsonValue> {
+    const time = typeof written === 'string' && /^\d{1,19}$/.test(written) ? Number(written) : written;
     if (typeof time === 'string') return isoTime(time, `/${name}`);
     if (typeof time !== 'number') return parsed(time);
     // The first number decides. If it is no date even in seconds, the largest unit, the clock is a simulated one.

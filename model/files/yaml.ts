@@ -112,7 +112,8 @@ function checkNodes(document: Yaml.Document, isForeign: boolean, resolve: Resolv
         names.add(name);
         key.value = name;
       }
-      // The merged members come first, wherever the merge key stands. The first service of an effects file is a special one.
+      // The merged fields come first, wherever the merge key stands. Order can matter: an effects file treats its first
+      // service specially.
       map.items.sort((a, b) => Number(isMerge(b)) - Number(isMerge(a)));
       return undefined;
     },
@@ -164,9 +165,9 @@ function nodeAt({ contents }: Yaml.Document, pointer: string): Yaml.Node | null 
   const yaml = library();
   let node = contents;
   for (const name of pathOf(pointer)) {
-    const member: unknown = yaml.isCollection(node) ? node.get(name, true) : undefined;
-    if (!yaml.isNode(member)) break;
-    node = member;
+    const child: unknown = yaml.isCollection(node) ? node.get(name, true) : undefined;
+    if (!yaml.isNode(child)) break;
+    node = child;
   }
   return node;
 }
