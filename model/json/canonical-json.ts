@@ -1,7 +1,8 @@
 /**
- * RFC 8785 canonical JSON, for I-JSON (RFC 7493) only: the `Canon` of CEF-DIG-06 and CEF-DIG-08. The library
- * serializes. This file refuses what the library would silently drop or rewrite (undefined members, Dates through
- * toJSON, class instances), because two different acts must never give the same text.
+ * Writes a value as canonical JSON (RFC 8785), which is the text that digests and signatures cover (CEF-DIG-06,
+ * CEF-DIG-08). The library `canonicalize` does the writing. This file first refuses what the library would silently
+ * drop or rewrite, such as undefined fields, Dates and class instances, because two different acts must never give the
+ * same text.
  */
 import canonicalize from 'canonicalize';
 import { LIMITS, pointerOf } from '../input.ts';
@@ -30,12 +31,12 @@ export class NotIJson extends TypeError {
 }
 
 /**
- * The RFC 8785 text of `value`: members by UTF-16 code unit, numbers as ECMAScript prints them, no white space. Throws
- * {@link NotIJson} for NaN, infinities, bigint, undefined, functions, symbols, lone surrogates, noncharacters, objects
- * that are not plain, and nesting beyond LIMITS.nesting (which also stops circular values).
+ * The RFC 8785 text of `value`: fields sorted by UTF-16 code units, numbers as ECMAScript prints them, no white space.
+ * Throws {@link NotIJson} for NaN, infinities, bigint, undefined, functions, symbols, lone surrogates, noncharacters,
+ * objects that are not plain, and nesting beyond LIMITS.nesting (which also stops circular values).
  */
 export function canonicalJson(value: unknown): string {
-  refuseOtherThanIJson(value);
+  assertIJson(value);
   const text = canonicalize(value);
   if (text === undefined) throw new NotIJson([], 'nothing to serialise');
   return text;
@@ -51,49 +52,49 @@ export function unicodeProblem(text: string): string | undefined {
   return undefined;
 }
 
-/** Where a value lies. It is written as a path only if the value is refused. */
-interface Place {
-  readonly within: Place | undefined;
+/** The path to a value, as a linked list. It is made into an array only if the value is refused. */
+interface PathNode {
+  readonly within: PathNode | undefined;
   readonly name: PropertyKey;
   /** How many names lead here. */
   readonly depth: number;
 }
 
-function pathTo(place: Place | undefined): readonly PropertyKey[] {
+function pathTo(node: PathNode | undefined): readonly PropertyKey[] {
   const path: PropertyKey[] = [];
-  for (let each = place; each !== undefined; each = each.within) path.unshift(each.name);
+  for (let each = node; each !== undefined; each = each.within) path.unshift(each.name);
   return path;
 }
 
-function refuseOtherThanIJson(value: unknown, place?: Place): void {
-  const depth = place?.depth ?? 0;
+function assertIJson(value: unknown, node?: PathNode): void {
+  const depth = node?.depth ?? 0;
   if (depth > LIMITS.nesting) throw new NotIJson([], `nested deeper than ${LIMITS.nesting} levels, or circular`);
   switch (typeof value) {
     case 'boolean':
       return;
     case 'string':
-      refuseText(value, place);
+      assertIJsonText(value, node);
       return;
     case 'number':
-      if (!Number.isFinite(value)) throw new NotIJson(pathTo(place), `the number ${String(value)}`);
+      if (!Number.isFinite(value)) throw new NotIJson(pathTo(node), `the number ${String(value)}`);
       return;
     case 'object':
       if (value === null) return;
       if (Array.isArray(value)) {
         // A plain loop, because forEach would skip the holes of a sparse array.
         for (let at = 0; at < value.length; at += 1) {
-          refuseOtherThanIJson(value[at], { within: place, name: at, depth: depth + 1 });
+          assertIJson(value[at], { within: node, name: at, depth: depth + 1 });
         }
         return;
       }
-      refuseObject(value, place);
+      assertIJsonObject(value, node);
       return;
     default:
-      throw new NotIJson(pathTo(place), `a value of type ${typeof value}`);
+      throw new NotIJson(pathTo(node), `a value of type ${typeof value}`);
   }
 }
 
-function refuseObject(value: object, within: Place | undefined): void {
+function assertIJsonObject(value: object, within: PathNode | undefined): void {
   const prototype: unknown = Object.getPrototypeOf(value);
   if (!isObjectPrototype(prototype) && prototype !== null) {
     throw new NotIJson(pathTo(within), 'an object that is not plain');
@@ -102,14 +103,14 @@ function refuseObject(value: object, within: Place | undefined): void {
     throw new NotIJson(pathTo(within), 'a field named by a symbol');
   }
   const depth = (within?.depth ?? 0) + 1;
-  for (const [name, member] of Object.entries(value)) {
-    const place = { within, name, depth };
-    refuseText(name, place);
-    refuseOtherThanIJson(member, place);
+  for (const [name, fieldValue] of Object.entries(value)) {
+    const node = { within, name, depth };
+    assertIJsonText(name, node);
+    assertIJson(fieldValue, node);
   }
 }
 
-function refuseText(text: string, place: Place | undefined): void {
+function assertIJsonText(text: string, node: PathNode | undefined): void {
   const problem = unicodeProblem(text);
-  if (problem !== undefined) throw new NotIJson(pathTo(place), problem);
+  if (problem !== undefined) throw new NotIJson(pathTo(node), problem);
 }

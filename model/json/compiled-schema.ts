@@ -1,4 +1,7 @@
-/** Validation of very many values by one schema. A value that fails is parsed by the schema itself, for its issues. */
+/**
+ * Speeds up a zod schema that checks very many values, such as the lines of a trace, by compiling it once it has been
+ * used often. A value that fails is still parsed by the schema itself, which gives its issues.
+ */
 import * as z from 'zod';
 
 /** Compiling takes as long as some hundred validations. */
@@ -17,7 +20,7 @@ export function compiledWhenOftenUsed<T>(schema: z.ZodType<T>): z.ZodType<T> {
   return used.fastest as z.ZodType<T>;
 }
 
-/** Whether the schema accepts a value. */
+/** Makes a function that says whether the schema accepts a value. */
 export const validatorOf =
   (schema: z.ZodType) =>
   (value: unknown): boolean =>

@@ -1,6 +1,6 @@
 /**
- * Reads JSON text with jsonc-parser, because `JSON.parse` hides two problems: a member name that occurs twice (two
- * readers may then see two different acts), and digits that a double cannot hold.
+ * Reads JSON text with jsonc-parser, because `JSON.parse` hides two problems: a key that occurs twice (two readers may
+ * then see two different acts), and digits that a double cannot hold.
  */
 
 import { type JSONVisitor, printParseErrorCode, visit } from 'jsonc-parser';
@@ -19,8 +19,8 @@ export interface JsonRules {
   /** `with comments` also allows trailing commas, for files that people edit. Wire messages are `strict` (default). */
   readonly syntax?: 'strict' | 'with comments';
   /**
-   * `any` allows lone surrogates, noncharacters and the names of the language, which a record may quote from a program
-   * under test.
+   * `any` allows lone surrogates, noncharacters and the `FORBIDDEN_KEYS`, which a record may quote from a program under
+   * test.
    */
   readonly characters?: 'whole' | 'any';
 }
@@ -35,6 +35,7 @@ export class JsonRefusal extends Error {
   }
 }
 
+/** These keys are refused because JavaScript code may mistake them for the built-in properties of an object. */
 export const NAMES_OF_THE_LANGUAGE: readonly string[] = ['__proto__', 'constructor', 'prototype'];
 
 type ErrorName = ReturnType<typeof printParseErrorCode>;
@@ -56,7 +57,7 @@ const BAD_TOKENS: Partial<Record<ErrorName, Explanation>> = {
 };
 
 /** The errors between two tokens. */
-const WANTED: Partial<Record<ErrorName, string>> = {
+const EXPECTED_TOKENS: Partial<Record<ErrorName, string>> = {
   PropertyNameExpected: 'a member name in double quotes',
   ValueExpected: 'a value',
   ColonExpected: '":" after the member name',
@@ -66,7 +67,7 @@ const WANTED: Partial<Record<ErrorName, string>> = {
 };
 
 function syntaxError(name: ErrorName, token: string): Explanation {
-  const wanted = WANTED[name];
+  const wanted = EXPECTED_TOKENS[name];
   const [first] = token;
   const ofToken = BAD_TOKENS[name];
   if (ofToken !== undefined) return ofToken;
@@ -81,7 +82,9 @@ function syntaxError(name: ErrorName, token: string): Explanation {
   return [reason, `Remove the character U+${codePoint}.`];
 }
 
-/** Plain integers only: a fraction may be rounded, an order number may not. */
+/**
+ * Whether a double changes this integer. Only plain integers count: a fraction may be rounded, an order number may not.
+ */
 function losesDigits(literal: string, value: number): boolean {
   if (Number.isSafeInteger(value) || !/^-?[0-9]+$/.test(literal)) return false;
   return String(value) !== literal && BigInt(value) !== BigInt(literal);
@@ -112,27 +115,31 @@ interface Container {
   readonly values: JsonValue[];
 }
 
-/** Where the value that is being read belongs in its container. Between two members of an object there is no such place. */
-const placeIn = ({ names, values }: Container): readonly PropertyKey[] =>
+/**
+ * Returns the index or key of the value that is being read, as a list of one. Between two fields of an object the list
+ * is empty.
+ */
+const currentKeyOf = ({ names, values }: Container): readonly PropertyKey[] =>
   names === undefined ? [values.length] : [...names].slice(values.length);
 
+/** Builds the value from the parser's callbacks, and throws `JsonRefusal` at the first problem. */
 function valueIn(text: string, rules: JsonRules): JsonValue {
   const { nesting = LIMITS.nesting, syntax } = rules;
   const document: JsonValue[] = [];
-  const open: Container[] = [];
+  const containers: Container[] = [];
   /** The parser counts lines and columns from 0. */
   const refuse = (line: number, column: number, [reason, remedy]: Explanation, ...name: readonly string[]): never => {
-    const pointer = pointerOf([...open.flatMap(placeIn), ...name]);
+    const pointer = pointerOf([...containers.flatMap(currentKeyOf), ...name]);
     throw new JsonRefusal({ pointer, reason: `line ${line + 1}, column ${column + 1}: ${reason}.`, remedy });
   };
   const begin = (names: Container['names'], line: number, column: number): void => {
-    if (open.length === nesting)
+    if (containers.length === nesting)
       refuse(line, column, [`nested deeper than ${nesting} levels`, 'Flatten the document.']);
-    open.push({ names, values: [] });
+    containers.push({ names, values: [] });
   };
-  const add = (value: JsonValue): void => void (open.at(-1)?.values ?? document).push(value);
+  const add = (value: JsonValue): void => void (containers.at(-1)?.values ?? document).push(value);
   const end = (): void => {
-    const { names, values = [] } = open.pop() ?? {};
+    const { names, values = [] } = containers.pop() ?? {};
     add(names === undefined ? values : Object.fromEntries([...names].map((name, at) => [name, values[at] ?? null])));
   };
   const visitor: JSONVisitor = {
@@ -141,7 +148,7 @@ function valueIn(text: string, rules: JsonRules): JsonValue {
     onObjectEnd: end,
     onArrayEnd: end,
     onObjectProperty(name, _offset, _length, line, column) {
-      const names = open.at(-1)?.names;
+      const names = containers.at(-1)?.names;
       const error = nameError(name, names?.has(name) === true, rules);
       if (error !== undefined) refuse(line, column, error, name);
       names?.add(name);

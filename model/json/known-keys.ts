@@ -1,4 +1,7 @@
-/** The members that a schema knows at a place in a value. */
+/**
+ * Lists the keys that a zod schema knows in the object at `path`, so that the error for an unknown field can suggest
+ * the nearest one. For a union, the keys of all options are listed.
+ */
 import * as z from 'zod';
 
 export function keysAt(schema: unknown, path: readonly PropertyKey[]): readonly string[] {
@@ -12,6 +15,6 @@ export function keysAt(schema: unknown, path: readonly PropertyKey[]): readonly 
     if (first !== undefined) return keysAt(schema.valueType, rest);
     return schema.keyType instanceof z.ZodEnum ? schema.keyType.options.map(String) : [];
   }
-  /** Optional, read-only, with a default, and the like. */
+  /** A wrapper, such as optional, read-only or a default, has the keys of its inner schema. */
   return schema instanceof z.ZodType && 'innerType' in schema.def ? keysAt(schema.def.innerType, path) : [];
 }

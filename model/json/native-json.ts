@@ -1,6 +1,9 @@
 /**
- * Reads JSON with `JSON.parse`, which is several times faster than `json-text.ts`, if it can be shown afterwards that
- * that reader would have read the same. In every other case that reader decides, and says what is wrong.
+ * A fast path for reading JSON. `JSON.parse` is several times faster than the strict reader in `json-text.ts`, but
+ * accepts more, such as a key that occurs twice. So its result is used only if it is certain that the strict reader
+ * would have read the same. Otherwise the caller falls back on that reader, which also says what is wrong. A new rule
+ * of the strict reader needs a matching test here.
+ *
  * Without this path, `finality check` takes an eighth longer on a large trace.
  */
 import { LIMITS } from '../input.ts';
@@ -11,7 +14,7 @@ import { type JsonRules, NAMES_OF_THE_LANGUAGE } from './json-text.ts';
 const MAX_LENGTH = 1 << 16;
 const [SPACE, QUOTE] = [0x20, 0x22];
 
-/** Undefined if the text needs `readJsonText`. */
+/** Returns the value, or undefined if the text needs the strict reader, `readJsonText`. */
 export function nativeJson(text: string, { nesting = LIMITS.nesting }: JsonRules): JsonValue | undefined {
   if (text.length > MAX_LENGTH || text.includes('\\u') || unicodeProblem(text) !== undefined) return undefined;
   let value: JsonValue;
@@ -20,12 +23,15 @@ export function nativeJson(text: string, { nesting = LIMITS.nesting }: JsonRules
   } catch {
     return undefined;
   }
-  /** If a name stands twice, the value has fewer members than the text. */
-  return membersOf(value, nesting) === maxMembersIn(text) ? value : undefined;
+  /** If a key occurs twice, the value has fewer fields than the text. */
+  return countFields(value, nesting) === maxFieldsIn(text) ? value : undefined;
 }
 
-/** The colon of every member follows a quote or white space. Such a colon inside a string only raises the bound. */
-function maxMembersIn(text: string): number {
+/**
+ * Returns an upper bound on the number of fields in the text. The colon of every field follows a quote or white space.
+ * Such a colon inside a string only raises the bound, and so leads to the strict reader.
+ */
+function maxFieldsIn(text: string): number {
   let count = 0;
   for (let at = text.indexOf(':'); at !== -1; at = text.indexOf(':', at + 1)) {
     const before = text.charCodeAt(at - 1);
@@ -34,20 +40,23 @@ function maxMembersIn(text: string): number {
   return count;
 }
 
-/** The members at all levels. NaN if the value is too deep, or has a name or a number that `readJsonText` may refuse. */
-function membersOf(value: JsonValue | undefined, levels: number): number {
+/**
+ * Counts the fields at all levels. The result is NaN, which equals no count, if the value is too deep, or has a key or
+ * a number that `readJsonText` may refuse.
+ */
+function countFields(value: JsonValue | undefined, levels: number): number {
   if (typeof value === 'number') return Math.abs(value) <= Number.MAX_SAFE_INTEGER ? 0 : Number.NaN;
   if (typeof value !== 'object' || value === null) return 0;
   if (levels < 1) return Number.NaN;
   let count = 0;
   if (Array.isArray(value)) {
-    for (const item of value) count += membersOf(item, levels - 1);
+    for (const item of value) count += countFields(item, levels - 1);
     return count;
   }
   for (const name in value) {
     if (NAMES_OF_THE_LANGUAGE.includes(name)) return Number.NaN;
-    const member = (value as JsonObject)[name];
-    count += typeof member === 'string' ? 1 : 1 + membersOf(member, levels - 1);
+    const fieldValue = (value as JsonObject)[name];
+    count += typeof fieldValue === 'string' ? 1 : 1 + countFields(fieldValue, levels - 1);
   }
   return count;
 }

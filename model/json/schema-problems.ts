@@ -28,7 +28,7 @@ export function problemsOf(issues: readonly Issue[], input: unknown, schema?: z.
   });
 }
 
-/** A number or a boolean that was written as a string, as in `version: "2"`. */
+/** Returns advice if a number or a boolean was written as a string, as in `version: "2"`. */
 function quotesRemedy(issue: Issue, input: unknown): string | undefined {
   const written = issue.path.reduce<unknown>((value, name) => Object(value)[name], input);
   const isQuoted = issue.code === 'invalid_value' && issue.values.some((value) => String(value) === written);
@@ -87,7 +87,10 @@ function isAbsent(input: unknown, path: readonly PropertyKey[]): boolean {
   return false;
 }
 
-/** For a file that is code, or that a program has written: zod's own words, and one remedy for all. `under`: the path of the value. */
+/**
+ * Refuses a file that is code, or that a program has written. The problems keep zod's own messages, and share one
+ * `remedy`. `under` is the path of the checked value within the file.
+ */
 export function refusedWith(issues: readonly Issue[], remedy: string, under: readonly string[] = []): Parsed<never> {
   const problems = issues.map((issue) => ({
     pointer: pointerOf([...under, ...issue.path]),

@@ -1,5 +1,5 @@
 /**
- * Signatures over the RFC 8785 text of a JSON object without its member `signature`: Ed25519, and HS256 as a test
+ * Signatures over the RFC 8785 text of a JSON object without its field `signature`: Ed25519, and HS256 as a test
  * profile for languages without Ed25519. Keys are JWKs (RFC 7517, RFC 8037) whose `use` names what they may sign.
  */
 import { createHmac, createPrivateKey, createPublicKey, sign, timingSafeEqual, verify } from 'node:crypto';
@@ -45,7 +45,7 @@ export interface Signature {
   readonly value: string;
 }
 
-/** Signs every member of `body` except an existing `signature`. */
+/** Signs every field of `body` except an existing `signature`. */
 export function signatureOf(body: object, key: SigningKey): Signature {
   return { alg: key.alg, kid: key.kid, value: signedBytes(signedText(body), key).toString('base64url') };
 }
@@ -68,9 +68,9 @@ export function signatureProblem(
   const value = Buffer.from(signature.value, 'base64url');
   // Decoding ignores foreign characters and spare bits, so only the canonical spelling of a signature is accepted.
   if (value.toString('base64url') !== signature.value) return 'the signature value is not base64url';
-  const text = textOrNothing(signed);
+  const text = signedTextIfIJson(signed);
   if (text === undefined) return 'the signed fields are not I-JSON';
-  return holds(text, value, key) ? undefined : 'the signature does not match the signed fields';
+  return isValidSignature(text, value, key) ? undefined : 'the signature does not match the signed fields';
 }
 
 /** The public half, which may be published in a document. */
@@ -83,7 +83,7 @@ function signedText(signed: object): Buffer {
   return Buffer.from(canonicalJson(rest), 'utf8');
 }
 
-function textOrNothing(signed: object): Buffer | undefined {
+function signedTextIfIJson(signed: object): Buffer | undefined {
   try {
     return signedText(signed);
   } catch (error) {
@@ -105,7 +105,7 @@ function signedBytes(text: Buffer, key: SigningKey): Buffer {
   }
 }
 
-function holds(text: Buffer, value: Buffer, key: VerificationKey): boolean {
+function isValidSignature(text: Buffer, value: Buffer, key: VerificationKey): boolean {
   switch (key.alg) {
     case 'Ed25519':
       try {

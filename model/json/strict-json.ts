@@ -1,6 +1,6 @@
 /**
- * Reads untrusted JSON. Stricter than `JSON.parse` wherever two readers could understand one text as two different acts
- * (CEF-DIG-08 needs I-JSON). Never throws.
+ * The reader of untrusted JSON. It is stricter than `JSON.parse` wherever two programs could read one text as two
+ * different acts, since digests need I-JSON (CEF-DIG-08). It never throws, and returns the problems instead.
  */
 
 import { LIMITS, type Parsed, parsed, refused } from '../input.ts';
@@ -15,8 +15,8 @@ export interface JsonLimits extends JsonRules {
 
 /**
  * Refuses: too many bytes, a byte order mark, invalid UTF-8, syntax errors and truncation (with line and column),
- * nesting beyond the limit, duplicate member names, the names `__proto__`, `constructor` and `prototype`, lone
- * surrogates and noncharacters, numbers that are not finite, integers that lose digits.
+ * nesting beyond the limit, duplicate keys, the names `__proto__`, `constructor` and `prototype`, lone surrogates and
+ * noncharacters, numbers that are not finite, integers that lose digits.
  */
 export function parseJson(bytes: Uint8Array, limits: JsonLimits = {}): Parsed<JsonValue> {
   const most = limits.bytes ?? LIMITS.documentBytes;
@@ -49,7 +49,7 @@ export function strictText(bytes: Uint8Array): Parsed<string> {
   }
 }
 
-/** The last character may be incomplete. */
+/** Whether the first `length` bytes are valid UTF-8, apart from an incomplete last character. */
 function isValidPrefix(bytes: Uint8Array, length: number): boolean {
   try {
     newDecoder().decode(bytes.subarray(0, length), { stream: true });
