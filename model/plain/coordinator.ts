@@ -38,7 +38,7 @@ export interface Leg {
 export const FROM_CHILD = ['VOTE', 'PREPARE_FAILED', 'REPORT', 'COMPENSATION'] as const;
 
 /** The name of the action that begins the search for a fold. */
-const LOOK = 'look at the legs';
+const START_FOLD_SEARCH = 'look at the legs';
 
 /** One leg for each child, in its initial state. */
 function legsOf(leg: AnyStateMachine, input: CoordinatorInput | undefined): readonly Leg[] {
@@ -57,7 +57,7 @@ function legsOf(leg: AnyStateMachine, input: CoordinatorInput | undefined): read
 
 export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, folds: readonly Fold[]): AnyStateMachine {
   const chart = copyOf(head.config) as NewState;
-  const ownContext = head.config.context as MachineContext;
+  const headContext = head.config.context as MachineContext;
   const snapshotOf = ({ value, context }: Leg) => leg.resolveState({ value, context });
   chart.on = {
     ...chart.on,
@@ -65,7 +65,7 @@ export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, fo
   };
   for (const [state] of statesIn(chart))
     for (const event of Object.keys(state.on ?? {}))
-      for (const { actions } of branchesOf(state, event)) actions.push(LOOK);
+      for (const { actions } of branchesOf(state, event)) actions.push(START_FOLD_SEARCH);
   // The wildcard catches a fold that the head's current state does not handle, and `FOLD.first`, which is no fold.
   chart.on = { ...chart.on, 'FOLD.*': { actions: 'raise the next fold' } };
 
@@ -78,10 +78,10 @@ export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, fo
   ) =>
     enqueueActions(({ context, event, enqueue }, params: { readonly order: string } | undefined) => {
       const before: readonly Leg[] = context.legs;
-      const [chosen, heard] = choose(before, event, params?.order ?? '');
+      const [chosen, legInput] = choose(before, event, params?.order ?? '');
       const legs = before.map((each) => {
         if (!chosen.includes(each)) return each;
-        const [{ value, context }, outputs] = transition(leg, snapshotOf(each), heard);
+        const [{ value, context }, outputs] = transition(leg, snapshotOf(each), legInput);
         for (const { type, params } of outputs) enqueue({ type, params: { ...Object(params), child: each.child } });
         return { ...each, value, context };
       });
@@ -96,16 +96,16 @@ export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, fo
     ]),
     'give it to its leg': toLegs((legs, event) => {
       const { child, ...message } = event as Message & { readonly child: string };
-      const own = legs.filter((each) => each.child === child);
-      if (own.length === 0)
+      const legsOfChild = legs.filter((each) => each.child === child);
+      if (legsOfChild.length === 0)
         throw new RangeError(`${event.type} comes from "${child}", which is no child of this composite`);
-      return [own, legEvent(message)];
+      return [legsOfChild, legEvent(message)];
     }),
     /**
      * The entry actions of the next state may still give orders. So this only raises an event, which XState handles
      * after them.
      */
-    [LOOK]: enqueueActions(({ enqueue }) => enqueue.raise({ type: 'FOLD.first' })),
+    [START_FOLD_SEARCH]: enqueueActions(({ enqueue }) => enqueue.raise({ type: 'FOLD.first' })),
     'raise the next fold': enqueueActions(({ context, event, enqueue }) => {
       const tagsIn = (group: Leg['group']) =>
         (context.legs as readonly Leg[]).filter((each) => each.group === group).map((each) => snapshotOf(each).tags);
@@ -116,7 +116,7 @@ export function wholeCoordinator(head: AnyStateMachine, leg: AnyStateMachine, fo
       if (next !== undefined) enqueue.raise(next.event);
     }),
   };
-  const context = ({ input }: { readonly input: CoordinatorInput }) => ({ ...ownContext, legs: legsOf(leg, input) });
+  const context = ({ input }: { readonly input: CoordinatorInput }) => ({ ...headContext, legs: legsOf(leg, input) });
   return createMachine({ ...chart, context } as never).provide({
     guards: head.implementations.guards,
     actions,

@@ -95,8 +95,8 @@ export const child: Plain<ChildEvent, ChildOutput> = emitting(referenceChild());
 export const log: Plain<LogEvent, LogOutput> = emitting(referenceLog());
 
 /**
- * The delegator's record of one task that can have effects. `ANY_TASK` is such a task, and `termsOf` says what opens
- * and what settles the duty to compensate it.
+ * The delegator's record of one task that can have effects. `ANY_TASK` is such a task, and `obligationTermsOf` says
+ * what opens and what settles the duty to compensate it.
  */
 export const gate: Plain<DelegatorEvent, GateOutput> = emitting(referenceDelegator(termsOf(ANY_TASK)));
 
@@ -117,12 +117,12 @@ export const gateEvents: DelegatorEvent[] = handledBy(gate, DELEGATOR_ALPHABET);
 
 /** The events that `coordinator` takes if it has this `input`. */
 export function coordinatorEvents({ children, optional = [] }: CoordinatorInput): CoordinatorEvent[] {
-  const own = handledBy(coordinator, HEAD_ALPHABET).filter(({ type }) => !type.startsWith('FOLD.'));
+  const ofHead = handledBy(coordinator, HEAD_ALPHABET).filter(({ type }) => !type.startsWith('FOLD.'));
   /** A leg knows a vote by the name of its event, and a child sends it as a field. */
   const messages = LEG_ALPHABET.flatMap((event) => {
     const [type, vote] = event.type.split('.');
     return FROM_CHILD.some((each) => each === type) ? [{ ...event, type, ...(vote && { vote }) }] : [];
   });
   const ofChildren = [...children, ...optional].flatMap((name) => messages.map((each) => ({ ...each, child: name })));
-  return [...own, ...ofChildren] as CoordinatorEvent[];
+  return [...ofHead, ...ofChildren] as CoordinatorEvent[];
 }

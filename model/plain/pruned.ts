@@ -1,6 +1,7 @@
 /**
- * An assembled chart holds the branches of every reading and every mutation, each behind a guard that reads the rules. Here it loses
- * all that one set of rules never uses, which is found by trying every event in every state.
+ * Removes from a chart all that one draft never uses. A built-in chart has the branches of every reading of the source
+ * and of every mutation, each behind a guard that reads the draft's rules. A user who prints the chart should see only
+ * the branches of that draft. They are found by trying every event in every reachable state.
  */
 import type { AnyStateNode } from 'xstate';
 import { statesOf } from '../machine/chart-states.ts';
@@ -9,7 +10,7 @@ import type { RoleMachine } from '../machine/setup.ts';
 
 type Transition = NonNullable<AnyStateNode['always']>[number];
 
-/** The transitions that are chosen, and the states that are entered. */
+/** Returns XState's objects for the transitions that are ever chosen, and for the states that are ever entered. */
 export function usedIn(role: RoleMachine): ReadonlySet<object> {
   const chart = statesOf(role);
   const used = new Set<object>();
@@ -38,30 +39,33 @@ const isEmpty = (value: unknown): boolean =>
 export function prunedChart(role: RoleMachine): NewState {
   const used = usedIn(role);
   const { guards } = role.machine.implementations;
-  /** A guard without parameters reads only the rules, so it always holds if it once does. XState's own guards have a `check`. */
-  const isSettled = (guard: unknown): boolean =>
+  /**
+   * A guard without parameters reads only the rules, so if it holds once, it always holds. XState's own guards, such as
+   * `and`, also have no parameters, and are recognized by their property `check`.
+   */
+  const isConstantGuard = (guard: unknown): boolean =>
     typeof guard === 'function' && guard.length === 0 && !('check' in guard);
   /** Drops a guard that always holds under these rules. */
-  const plain = ({ guard, ...branch }: Branch): Branch =>
-    guard === undefined || (typeof guard === 'string' && isSettled(guards[guard])) ? branch : { guard, ...branch };
-  const kept = (handler: Handler, transitions: readonly object[] = []): Handler => {
+  const withoutConstantGuard = ({ guard, ...branch }: Branch): Branch =>
+    guard === undefined || (typeof guard === 'string' && isConstantGuard(guards[guard])) ? branch : { guard, ...branch };
+  const usedBranches = (handler: Handler, transitions: readonly object[] = []): Handler => {
     const branches = branchesIn(handler ?? {}).filter((_, index) => used.has(transitions[index] ?? {}));
-    return branches.length > 1 ? branches.map(plain) : branches.map(plain)[0];
+    return branches.length > 1 ? branches.map(withoutConstantGuard) : branches.map(withoutConstantGuard)[0];
   };
   const pruned = (node: AnyStateNode): NewState => {
     const state = copyOf(node.config) as NewState;
-    const on = Object.entries(state.on ?? {}).map(([event, all]) => [event, kept(all, node.transitions.get(event))]);
+    const on = Object.entries(state.on ?? {}).map(([event, all]) => [event, usedBranches(all, node.transitions.get(event))]);
     const inside = Object.values(node.states).filter((each) => used.has(each));
     // If every transition into this state names an inner state, the initial one may be unused, and another replaces it.
     const isInitialKept = node.initial.target.every((each) => used.has(each));
-    const members = {
+    const fields = {
       ...state,
       initial: isInitialKept ? state.initial : inside[0]?.key,
       on: Object.fromEntries(on.filter(([, handler]) => handler !== undefined)),
-      always: kept(state.always, node.always),
+      always: usedBranches(state.always, node.always),
       states: Object.fromEntries(inside.map((each) => [each.key, pruned(each)])),
     };
-    return Object.fromEntries(Object.entries(members).filter(([, value]) => !isEmpty(value)));
+    return Object.fromEntries(Object.entries(fields).filter(([, value]) => !isEmpty(value)));
   };
   return pruned(role.machine.root);
 }
