@@ -19,7 +19,7 @@ export const SAGA_STATE_NAMES = {
     planned: {},
     intended: {},
     called: {},
-    // The effect is unknown: its status was not asked for yet, the answer was unclear, or the call is over for good.
+    // The effect is unknown: its status was not asked for yet, the answer was unclear, or the call is permanently over.
     unknown: { unasked: {}, unclear: {}, ended: {} },
     doubtful: {}, // Only a faulty orchestrator comes here, to reverse a step whose effect is unknown.
     in_part: { found: {}, left: {} }, // The step has failed, and has left a part of its effect.

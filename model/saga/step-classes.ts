@@ -6,7 +6,7 @@ export const STEP_CLASSES = [
   'tentative', // The step places a hold, which expires or is released.
   'idempotent write', // The step may be retried under the same key.
   'compensatable write', // The step has a defined cancellation.
-  'irreversible', // The step cannot be undone, so an owner deals with the harm.
+  'irreversible', // The step cannot be undone, so an owner deals with its consequences.
   'human commitment', // The step is the decision of a person, which only a formal revocation or amendment changes.
 ] as const;
 export type StepClass = (typeof STEP_CLASSES)[number];

@@ -82,7 +82,10 @@ const party = z.strictObject({
     .describe('The ends of a saga of which this party is notified.'),
 });
 
-/** Never true when a saga has ended: all of `stands` have an effect that stands, and none of `without` has. */
+/**
+ * A situation that must not exist when a saga has ended: every step in `stands` has an effect that is not reversed, and
+ * no step in `without` has one.
+ */
 const invariant = z.strictObject({
   rule: text,
   never: z.strictObject({ stands: z.array(id).min(1).max(16), without: z.array(id).max(16).default([]) }),
