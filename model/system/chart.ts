@@ -1,4 +1,11 @@
-/** What an XState machine says without being run: its states, and what it hears, sends and names. */
+/**
+ * Reads a user's XState machine without running it: its states and tags, the events that it handles, the messages that
+ * it sends, and the fields that it assigns. The checks of a system or a draft use the class `Chart` to find misspelt
+ * names and missing handlers before the first run.
+ *
+ * An action made with `enqueueActions` decides only at run time what it does. Such an action is called *computed*, and
+ * only its source text is known.
+ */
 
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { isHandledBy } from '../machine/dead-handlers.ts';
@@ -18,16 +25,20 @@ export const transitionsOf = (node: AnyStateNode): readonly AnyTransitionDefinit
   ...(node.always ?? []),
 ];
 
+/** Returns the dotted path of a state for messages. The root is called `every state`. */
 export const pathOf = ({ path }: AnyStateNode): string => path.join('.') || 'every state';
 
-/** `ACCEPT`, `after 500`, `always`, `done` or `error` */
+/** Names what triggers a transition: an event such as `ACCEPT`, or `after 500`, `always`, `done` or `error`. */
 export function triggerOf({ eventType, ...rest }: AnyTransitionDefinition): string {
   if ('delay' in rest) return `after ${rest.delay}`;
   if (eventType.startsWith('xstate.error')) return 'error';
   return eventType === '' ? 'always' : eventType.startsWith('xstate.done') ? 'done' : eventType;
 }
 
-/** `waiting on ACCEPT`, and `waiting on ACCEPT #2` for its second branch. */
+/**
+ * Gives each transition of a state a name for reports: `waiting on ACCEPT`, and `waiting on ACCEPT #2` for a second
+ * branch.
+ */
 export function namedTransitions(
   node: AnyStateNode,
 ): readonly { readonly name: string; readonly transition: AnyTransitionDefinition }[] {
@@ -40,7 +51,7 @@ export function namedTransitions(
   });
 }
 
-/** The members of XState's built-in actions and guards that are read here. */
+/** The fields of XState's built-in actions and guards that are read here. */
 interface BuiltIn {
   readonly type?: string;
   /** What our own `send` or `reply` sends. */
@@ -62,7 +73,9 @@ interface BuiltIn {
 const nameOf = (reference: unknown): string | undefined =>
   typeof reference === 'string' ? reference : typeof reference === 'object' ? Object(reference).type : undefined;
 
-/** An action as it is written or named in `setup()`. */
+/**
+ * Returns the implementation of an action: the one that `setup()` has under its name, or the inline function itself.
+ */
 export const actionOf = (machine: AnyStateMachine, reference: unknown): BuiltIn | undefined =>
   (nameOf(reference) === undefined
     ? reference
@@ -81,7 +94,7 @@ export function guardSourceOf(machine: AnyStateMachine, guard: unknown): string 
 }
 
 /** XState's actions on other actors, which the engine cannot run, each with the name that an author knows it by. */
-const OF_ACTORS: Readonly<Record<string, string>> = {
+const ACTOR_ACTIONS: Readonly<Record<string, string>> = {
   'xstate.sendTo': 'sendTo()',
   'xstate.spawnChild': 'spawnChild()',
   'xstate.stopChild': 'stopChild()',
@@ -94,8 +107,9 @@ export class Chart {
   /** Each handler by its event, which may be a wildcard, with a state that has it. XState's own events are left out. */
   readonly handlers = new Map<string, AnyStateNode>();
   readonly sends: readonly Sends[];
+  /** The types of the events that the machine raises for itself. */
   readonly raises: readonly string[];
-  /** Those of them that come by a timer, and so begin a step. */
+  /** The raised events that have a delay. They come by a timer, and so begin a step of their own. */
   readonly delayedRaises: readonly string[];
   /** The source of the actions that decide at run time what they do. */
   readonly computed: readonly string[];
@@ -144,7 +158,7 @@ export class Chart {
     return transitions.map(({ guard }) => guardSourceOf(this.machine, guard)).join('\n');
   }
 
-  /** The values and functions that stand behind this field in an `assign({ … })`. */
+  /** Returns the values and functions that any `assign({ … })` gives to this field. */
   valuesAssignedTo(field: string): readonly unknown[] {
     const assignments = this.actions.map(({ assignment }) => Object(assignment));
     return assignments.filter((each) => Object.hasOwn(each, field)).map((each) => each[field]);
@@ -155,7 +169,10 @@ export class Chart {
     return actions.some((action) => action?.sends !== undefined || action?.collect !== undefined);
   }
 
-  /** Why the machine cannot be run: XState passes over most of these in silence. */
+  /**
+   * Returns the first reason why the machine cannot be run, such as a misspelt field. XState ignores most of these
+   * silently.
+   */
   defect(): string | undefined {
     const { actions, guards, delays } = this.machine.implementations;
     const lacks = (what: string, name: string, known: object, node: AnyStateNode): string[] =>
@@ -166,25 +183,25 @@ export class Chart {
           ];
     const timers = this.actions.flatMap(({ id }) => id ?? []);
     const [first] = this.nodes.flatMap((node) => [
-      ...Object.keys(node.config).flatMap((member) => {
-        const meant = MEMBERS.includes(member) ? undefined : misspeltName(member, MEMBERS);
-        return meant === undefined ? [] : [`${pathOf(node)} has "${member}", which XState ignores: write "${meant}"`];
+      ...Object.keys(node.config).flatMap((field) => {
+        const meant = STATE_FIELDS.includes(field) ? undefined : misspeltName(field, STATE_FIELDS);
+        return meant === undefined ? [] : [`${pathOf(node)} has "${field}", which XState ignores: write "${meant}"`];
       }),
       ...transitionsOf(node).flatMap((transition) => [
         ...Object.keys(transition)
-          .filter((member) => !OF_TRANSITIONS.includes(member))
-          .map((member) => `a transition of ${pathOf(node)} has "${member}": ${nearestText(member, OF_TRANSITIONS)}`),
+          .filter((field) => !TRANSITION_FIELDS.includes(field))
+          .map((field) => `a transition of ${pathOf(node)} has "${field}": ${nearestText(field, TRANSITION_FIELDS)}`),
         ...guardNames(transition.guard).flatMap((name) => lacks('guard', name, guards, node)),
       ]),
       ...actionsIn(node).flatMap((reference) => {
         const { type = '', delay, sendId } = actionOf(this.machine, reference) ?? {};
         // The action cancels a timer that no action starts, and no computed action could start it either.
-        const isStray = typeof sendId === 'string' && !timers.includes(sendId) && this.computed.length === 0;
+        const cancelsUnknownTimer = typeof sendId === 'string' && !timers.includes(sendId) && this.computed.length === 0;
         return [
           ...[nameOf(reference) ?? []].flat().flatMap((name) => lacks('action', name, actions, node)),
           ...(typeof delay === 'string' ? lacks('delay', delay, delays, node) : []),
-          ...(isStray ? [`${pathOf(node)} cancels the timer "${sendId}": ${nearestText(sendId, timers)}`] : []),
-          ...(type in OF_ACTORS ? [`${pathOf(node)} uses ${OF_ACTORS[type]}: use send() of messages()`] : []),
+          ...(cancelsUnknownTimer ? [`${pathOf(node)} cancels the timer "${sendId}": ${nearestText(sendId, timers)}`] : []),
+          ...(type in ACTOR_ACTIONS ? [`${pathOf(node)} uses ${ACTOR_ACTIONS[type]}: use send() of messages()`] : []),
         ];
       }),
     ]);
@@ -192,11 +209,11 @@ export class Chart {
   }
 }
 
-// These are the fields that XState knows in a state (`MEMBERS`) and in a transition (`OF_TRANSITIONS`).
+// These are the fields that XState knows in a state (`STATE_FIELDS`) and in a transition (`TRANSITION_FIELDS`).
 // biome-ignore format: lists of names
-const MEMBERS = ['id', 'initial', 'type', 'history', 'states', 'on', 'entry', 'exit', 'onDone', 'after', 'always', 'meta', 'output', 'tags', 'description', 'target', 'context', 'types', 'version', 'schemas', 'options', 'invoke'];
+const STATE_FIELDS = ['id', 'initial', 'type', 'history', 'states', 'on', 'entry', 'exit', 'onDone', 'after', 'always', 'meta', 'output', 'tags', 'description', 'target', 'context', 'types', 'version', 'schemas', 'options', 'invoke'];
 // biome-ignore format: lists of names
-const OF_TRANSITIONS = ['target', 'guard', 'actions', 'reenter', 'description', 'meta', 'source', 'event', 'eventType', 'delay', 'toJSON'];
+const TRANSITION_FIELDS = ['target', 'guard', 'actions', 'reenter', 'description', 'meta', 'source', 'event', 'eventType', 'delay', 'toJSON'];
 
 const actionsIn = (node: AnyStateNode): readonly unknown[] => [
   ...node.entry,

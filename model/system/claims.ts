@@ -1,9 +1,13 @@
-/** The properties of a system, or those that a draft adds, as the engines take them. */
+/**
+ * Converts the properties that a user has written with `always`, `sometimes`, `leadsTo` or `eventually` to the form
+ * that the engine takes. Such a property is a function, its condition, with further fields. One without a `rule`, which
+ * is the sentence that reports print, gets a default one.
+ */
 
 import type { SystemProperty } from './definition.ts';
 import { type Claim, SystemRefused } from './model.ts';
 
-const RULES = {
+const DEFAULT_RULE_TEXTS = {
   always: 'holds in every state',
   sometimes: 'holds in some state of some schedule',
   leadsTo: 'comes to hold, once faults have ended',
@@ -19,7 +23,7 @@ export function claimsOf(properties: Readonly<Record<string, SystemProperty>>, h
       kind,
       from,
       within,
-      rule = `"${id}" ${within === undefined ? RULES[kind] : `comes to hold within ${within} ms`}`,
+      rule = `"${id}" ${within === undefined ? DEFAULT_RULE_TEXTS[kind] : `comes to hold within ${within} ms`}`,
     } = property;
     if (within !== undefined && !hasTime)
       throw new SystemRefused(`${id} has a deadline, which needs a system with \`time: { latency }\``);

@@ -30,7 +30,7 @@ export type SystemState<Roles extends Machines> = {
 type Self<Machine extends AnyStateMachine> = PartyState<Machine> & { readonly index: number };
 
 /** An event, or an event that waits for a condition. `readsOthers` says that this may read other parties, as a failure detector does. */
-type Happens<Machine extends AnyStateMachine, State> =
+type InternalEventDefinition<Machine extends AnyStateMachine, State> =
   | EventFromLogic<Machine>
   | {
       readonly event: EventFromLogic<Machine>;
@@ -71,9 +71,9 @@ export interface RoleDefinition<
     Record<string, { readonly outputs?: readonly unknown[]; readonly errors?: readonly unknown[] }>
   >;
   /** Events that happen by themselves, such as `[{ type: 'VOTE' }]`. One that stays possible does happen in the end. */
-  readonly spontaneous?: readonly Happens<Machine, State>[];
+  readonly spontaneous?: readonly InternalEventDefinition<Machine, State>[];
   /** Events that may happen, and never have to, such as `[{ type: 'REFUSE' }]`. */
-  readonly faults?: readonly Happens<Machine, State>[];
+  readonly faults?: readonly InternalEventDefinition<Machine, State>[];
   /**
    * The states in which a party may stay for ever without being in a deadlock, as in `['idle', 'done.paid']`, or a condition
    * `(self) => …` for them. Final states always count.
@@ -81,7 +81,10 @@ export interface RoleDefinition<
   readonly ends?: readonly string[] | ((self: NoInfer<Self<Machine>>) => boolean);
 }
 
-/** It can be called like its condition, which is also what lets TypeScript infer the state inside `defineSystem`. */
+/**
+ * A property can be called like its condition, which is also what lets TypeScript infer the state inside
+ * `defineSystem`.
+ */
 export type SystemProperty<State = never> = {
   (state: State): boolean;
   readonly kind: 'always' | 'sometimes' | 'leadsTo';
@@ -174,15 +177,15 @@ const ANYWHERE = (): boolean => true;
 
 function property<State>(
   holds: Holds<State>,
-  said: Pick<SystemProperty<State>, 'kind' | 'from' | 'within'>,
+  fields: Pick<SystemProperty<State>, 'kind' | 'from' | 'within'>,
   rule: string | undefined,
 ): SystemProperty<State> {
-  if (typeof holds !== 'function') throw new TypeError(`${said.kind}() takes a function first, and then its rule`);
-  const made = Object.assign((state: State) => holds(state), said, rule === undefined ? {} : { rule });
+  if (typeof holds !== 'function') throw new TypeError(`${fields.kind}() takes a function first, and then its rule`);
+  const made = Object.assign((state: State) => holds(state), fields, rule === undefined ? {} : { rule });
   // A CI policy stores a digest of each property, to notice if someone weakens it (`runs/fingerprints/closure.ts`).
   // That digest must cover the author's functions and not our wrapper, so they are kept in the field `conditions`.
   return Object.defineProperty(made, 'conditions', {
-    value: [said.from, holds, ...[said.within ?? []].flat()].filter((each) => each !== ANYWHERE),
+    value: [fields.from, holds, ...[fields.within ?? []].flat()].filter((each) => each !== ANYWHERE),
   });
 }
 
@@ -190,7 +193,7 @@ function property<State>(
  * Makes the property for `always` and `sometimes`. If a caller passes several conditions, all must hold, and several
  * texts are joined into one rule. Both get a warning, since the types allow neither.
  */
-function ofStates<State>(kind: 'always' | 'sometimes', given: readonly unknown[]): SystemProperty<State> {
+function stateProperty<State>(kind: 'always' | 'sometimes', given: readonly unknown[]): SystemProperty<State> {
   const first = given[0] as Holds<State>;
   const rest = surplusArguments(given, 1);
   const further = rest.filter((each) => typeof each === 'function') as Holds<State>[];
@@ -205,25 +208,28 @@ function ofStates<State>(kind: 'always' | 'sometimes', given: readonly unknown[]
   return withWarning(made, `${call} is given several ${surplus}: write them as one`);
 }
 
-/** It holds in every state. `rule` says so in a sentence, for reports. */
+/** The condition must hold in every state. `rule` says so in a sentence, for reports. */
 export function always<State>(holds: Holds<State>, rule?: string): SystemProperty<State>;
 export function always<State>(...given: readonly unknown[]): SystemProperty<State> {
-  return ofStates('always', given);
+  return stateProperty('always', given);
 }
 
-/** It holds in some state of some schedule. This shows that the other properties do not hold for lack of action. */
+/**
+ * The condition must hold in some state of some schedule. This shows that the other properties do not hold merely
+ * because nothing happens.
+ */
 export function sometimes<State>(holds: Holds<State>, rule?: string): SystemProperty<State>;
 export function sometimes<State>(...given: readonly unknown[]): SystemProperty<State> {
-  return ofStates('sometimes', given);
+  return stateProperty('sometimes', given);
 }
 
-/** Under `time`: after at most so many ms, whatever faults strike. */
+/** In a system with `time`, the condition must come to hold within so many ms, whatever faults happen. */
 interface Deadline {
   readonly within?: number;
 }
 
 /** Makes the property for `leadsTo` and `eventually`. `optional` has the rule and the deadline, in any order. */
-function ofProgress<State>(from: Holds<State>, to: Holds<State>, optional: readonly unknown[]): SystemProperty<State> {
+function progressProperty<State>(from: Holds<State>, to: Holds<State>, optional: readonly unknown[]): SystemProperty<State> {
   // No argument is skipped here. The call only removes `undefined` and `null`.
   const rest = surplusArguments(optional, 0);
   if (typeof from !== 'function' || rest.some((each) => typeof each === 'function'))
@@ -243,10 +249,10 @@ type RuleAndDeadline = [rule?: string | Deadline | undefined, deadline?: Deadlin
 
 /** Whenever `from` holds, `to` holds then or later, once faults have ended. */
 export function leadsTo<State>(from: Holds<State>, to: Holds<State>, ...rest: RuleAndDeadline): SystemProperty<State> {
-  return ofProgress(from, to, rest);
+  return progressProperty(from, to, rest);
 }
 
-/** From every state it comes to hold, once faults have ended. */
+/** From every state, the condition must come to hold once faults have ended. */
 export function eventually<State>(holds: Holds<State>, ...rest: RuleAndDeadline): SystemProperty<State> {
-  return ofProgress(ANYWHERE, holds, rest);
+  return progressProperty(ANYWHERE, holds, rest);
 }

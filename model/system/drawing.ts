@@ -1,4 +1,8 @@
-/** Draws a machine as its author has written it: nested and parallel states, with guards, messages and timers. */
+/**
+ * Draws a user's machine as its author has written it, with nested and parallel states, guards, messages and timers.
+ * The result is a Mermaid diagram, a Graphviz graph, or the machine's config as JSON. An arrow has the label
+ * `EVENT [guard] / actions`.
+ */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import { actionOf, nodesOf, transitionsOf, triggerOf } from './chart.ts';
 
@@ -11,7 +15,7 @@ const ROOT_ID = 's0';
  * `raise` (`event`, `delay`), the timer that `cancel` stops (`sendId`), and the operands of `and`, `or` and `not`
  * (`guards`). `sends` is set by our own `send` and `reply`.
  */
-interface Written {
+interface XStateFields {
   readonly type?: string;
   readonly name?: string;
   readonly sends?: { readonly message: string; readonly to: string | undefined };
@@ -33,7 +37,7 @@ function sourceOf(written: unknown): string {
 
 function guardText(guard: unknown): string {
   if (typeof guard !== 'function') return typeof guard === 'string' ? guard : String(Object(guard).type);
-  const { guards, name = '' } = guard as Written;
+  const { guards, name = '' } = guard as XStateFields;
   // Only XState's own guards, such as `stateIn`, have the field `check`. Their source would tell a reader nothing.
   if (guards === undefined) return 'check' in guard ? name : sourceOf(guard);
   /** A bundler may add digits to the names of `and`, `or` and `not`. */
@@ -44,7 +48,7 @@ function guardText(guard: unknown): string {
 }
 
 function actionText(machine: AnyStateMachine, reference: unknown): string {
-  const { type = 'action', sends, assignment, event, delay, sendId } = (actionOf(machine, reference) ?? {}) as Written;
+  const { type = 'action', sends, assignment, event, delay, sendId } = (actionOf(machine, reference) ?? {}) as XStateFields;
   if (sends !== undefined) return `send ${sends.message}${sends.to === undefined ? '' : ` to ${sends.to}`}`;
   if (type === 'xstate.raise' && event?.type !== undefined)
     return `raise ${event.type}${delay === undefined ? '' : ` after ${sourceOf(delay)}`}`;
@@ -53,9 +57,9 @@ function actionText(machine: AnyStateMachine, reference: unknown): string {
   return type === 'xstate.cancel' ? `cancel ${sourceOf(sendId)}` : type.replace(/^xstate\./, '');
 }
 
-/** XState starts and cancels the timers of `after` by actions, which the arrow of the timer says already. */
-const isOfAfter = (action: unknown): boolean =>
-  String((action as Written).event?.type ?? (action as Written).sendId).startsWith('xstate.after');
+/** XState starts and cancels the timers of `after` by actions. Those are not drawn, since the arrow shows the timer. */
+const isTimerActionOfAfter = (action: unknown): boolean =>
+  String((action as XStateFields).event?.type ?? (action as XStateFields).sendId).startsWith('xstate.after');
 
 class Drawing {
   readonly nodes: readonly AnyStateNode[];
@@ -68,7 +72,7 @@ class Drawing {
     this.arrows = this.nodes.flatMap((node) =>
       transitionsOf(node).flatMap((transition) => {
         const { guard, actions, target = [node] } = transition;
-        const label = `${triggerOf(transition)}${guard === undefined ? '' : ` [${guardText(guard)}]`}${this.doing(actions)}`;
+        const label = `${triggerOf(transition)}${guard === undefined ? '' : ` [${guardText(guard)}]`}${this.actionsText(actions)}`;
         return target.map((to) => ({ from: this.idOf(node), to: this.idOf(to), label }));
       }),
     );
@@ -80,14 +84,14 @@ class Drawing {
 
   linesOf(node: AnyStateNode): readonly string[] {
     const kind = node.type === 'final' || node.type === 'history' || node.type === 'parallel' ? ` (${node.type})` : '';
-    const doings = (['entry', 'exit'] as const).flatMap((when) =>
-      this.doing(node[when]) === '' ? [] : when + this.doing(node[when]),
+    const actionLines = (['entry', 'exit'] as const).flatMap((when) =>
+      this.actionsText(node[when]) === '' ? [] : when + this.actionsText(node[when]),
     );
     const promises = node.invoke.map(({ src }) => `invoke ${String(src).replace(/^xstate\..*/, 'a promise')}`);
-    return [`${node.parent === undefined ? 'in every state' : node.key}${kind}`, ...doings, ...promises];
+    return [`${node.parent === undefined ? 'in every state' : node.key}${kind}`, ...actionLines, ...promises];
   }
 
-  /** The machine itself is a box only if it does something. */
+  /** The root state gets a box only if it has arrows, actions or other details to show. */
   get hasRoot(): boolean {
     return (
       this.arrows.some(({ from, to }) => from === ROOT_ID || to === ROOT_ID) ||
@@ -95,8 +99,8 @@ class Drawing {
     );
   }
 
-  private doing(actions: readonly unknown[]): string {
-    const texts = actions.filter((each) => !isOfAfter(each)).map((each) => actionText(this.machine, each));
+  private actionsText(actions: readonly unknown[]): string {
+    const texts = actions.filter((each) => !isTimerActionOfAfter(each)).map((each) => actionText(this.machine, each));
     return texts.length === 0 ? '' : ` / ${texts.join(', ')}`;
   }
 }
@@ -123,7 +127,7 @@ export function machineMermaid(machine: AnyStateMachine): string {
   );
 }
 
-/** As a Graphviz graph. A state with states inside is a frame around them, and a box for its own arrows. */
+/** Returns a Graphviz graph. A state with inner states becomes a frame around them, and a box for its own arrows. */
 export function machineDot(machine: AnyStateMachine): string {
   const drawing = new Drawing(machine);
   const box = (node: AnyStateNode): string =>

@@ -34,7 +34,7 @@ type Params = ParameterizedObject['params'] | undefined;
 type Action<Context extends MachineContext, Taken extends EventObject, Event extends EventObject, P extends Params> =
   ActionFunction<Context, Taken, Event, P, never, never, never, never, never>;
 
-/** `Events`: for each role, the union of the events that it takes. */
+/** `Events` has, for each role, the union of the events that it takes. */
 export interface Messages<Events extends Record<keyof Events, EventObject>> {
   /** `to` may be a function, which returns an address, several, or none. */
   send<
@@ -49,7 +49,7 @@ export interface Messages<Events extends Record<keyof Events, EventObject>> {
     type: Type,
     ...data: DataArgument<Named<Events[RoleOf<To> & keyof Events], Type>, NoInfer<Arguments<Context, Taken>>>
   ): Action<Context, Taken, Event, P>;
-  /** To the sender of the message that is being taken. */
+  /** Sends a message to the sender of the one that is being handled. */
   reply<
     Type extends Events[keyof Events]['type'],
     Context extends MachineContext,
@@ -96,7 +96,10 @@ function send(to: string | ((given: Given) => Addressees), message: string, data
   return withWarning(action, `the data of ${message} is no object, so it does not arrive: write { value: … }`);
 }
 
-/** Where the prover watches who reads the field `from`, an event has its sender under this key too. */
+/**
+ * The prover must know whether a machine reads the field `from`. It therefore also puts the sender under this key,
+ * where `reply` finds it without such a read.
+ */
 export const FOR_REPLY = Symbol.for('composite-finality/sender');
 
 function senderOf({ event }: Given): string {

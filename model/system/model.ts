@@ -103,11 +103,11 @@ export interface StateView {
 /** How one party behaves, as pure functions. The engine calls each once for a state and an event, and caches that. */
 export interface Behaviour<State = unknown> {
   start(): Reaction<State>;
-  /** Undefined if the state does not take the event. */
+  /** Returns undefined if the state does not take the event. */
   react(state: State, event: PartyEvent): Reaction<State> | undefined;
-  /** Whether a message waits for another state. Absent: none does. */
+  /** Whether a message must wait for another state. Without this method, none does. */
   defers?(state: State, event: PartyEvent): boolean;
-  /** What is left after a crash, which also ends all timers. Absent: the state stays. */
+  /** Returns what is left after a crash, which also ends all timers. Without this method, the state stays. */
   crash?(state: State): Reaction<State>;
   restart?(state: State): Reaction<State>;
   /** Equal states, and only those, have equal keys. */
@@ -119,7 +119,7 @@ export interface Behaviour<State = unknown> {
   readonly table?: MachineTable;
   /** A sample of the steps so far that run the author's code. They are repeated, to test that this code is pure. */
   computed?(): ComputedMachine;
-  /** Its states and transitions by name, each with whether a reaction so far has come to it. */
+  /** The states and transitions by name, each with whether a reaction so far has reached it. */
   coverage?(): Readonly<Record<'states' | 'transitions', ReadonlyMap<string, boolean>>>;
 }
 
@@ -151,7 +151,7 @@ export interface Party {
   readonly letsMessagesWait?: boolean;
   /** The party only watches the others, and has no influence on a run. Observers come last in `Model.parties`. */
   readonly isObserver?: true;
-  /** For the check of deadlocks. */
+  /** Says in which states the party may stay for ever, for the check of deadlocks. */
   readonly ends?: Ends;
 }
 
@@ -171,27 +171,33 @@ export interface Self extends PartyView {
 }
 export type PartyCondition = (world: World, self: Self) => boolean;
 
-/** Something that may happen to a party at any moment at which it is up and takes the event. */
+/**
+ * An event that no party sends, such as a crash or a spontaneous vote. It may happen at any moment at which its party
+ * is up and takes the event.
+ */
 export interface Happening {
   readonly name: string;
   readonly party: string;
   /** `crash`: the party goes down and restarts later. `stop`: it stays down. */
   readonly what: PartyEvent | 'crash' | 'stop';
-  /** Its place in `Model.faults`. A fault never has to happen; anything else does, if it stays possible. */
+  /**
+   * If this is a fault, its index in `Model.faults`. A fault never has to happen. Any other event does, if it stays
+   * possible.
+   */
   readonly fault?: number;
   readonly when?: PartyCondition;
   /** In a simulated run: the ms that an event waits once it is possible. */
   readonly after?: number;
   /**
-   * The invoked promise that this happening resolves or rejects. One of the happenings that end a promise has to come,
-   * but no particular one. The promise may take any time, so even on a `timely` network timers may fire first.
+   * The invoked promise that this event resolves or rejects. One of the events that end a promise has to come, but no
+   * particular one. The promise may take any time, so even on a `timely` network timers may fire first.
    */
   readonly ends?: string;
 }
 
 export interface Fault {
   readonly name: string;
-  /** How often it may strike in one run, at all parties together. Absent: any number of times. */
+  /** How often it may happen in one run, at all parties together. Absent: any number of times. */
   readonly times?: number;
 }
 
@@ -218,6 +224,7 @@ export interface Network {
   readonly partitions: number;
 }
 
+/** The default of `capacity`. */
 export const usualCapacity = (order: Network['order']): number => (order === 'fifo' ? 4 : 2);
 
 /** Without an order there is no older message, so `redelivers` means the same as `repeats`. */
@@ -236,7 +243,9 @@ export type Claim = {
   readonly rule: string;
   /** The id of the observer whose tag it is about. */
   readonly observer?: string;
-  /** The claim counts as exercised only once the machine of that observer has received a message or a step to watch. */
+  /**
+   * The property counts as exercised only once the machine of that observer has received a message or a step to watch.
+   */
   readonly needsEvent?: boolean;
 } & (
   | { readonly kind: 'always' | 'sometimes'; readonly holds: Condition }
@@ -261,7 +270,7 @@ export interface Time {
 /** A handler that no step has triggered. */
 export interface IdleHandler {
   readonly role: string;
-  /** `waiting on ACCEPT` */
+  /** The state and the event, as in `waiting on ACCEPT`. */
   readonly name: string;
   readonly event: string;
   /** What the author has forgotten, if its event never occurs at all. */
@@ -271,19 +280,21 @@ export interface IdleHandler {
 export interface Model {
   readonly name: string;
   readonly parties: readonly Party[];
+  /** The events that no party sends. */
   readonly happenings: readonly Happening[];
   readonly faults: readonly Fault[];
   readonly network: Network;
-  /** States outside it are not explored, and a simulated run ends there. */
+  /** A bound: states in which this is false are not explored, and a simulated run ends there. */
   readonly within?: Condition;
+  /** The properties to check. */
   readonly claims: readonly Claim[];
-  /** Lists of members that are interchangeable. The engine tests that they are. */
+  /** Each list has units that are interchangeable. The engine tests that they are. */
   readonly symmetric: readonly (readonly Member[])[];
   /** The timers whose firing a simulation counts like a fault, so that it notices if one never fires in any run. */
   readonly countedTimers?: readonly string[];
-  /** Absent: nothing is assumed of delays. */
+  /** If this is absent, nothing is assumed about delays. */
   readonly time?: Time;
-  /** A new model of the same definition, with or without the order of Sets and keys. */
+  /** Makes a new model of the same definition. `keepsOrder` says whether the order of Sets, Maps and keys counts. */
   readonly remade?: (keepsOrder: boolean) => Model;
   /** What the steps so far have shown that a verdict does not cover. */
   readonly warnings?: () => readonly ModelRemark[];

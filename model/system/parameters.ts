@@ -1,4 +1,8 @@
-/** The parameters of a system, such as its number of nodes. A setting is written `nodes=4`. */
+/**
+ * Implements `withParameters({ nodes: 3 }, ({ nodes }) => defineSystem(…))`. The definition is built with the default
+ * values, and remembers the author's function. So it can be built again with the *settings* of the command line, such
+ * as `--set nodes=4`.
+ */
 import { isObject, type Parsed, parsed, refused } from '../input.ts';
 import { nearestText } from '../nearest-name.ts';
 
@@ -30,7 +34,10 @@ function checkDeclaration(values: ParameterValues): void {
   }
 }
 
-/** A misspelt parameter would be undefined, and `count: undefined` means one party. */
+/**
+ * Makes the read of an undeclared parameter throw. A misspelt one would be undefined, and `count: undefined` means one
+ * party.
+ */
 const declaredOnly = (values: ParameterValues): ParameterValues =>
   new Proxy(Object.freeze({ ...values }), {
     get(target, name): unknown {
@@ -40,8 +47,8 @@ const declaredOnly = (values: ParameterValues): ParameterValues =>
   });
 
 /**
- * The definition for these values. It remembers how it was built in a member that a copy does not get, because building the copy
- * again would undo what was changed in it.
+ * Builds the definition for these values. The values and `build` are kept in a field that is not enumerable. So a copy
+ * made by spreading loses them, as it must: building that copy again would undo what was changed in it.
  */
 export function builtWith(values: ParameterValues, build: Builder): object {
   if (!isObject(values) || typeof build !== 'function')
