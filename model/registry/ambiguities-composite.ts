@@ -4,8 +4,8 @@
  * (A1 to A7), its invariants (I1 to I4) and its theorems (T1, T2).
  *
  * A handle that is "burned" can never be used again. A "sweeper" is a job that writes ABORT for old composites that
- * have no decision. "Fenced" means enforced for good. In AMB-26, t_x is the time at which the coordinator dies, and in
- * AMB-27, k is the number of retries for each child.
+ * have no decision. "Fenced" means enforced permanently. In AMB-26, t_x is the time at which the coordinator dies, and
+ * in AMB-27, k is the number of retries for each child.
  */
 import type { Ambiguity } from './types.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Ambiguities AMB-S01 to AMB-S05: the agent saga journal.
- * One field a line, unwrapped, so that a change of wording is a change of one line. Ids are permanent.
+ * Ambiguities AMB-S01 to AMB-S05: the places where the article on sagas ("the text") is unclear or contradicts itself.
+ * An orchestrator runs steps, records them in a journal, and undoes each by its "inverse" if a later one fails. A
+ * "fence" is a provider's promise to refuse a request that is still on its way. README.md explains the fields.
  */
 import type { Ambiguity } from './types.ts';
 

@@ -1,6 +1,11 @@
-/** Shape of a clause's row. `clauses.ts` has all rows; the type of a clause's id is derived from them. */
+/**
+ * The type of a clause, which is one rule of a source. `clauses.ts` joins all rows, and derives the type of their ids.
+ */
 
-/** BCP 14 keyword in capitals; a trailing star marks a rule without a keyword (pseudocode, figure, formula). */
+/**
+ * The keyword of RFC 2119. A star says that the source states the rule without it, in pseudocode, a figure or a
+ * formula.
+ */
 type Level =
   | 'MUST'
   | 'MUST NOT'
@@ -52,6 +57,6 @@ export interface ClauseRow {
   readonly check: string;
   /** Names of the observable events that a check needs; '-' if it needs none. */
   readonly events: string;
-  /** Lines of the source text, as in `L69-70`, with the registry's remark if it has one. Empty if the row gives none. */
+  /** The lines of our copy of the source, as in `L69-70`, sometimes with a note. It is empty if they are not known. */
   readonly lines: string;
 }

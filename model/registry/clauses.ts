@@ -20,7 +20,7 @@ import type { ClauseRow } from './clause-row.ts';
 import { GATE } from './gate.ts';
 import { SAGA } from './saga.ts';
 
-/** In registry order: D1 (CEF), D2 (GATE), D3 (SAGA). */
+/** The clauses are listed in this order: composites (`CEF-`), the delegation gate, and sagas. */
 const GROUPS = [
   CEF_DIG,
   CEF_PRE,

@@ -71,18 +71,19 @@ interface RegisteredText {
 }
 
 /**
- * A mutation that can be run, with title and clauses of its row here. It brings a title if the row covers more than what is
- * run, or uses the registry's letters for roles; it brings clauses if the row names only an ambiguity.
+ * Adds the title and the clauses from the registry to a mutation that can be run. The mutation's own fields win. It has
+ * its own title if the row covers more than what is run, or abbreviates roles. It has its own clauses if the row names
+ * only an ambiguity.
  */
-export function withRegisteredText<const Own extends Partial<RegisteredText> & { readonly id: `M-${string}` }>(
-  own: Own,
-): Own & RegisteredText {
-  const row = mutationRowById.get(own.id);
-  if (row === undefined) throw new RangeError(`the registry has no mutation ${own.id}`);
-  return { title: row.mutation, clauses: row.breaks.filter(isClauseId), ...own };
+export function withRegisteredText<const Runnable extends Partial<RegisteredText> & { readonly id: `M-${string}` }>(
+  runnable: Runnable,
+): Runnable & RegisteredText {
+  const row = mutationRowById.get(runnable.id);
+  if (row === undefined) throw new RangeError(`the registry has no mutation ${runnable.id}`);
+  return { title: row.mutation, clauses: row.breaks.filter(isClauseId), ...runnable };
 }
 
-/** What must notice a mutation of the composite draft here, decided before it first ran. */
+/** Returns the checks that must catch a mutation of the composite protocol. They were chosen before it first ran. */
 export function expectedVerdict(id: string): ExpectedVerdict | undefined {
   return expectedById.get(id);
 }

@@ -1,7 +1,7 @@
 /**
- * Shapes of the registry's other rows; `clause-row.ts` has that of a clause. The texts are paraphrases, with
- * Markdown emphasis; only ids are interpreted. D1 is the composite execution finality draft, D2 the A2A compensation
- * gate, D3 the agent saga journal.
+ * The types of the registry's ambiguities, mutations and controls. `clause-row.ts` has that of a clause. The texts are
+ * our paraphrases, with Markdown emphasis. Programs interpret only the ids. README.md explains each field by an
+ * example.
  */
 import type { ClauseId } from './clauses.ts';
 
@@ -49,9 +49,11 @@ export interface Control {
   readonly evidence: string;
 }
 
-/** Pieces of a chart that can be missing, with one reason for all of them. */
+/**
+ * Handlers, branches and outputs that can each be left out of a chart without violating a clause, for the same reason.
+ */
 export interface Equivalent {
   readonly why: string;
-  /** As in a draft name after `omit=`. */
+  /** The names of the pieces, as they follow `omit=` in the name of a draft. */
   readonly omissions: readonly string[];
 }
