@@ -1,6 +1,8 @@
 /**
- * The grammar of all draft names: a base, followed by any number of `+switch=value`, and by at most one `+M-nn` or
- * `+omit=PIECE`. A problem's pointer is the wrong part of the name.
+ * Parses the name of a draft, such as `reference+late_prepare=accept+M-17`, for composites, delegated tasks and sagas
+ * alike. A name is a base, followed by any number of `+switch=value`, and by at most one mutation: `+M-nn`, an alias of
+ * it, or `+omit=PIECE`, which leaves a handler, a branch or an output out of a chart. The `pointer` of a problem is the
+ * wrong part of the name.
  */
 
 import { type Parsed, parsed, refused } from './input.ts';
@@ -8,26 +10,26 @@ import { type LeftOut, OMIT } from './machine/omissions.ts';
 import { idOfAlias } from './mutation-aliases.ts';
 
 export interface NameParts<Mutation> {
-  /** The readings that the name gives, by switch. */
-  readonly said: Readonly<Record<string, string>>;
+  /** The values that the name sets, by switch. */
+  readonly switches: Readonly<Record<string, string>>;
   readonly mutation?: Mutation;
   /** The piece of a chart that is left out. */
   readonly omitted?: string;
 }
 
-interface Vocabulary<Mutation> {
-  /** The values of a switch. */
+interface NameLookups<Mutation> {
+  /** Returns the allowed values of a switch, or refuses the switch. `value` is the one that the name asks for. */
   readonly valuesOf: (name: string, value: string) => Parsed<readonly string[]>;
   readonly mutationOf: (id: string) => Parsed<Mutation>;
 }
 
-/** `parts`: what follows the base. */
+/** Reads the `parts` of a name that follow its base. */
 export function readParts<Mutation>(
   parts: readonly string[],
-  { valuesOf, mutationOf }: Vocabulary<Mutation>,
+  { valuesOf, mutationOf }: NameLookups<Mutation>,
 ): Parsed<NameParts<Mutation>> {
-  let read: NameParts<Mutation> = { said: {} };
-  let mutating: string | undefined;
+  let read: NameParts<Mutation> = { switches: {} };
+  let mutationPart: string | undefined;
   for (const part of parts) {
     const equals = part.startsWith(OMIT) ? -1 : part.indexOf('=');
     if (equals >= 0) {
@@ -36,11 +38,11 @@ export function readParts<Mutation>(
       if (!values.ok) return values;
       if (!values.value.includes(value))
         return refused(part, `"${value}" is no value of ${name}`, `use one of ${values.value.join(', ')}`);
-      read = { ...read, said: { ...read.said, [name]: value } };
+      read = { ...read, switches: { ...read.switches, [name]: value } };
       continue;
     }
-    if (mutating !== undefined) return refused(part, 'a draft has at most one mutation', `drop ${mutating} or ${part}`);
-    mutating = part;
+    if (mutationPart !== undefined) return refused(part, 'a draft has at most one mutation', `drop ${mutationPart} or ${part}`);
+    mutationPart = part;
     const mutation = part.startsWith(OMIT) ? undefined : mutationOf(idOfAlias(part));
     if (mutation?.ok === false) return mutation;
     read =
@@ -49,6 +51,7 @@ export function readParts<Mutation>(
   return parsed(read);
 }
 
+/** Adds a piece that is left out to the draft, and to its name. */
 export function withOmission<Draft extends { readonly name: string }, Chart extends string>(
   draft: Draft,
   omission: Parsed<LeftOut<Chart>>,

@@ -1,9 +1,14 @@
-/** The optional `version` of a file that people write: a scenario, a draft or a protocol. Absent means 1. */
+/**
+ * Checks the optional field `version` of a file that people write: a scenario, a draft or a protocol. The default is 1.
+ */
 import { type Parsed, parsed, refused } from './input.ts';
 
 export const OPTIONAL_VERSION = 1;
 
-/** The content of the file without its version. Readers ask this first, because a later version may have other members. */
+/**
+ * Returns the file's content without its version, or refuses another version. Readers call this first, because a later
+ * version may have other fields. `what` names the kind of file in the message.
+ */
 export function withoutVersion(value: unknown, what: string): Parsed<unknown> {
   if (typeof value !== 'object' || value === null || !('version' in value)) return parsed(value);
   const { version, ...content } = value;

@@ -25,18 +25,18 @@ export function refused<T = never>(pointer: string, reason: string, remedy: stri
   return { ok: false, problems: [{ pointer, reason, remedy }] };
 }
 
-/** Input limits of the whole project. The error for an exceeded limit names it. */
+/** The limits on all input of the project. The error for an exceeded limit names that limit. */
 export const LIMITS = {
   documentBytes: 16 * 1024 * 1024,
   /** YAML is read some fifty times more slowly than JSON. */
   yamlBytes: 512 * 1024,
-  /** With all aliases written out. */
+  /** The most values in a YAML file, with all its aliases written out. */
   yamlValues: 200_000,
   /** A failure file holds every step of its schedule. */
   failureBytes: 256 * 1024 * 1024,
   draftBytes: 1024 * 1024,
   traceLineBytes: 1024 * 1024,
-  /** A block of 5,000 runs takes 60 kB; a schedule of a sink under test seldom more. */
+  /** The longest line of a record. A line for 5,000 simulated runs takes 60 kB, and one with a schedule seldom more. */
   recordLineBytes: 16 * 1024 * 1024,
   /** A record that is packed, or comes through a pipe, is read as a whole. */
   savedRecordBytes: 256 * 1024 * 1024,
@@ -47,10 +47,11 @@ export const LIMITS = {
   taskEffects: 4,
   children: 256,
   /**
-   * Open composites of one trace at a time; each takes some 25 kB until it ends. `finality check` has no such limit, and
-   * watches the heap instead.
+   * The most composites that one trace may have unfinished at a time. Each takes about 25 kB until it ends.
+   * `finality check` has no such limit, and watches the heap instead.
    */
   openComposites: 10_000,
+  /** The greatest depth of arrays and objects in JSON and YAML. */
   nesting: 64,
   idLength: 128,
 } as const;
@@ -60,7 +61,7 @@ export function pointerOf(path: readonly PropertyKey[]): string {
   return path.map((part) => `/${String(part).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 }
 
-/** The segments of a pointer. */
+/** Splits a JSON pointer into its segments. */
 export const pathOf = (pointer: string): readonly string[] =>
   pointer
     .split('/')
@@ -70,9 +71,13 @@ export const pathOf = (pointer: string): readonly string[] =>
 export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+/** What is wrong with one value, before its pointer is known. Undefined means that nothing is wrong. */
 export type Complaint = Omit<InputProblem, 'pointer'> | undefined;
 
-/** The problems of the members of an object that may be absent. `remedy` is for a part that is no object. */
+/**
+ * Calls `complaintOf` for each field of the object `part`, and returns the complaints with their pointers. `path` leads
+ * to `part`, which may be absent. `remedy` is the advice if `part` is no object.
+ */
 export function problemsIn(
   part: unknown,
   path: readonly string[],
@@ -87,11 +92,12 @@ export function problemsIn(
   });
 }
 
-/** The value of what this package itself has named, so that a problem is a bug. */
+/** Unwraps the result of reading input that this package has made itself. A problem is then our bug, and throws. */
 export function trusted<T>(read: Parsed<T>): T {
   if (read.ok) return read.value;
   throw new RangeError(read.problems.map(({ pointer, reason }) => `${pointer}: ${reason}`).join('; '));
 }
 
+/** Applies `make` to the value of a successful result. */
 export const mapped = <T, Made>(read: Parsed<T>, make: (value: T) => Made): Parsed<Made> =>
   read.ok ? parsed(make(read.value)) : read;

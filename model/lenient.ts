@@ -1,6 +1,9 @@
-/** Reads what another program has sent, where a malformed text is no error of ours. Users' files go through `json/strict-json.ts`. */
+/**
+ * Reads text that another program has sent, without throwing if it is malformed. Users' files go through the strict
+ * reader in `json/strict-json.ts` instead.
+ */
 
-/** Undefined if the text is no JSON. */
+/** Parses JSON, and returns undefined if the text is no JSON. */
 export function jsonIn(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -9,7 +12,7 @@ export function jsonIn(text: string): unknown {
   }
 }
 
-/** A part of a URL. If a `%` begins no escape, the text stands for itself. */
+/** Decodes the `%` escapes in a part of a URL. A text with an invalid escape is returned as it is. */
 export function decoded(text = ''): string {
   try {
     return decodeURIComponent(text);

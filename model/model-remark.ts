@@ -1,6 +1,8 @@
 /**
- * What the reader of a draft, a protocol or a system remarks about it. `properties/results/remarks/models.ts` says what
- * each name means, and whether it is a warning, a gap or a note.
+ * A note tells the author of a draft, a protocol or a system about something suspicious in the model, such as a handler
+ * that can never run. The checks of a model collect notes, and reports print them. Users see the names and may accept
+ * warnings by them, so a name must not change. The table of these names in `properties/results/` says what each means,
+ * and whether it counts as a warning.
  */
 
 export type ModelRemarkName =
@@ -28,21 +30,22 @@ export type ModelRemarkName =
 export interface ModelRemark {
   readonly name: ModelRemarkName;
   readonly text: string;
-  /** The machine or the role that the remark concerns. */
+  /** The machine or the role that the note concerns. */
   readonly subject?: string;
 }
 
+/** Makes one note of this name for each text. */
 export const remarksNamed = (
   name: ModelRemarkName,
   texts: Iterable<string>,
   subject?: string,
 ): readonly ModelRemark[] => [...texts].map((text) => ({ name, text, ...(subject !== undefined && { subject }) }));
 
-/** Says in each remark which machine of a draft file it concerns. */
-export const aboutMachine = (machine: string, remarks: readonly ModelRemark[]): readonly ModelRemark[] =>
-  remarks.map(({ name, text }) => ({ name, text: `machine "${machine}": ${text}`, subject: machine }));
+/** Says in each note which machine of a draft file it concerns. */
+export const aboutMachine = (machine: string, notes: readonly ModelRemark[]): readonly ModelRemark[] =>
+  notes.map(({ name, text }) => ({ name, text: `machine "${machine}": ${text}`, subject: machine }));
 
-/** Keeps one remark of each text. */
-export const withoutRepeats = (remarks: readonly ModelRemark[]): readonly ModelRemark[] => [
-  ...new Map(remarks.map((each) => [each.text, each])).values(),
+/** Keeps one note for each text. */
+export const withoutRepeats = (notes: readonly ModelRemark[]): readonly ModelRemark[] => [
+  ...new Map(notes.map((each) => [each.text, each])).values(),
 ];

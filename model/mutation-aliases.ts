@@ -1,4 +1,7 @@
-/** Names for the planted bugs that the manual shows, as in `reference+release-on-timeout`. Results and records have the ids. */
+/**
+ * Readable names for the planted bugs that the manual shows, so that a user can write `reference+release-on-timeout`
+ * for `reference+M-17`. Results and records always have the id.
+ */
 const IDS = {
   'reject-on-timeout': 'M-14',
   'release-on-timeout': 'M-17',
@@ -15,7 +18,7 @@ const IDS = {
 
 export type MutationAlias = keyof typeof IDS;
 
-/** Any other name stays as it is. */
+/** Returns the id for an alias, and any other name as it is. */
 export const idOfAlias = (name: string): string => (Object.hasOwn(IDS, name) ? IDS[name as MutationAlias] : name);
 
 export const aliasOf = (id: string): string | undefined => Object.keys(IDS).find((alias) => idOfAlias(alias) === id);

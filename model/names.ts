@@ -1,7 +1,6 @@
 /**
  * The names that the whole project shares: roles, states, error codes, time bounds and timers. They are spelled as in
- * the Internet-Draft, and as in the JSON-RPC calls that a program under test must answer. TERMS.md describes the
- * protocol in which they occur.
+ * the Internet-Draft, and as in the JSON-RPC calls that a program under test must answer.
  */
 
 /** What the decision log holds for one composite (CEF-LOG-01). */

@@ -203,7 +203,7 @@ export const observationSchema = z.discriminatedUnion('type', [
       quiet: z.boolean(),
       /**
        * A4: after COMMIT, every required child can still post. A5: a party that can retry does so in the end. A6: the
-       * log becomes reachable for good. A7: a required child prepares, or a coordinator tries to decide.
+       * log becomes reachable permanently. A7: a required child prepares, or a coordinator tries to decide.
        */
       assumptions: z.looseObject({ A4: z.boolean(), A5: z.boolean(), A6: z.boolean(), A7: z.boolean() }),
       /** Whether a coordinator is there at the end. Absent if unknown. */

@@ -1,6 +1,7 @@
 /**
- * Why a check could not run: the target does not work, its adapter does not follow the contract, the harness itself
- * failed, or the run reached a limit first (`--timeout`, `--fail-fast`, Ctrl-C), which says nothing about the target.
+ * The reasons why a check could not run, as results store them in the field `fault`: the target does not work, its
+ * adapter does not follow the contract, the harness itself has failed, or the run has reached a limit first
+ * (`--timeout`, `--fail-fast`, Ctrl-C), which says nothing about the target.
  */
 export const FAULTS = ['target', 'adapter', 'harness', 'limit'] as const;
 export type Fault = (typeof FAULTS)[number];

@@ -1,4 +1,7 @@
-/** The fields `failOnWarnings` and `acceptWarnings` of a draft file. They are no part of the draft that the file describes. */
+/**
+ * The fields `failOnWarnings` and `acceptWarnings` of a draft file, and the check of their types. They decide whether
+ * warnings fail a run, and are no part of the draft that the file describes.
+ */
 import type { InputProblem } from './input.ts';
 
 export interface WarningFields {
