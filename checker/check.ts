@@ -1,4 +1,6 @@
-// Gives each claim about a file of tables its own verdict.
+// `check` takes the parsed JSON of a file of tables, and gives each of the four claims its own verdict. It returns the assumptions of the
+// proofs too. One invariant (`safety.ts`) serves all claims. If the checker does not cover the file or reaches a limit, `NoProof` is
+// thrown, and its message becomes the reason for "not proved".
 import { whyNotClosed } from './closure.ts';
 import { FEATURES, modelOf, NoProof } from './model.ts';
 import type { SafetyClaim } from './monitors.ts';

@@ -24,7 +24,7 @@ interface Vertex {
   readonly predecessors: Vertex[];
 }
 
-/** The steps that are possible in the witness's view, and that fairness owes. */
+/** Returns the steps that are possible in the witness's view, and that a fair run must take in the end. */
 function duties({ features }: Model, { shared, child }: View): string[] {
   const { head, operator, store } = shared;
   const timersAndAccess = (party: Party): string[] => [
@@ -43,7 +43,7 @@ function duties({ features }: Model, { shared, child }: View): string[] {
   return owed;
 }
 
-/** The views of required children, with the moves that are no faults. */
+/** Returns the graph of the views of required children, whose edges are the moves that are no faults. */
 function graphOf(invariant: Invariant): Vertex[] {
   const countEdges = budget(5_000_000, 'moves without a fault');
   const vertices = new Map<View, Vertex>();
@@ -65,7 +65,7 @@ function graphOf(invariant: Invariant): Vertex[] {
   return [...vertices.values()];
 }
 
-/** The strongly connected components, by Kosaraju's algorithm. */
+/** Returns the strongly connected components, by Kosaraju's algorithm. */
 function componentsOf(vertices: readonly Vertex[]): Set<Vertex>[] {
   const visited = new Set<Vertex>();
   const postorder: Vertex[] = [];

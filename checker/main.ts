@@ -1,4 +1,4 @@
-// The command: it reads a file of tables, prints the verdicts, and sets the exit code.
+// This is the checker's command. It reads a file of tables, prints the verdicts, and sets the exit code.
 import { readFileSync, statSync } from 'node:fs';
 import { check } from './check.ts';
 import { DamagedFile } from './tables.ts';

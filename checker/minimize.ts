@@ -14,7 +14,7 @@ function partition(table: Table, signature: (state: State) => unknown): number[]
   });
 }
 
-/** The tags of a state, and its outputs for each event, without the observations that no claim mentions. */
+/** Returns the tags of a state, and its outputs for each event, without the observations that no claim mentions. */
 function appearance({ tags, on }: State): unknown {
   const reactions = [...on].map(([event, { outputs }]) => [
     event,

@@ -1,4 +1,5 @@
-// Decides whether the checker covers the tables, and finds out how each message can arrive.
+// `modelOf` prepares the tables for a proof. It throws `NoProof` if they use anything that the checker does not cover. It then gives each
+// message between a child and its leg a bit, finds the events as which that message can arrive, and minimizes the head's table.
 import { isDeepStrictEqual } from 'node:util';
 import { minimize } from './minimize.ts';
 import { isAboutPhase } from './monitors.ts';
@@ -16,7 +17,7 @@ export function budget(most: number, things: string): (amount: number) => void {
   };
 }
 
-/** The features that the checker covers, each with what it assumes. */
+/** The checker covers these features of a draft. The text of each is printed as an assumption of the proof. */
 export const FEATURES = {
   'dishonest coordinator': 'The head and its legs may get any ROGUE event, which counts as a fault.',
   sweeper: 'An operator that never crashes is asked to abort again and again.',
@@ -27,14 +28,14 @@ export const FEATURES = {
 
 type Feature = keyof typeof FEATURES;
 
-/** A set of messages, with one bit for each. */
+/** This is a set of messages, with one bit for each. */
 export type Messages = bigint;
 
 export interface Model extends Tables {
   readonly features: readonly Feature[];
-  /** The bit of the message of each `send`. */
+  /** This maps each output `send` to the bit of its message. */
   readonly bits: ReadonlyMap<Output, Messages>;
-  /** The events of the receiver as which each message may arrive. */
+  /** For each receiver and message, these are the events as which the message may arrive. */
   readonly arrivals: Readonly<Record<'child' | 'leg', ReadonlyMap<Messages, readonly Typed[]>>>;
 }
 
@@ -52,7 +53,7 @@ export function stateOf(table: Table, index: number): State {
   return state;
 }
 
-/** The events that have the type of `pattern`, and the same value in every field that both have. */
+/** Returns the events that have the type of `pattern`, and the same value in every field that both have. */
 export function eventsLike(table: Table, pattern: Typed): Typed[] {
   const fields = Object.keys(pattern);
   return table.events.filter((event) =>

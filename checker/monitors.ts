@@ -1,24 +1,25 @@
-// The claims, and what must be remembered of a run to judge them. See "The claims" in docs/reference/tables.md.
+// This file states the claims, and what must be remembered of a run to check them. `steps.ts` calls the `note…` functions during a step.
+// They change the step's memories in place, and add violated claims to `step.violated`. See "The claims" in docs/reference/tables.md.
 import type { Typed, Value } from './tables.ts';
 
 export type SafetyClaim = 'T1' | 'NoSplit' | 'NO-TIMEOUT-RELEASE';
 type Phase = 'fresh' | 'refused' | 'promised' | 'read only' | 'posted' | 'unable' | 'lost';
 
-/** What is remembered of the whole composite. */
+/** The monitors remember this of the composite. */
 export interface SharedMemory {
   decision: Value | null;
   someChildPosted: boolean;
 }
 
-/** What is remembered of one required child. */
+/** The monitors remember this of each required child. */
 export interface ChildMemory {
   phase: Phase;
   everPromised: boolean;
-  /** An open promise is `timed out` once a timer has fired, and `excused` for good once the child has learned ABORT. */
+  /** An open promise is `timed out` once a timer has fired, and permanently `excused` once the child has learned ABORT. */
   promise: 'none' | 'open' | 'timed out' | 'excused';
 }
 
-/** A step in progress, as the monitors see and change it. Only a required child has a memory. */
+/** This is a step in progress, as the monitors see and change it. Only a required child has a memory. */
 interface Watched {
   readonly party: { readonly memory: ChildMemory | null };
   readonly store: SharedMemory;
@@ -54,7 +55,7 @@ function nextPhase(phase: Phase, observation: Typed): Phase {
   return type === 'tombstone' ? 'unable' : phase;
 }
 
-/** The claims that are violated at a moment, as far as the shared memory and one child show. */
+/** Returns the claims that are violated at this moment, as far as the shared memory and one child show. */
 export function violations(shared: SharedMemory, child: ChildMemory | null): SafetyClaim[] {
   if (!shared.someChildPosted) return [];
   if (child?.phase === 'lost') return ['T1', 'NoSplit'];

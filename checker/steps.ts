@@ -1,4 +1,8 @@
-// The steps and faults of one party or one leg. See "The parties" in docs/reference/tables.md.
+// This file lists the steps and faults that one party or one leg can take from a given state, for the search in `safety.ts`. Each step
+// starts as a copy of an idle step, which the outputs of the party's transition then change. An *access* is an open request to the log, and
+// a `ROGUE.` event is a lie of a dishonest coordinator. See "The parties" in docs/reference/tables.md.
+//
+// test/checker/planted-edits.test.ts replaces pieces of this code by their exact text, to show that each of them matters.
 import { isDeepStrictEqual } from 'node:util';
 import { eventsLike, type Messages, type Model, NoProof, stateOf } from './model.ts';
 import type { ChildMemory, SafetyClaim, SharedMemory } from './monitors.ts';
@@ -25,7 +29,7 @@ export interface Party {
   readonly memory: ChildMemory | null;
 }
 
-/** Everything that the step of one party can change for another party. */
+/** The store has everything that the step of one party can change for another party. */
 export interface Store extends SharedMemory {
   log: number;
   /**
@@ -36,7 +40,7 @@ export interface Store extends SharedMemory {
 }
 
 export interface Step {
-  /** The party and the store after the step. */
+  /** These are the party and the store after the step. */
   party: Party;
   store: Store;
   /** The step is possible only if this message has been sent, and only if this fold holds. */
@@ -46,11 +50,11 @@ export interface Step {
   sends: Messages;
   readonly orders: string[];
   readonly violated: SafetyClaim[];
-  /** The duties of fairness that the step fulfils or renews, as `duty` names them. */
+  /** The step fulfils or renews these duties of fairness, as `duty` names them. */
   readonly settles: string[];
 }
 
-/** Names a step that fairness may owe. */
+/** Names a step that a fair run may have to take. */
 export function duty(party: Party, step: 'START' | 'RESTART' | 'INTERVENE' | 'access' | `TIMER.${string}`): string {
   return `${party.machine} ${step}`;
 }
@@ -114,7 +118,7 @@ function perform(model: Model, step: Step, output: Output, isLie = false): void 
   }
 }
 
-/** The ways to finish a step with the party's reaction to one of the events. Without any event, nothing reacts. */
+/** Returns the ways to finish a step with the party's reaction to one of the events. Without any event, nothing reacts. */
 function react(model: Model, begun: Step, events: readonly Typed[]): Step[] {
   if (events.length === 0) return [copy(begun)];
   const state = stateOf(model.machines[begun.party.machine], begun.party.state);
@@ -130,7 +134,7 @@ function reactToType(model: Model, begun: Step, type: string): Step[] {
   return react(model, begun, eventsLike(model.machines[begun.party.machine], { type }));
 }
 
-/** The ways in which the log reacts to an event of this type, each with its reply. */
+/** Returns the ways in which the log reacts to an event of this type, each with its reply. */
 function askLog(model: Model, begun: Step, type: string): { step: Step; reply: string }[] {
   const { log } = model.machines;
   const undefinedReaction = (): never => {
@@ -176,13 +180,13 @@ function accessSteps(model: Model, idle: Step, { request, reply, isLie }: Access
   return [...noAnswer, ...close(reply, false), ...(mayLackValue ? close('CAS.refused_no_value', false) : [])];
 }
 
-/** The steps of a party that is up. */
+/** Returns the steps of a party that is up. */
 function stepsWhileUp(model: Model, idle: Step): Step[] {
   const { party } = idle;
   const table = model.machines[party.machine];
   const fault = { ...idle, isFault: true };
   const choices: Step[][] = [];
-  // If nobody is owed an event and the party ignores it, then nothing changes, and the step is left out.
+  // If no duty depends on an event and the party ignores it, then nothing changes, and the step is left out.
   const offer = (begun: Step, events: readonly Typed[]): void => {
     const heeded = events.filter((event) => stateOf(table, party.state).on.has(event));
     if (heeded.length > 0) choices.push(react(model, begun, heeded));
@@ -214,7 +218,7 @@ function stepsWhileUp(model: Model, idle: Step): Step[] {
   return choices.flat();
 }
 
-/** All steps of a party. The late writes belong to no party, and are listed with the head, up or down. */
+/** Returns all steps of a party. The late writes belong to no party, and are listed with the head, whether that is up or down. */
 export function partySteps(model: Model, party: Party, store: Store): Step[] {
   if (party.machine === 'operator' && !model.features.includes('sweeper')) return [];
   const noEffects = { sends: 0n, orders: [], violated: [], settles: [] };
@@ -240,7 +244,7 @@ function legReacts(model: Model, before: LegReaction, event: Typed): LegReaction
   return { leg: transition.to, sends };
 }
 
-/** The steps that a leg can take while the head is up. Events that the leg ignores are left out. */
+/** Returns the steps that a leg can take while the head is up. Events that the leg ignores are left out. */
 export function legSteps(model: Model, leg: number): LegStep[] {
   const offer = (events: readonly Typed[], receives: Messages, isFault: boolean): LegStep[] =>
     events
@@ -256,7 +260,7 @@ function reachesLeg(order: string, isRequired: boolean): boolean {
   return order === 'DRIVE.OPTIONAL' ? !isRequired : isRequired;
 }
 
-/** What the orders of one step of the head make of one leg. */
+/** Returns the leg's state and messages after it has carried out the orders of one step of the head. */
 export function obey(model: Model, leg: number, isRequired: boolean, orders: readonly string[]): LegReaction {
   let reaction: LegReaction = { leg, sends: 0n };
   for (const order of orders) {

@@ -1,4 +1,6 @@
-// Reads a file of transition tables, and rejects a damaged one. The format is docs/tables.schema.json.
+// `readTables` turns the parsed JSON of a file of transition tables into typed tables, and throws `DamagedFile` if the file is damaged. The
+// format is docs/tables.schema.json. The checker imports no library, so small readers do the validation. Each reader gets a value and
+// `where`, which is the value's path in the file for the error message.
 import { isDeepStrictEqual } from 'node:util';
 
 /** The file is not a well-formed file of tables. */
@@ -10,7 +12,7 @@ export class DamagedFile extends Error {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** An event, a message or an observation. */
+/** This is an event, a message or an observation. */
 export type Typed = Fields & { readonly type: string };
 export type Value = 'COMMIT' | 'ABORT';
 
@@ -25,7 +27,7 @@ export type Output =
   | { readonly type: 'unknown'; readonly name: string };
 
 interface Transition {
-  /** The place of the transition in the file. */
+  /** This is the path of the transition in the file. */
   readonly where: string;
   readonly to: number;
   readonly outputs: readonly Output[];
@@ -44,6 +46,10 @@ export interface Table {
   readonly states: readonly State[];
 }
 
+/**
+ * The head may get `event` if the required children that have one of `tags` meet the `quantifier`. The other fields add conditions: some
+ * required child has each tag of `needs`, enough of them have a tag of `least`, and each optional child has one of `optionalTags`.
+ */
 export interface Fold {
   readonly event: Typed;
   readonly tags: readonly string[];

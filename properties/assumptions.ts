@@ -1,11 +1,14 @@
-/** What each assumption of a property says, for `finality explain`. A1 to A3 are checked, so they are properties. */
+/**
+ * This file states each assumption that a property may make, for `finality explain`. The assumptions A1 to A3 are missing here, because
+ * they are checked as properties. The texts call the specification's ambiguities AMB-nn.
+ */
 import type { AssumptionId } from './property.ts';
 
 export interface Assumption {
   readonly statement: string;
-  /** The clause that states it. Null if it is our own. */
+  /** This is the clause that states the assumption. It is null if this project has added the assumption. */
   readonly clause: string | null;
-  /** The options of `finality verify` under which it does not hold. */
+  /** These are the options of `finality verify` under which the assumption does not hold. */
   readonly droppedBy: string;
 }
 

@@ -47,7 +47,7 @@ const CLAIM_OF: Readonly<Record<CompositePropertyId, ClaimName>> = {
   T2: 'closure',
 };
 
-/** Undefined if the property is not about composites. */
+/** Returns undefined if the property is not about composites. */
 export const claimOf = (id: PropertyId): ClaimName | undefined =>
   (CLAIM_OF as Partial<Record<PropertyId, ClaimName>>)[id];
 
@@ -63,11 +63,11 @@ const REPLACED_BY_CLAIMS: ReadonlySet<AssumptionId> = new Set([
 ]);
 
 interface DraftWithClaims {
-  /** What the author's file says. A built-in draft has no file. */
+  /** `written` is the content of the author's draft file. A built-in draft has no file. */
   readonly written?: { readonly claims?: readonly ClaimName[] };
 }
 
-/** The assumptions under which a draft must keep a property, or `not claimed` if the draft does not have to. */
+/** Returns the assumptions under which a draft must keep a property, or `not claimed` if the draft does not have to keep it. */
 export function assumptionsUnder(
   { id, assumptions }: Property,
   draft: DraftWithClaims,

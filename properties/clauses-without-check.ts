@@ -1,16 +1,25 @@
-/** Clauses that no property, lint rule or vector checks, each with the reason. */
+/**
+ * This file lists the clauses that no property, lint rule or test vector checks, each with the reason. So a reader of the coverage of
+ * clauses can tell a deliberate gap from a forgotten one. The reasons cite mutations (M-nn), ambiguities (AMB-nn), and correct schedules
+ * that no property may flag (N-nn). `finality explain ID` prints each of these.
+ */
 import type { ClauseId } from '../model/registry/clauses.ts';
 
-/** The first part of a clause's id, which names its document. */
+/** The first part of a clause's id names its document: the Internet-Draft on composites, or the text on the delegation gate or on sagas. */
 export type DocumentPrefix = 'CEF' | 'GATE' | 'SAGA';
 
 export interface WithoutCheck {
   /**
-   * `definition`: a name or a scope, which cannot be broken. `permission`: every behaviour is allowed. `reader`: input
-   * that breaks the clause is refused when it is read. `environment`: the engines assume it or produce it. `wire`:
-   * needs an implementation under test. `code`: the document's printed code repeats or varies what is checked under
-   * another id. `testing`: obliges those who test, and this tool does what it asks. `shown`: obliges those
-   * who show a saga to people or agents, and `finality saga` does what it asks.
+   * The kind says why the clause needs no check:
+   *
+   * - `definition`: the clause gives a name or a scope, and cannot be violated.
+   * - `permission`: the clause allows every behaviour.
+   * - `reader`: input that violates the clause is refused when it is read.
+   * - `environment`: the simulator and the model checker assume or produce what the clause says.
+   * - `wire`: only the messages of a real implementation could show a violation.
+   * - `code`: the document's printed code repeats or varies what is checked under another id.
+   * - `testing`: the clause obliges those who test, and this tool does what it asks.
+   * - `shown`: the clause obliges those who show a saga to people or agents, and `finality saga` does what it asks.
    */
   readonly kind: 'definition' | 'permission' | 'reader' | 'environment' | 'wire' | 'code' | 'testing' | 'shown';
   readonly why: string;

@@ -1,11 +1,11 @@
 /**
- * Fills in the `cause` of each observation, which is the `seq` of the observation that led to it, if a trace does not
- * say so. Only obvious causes are added: a message that arrives was sent, and an answer of the log was asked for. Of
- * several messages that are alike, the latest counts.
+ * A recorded trace often does not say which observation has caused which, and a sequence diagram needs that for its arrows. This file fills
+ * in the `cause` of an observation, which is the `seq` of the observation that led to it. It adds only obvious causes: a message that
+ * arrives was sent, and an answer of the log was asked for. Of several messages that are alike, the latest counts.
  */
 import { childOf, type Observation } from '../model/observation.ts';
 
-/** `trace`: observations, in order. Causes that it states stay as they are. */
+/** `trace` must be in order. A cause that the trace already states stays as it is. */
 export function withCauses(trace: readonly Observation[]): readonly Observation[] {
   const latest = new Map<string, number>();
   return trace.map((each) => {
@@ -17,7 +17,7 @@ export function withCauses(trace: readonly Observation[]): readonly Observation[
   });
 }
 
-/** Names the message that a party sends here. The other party receives one of the same name. */
+/** Names the message that a party sends in this observation. `receivedBy` must give the same name to the arrival of that message. */
 function sentBy(observation: Observation): string | undefined {
   const about = childOf(observation) ?? '';
   switch (observation.type) {

@@ -1,4 +1,4 @@
-/** Names for the error codes with which the Internet-Draft lets a party refuse a handle or report trouble. */
+/** These constants name the error codes with which the Internet-Draft lets a party refuse a handle or report trouble. */
 
 /** The act that is pending at the sink is not the act that the handle was issued for. */
 export const ACT_MISMATCH = 'EF-023';

@@ -61,8 +61,8 @@ const KINDS: Readonly<Partial<Record<ObservationType, TimelineEvent['kind']>>> =
   'target.changed': 'fault',
 };
 
-/** The observations that are the response to a call of another party. */
-const ANSWERS: ReadonlySet<ObservationType> = new Set([
+/** These observations are the response to a call of another party. */
+const RESPONSES: ReadonlySet<ObservationType> = new Set([
   'compensation.answered',
   'cancel.refused',
   'call.answered',
@@ -70,14 +70,14 @@ const ANSWERS: ReadonlySet<ObservationType> = new Set([
   'inverse.answered',
 ]);
 
-/** The call of a sink to its provider, such as a bank, that has caused each of these effects. */
+/** For each of these effects, this names the call of a sink to its provider, such as a bank, that has caused the effect. */
 const PROVIDER_CALLS: Readonly<Partial<Record<ObservationType, TimelineEvent['providerCall']>>> = {
   reserved: 'reserve',
   posted: 'post',
   dropped: 'release',
 };
 
-/** What a diagram needs to know of a call that the observation ends: to another party, to a provider or to the log. */
+/** If the observation ends a call to another party, to a provider or to the log, this returns what a diagram needs for that call's arrow. */
 export function callEndedBy(
   observation: Observation,
 ): Pick<TimelineEvent, 'reply' | 'providerCall' | 'wrote' | 'read'> {
@@ -92,7 +92,7 @@ export function callEndedBy(
   const isAtCaller = observation.role === 'coordinator' || observation.role === 'delegator';
   /** A bounce is the news that a confirmed refund has failed later. It responds to no open call. */
   const isBounce = observation.type === 'inverse.answered' && observation.bounced === true;
-  return ANSWERS.has(observation.type) && !isAtCaller && !isBounce ? { reply: 'arrives' } : {};
+  return RESPONSES.has(observation.type) && !isAtCaller && !isBounce ? { reply: 'arrives' } : {};
 }
 
 /**
@@ -104,7 +104,7 @@ const START_OF_NOTE = /^(?:is (?:called|read|told)|has the task|waits for|answer
 export const isNote = (observation: Observation): boolean =>
   observation.type === 'fault' && START_OF_NOTE.test(observation.fault);
 
-/** `isReaction`: another party has caused the observation. `next`: the observation after it. */
+/** `isReaction` says that another party has caused the observation, and `next` is the observation after it in the trace. */
 export function kindOf(
   observation: Observation,
   { isReaction, next }: { readonly isReaction: boolean; readonly next: Observation | undefined },
@@ -115,8 +115,6 @@ export function kindOf(
   return KINDS[observation.type] ?? (isReaction ? 'message' : 'other');
 }
 
-/**
- * `released` is a child's report, and `dropped` is the real effect. If both are there, only the second is drawn as one.
- */
+/** `released` is a child's report, and `dropped` is the real effect. If the trace has both, only `dropped` is drawn as an effect. */
 const isReportBeforeEffect = ({ type, party }: Observation, next: Observation | undefined): boolean =>
   type === 'released' && next?.type === 'dropped' && next.party === party;

@@ -11,12 +11,12 @@ import { delegationWords } from './delegation/steps.ts';
 import type { StepForm } from './results/step-grammar.ts';
 import { sagaWords } from './saga/words.ts';
 
-/** Whether the observation is about the run as a whole. Its phrase is then a full sentence that names no party. */
+/** Returns whether the observation is about the run as a whole. Its phrase is then a full sentence that names no party. */
 export const isOfAll = ({ type, role }: Observation): boolean =>
   ENDS.has(type) || (type === 'stepped' && role === 'engine');
 const ENDS: ReadonlySet<ObservationType> = new Set(['run.ended', 'task.ended', 'protocol.ended']);
 
-/** Whether the phrase tells of an `event` at the party or of a `fault` that it suffers. Undefined if the party acts. */
+/** Returns whether the phrase describes an `event` at the party or a `fault` that the party suffers, or undefined if the party acts. */
 export function formOf(observation: Observation): StepForm | undefined {
   switch (observation.type) {
     case 'timer.fired':
@@ -36,7 +36,7 @@ export function formOf(observation: Observation): StepForm | undefined {
   }
 }
 
-/** The phrases of a whole trace. They can say more than `eventWords`, since a request tells what its reply is about. */
+/** Returns the phrase of each observation of a trace. A phrase here can say more than `eventWords`, since a request shows what its reply is about. */
 export function traceWords(trace: readonly Observation[]): readonly string[] {
   const attempts = new Map<string, string | undefined>();
   return trace.map((observation, index) => {
@@ -66,7 +66,7 @@ function whyCommitIsRefused({ composite, role }: Observation, earlier: readonly 
 
 export const eventWords = (observation: Observation): string => wordsOf(observation, undefined);
 
-/** `attempted`: the value of the party's latest write, if that is known. */
+/** `attempted` is the value of the party's latest write to the log, if that is known. */
 function wordsOf(observation: Observation, attempted: string | undefined): string {
   const child = childOf(observation) ?? 'a child';
   switch (observation.type) {
@@ -74,7 +74,7 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
       return `begins ${observation.children.map((each) => each.child).join(', ')} as one composite`;
     case 'prepare.sent':
       return `asks ${child} to prepare`;
-    /** `truth` is the oracle's verification of the handle: `ok`, or the error code that is due. */
+    /** `truth` is the result of the harness's own verification of the handle: `ok`, or the error code that the child ought to answer. */
     case 'prepare.received':
       return observation.truth === 'ok'
         ? 'is asked to prepare'
@@ -152,7 +152,7 @@ function wordsOf(observation: Observation, attempted: string | undefined): strin
       return 'refuses to undo through a used handle';
     case 'bound.passed':
       return BOUND_WORDS[observation.bound];
-    /** A party of a user's own protocol takes an event. A coordinator does so in its notes about one participant. */
+    /** A party of a user's own protocol handles an event. A coordinator may do so in the state machine that it keeps for one participant. */
     case 'moved':
       return observation.child === undefined || observation.role === 'child'
         ? `takes ${observation.event}, now "${observation.state}"`

@@ -56,13 +56,13 @@ export function keepsBudget(trace: Trace): boolean {
   return hasCompleted || isAcknowledged || isWrittenOff;
 }
 
-/** For each required child, the events at that child. */
+/** Returns, for each required child, the events at that child. */
 function requiredChildren(trace: Trace): readonly Trace[] {
   const listed = trace.find((event) => event.type === 'composite.issued')?.children ?? [];
   return listed.filter(({ required }) => required).map(({ child }) => trace.filter(({ party }) => party === child));
 }
 
-/** The value that the log has last written to its register, or last answered. Only a faulty log has a second register. */
+/** Returns the value that the log has last written to its register, or last answered. Only a faulty log has a second register. */
 function lastValueOfLog(trace: Trace): Observation['value'] {
   const isWrite = ({ type, register }: Observation): boolean => type === 'log.effective' && register === undefined;
   return trace.findLast((event) => isWrite(event) || isAnswerWithDecision(event))?.value;
@@ -78,7 +78,7 @@ function has(trace: Trace, type: Observation['type']): boolean {
   return trace.some((event) => event.type === type);
 }
 
-/** The events before the first one of this type, or all events if there is none. */
+/** Returns the events before the first one of this type, or all events if there is none. */
 function before(trace: Trace, type: Observation['type']): Trace {
   const first = trace.findIndex((event) => event.type === type);
   return first < 0 ? trace : trace.slice(0, first);

@@ -1,6 +1,8 @@
 /**
- * Judges one composite from its observations, one at a time and without tables, for recorded logs and for explanations.
- * Memory is one small state per property and child, independent of the length of the trace.
+ * `CompositeJudge` runs the monitors of a list of properties over the observations of one composite, task or saga. The check of recorded
+ * logs and the timelines of reports use it. It keeps one small state for each property and child, however long the trace is.
+ *
+ * The simulator and the model checker run the same monitors as tables (`compiled/`). A test demands that both ways give the same verdicts.
  */
 import { childOf, type Observation, type ObservationOf, type ObservationType } from '../model/observation.ts';
 import {
@@ -17,60 +19,60 @@ import type { PropertyTally } from './results/verdict.ts';
 
 type ListedChild = ObservationOf<'composite.issued'>['children'][number];
 
-/** A child's standing is how it belongs to the composite. An `unprepared` child is required, but cannot reserve. */
-const standingIn = ({ required, unprepared }: ListedChild): Standing =>
+/** Returns how a listed child belongs to the composite. An `unprepared` child is required, but cannot reserve. */
+const membershipIn = ({ required, unprepared }: ListedChild): Standing =>
   !required ? 'optional' : unprepared === true ? 'unprepared' : 'required';
 
 /**
- * The progress of one property in one composite. Created when the property first looks at an observation, because there
- * may be many composites.
+ * This is the progress of one property in one composite. It is created only when the property first reads an observation, because there may
+ * be many composites.
  */
-interface Cell {
-  /** The monitor's state for the composite, and for each child that has left the initial state. */
+interface PropertyProgress {
+  /** These are the monitor's global state, and its local state for each child that has left the initial state. */
   whole: unknown;
   children: ReadonlyMap<string, unknown> & Pick<Map<string, unknown>, 'set'>;
   violations: number;
   exercised: number;
-  /** How many observations have allowed both verdicts. */
+  /** This counts the observations that have allowed both verdicts. */
   unjudged: number;
-  /** If no verdict was possible: the lines and fields that would have allowed one. */
+  /** These are the lines and fields that would have allowed a verdict at those observations. */
   lacks: readonly string[];
-  /** The observation that completed the first violation. */
+  /** This is the observation that has completed the first violation. */
   first: Observation | undefined;
   reason: Reason | undefined;
 }
 
 /**
- * Which properties of a list look at each type of observation. Most look at few types, and one list judges many
+ * For each type of observation, this has the indexes of the properties that read it. It is cached, since one list of properties checks many
  * composites.
  */
-type Observers = Readonly<Partial<Record<ObservationType, readonly number[]>>>;
+type ReadersByType = Readonly<Partial<Record<ObservationType, readonly number[]>>>;
 
-const knownObservers = new WeakMap<readonly Property[], Observers>();
-const knownMonitors = new WeakMap<Judgement, WeakMap<readonly Property[], readonly Monitor<unknown, unknown>[]>>();
+const cachedReaders = new WeakMap<readonly Property[], ReadersByType>();
+const cachedMonitors = new WeakMap<Judgement, WeakMap<readonly Property[], readonly Monitor<unknown, unknown>[]>>();
 
-/** Monitors have no state of their own, so composites with the same judgement share them. */
-function monitorsOf(properties: readonly Property[], judgement: Judgement): readonly Monitor<unknown, unknown>[] {
+/** Monitors have no state of their own, so composites with the same settings share them. */
+function monitorsOf(properties: readonly Property[], settings: Judgement): readonly Monitor<unknown, unknown>[] {
   const byList =
-    knownMonitors.get(judgement) ?? new WeakMap<readonly Property[], readonly Monitor<unknown, unknown>[]>();
-  knownMonitors.set(judgement, byList);
-  const monitors = byList.get(properties) ?? properties.map((property) => property.monitor(judgement));
+    cachedMonitors.get(settings) ?? new WeakMap<readonly Property[], readonly Monitor<unknown, unknown>[]>();
+  cachedMonitors.set(settings, byList);
+  const monitors = byList.get(properties) ?? properties.map((property) => property.monitor(settings));
   byList.set(properties, monitors);
   return monitors;
 }
 
-function observersAmong(properties: readonly Property[]): Observers {
-  const before = knownObservers.get(properties);
+function readersAmong(properties: readonly Property[]): ReadersByType {
+  const before = cachedReaders.get(properties);
   if (before !== undefined) return before;
-  const observers: Partial<Record<ObservationType, number[]>> = {};
+  const readers: Partial<Record<ObservationType, number[]>> = {};
   for (const [index, { observes }] of properties.entries())
     for (const type of new Set(observes)) {
-      const all = observers[type] ?? [];
-      observers[type] = all;
+      const all = readers[type] ?? [];
+      readers[type] = all;
       all.push(index);
     }
-  knownObservers.set(properties, observers);
-  return observers;
+  cachedReaders.set(properties, readers);
+  return readers;
 }
 
 export interface JudgedProperty {
@@ -83,16 +85,16 @@ export interface JudgedProperty {
 export class CompositeJudge {
   private readonly properties: readonly Property[];
   private readonly monitors: readonly Monitor<unknown, unknown>[];
-  private readonly observers: Observers;
-  private readonly cells: (Cell | undefined)[] = [];
-  /** The standing of each listed child, once the composite has been issued. */
+  private readonly readers: ReadersByType;
+  private readonly progresses: (PropertyProgress | undefined)[] = [];
+  /** This says how each listed child belongs to the composite. It is undefined until the composite has been issued. */
   private listed: ReadonlyMap<string, Standing> | undefined;
 
-  /** `judgement` has the monitors' settings: who wrote the trace, and which reading of the protocol applies. */
-  constructor(properties: readonly Property[], judgement: Judgement) {
-    this.observers = observersAmong(properties);
+  /** The settings say who has written the trace, and which reading of the protocol applies. */
+  constructor(properties: readonly Property[], settings: Judgement) {
+    this.readers = readersAmong(properties);
     this.properties = properties;
-    this.monitors = monitorsOf(properties, judgement);
+    this.monitors = monitorsOf(properties, settings);
   }
 
   /**
@@ -100,53 +102,53 @@ export class CompositeJudge {
    */
   observe(observation: Observation): readonly PropertyId[] {
     if (observation.type === 'composite.issued' && this.listed === undefined) {
-      this.listed = new Map(observation.children.map((each) => [each.child, standingIn(each)]));
+      this.listed = new Map(observation.children.map((each) => [each.child, membershipIn(each)]));
     }
     const { type } = observation;
     const child = childOf(observation);
-    const standing = this.standingOf(child);
+    const membership = this.membershipOf(child);
     const broken: PropertyId[] = [];
-    for (const index of this.observers[type] ?? []) {
+    for (const index of this.readers[type] ?? []) {
       const property = this.properties[index] as Property;
-      const hasState = isInScope(property, standing);
-      if (!hasState && !looksAt(property, type, standing)) continue;
+      const hasState = isInScope(property, membership);
+      if (!hasState && !looksAt(property, type, membership)) continue;
       const monitor = this.monitors[index] as Monitor<unknown, unknown>;
-      const cell = this.cells[index] ?? newCell(monitor);
-      this.cells[index] = cell;
-      if (cell.first !== undefined) continue;
+      const progress = this.progresses[index] ?? newProgress(monitor);
+      this.progresses[index] = progress;
+      if (progress.first !== undefined) continue;
       const name = hasState ? child : undefined;
       const before =
-        name === undefined || cell.children === NO_CHILDREN
+        name === undefined || progress.children === NO_CHILDREN
           ? monitor.child
-          : (cell.children.get(name) ?? monitor.child);
-      const step = monitor.step(cell.whole, before, observation, standing);
-      cell.whole = step.whole;
+          : (progress.children.get(name) ?? monitor.child);
+      const step = monitor.step(progress.whole, before, observation, membership);
+      progress.whole = step.whole;
       if (name !== undefined && step.child !== before) {
-        if (cell.children === NO_CHILDREN) cell.children = new Map();
-        cell.children.set(name, step.child);
+        if (progress.children === NO_CHILDREN) progress.children = new Map();
+        progress.children.set(name, step.child);
       }
-      if (step.exercised === true) cell.exercised++;
+      if (step.exercised === true) progress.exercised++;
       if (step.unjudged === true) {
-        cell.unjudged++;
+        progress.unjudged++;
         const { lacks } = step;
-        if (lacks !== undefined && !cell.lacks.includes(lacks)) cell.lacks = [...cell.lacks, lacks];
+        if (lacks !== undefined && !progress.lacks.includes(lacks)) progress.lacks = [...progress.lacks, lacks];
       }
       if (step.violated !== true) continue;
-      cell.violations++;
-      cell.first = observation;
-      cell.reason = step.reason;
+      progress.violations++;
+      progress.first = observation;
+      progress.reason = step.reason;
       broken.push(property.id);
     }
     return broken;
   }
 
-  /** Why the property was violated, if its monitor has said so. */
+  /** Returns why the property was violated, if its monitor has given a reason. */
   reasonOf(property: PropertyId): Reason | undefined {
-    return this.cells[this.properties.findIndex(({ id }) => id === property)]?.reason;
+    return this.progresses[this.properties.findIndex(({ id }) => id === property)]?.reason;
   }
 
   /** Until the composite has been issued, every child counts as required. */
-  private standingOf(child: string | undefined): Standing {
+  private membershipOf(child: string | undefined): Standing {
     if (child === undefined) return 'none';
     return this.listed === undefined ? 'required' : (this.listed.get(child) ?? 'unlisted');
   }
@@ -154,20 +156,18 @@ export class CompositeJudge {
   results(): readonly JudgedProperty[] {
     return this.properties.map(({ id }, index) => {
       const { violations, exercised, unjudged, lacks, first } =
-        this.cells[index] ?? newCell(this.monitors[index] as Monitor<unknown, unknown>);
+        this.progresses[index] ?? newProgress(this.monitors[index] as Monitor<unknown, unknown>);
       return { id, tally: { violations, exercised, unjudged }, lacks, first };
     });
   }
 
-  /**
-   * Like `results`, for a trace that has ended: a claim that no later line has confirmed leaves its property unjudged.
-   */
+  /** Returns the results for a trace that has ended. A property is then also unjudged if its monitor still waits for a confirming line. */
   resultsAtEnd(): readonly JudgedProperty[] {
     return this.results().map((result, index) => {
-      const cell = this.cells[index];
-      if (cell === undefined || cell.first !== undefined) return result;
+      const progress = this.progresses[index];
+      if (progress === undefined || progress.first !== undefined) return result;
       /** A monitor's `doubt` names the missing line if its verdict is still open. */
-      const doubt = this.monitors[index]?.doubt?.(cell.whole, cell.children);
+      const doubt = this.monitors[index]?.doubt?.(progress.whole, progress.children);
       if (doubt === undefined) return result;
       const tally = { ...result.tally, unjudged: result.tally.unjudged + 1 };
       return { ...result, tally, lacks: [...result.lacks, doubt] };
@@ -175,10 +175,10 @@ export class CompositeJudge {
   }
 }
 
-/** All new cells share this map, so it is never written to. A cell gets its own when a child's state first changes. */
-const NO_CHILDREN: Cell['children'] = new Map<string, unknown>();
+/** Every new `PropertyProgress` shares this map, so it must never be written to. Each gets its own map when a child's state first changes. */
+const NO_CHILDREN: PropertyProgress['children'] = new Map<string, unknown>();
 
-const newCell = ({ whole }: Monitor<unknown, unknown>): Cell => ({
+const newProgress = ({ whole }: Monitor<unknown, unknown>): PropertyProgress => ({
   whole,
   children: NO_CHILDREN,
   violations: 0,

@@ -1,21 +1,21 @@
 /**
- * Shortens a timeline that is too long to be kept to its last events. Several fields of a timeline are indexes of
- * events, and so are shifted, or dropped with their event: each event's `cause`, the `witnesses` that show the
- * violation, the point of no return (`noReturn`), and the event at which another draft diverges (`parting`).
+ * This file cuts a timeline that is too long down to its last events. Several fields of a timeline are indexes of events, so they are
+ * shifted, or dropped with their event: each event's `cause`, the `witnesses` that show the violation, the point of no return (`noReturn`),
+ * and the event at which another draft diverges (`parting`).
  */
 import type { Timeline, TimelineEvent } from './results/timeline.ts';
 
-/** Keeps `most` events. The first of them says which states and verdicts there were by then. */
+/** Keeps the last `most` events. The first kept event also gets all states and verdicts that the dropped events have set. */
 export function lastEvents(timeline: Timeline, most: number): Timeline {
   const { events, witnesses, omitted, noReturn, parting, ...rest } = timeline;
   const from = events.length - most;
   if (from <= 0) return timeline;
   const kept = events.slice(from).map(({ cause, ...event }, index): TimelineEvent => {
-    const isLeft = cause !== undefined && cause >= from;
+    const isCauseKept = cause !== undefined && cause >= from;
     return {
       ...event,
-      ...(isLeft ? { cause: cause - from } : {}),
-      ...(index === 0 ? soFar(events.slice(0, from + 1)) : {}),
+      ...(isCauseKept ? { cause: cause - from } : {}),
+      ...(index === 0 ? latestStatesAndVerdicts(events.slice(0, from + 1)) : {}),
     };
   });
   return {
@@ -23,13 +23,13 @@ export function lastEvents(timeline: Timeline, most: number): Timeline {
     events: kept,
     omitted: omitted + from,
     witnesses: witnesses.filter((place) => place >= from).map((place) => place - from),
-    ...pointAfter(noReturn, from),
+    ...shiftedPointOfNoReturn(noReturn, from),
     ...(parting === undefined || parting.event < from ? {} : { parting: { ...parting, event: parting.event - from } }),
   };
 }
 
-/** The latest state of each party and the latest verdict of each property. */
-function soFar(events: readonly TimelineEvent[]): Pick<TimelineEvent, 'states' | 'verdicts'> {
+/** Returns the latest state of each party and the latest verdict of each property. */
+function latestStatesAndVerdicts(events: readonly TimelineEvent[]): Pick<TimelineEvent, 'states' | 'verdicts'> {
   const states = new Map(events.flatMap((each) => each.states ?? []));
   const verdicts = new Map(events.flatMap((each) => each.verdicts ?? []));
   return {
@@ -38,7 +38,7 @@ function soFar(events: readonly TimelineEvent[]): Pick<TimelineEvent, 'states' |
   };
 }
 
-function pointAfter(noReturn: Timeline['noReturn'], from: number): Pick<Timeline, 'noReturn'> {
+function shiftedPointOfNoReturn(noReturn: Timeline['noReturn'], from: number): Pick<Timeline, 'noReturn'> {
   if (noReturn === undefined) return {};
   /** This form has no index, and only says why no such point is known. */
   if ('unknown' in noReturn) return { noReturn };

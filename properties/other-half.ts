@@ -1,19 +1,22 @@
-/** The two observations that show a violation: the one that completes it, and the other half. */
+/**
+ * A report shows a violation as two observations: the one that completes the violation, and an earlier one that it contradicts, its
+ * *counterpart*. For example, if book loses its reservation after pay has posted, then pay's post is the counterpart.
+ */
 import type { Observation } from '../model/observation.ts';
 import type { Property } from './property.ts';
 
-/** The latest in `before` that can be the other half. One that was taken back since is it only if there is no other. */
+/** Returns the latest counterpart in `before`. One that was undone since, such as a reversed effect, is taken only if there is no other. */
 export function otherHalfOf(
   { counterpart, standsAfter }: Property,
   completing: Observation,
   before: readonly Observation[],
 ): Observation | undefined {
-  const halves = before.filter((each) => counterpart(completing, each));
-  const stands = standsAfter && halves.findLast((each) => standsAfter(each, before.slice(before.indexOf(each) + 1)));
-  return stands ?? halves.at(-1);
+  const counterparts = before.filter((each) => counterpart(completing, each));
+  const stillInForce = standsAfter && counterparts.findLast((each) => standsAfter(each, before.slice(before.indexOf(each) + 1)));
+  return stillInForce ?? counterparts.at(-1);
 }
 
-/** The other half, if there is one in the same act, and the last observation of `cut`, which completes the violation. */
+/** `cut` is a trace that ends with the violation. This returns its last observation, after the counterpart if the same composite has one. */
 export function halvesOf(property: Property | undefined, cut: readonly Observation[]): readonly Observation[] {
   const completing = cut.at(-1);
   if (completing === undefined) return [];

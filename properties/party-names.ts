@@ -1,10 +1,10 @@
 /**
- * The names that a protocol gives its parties. Traces and failure files keep "coordinator" and "participant 1", so a
- * stored failure still replays after a party is renamed.
+ * The author of a protocol may give its parties names, such as "bank", which this file puts into the texts of a report. Traces and failure
+ * files keep "coordinator" and "participant 1", so a stored failure still replays after a party is renamed.
  */
 import type { Timeline } from './results/timeline.ts';
 
-/** By the name in the trace. */
+/** This maps a party's name in the trace to the name that the author has given it. */
 export type PartyNames = Readonly<Record<string, string>>;
 
 /** An author's own sentence may speak of "the coordinator", and stays as it is. */

@@ -1,4 +1,4 @@
-/** Sets of properties of any size: one bit for each, by its index among the properties of a system. */
+/** A `PropertySet` is a bit set of any size. Bit i stands for the property with the index i among the properties of a system. */
 export type PropertySet = bigint;
 
 export const NO_PROPERTIES: PropertySet = 0n;
@@ -9,7 +9,7 @@ export const hasProperty = (set: PropertySet, index: number): boolean => ((set >
 
 export const propertySet = (indexes: readonly number[]): PropertySet => indexes.reduce(withProperty, NO_PROPERTIES);
 
-/** The indexes in a set, in ascending order. */
+/** Returns the indexes in a set, in ascending order. */
 export function indexesIn(set: PropertySet): readonly number[] {
   const indexes: number[] = [];
   for (let rest = set, index = 0; rest !== NO_PROPERTIES; rest >>= 1n, index++)

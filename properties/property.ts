@@ -1,11 +1,12 @@
 /**
- * Defines what a property is: a rule, the clauses that it comes from, the assumptions under which it must hold, and a
- * monitor that checks it.
+ * This file defines what a property is: a rule, the clauses that it comes from, the assumptions under which it must hold, and a monitor
+ * that checks it.
  *
- * A monitor is a pure reducer over observations. It keeps one small state for the composite as a whole and one for each
- * child, and a step sees only the whole and the child that the observation is about. So a monitor cannot tell children
- * apart, its states can be numbered and compiled to tables, and the same object judges a simulated run, an exhaustive
- * search, a vendor's process and a recorded log. States are plain JSON values.
+ * A monitor is a pure reducer over observations. It keeps one small *global state* for the composite (`whole`), and one *local state* for
+ * each child (`child`). A step sees only the global state and the local state of the child that the observation is about. So a monitor
+ * cannot tell children apart, its states can be numbered and compiled to tables, and the same object checks a simulated run, an exhaustive
+ * search, a vendor's process and a recorded log. States must be plain JSON values. The package exports the type `Monitor`, so its fields
+ * keep their names.
  */
 
 import type { Switches } from '../model/composite/switches.ts';
@@ -14,10 +15,7 @@ import type { Observation, ObservationType } from '../model/observation.ts';
 import type { SagaPropertyName } from '../model/saga/property-names.ts';
 import type { Reason } from './results/reasons/index.ts';
 
-/**
- * The properties of a composite. `DELEGATION_PROPERTY_NAMES` has those of a delegated task, `SAGA_PROPERTY_NAMES` those
- * of a saga.
- */
+/** These are the properties of a composite. `DELEGATION_PROPERTY_NAMES` and `SAGA_PROPERTY_NAMES` list those of a delegated task and of a saga. */
 export const PROPERTY_IDS = [
   'T1',
   'NoSplit',
@@ -57,7 +55,7 @@ export type PropertyId = CompositePropertyId | DelegationPropertyName | SagaProp
 /** The author of a protocol may give its properties any names. The empty brand keeps the known ids in completions. */
 type OwnPropertyId = string & { readonly own?: never };
 
-/** What a property may assume. `assumptions.ts` states each in full. */
+/** A property may make these assumptions. `assumptions.ts` states each in full. */
 export type AssumptionId =
   /** After COMMIT, every required child is able to post. */
   | 'A4'
@@ -79,7 +77,7 @@ export type AssumptionId =
   /** There is a log that every child can ask (CEF-LOG-08). */
   | 'a log decides';
 
-/** How the child that an observation is about belongs to the composite. */
+/** This says how the child that an observation is about belongs to the composite. */
 export type Standing =
   /** The composite needs the child's effect, and the child can prepare. */
   | 'required'
@@ -91,23 +89,23 @@ export type Standing =
   /** The observation is about no child. */
   | 'none';
 
-/** Who has written a trace, and so what the trace may leave out. */
+/** The source of a trace decides what the trace may leave out. */
 export type Witness =
-  /** Our own machines, which show everything and report their real state. */
+  /** Our own state machines have written the trace. They show everything, and report their real state. */
   | 'model'
-  /** Our test harness around a real program. It sees all real effects, but the program's reports may be false. */
+  /** Our test harness has written the trace around a real program. It sees all real effects, but the program's reports may be false. */
   | 'harness'
-  /** A real system in its own log files, in which any line may be missing. */
+  /** A real system has written the trace into its own log files, in which any line may be missing. */
   | 'recorder';
 
-/** What a monitor must know about the trace, and about the variant of the protocol that it judges. */
+/** These settings tell a monitor about the trace, and about the variant of the protocol that it checks. */
 export interface Judgement {
   readonly witness: Witness;
   /** The trace omits nothing, so a missing alert or answer is a violation. A trace file states this in its header. */
   readonly isComplete: boolean;
   /** An empty log counts as ABORT, so aborts are not recorded: two-phase commit with presumed abort. */
   readonly presumedAbort: boolean;
-  /** For each ambiguity of the specification, the reading that the parties are held to. */
+  /** For each ambiguity of the specification, this has the reading that the parties must follow. */
   readonly readings: Switches;
 }
 
@@ -115,54 +113,54 @@ export function judgementFor(readings: Switches, witness: Witness = 'model'): Ju
   return { witness, isComplete: witness === 'model', presumedAbort: false, readings };
 }
 
-/** The result of one step of a monitor: the next states, and what the observation means for the verdict. */
-export interface Step<Whole, Child> {
-  readonly whole: Whole;
-  readonly child: Child;
+/** One step of a monitor returns the next global and local states, and what the observation means for the verdict. */
+export interface Step<GlobalState, LocalState> {
+  readonly whole: GlobalState;
+  readonly child: LocalState;
   /** The situation came up in which a wrong implementation would have been noticed. */
   readonly exercised?: boolean | undefined;
   readonly violated?: boolean | undefined;
-  /** If `violated`: why, if more is known than the rule. */
+  /** This says why the property is violated, if more is known than its rule. */
   readonly reason?: Reason | undefined;
   /** The observations allow both verdicts (a moment known only as an interval, or a run that was cut short). */
   readonly unjudged?: boolean | undefined;
-  /** If `unjudged`: the line or field that would have allowed a verdict. */
+  /** If the step is `unjudged`, this names the line or field that would have allowed a verdict. */
   readonly lacks?: string | undefined;
 }
 
-export interface Monitor<Whole, Child> {
-  /** The initial states of the composite, and of each child. */
-  readonly whole: Whole;
-  readonly child: Child;
-  /** A text that is equal exactly for equal states of the whole, if one is much shorter than their JSON. */
-  keyOfWhole?(whole: Whole): string;
+export interface Monitor<GlobalState, LocalState> {
+  /** These are the initial global state, and the initial local state of each child. */
+  readonly whole: GlobalState;
+  readonly child: LocalState;
+  /** Returns a string that is equal only for equal global states. A monitor has this only if such a string is much shorter than the state's JSON. */
+  keyOfWhole?(whole: GlobalState): string;
   /** `child` is the state of the child that the observation is about, or the initial state if there is none. */
-  step(whole: Whole, child: Child, observation: Observation, standing: Standing): Step<Whole, Child>;
+  step(whole: GlobalState, child: LocalState, observation: Observation, membership: Standing): Step<GlobalState, LocalState>;
   /**
-   * Is asked at the end of a recorded trace. If the verdict is still open, for example because a party's report was
-   * never confirmed, it names the line that would settle it.
+   * This is called at the end of a recorded trace. If the verdict is still open, for example because a party's report was never confirmed,
+   * it returns the line that would settle the verdict.
    */
-  readonly doubt?: (whole: Whole, children: ReadonlyMap<string, Child>) => string | undefined;
+  readonly doubt?: (whole: GlobalState, children: ReadonlyMap<string, LocalState>) => string | undefined;
 }
 
 export interface Property {
   readonly id: PropertyId;
-  /** The rule in one sentence. */
+  /** This states the rule in one sentence. */
   readonly rule: string;
   readonly clauses: readonly string[];
   readonly assumptions: readonly AssumptionId[];
   readonly kind: 'safety' | 'liveness';
-  /** The children that the monitor follows: the required ones that can prepare, all required ones, or all children. */
+  /** The monitor follows these children: the required ones that can prepare (`promising`), all `required` ones, or all `listed` ones. */
   readonly scope: 'promising' | 'required' | 'listed';
   /** Only a composite with two children that promise, or with two that post, can exercise the property. */
   readonly occasion?: 'two promises' | 'two effects';
-  /** In words: when this property counts as exercised. */
+  /** This says in words when the property counts as exercised. */
   readonly exercisedWhen: string;
   readonly observes: readonly ObservationType[];
   readonly monitor: (judgement: Judgement) => Monitor<unknown, unknown>;
-  /** A report shows two observations: the violating one, and an earlier one that it contradicts. This selects those. */
+  /** A report shows two observations: the violating one, and an earlier one that it contradicts. This returns whether `earlier` can be that one. */
   readonly counterpart: (violating: Observation, earlier: Observation) => boolean;
-  /** Whether such a counterpart is still in force after `later` observations. If absent, it always is. */
+  /** Returns whether such a counterpart is still in force after the `later` observations. If this is absent, it always is. */
   readonly standsAfter?: (earlier: Observation, later: readonly Observation[]) => boolean;
 }
 
@@ -174,29 +172,29 @@ const ABOUT_THE_LOG: ReadonlySet<ObservationType> = new Set([
 ]);
 
 /**
- * Whether a property looks at an observation. Of a child outside its scope it sees only the accesses to the log, since
- * those tell what the log holds.
+ * Returns whether a property's monitor reads an observation. Of a child outside its scope it reads only the accesses to the log, since
+ * those show what the log holds.
  */
-export function looksAt(property: Property, type: ObservationType, standing: Standing): boolean {
+export function looksAt(property: Property, type: ObservationType, membership: Standing): boolean {
   if (!property.observes.includes(type)) return false;
-  return isInScope(property, standing) || ABOUT_THE_LOG.has(type);
+  return isInScope(property, membership) || ABOUT_THE_LOG.has(type);
 }
 
-/** Whether the child of an observation has its own state for a property. */
-export function isInScope({ scope }: Pick<Property, 'scope'>, standing: Standing): boolean {
+/** Returns whether the property's monitor keeps a local state for such a child. */
+export function isInScope({ scope }: Pick<Property, 'scope'>, membership: Standing): boolean {
   switch (scope) {
     case 'listed':
       return true;
     case 'required':
-      return standing === 'required' || standing === 'unprepared' || standing === 'none';
+      return membership === 'required' || membership === 'unprepared' || membership === 'none';
     case 'promising':
-      return standing === 'required' || standing === 'none';
+      return membership === 'required' || membership === 'none';
   }
 }
 
 /** Checks the state types of a monitor at its definition, and erases them for the engines. */
-export function defineProperty<Whole, Child>(
-  property: Omit<Property, 'monitor'> & { readonly monitor: (judgement: Judgement) => Monitor<Whole, Child> },
+export function defineProperty<GlobalState, LocalState>(
+  property: Omit<Property, 'monitor'> & { readonly monitor: (judgement: Judgement) => Monitor<GlobalState, LocalState> },
 ): Property {
   return property as unknown as Property;
 }

@@ -11,21 +11,21 @@ import { childOf, type Observation } from '../model/observation.ts';
 import { opensDelegationStep, reachedBy } from './delegation/steps.ts';
 import { calledBy, opensSagaStep } from './saga/words.ts';
 
-/** The step that a party is in. What the same party does next belongs to it. */
+/** A party is in the middle of this step, so the party's next observation may still belong to it. */
 interface OpenStep {
-  /** The composite and the party. */
+  /** The key names the composite and the party. */
   readonly key: string;
-  /** False after a read, which becomes a step only through what the party does about it. */
+  /** This is false after a read, which becomes a step only through what the party does about it. */
   readonly isCounted: boolean;
   readonly isRestart?: true;
 }
 
-/** For each registry step, in order, the index in `trace` of the observation that stands for it. */
+/** Returns, for each registry step in order, the index in `trace` of the observation that stands for that step. */
 export function registrySteps(trace: readonly Observation[]): readonly number[] {
   const steps: number[] = [];
-  /** Per composite and party: index of a read of EMPTY that was not followed by a CAS yet. */
+  /** For each composite and party, this has the index of a read of EMPTY that no CAS has followed yet. */
   const emptyReads = new Map<string, number>();
-  /** Per composite, child and value: indexes of decisions that were sent and have not been received. */
+  /** For each composite, child and value, this has the indexes of the decisions that were sent and not yet received. */
   const sent = new Map<string, readonly number[]>();
   let openStep: OpenStep | undefined;
   for (const [index, observation] of trace.entries()) {
@@ -106,7 +106,7 @@ export function registrySteps(trace: readonly Observation[]): readonly number[] 
         steps.push(index);
         openStep = undefined;
         break;
-      /** An operator's act on a sink or handle; the sink's reaction is part of this step. */
+      /** The sink's reaction to an operator's act or to a revocation is a part of the same step. */
       case 'operator.act':
       case 'revoked': {
         steps.push(index);
@@ -134,12 +134,13 @@ export function registrySteps(trace: readonly Observation[]): readonly number[] 
 }
 
 /**
- * A step as an arrow between parties. `to` is null if no other party is reached, or if the message may have been lost.
- * The engine is no party of a diagram, so its observations are drawn at the party that they are about.
+ * Returns the arrow by which a diagram shows a step. `to` is null if no other party is reached, or if the message may have been lost. The
+ * engine that runs the parties has no column in a diagram, so its observations are drawn at the party that they are about.
  */
 export function arrowOf(observation: Observation): { readonly from: string; readonly to: string | null } {
   const { party } = observation;
   const child = childOf(observation) ?? null;
+  /** `reachedBy` knows the arrows of a delegated task, and `calledBy` those of a saga. Both return undefined for other observations. */
   const reachedInTask = reachedBy(observation);
   const reached = reachedInTask === undefined ? calledBy(observation) : reachedInTask;
   if (reached !== undefined) return { from: party, to: reached };

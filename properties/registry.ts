@@ -1,4 +1,7 @@
-/** All properties, in the order in which they are printed. The type requires an entry for every name. */
+/**
+ * This file collects all built-in properties, so that the engines and the reports can list them and look them up by id. Each list is in the
+ * order in which reports print it. `BY_ID` needs an entry for every id of `PROPERTY_IDS` and of the lists of names in `model/`.
+ */
 import { DELEGATION_PROPERTY_NAMES, WIRE_PROPERTY_NAMES } from '../model/delegation/property-names.ts';
 import type { TestedSide } from '../model/delegation/wire-observations.ts';
 import { SAGA_PROPERTY_NAMES } from '../model/saga/property-names.ts';
@@ -156,10 +159,10 @@ const BY_ID: Readonly<Record<PropertyId, Property>> = {
   JRN,
 };
 
-/** The properties of a composite. */
+/** These are the properties of a composite. */
 export const PROPERTIES: readonly Property[] = PROPERTY_IDS.map((id) => BY_ID[id]);
 
-/** The properties of a delegated task. */
+/** These are the properties of a delegated task. */
 export const DELEGATION_PROPERTIES: readonly Property[] = DELEGATION_PROPERTY_NAMES.map((id) => BY_ID[id]);
 
 const withWire = (side: TestedSide): readonly Property[] => [
@@ -167,16 +170,16 @@ const withWire = (side: TestedSide): readonly Property[] => [
   ...WIRE_PROPERTY_NAMES[side].map((id) => BY_ID[id]),
 ];
 
-/** The properties of a delegated task of which one side is seen over A2A. */
+/** If one side of a delegated task is a real program, it must keep the same properties, and also those about its A2A messages. */
 export const TESTED_PROPERTIES: Readonly<Record<TestedSide, readonly Property[]>> = {
   delegator: withWire('delegator'),
   agent: withWire('agent'),
 };
 
-/** The properties of a saga. */
+/** These are the properties of a saga. */
 export const SAGA_PROPERTIES: readonly Property[] = SAGA_PROPERTY_NAMES.map((id) => BY_ID[id]);
 
-/** Of ours. Those of a protocol of one's own are with its system. */
+/** Returns a built-in property, or throws. The properties of a user's own protocol are kept with that protocol, and not here. */
 export function property(id: PropertyId): Property {
   const found = BY_ID[id];
   if (found === undefined) throw new RangeError(`no property ${id}`);
@@ -187,5 +190,5 @@ export function isPropertyId(id: string): id is PropertyId {
   return Object.hasOwn(BY_ID, id);
 }
 
-/** The properties of all documents. */
+/** These are the properties of composites, delegated tasks and sagas together. */
 export const ALL_PROPERTIES: readonly Property[] = Object.values(BY_ID);

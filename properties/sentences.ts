@@ -8,16 +8,16 @@ import { arrowOf, registrySteps } from './registry-steps.ts';
 import type { ScheduleStep } from './results/result.ts';
 import { stepText } from './results/step-grammar.ts';
 
-/** `isAmongSeveral`: the run has several composites, so the sentence names the party's own, as "pay in C17". */
+/** `isAmongSeveral` says that the run has several composites. The sentence then names the party's composite, as in "pay in C17". */
 export function sentence(observation: Observation, isAmongSeveral = false, words = eventWords(observation)): string {
   const isAboutWholeRun = isOfAll(observation);
   if (isAboutWholeRun) return words;
-  /** What the engine observes, such as an injected fault, is told of the party that it concerns. */
+  /** What the engine observes, such as an injected fault, is ascribed to the party that it concerns. */
   const party = observation.party === 'engine' ? (childOf(observation) ?? 'coordinator') : observation.party;
   return stepText(isAmongSeveral ? `${party} in ${observation.composite}` : party, words, formOf(observation));
 }
 
-/** One line for each registry step, which is one party's reaction to one event. */
+/** Returns one line for each registry step, which is one party's reaction to one event. */
 export function scheduleOf(trace: readonly Observation[], isAmongSeveral = false): readonly ScheduleStep[] {
   const words = traceWords(trace);
   return registrySteps(trace).map((step) => {
@@ -61,8 +61,8 @@ export function scheduleWithOutcomes(trace: readonly Observation[]): readonly Sc
 }
 
 /**
- * The lines "first: …" and "then: …" of a violation. `trace` ends with the violating observation. `when` gives the time
- * of an observation in words, if the run has a clock.
+ * Returns the lines "first: …" and "then: …" of a violation. `trace` ends with the violating observation. `when` gives the time of an
+ * observation in words, if the run has a clock.
  */
 export function seenIn(
   property: Property,

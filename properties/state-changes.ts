@@ -1,17 +1,19 @@
 /**
- * At which event each party changes its state. An engine knows the states of its machines after every step, and a step
- * can show several events: the change belongs to the first one that the machine itself says after all that it reacts to.
+ * A sequence diagram shows at which event each party changes its state, and `timeline.ts` asks this file for those events. An engine knows
+ * the states of its machines only after each step, and one step can have several observations. The change is then placed at the party's
+ * first reaction after the step's last stimulus. For example, in the step `timer.fired`, `log.invoked`, the child changes its state at
+ * `log.invoked`.
  */
 import type { Observation, ObservationType } from '../model/observation.ts';
 
-/** The states after a step, by party. */
+/** `states` has the state of each party after one step of the engine. */
 export interface StatesAfter {
-  /** `seq` of the first observation after the step. */
+  /** This is the `seq` of the first observation after the step. */
   readonly to: number;
   readonly states: ReadonlyMap<string, string>;
 }
 
-/** What an engine says about a party before the party's machine reacts to it. */
+/** An engine makes these observations about a party before the party's machine reacts. */
 const STIMULI: ReadonlySet<ObservationType> = new Set([
   'timer.fired',
   'log.answered',
@@ -27,7 +29,7 @@ const STIMULI: ReadonlySet<ObservationType> = new Set([
   'bound.passed',
 ]);
 
-/** Per observation: the parties that change their state there. `nameOf`: the party that an observation is about. */
+/** Returns, for each observation, the parties that change their state there. `nameOf` returns the party that an observation is about. */
 export function changesAt(
   trace: readonly Observation[],
   steps: readonly StatesAfter[],
@@ -36,19 +38,19 @@ export function changesAt(
   const changes = trace.map(() => new Map<string, string>());
   const known = new Map<string, string>();
   let from = 0;
-  /** Changes during steps that showed nothing: they are seen at the next event. */
-  let unseen = new Map<string, string>();
+  /** These changes come from steps without any observation, so they are shown at the next observation. */
+  let postponed = new Map<string, string>();
   for (const { to, states } of steps) {
     const changed = [...states].filter(([party, state]) => known.get(party) !== state);
     for (const [party, state] of changed) known.set(party, state);
     let end = from;
     while (end < trace.length && (trace[end] as Observation).seq < to) end++;
     if (end === from) {
-      unseen = new Map([...unseen, ...changed]);
+      postponed = new Map([...postponed, ...changed]);
       continue;
     }
-    for (const [party, state] of unseen) changes[from]?.set(party, state);
-    unseen = new Map();
+    for (const [party, state] of postponed) changes[from]?.set(party, state);
+    postponed = new Map();
     const shown = trace.slice(from, end);
     for (const [party, state] of changed) {
       const isOwn = (each: Observation) => nameOf(each) === party;
@@ -59,6 +61,6 @@ export function changesAt(
     }
     from = end;
   }
-  for (const [party, state] of unseen) changes[from]?.set(party, state);
+  for (const [party, state] of postponed) changes[from]?.set(party, state);
   return changes;
 }

@@ -1,38 +1,39 @@
 /**
- * The states of the parties as their observations tell them, where no machine is known: in recorded traces, and in traces
- * for other tools.
+ * This file derives the states of the parties from their observations alone. For example, a child is PREPARED after `prepared`, and DOWN
+ * after `crashed`. That serves recorded traces and the export to other tools, where no state machine is known. `state-changes.ts` does the
+ * same job for an engine that knows its machines.
  */
 import { childOf, type Observation, type ObservationType } from '../model/observation.ts';
 
-/** The state of a child that has not voted yet. */
+/** This is the state of a child that has not voted yet. */
 export const FRESH = 'FRESH';
 
-const BECOMES: Partial<Readonly<Record<ObservationType, string>>> = {
+const STATE_AFTER: Partial<Readonly<Record<ObservationType, string>>> = {
   prepared: 'PREPARED',
   held: 'HOLD',
   rejected: 'REJECTED',
   posted: 'POSTED',
   dropped: 'DROPPED',
   'cannot.post': 'CANNOT_POST',
-  /** Of a saga. */
+  /** The last two are states of a saga's step. */
   'step.committed': 'COMMITTED',
   'inverse.committed': 'REVERSED',
 };
 
-/** The state of a child after an observation about it. Undefined if the observation does not tell. */
+/** Returns the state of a child after an observation about it, or undefined if the observation does not show the state. */
 export function childAfter({ type }: Observation, before: string | undefined): string | undefined {
   if (type === 'hold.left') return before === 'HOLD' ? 'PREPARED' : undefined;
-  return BECOMES[type];
+  return STATE_AFTER[type];
 }
 
-/** Per observation: the parties that are in another state from there on. `log`: the party that is the decision log. */
+/** Returns, for each observation, the parties that are in another state from there on. `log` is the name of the decision log's party. */
 export function changesInWords(trace: readonly Observation[], log: string): readonly ReadonlyMap<string, string>[] {
   const known = new Map<string, string>();
-  /** Of the parties that are down: the state that they come back to. */
-  const kept = new Map<string, string>();
-  /** What the log holds is learned from its answers only if no write was seen. */
+  /** For each party that has crashed, this has the state to which the party returns at its restart. */
+  const stateBeforeCrash = new Map<string, string>();
+  /** The log's value is derived from its answers only if the trace shows no write. */
   const showsWrites = trace.some(({ type }) => type === 'log.effective');
-  const toldBy = (observation: Observation): readonly (readonly [string, string | undefined])[] => {
+  const statesShownBy = (observation: Observation): readonly (readonly [string, string | undefined])[] => {
     const { party } = observation;
     switch (observation.type) {
       case 'composite.issued':
@@ -44,10 +45,10 @@ export function changesInWords(trace: readonly Observation[], log: string): read
           ? []
           : [[log, observation.value]];
       case 'crashed':
-        kept.set(party, known.get(party) ?? 'UP');
+        stateBeforeCrash.set(party, known.get(party) ?? 'UP');
         return [[party, 'DOWN']];
       case 'restarted':
-        return [[party, kept.get(party) ?? 'UP']];
+        return [[party, stateBeforeCrash.get(party) ?? 'UP']];
       case 'receipt':
       case 'declared':
       case 'saga.closed':
@@ -73,7 +74,7 @@ export function changesInWords(trace: readonly Observation[], log: string): read
   };
   return trace.map((observation) => {
     const changes = new Map<string, string>();
-    for (const [party, state] of toldBy(observation)) {
+    for (const [party, state] of statesShownBy(observation)) {
       if (state === undefined || known.get(party) === state) continue;
       changes.set(party, state);
       known.set(party, state);

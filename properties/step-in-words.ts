@@ -1,4 +1,7 @@
-/** One step of a party in the words of a diagram: what it does, without what only repeats or prepares that. */
+/**
+ * This file describes one step of a party in a line of text. A step has several observations, and the line leaves out those that only
+ * repeat or prepare another. For example, `log.invoked`, `log.effective` and `log.answered` become "writes ABORT: won".
+ */
 import { childOf, type Observation, type ObservationType } from '../model/observation.ts';
 import { formOf, traceWords } from './event-words.ts';
 import type { StepForm } from './results/step-grammar.ts';
@@ -15,32 +18,32 @@ const DETAILS: ReadonlySet<ObservationType> = new Set([
 export interface StepInWords {
   readonly role: Observation['role'];
   readonly party: string;
-  /** Each thing that it does. `text` lists them. */
+  /** There is one phrase for each thing that the party does. `text` joins the phrases. */
   readonly phrases: readonly string[];
   readonly text: string;
-  /** Whether the text tells of an `event` at the party or of a `fault` that it suffers. Undefined if the party acts. */
+  /** This says whether the text describes an `event` at the party or a `fault` that the party suffers. It is undefined if the party acts. */
   readonly form: StepForm | undefined;
 }
 
-/** Of what was observed in a step, what a reader asks for. All of it is of one party. */
-export function toldOf(said: readonly Observation[]): readonly Observation[] {
-  const essential = said.filter(({ type }) => !DETAILS.has(type));
-  const told = essential.length > 0 ? essential : said;
-  return told.filter(({ party }) => party === told[0]?.party);
+/** Returns the observations of a step that matter to a reader. All of them belong to one party. */
+export function toldOf(observed: readonly Observation[]): readonly Observation[] {
+  const essential = observed.filter(({ type }) => !DETAILS.has(type));
+  const candidates = essential.length > 0 ? essential : observed;
+  return candidates.filter(({ party }) => party === candidates[0]?.party);
 }
 
-/** `said`: what was observed in the step. Undefined if that is nothing. `before`: the trace up to the step. */
+/** `observed` has the observations of the step, and `before` is the trace up to the step. A step without observations gives undefined. */
 export function stepInWords(
-  said: readonly Observation[],
+  observed: readonly Observation[],
   before: readonly Observation[] = [],
 ): StepInWords | undefined {
-  const own = toldOf(said);
-  const [first] = own;
+  const essentials = toldOf(observed);
+  const [first] = essentials;
   if (first === undefined) return undefined;
   /** A request to the log needs no phrase if its answer follows, since the answer's phrase tells both. */
   const isAnswered = (index: number): boolean =>
-    own[index]?.type === 'log.invoked' && own[index + 1]?.type === 'log.answered';
-  const words = traceWords([...before, ...own]).slice(before.length);
+    essentials[index]?.type === 'log.invoked' && essentials[index + 1]?.type === 'log.answered';
+  const words = traceWords([...before, ...essentials]).slice(before.length);
   const phrases = [...new Set(words.filter((_, index) => !isAnswered(index)))];
   const party = first.role === 'engine' ? (childOf(first) ?? 'coordinator') : first.party;
   return { role: first.role, party, phrases, text: phrases.join('; '), form: formOf(first) };

@@ -1,7 +1,9 @@
 /**
- * The words of an observation in the failure file of an exploration. They are part of that format: a replay picks the outcome
- * of a step by them, the file's id is a digest of them, and the explorer's links number the steps in their order. So they stay
- * as they were released, and this file has every case that reports word differently.
+ * This file gives each observation the phrase that it has in a failure file of the model checker. These phrases are a part of that file
+ * format: a replay picks the outcome of a step by them, the file's id is a digest of them, and the links of `finality explore` number the
+ * steps in their order. So they must stay as they were released.
+ *
+ * The cases here are those that reports (`event-words.ts`) have since reworded. For any other, `storedWords` uses the report's phrase.
  */
 import { childOf, type Observation, type ObservationOf } from '../model/observation.ts';
 import { eventWords } from './event-words.ts';

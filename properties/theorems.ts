@@ -1,15 +1,18 @@
-/** What the source of each family of drafts claims. An author who changes a rule on purpose wants these to survive. */
+/**
+ * This file lists the main claims of each of the three source texts, with the property that checks each claim. When an author changes a
+ * rule on purpose, `finality compare` reports whether these claims still hold.
+ */
 import type { PropertyId } from './property.ts';
 
 export interface Theorem {
-  /** As a report calls it. */
+  /** A report calls the claim by this name. */
   readonly name: string;
   readonly statement: string;
-  /** The property that checks it. */
+  /** This property checks the claim. */
   readonly property: PropertyId;
-  /** It is claimed although the coordinator lies. */
+  /** The claim must hold even if the coordinator lies. */
   readonly coordinator?: 'dishonest';
-  /** It forbids a step that may lead to harm. A run that breaks it need not show any. */
+  /** The claim forbids a step that may lead to damage, so a run that violates the claim need not show any damage. */
   readonly isPrecaution?: true;
 }
 
@@ -43,7 +46,7 @@ export const COMPOSITE_THEOREMS = {
   },
 } as const satisfies Record<string, Theorem>;
 
-/** The harm of these is no less than that of a split, so a comparison reports a new violation as a broken claim. */
+/** A violation of these is as harmful as a split, so a comparison reports a new violation as a broken claim. */
 export const FURTHER_CLAIMS: readonly Theorem[] = [
   { name: 'No double post', statement: 'a child posts at most once, and undoes at most once', property: 'DUP' },
   { name: 'No false receipt', statement: 'a composite receipt is true when it is issued', property: 'RCPT' },
@@ -62,7 +65,10 @@ export const TASK_THEOREMS = {
     property: 'GATE-TIMEOUT',
     isPrecaution: true,
   },
-  /** The two above go by what has reached the delegator, so they survive a signed statement that is untrue. This one goes by the effects. */
+  /**
+   * The two claims above depend on what has reached the delegator, so they hold even after a false signed statement. This one checks the
+   * real effects.
+   */
   noLeak: {
     name: 'No leak',
     statement: 'no budget is free while an effect of its canceled task is neither reversed nor written off',

@@ -5,9 +5,9 @@ import type { Timeline } from './results/timeline.ts';
 
 export interface Parties {
   readonly parties: readonly Pick<Timeline['parties'][number], 'name' | 'role'>[];
-  /** The party at which an observation is drawn. */
+  /** Returns the party at which an observation is drawn. */
   readonly nameOf: (observation: Observation) => string;
-  /** The name of the party that is the decision log. */
+  /** This is the name of the party that is the decision log. */
   readonly log: string;
 }
 

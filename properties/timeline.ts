@@ -21,14 +21,14 @@ import { partiesOf } from './timeline-parties.ts';
 
 export interface TimelineOptions {
   readonly properties: readonly Property[];
-  /** The monitors' settings: who wrote the trace, and which reading of the protocol applies. */
+  /** These settings tell the monitors who has written the trace, and which reading of the protocol applies. */
   readonly judgement: Judgement;
   readonly clock: Timeline['clock'];
-  /** The observations that the diagram marks, because they show the violation together. The last one completes it. */
+  /** The diagram marks these observations, because they show the violation together. The last one completes the violation. */
   readonly witnesses: readonly Observation[];
-  /** The parties' state machines, if an engine knows them. Otherwise the states are derived from the observations. */
+  /** An engine passes the parties' state machines here. Without them, the states are derived from the observations. */
   readonly machines?: Machines;
-  /** By the `seq` of an observation: what has triggered the step that begins there, in the engine's words. */
+  /** This maps the `seq` of an observation to what has triggered the step that begins there, in the engine's words. */
   readonly reasons?: ReadonlyMap<number, string>;
 }
 
@@ -37,11 +37,11 @@ export interface Machines {
   readonly chartOf: (party: string) => TimelineChart | undefined;
 }
 
-/** `trace`: the observations of one composite, in order. */
+/** `trace` has the observations of one composite, in order. */
 export function timelineOf(trace: readonly Observation[], options: TimelineOptions): Timeline {
   const { properties, clock, witnesses, machines, reasons: triggers } = options;
   const { parties, nameOf, log } = partiesOf(trace);
-  /** The index of a party, or -1. */
+  /** Returns the index of a party, or -1. */
   const partyAt = (name: string): number => parties.findIndex((each) => each.name === name);
   const newStates = machines === undefined ? changesInWords(trace, log) : changesAt(trace, machines.steps, nameOf);
   const { newVerdicts, violationReasons } = judgeTrace(trace, options);
@@ -60,8 +60,8 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
     const cause = observation.cause === undefined ? undefined : places.get(observation.cause);
     const origin = cause === undefined ? undefined : trace[cause];
     const isReaction = origin !== undefined && nameOf(origin) !== nameOf(observation);
-    const remark = remarkOn(observation, triggers?.get(observation.seq), { hasCause: cause !== undefined });
-    /** A short printout has only the registry steps, the harness's notes, and messages that a user's draft adds. */
+    const triggerNote = triggerNoteOf(observation, triggers?.get(observation.seq), { hasCause: cause !== undefined });
+    /** A short printout has only the registry steps (each party's reaction to one event), the harness's notes, and messages that a draft adds. */
     const isDetail = !steps.has(place) && !isNote(observation) && !isAddedMessage(observation);
     const states = [...(newStates[place] ?? [])].flatMap(([name, state]): readonly [number, string][] =>
       partyAt(name) < 0 ? [] : [[partyAt(name), state]],
@@ -72,7 +72,7 @@ export function timelineOf(trace: readonly Observation[], options: TimelineOptio
       at: clock === 'steps' ? place : observation.at,
       party: partyAt(nameOf(observation)),
       kind: kindOf(observation, { isReaction, next: trace[place + 1] }),
-      text: `${words[place]}${remark === undefined ? '' : ` (${remark})`}`,
+      text: `${words[place]}${triggerNote === undefined ? '' : ` (${triggerNote})`}`,
       ...(form === undefined ? {} : { form }),
       ...(cause === undefined ? {} : { cause }),
       ...otherPartyOf(observation, partyAt),
@@ -127,7 +127,7 @@ function judgeTrace(trace: readonly Observation[], { properties, judgement }: Ti
   return { newVerdicts, violationReasons };
 }
 
-/** The party that the event draws a line to: the log that answers, or the receiver of a message that gets lost. */
+/** Returns the party that the event draws a line to: the log that answers, or the receiver of a message that gets lost. */
 function otherPartyOf(
   observation: Observation,
   partyAt: (name: string) => number,
@@ -156,8 +156,8 @@ const NEED_A_CAUSE: ReadonlySet<ObservationType> = new Set([
  */
 const NAMED_TRIGGER = /^(.+): (?:coordinator|(?:notes of )?participant \d+)$/;
 
-/** The words in brackets after an event's text, which say what has triggered the event. */
-function remarkOn(
+/** Returns the words in brackets after an event's text, which say what has triggered the event. */
+function triggerNoteOf(
   { type }: Observation,
   trigger: string | undefined,
   { hasCause }: { readonly hasCause: boolean },
@@ -166,7 +166,7 @@ function remarkOn(
   return authorsName ?? (!hasCause && NEED_A_CAUSE.has(type) ? trigger : undefined);
 }
 
-/** The timeline of a counterexample. `trace` ends with the violation of `property`, whose composite alone is shown. */
+/** Returns the timeline of a counterexample. `trace` ends with the violation of `property`, and only the violating composite is shown. */
 export function violationTimeline(
   trace: readonly Observation[],
   { property, ...options }: Omit<TimelineOptions, 'witnesses'> & { readonly property: Property | undefined },

@@ -1,6 +1,7 @@
 /**
- * This file turns the monitor of one property into a transition table. States are numbered as they are met, and the number 0 is the
- * initial state. The monitor's own function computes each transition when it is first needed, and the table remembers the result.
+ * This file turns the monitor of one property into a transition table. A monitor has a global state for the composite (`whole`), and a
+ * local state for each child (`child`). States are numbered as they are met, and the number 0 is the initial state. The monitor's own
+ * function computes each transition when it is first needed, and the table remembers the result.
  */
 import { ABSENT, IntMap } from '../int-tables.ts';
 import { type Judgement, looksAt, type Monitor, type Property } from '../property.ts';
@@ -12,7 +13,7 @@ import {
   monitorTransition,
 } from './monitor-transition.ts';
 
-/** `addLetter` returns this for a letter that the monitor does not read. */
+/** `addObservation` returns this for an observation that the monitor does not read. */
 export const IGNORED_LETTER = -1;
 
 /** A monitor's states are plain JSON values, and equal values get the same number. */
@@ -45,28 +46,28 @@ export class CompiledMonitor {
   private readonly monitor: Monitor<unknown, unknown>;
   private readonly globals: StateNumbers;
   private readonly locals: StateNumbers;
-  /** The key of a transition is the global state, the local state and the letter. */
+  /** The key of a transition is the global state, the local state and the observation id. */
   private readonly transitions = new IntMap();
-  private letterCount = 0;
+  private observationCount = 0;
 
-  /** The judgement tells the monitor which switches the draft has. */
-  constructor(property: Property, judgement: Judgement) {
+  /** The settings tell the monitor who has written the trace, and which switches the draft has. */
+  constructor(property: Property, settings: Judgement) {
     this.property = property;
-    this.monitor = property.monitor(judgement);
+    this.monitor = property.monitor(settings);
     this.globals = new StateNumbers(this.monitor.whole, MAX_GLOBAL_STATES, this.monitor.keyOfWhole);
     this.locals = new StateNumbers(this.monitor.child, MAX_LOCAL_STATES);
   }
 
-  /** Gives a new letter a number in this monitor's own alphabet. The caller keeps that number for `step`. */
+  /** Gives a new observation an id that is valid only for this monitor. The caller keeps that id for `step`. */
   addLetter({ body, about }: Letter): number {
-    return looksAt(this.property, body.type, standingOf(about)) ? this.letterCount++ : IGNORED_LETTER;
+    return looksAt(this.property, body.type, standingOf(about)) ? this.observationCount++ : IGNORED_LETTER;
   }
 
-  /** `letterNumber` is what `addLetter` has returned for `letter`. The letter itself is read only if the transition is new. */
-  step(global: number, local: number, letterNumber: number, letter: Letter): MonitorTransition {
-    const known = this.transitions.get(global, local, letterNumber);
+  /** `observationId` is what `addObservation` has returned for `observation`. The observation itself is read only if the transition is new. */
+  step(global: number, local: number, observationId: number, observation: Letter): MonitorTransition {
+    const known = this.transitions.get(global, local, observationId);
     if (known !== ABSENT) return known;
-    return this.transitions.set(global, local, letterNumber, this.compute(global, local, letter));
+    return this.transitions.set(global, local, observationId, this.compute(global, local, observation));
   }
 
   /** Returns the states for which these numbers stand. */
@@ -74,10 +75,10 @@ export class CompiledMonitor {
     return [this.globals.states[global], this.locals.states[local]];
   }
 
-  private compute(global: number, local: number, letter: Letter): MonitorTransition {
+  private compute(global: number, local: number, observation: Letter): MonitorTransition {
     const globalState = this.globals.states[global];
     const localState = this.locals.states[local];
-    const step = this.monitor.step(globalState, localState, observationOf(letter), standingOf(letter.about));
+    const step = this.monitor.step(globalState, localState, observationOf(observation), standingOf(observation.about));
     const nextLocal = step.child === localState ? local : this.locals.numberOf(step.child);
     const nextGlobal = step.whole === globalState ? global : this.globals.numberOf(step.whole);
     return monitorTransition(step, nextGlobal, nextLocal);

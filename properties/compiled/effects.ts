@@ -1,6 +1,7 @@
 /**
- * The *effect* of an observation is the verdicts that all monitors give on it. This file numbers the distinct effects, so that a
- * transition of the joint monitor can store its effect as one integer. The number 0 is the effect without any verdict.
+ * A *joint verdict* is what all monitors together say about one observation, such as "T1 is violated, and I1 is exercised". This file
+ * numbers the distinct joint verdicts, so that a transition of the joint monitor can store its verdict as one integer. The number 0 means
+ * that no monitor says anything.
  */
 import { type PropertySet, propertySet } from '../property-set.ts';
 import { EXERCISED, UNJUDGED, type VerdictFlags, VIOLATED } from './monitor-transition.ts';
@@ -16,7 +17,7 @@ export interface Effect {
 
 export const NO_EFFECT = 0;
 
-/** An effect is built up as a string, which serves as its key. Each monitor with a verdict adds two characters: its index and its flags. */
+/** A joint verdict is built up as a string, which serves as its key. Each monitor with a verdict adds two characters: its index and its flags. */
 export type EffectKey = string;
 export const EMPTY_KEY: EffectKey = '';
 
@@ -24,9 +25,9 @@ export const withVerdicts = (key: EffectKey, monitor: number, flags: VerdictFlag
   flags === 0 ? key : key + String.fromCharCode(monitor, flags);
 
 export class Effects {
-  /** The index of an effect in this list is its number. */
+  /** The index of a joint verdict in this list is its number. */
   readonly all: Effect[] = [];
-  /** This has 1 for each effect that violates a property, and 0 for the others, so that a loop can add them up without a branch. */
+  /** This has 1 for each joint verdict that violates a property, and 0 for the others, so that a loop can add them up without a branch. */
   readonly violating: number[] = [];
   private readonly numbersByKey = new Map<EffectKey, number>();
 

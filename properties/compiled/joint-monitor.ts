@@ -21,12 +21,12 @@ const STOPPED = -1;
 /** Runs with many children rarely take a transition twice, so a table of this size is dropped. */
 const MAX_TRANSITIONS = 1 << 21;
 
-/** A reader is one of the monitors that read a certain letter. */
+/** A reader is one of the monitors that read a certain observation. */
 interface Reader {
   readonly monitorIndex: number;
-  /** This is the letter's number in the monitor's own alphabet. */
-  readonly ownLetter: number;
-  /** This is false if the letter is about a child that the property does not cover, such as an optional one. */
+  /** This is the id that the monitor itself has given to the observation. */
+  readonly ownId: number;
+  /** This is false if the observation is about a child that the property does not cover, such as an optional one. */
   readonly hasLocalState: boolean;
 }
 
@@ -35,20 +35,20 @@ const bitOf = (monitorIndex: number): number => 1 << (monitorIndex % 30);
 
 export class JointMonitor {
   readonly monitors: readonly CompiledMonitor[];
-  private readonly effectNumbers = new Effects();
-  /** The index in both lists is the number of an effect. `violating` has 1 if that effect violates a property, and otherwise 0. */
-  readonly effects: Effect[] = this.effectNumbers.all;
-  readonly violating: number[] = this.effectNumbers.violating;
+  private readonly verdictNumbers = new Effects();
+  /** The index in both lists is the number of a joint verdict. `violating` has 1 if that verdict violates a property, and otherwise 0. */
+  readonly effects: Effect[] = this.verdictNumbers.all;
+  readonly violating: number[] = this.verdictNumbers.violating;
 
-  /** To allocate nothing, `step` leaves the next global state in `whole`, the next local state in `child`, and its verdicts in `effect`. */
+  /** To allocate nothing, `step` leaves its results in these three fields. The next call overwrites them. */
   whole = INITIAL_STATE;
   child = INITIAL_STATE;
-  private latestEffect = NO_EFFECT;
+  private latestVerdict = NO_EFFECT;
 
   private globals: StateVectors;
   private locals: StateVectors;
   private readonly transitions = new JointTransitions();
-  private readonly readersByLetter: (readonly Reader[] | undefined)[] = [];
+  private readonly readersByObservationId: (readonly Reader[] | undefined)[] = [];
 
   constructor(monitors: readonly CompiledMonitor[]) {
     this.monitors = monitors;
@@ -57,33 +57,36 @@ export class JointMonitor {
   }
 
   get effect(): Effect {
-    return this.effects[this.latestEffect] as Effect;
+    return this.effects[this.latestVerdict] as Effect;
   }
 
-  /** Steps all monitors. The caller numbers the letters. For a letter about no child, `local` is the initial state. */
-  step(global: number, local: number, letterNumber: number, letter: Letter): void {
+  /** Steps all monitors. The caller gives the observations their ids. For an observation about no child, `local` is the initial state. */
+  step(global: number, local: number, observationId: number, observation: Letter): void {
     const { transitions } = this;
-    let transition = transitions.find(global, local, letterNumber);
-    if (transition === NOT_FOUND) transition = this.compute(global, local, letterNumber, letter);
+    let transition = transitions.find(global, local, observationId);
+    if (transition === NOT_FOUND) transition = this.compute(global, local, observationId, observation);
     this.whole = transitions.nextGlobalOf(transition);
     this.child = transitions.nextLocalOf(transition);
-    this.latestEffect = transitions.effectOf(transition);
+    this.latestVerdict = transitions.effectOf(transition);
   }
 
-  /** Steps over the first `count` records of a run, and writes the effect into each. `observation-records.ts` describes both arrays. */
-  hearAll(records: Int32Array, count: number, states: Int32Array, letters: readonly Letter[]): void {
+  /**
+   * Steps over the first `count` records of a run, and writes the joint verdict into each. `observation-records.ts` describes `records` and
+   * `states`. The index in `observations` is the observation id.
+   */
+  hearAll(records: Int32Array, count: number, states: Int32Array, observations: readonly Letter[]): void {
     const { transitions } = this;
     for (let record = 0; record < RECORD_SIZE * count; record += RECORD_SIZE) {
-      const letter = records[record + LETTER] as number;
+      const observationId = records[record + LETTER] as number;
       const globalSlot = records[record + GLOBAL_SLOT] as number;
       const localSlot = records[record + LOCAL_SLOT] as number;
       const global = states[globalSlot] as number;
       const local = states[localSlot] as number;
-      let transition = transitions.find(global, local, letter);
-      if (transition === NOT_FOUND) transition = this.compute(global, local, letter, letters[letter] as Letter);
+      let transition = transitions.find(global, local, observationId);
+      if (transition === NOT_FOUND) transition = this.compute(global, local, observationId, observations[observationId] as Letter);
       states[globalSlot] = transitions.nextGlobalOf(transition);
       states[localSlot] = transitions.nextLocalOf(transition);
-      // All letters about no child share one dummy slot, which saves a branch. The line above may have overwritten that slot.
+      // All observations about no child share one dummy slot, which saves a branch. The line above may have overwritten that slot.
       states[NO_CHILD_SLOT] = INITIAL_STATE;
       records[record + EFFECT] = transitions.effectOf(transition);
     }
@@ -124,43 +127,43 @@ export class JointMonitor {
     return monitors;
   }
 
-  /** Computes a new transition by stepping each monitor that reads the letter, and adds the transition to the table. */
-  private compute(global: number, local: number, letterNumber: number, letter: Letter): JointTransition {
+  /** Computes a new transition by stepping each monitor that reads the observation, and adds the transition to the table. */
+  private compute(global: number, local: number, observationId: number, observation: Letter): JointTransition {
     // `load` copies a vector into a scratch buffer. The loop changes both buffers, and `numberOfBuffer` then numbers their contents.
     const globalVector = this.globals.load(global);
     const localVector = this.locals.load(local);
-    const readers = this.readersOf(letterNumber, letter);
+    const readers = this.readersOf(observationId, observation);
     let hasGlobalChanged = false;
     let hasLocalChanged = false;
-    let effectKey = EMPTY_KEY;
+    let verdictKey = EMPTY_KEY;
     for (let index = 0; index < readers.length; index++) {
-      const { monitorIndex, ownLetter, hasLocalState } = readers[index] as Reader;
+      const { monitorIndex, ownId, hasLocalState } = readers[index] as Reader;
       const ownGlobal = globalVector[monitorIndex] as number;
       if (ownGlobal === STOPPED) continue;
       const ownLocal = hasLocalState ? (localVector[monitorIndex] as number) : INITIAL_STATE;
-      const transition = (this.monitors[monitorIndex] as CompiledMonitor).step(ownGlobal, ownLocal, ownLetter, letter);
+      const transition = (this.monitors[monitorIndex] as CompiledMonitor).step(ownGlobal, ownLocal, ownId, observation);
       const flags = flagsOf(transition);
       globalVector[monitorIndex] = (flags & VIOLATED) === 0 ? nextGlobal(transition) : STOPPED;
       hasGlobalChanged ||= globalVector[monitorIndex] !== ownGlobal;
-      /** A letter about the whole composite changes no local state. */
-      if (hasLocalState && letter.about !== 'composite' && nextLocal(transition) !== ownLocal) {
+      /** An observation about the composite itself changes no local state. */
+      if (hasLocalState && observation.about !== 'composite' && nextLocal(transition) !== ownLocal) {
         localVector[monitorIndex] = nextLocal(transition);
         hasLocalChanged = true;
       }
-      effectKey = withVerdicts(effectKey, monitorIndex, flags);
+      verdictKey = withVerdicts(verdictKey, monitorIndex, flags);
     }
     const localAfter = hasLocalChanged ? this.locals.numberOfBuffer() : local;
     const globalAfter = hasGlobalChanged ? this.globals.numberOfBuffer() : global;
-    const effect = this.effectNumbers.numberOf(effectKey);
-    return this.transitions.add(global, local, letterNumber, globalAfter, localAfter, effect);
+    const verdict = this.verdictNumbers.numberOf(verdictKey);
+    return this.transitions.add(global, local, observationId, globalAfter, localAfter, verdict);
   }
 
-  private readersOf(letterNumber: number, letter: Letter): readonly Reader[] {
-    this.readersByLetter[letterNumber] ??= this.monitors.flatMap((monitor, monitorIndex) => {
-      const ownLetter = monitor.addLetter(letter);
-      const hasLocalState = isInScope(monitor.property, standingOf(letter.about));
-      return ownLetter === IGNORED_LETTER ? [] : [{ monitorIndex, ownLetter, hasLocalState }];
+  private readersOf(observationId: number, observation: Letter): readonly Reader[] {
+    this.readersByObservationId[observationId] ??= this.monitors.flatMap((monitor, monitorIndex) => {
+      const ownId = monitor.addLetter(observation);
+      const hasLocalState = isInScope(monitor.property, standingOf(observation.about));
+      return ownId === IGNORED_LETTER ? [] : [{ monitorIndex, ownId, hasLocalState }];
     });
-    return this.readersByLetter[letterNumber];
+    return this.readersByObservationId[observationId];
   }
 }

@@ -1,11 +1,11 @@
 /**
  * This is the transition table of the joint monitor, which every observation of every run looks up. It maps a global state, a local state
- * and a letter to the two next states and an effect, all as numbers. Only this file knows how those numbers are packed.
+ * and an observation id to the two next states and a joint verdict, all as numbers. Only this file knows how those numbers are packed.
  *
  * All transitions are in a hash table with open addressing. That table outgrows the processor's cache, so a lookup first tries a small
  * direct-mapped cache of the transitions that were used last. An entry of either is four integers:
  *
- *     global state + 1, or 0 if free | letter and local state | next global state | effect and next local state
+ *     global state + 1, or 0 if free | observation id and local state | next global state | joint verdict and next local state
  */
 
 /** A transition is the offset of its entry in the cache. It is valid only until the next call of `find` or `add`. */
@@ -15,17 +15,17 @@ export const NOT_FOUND: JointTransition = -1;
 /** These are the offsets within an entry, whose first key has the offset 0. */
 const SECOND_KEY = 1;
 const NEXT_GLOBAL = 2;
-const EFFECT_AND_NEXT_LOCAL = 3;
+const VERDICT_AND_NEXT_LOCAL = 3;
 const ENTRY_SIZE = 4;
 const CACHED_ENTRIES = 1 << 13;
 const CACHE_SIZE = ENTRY_SIZE * CACHED_ENTRIES;
 const INITIAL_ENTRIES = 1 << 10;
 const LOCAL_BITS = 12;
 const MAX_LOCAL_STATES = 1 << LOCAL_BITS;
-const MAX_LETTERS = 4096;
-const MAX_EFFECTS = 2 ** (32 - LOCAL_BITS);
+const MAX_OBSERVATION_IDS = 4096;
+const MAX_VERDICTS = 2 ** (32 - LOCAL_BITS);
 
-/** Packs a letter or an effect into one integer with a local state, which gets the lowest bits. */
+/** Packs an observation id or a joint verdict into one integer with a local state, which gets the lowest bits. */
 function withLocal(upperPart: number, local: number): number {
   return (upperPart << LOCAL_BITS) | local;
 }
@@ -53,10 +53,10 @@ export class JointTransitions {
   private table = new Int32Array(ENTRY_SIZE * INITIAL_ENTRIES);
   private readonly cache = new Int32Array(CACHE_SIZE);
 
-  find(global: number, local: number, letter: number): JointTransition {
+  find(global: number, local: number, observationId: number): JointTransition {
     const { cache } = this;
     const firstKey = global + 1;
-    const secondKey = withLocal(letter, local);
+    const secondKey = withLocal(observationId, local);
     const at = hashOf(firstKey, secondKey) & (CACHE_SIZE - ENTRY_SIZE);
     const isCached = cache[at] === firstKey && cache[at + SECOND_KEY] === secondKey;
     return isCached ? at : this.loadIntoCache(at, firstKey, secondKey);
@@ -67,33 +67,33 @@ export class JointTransitions {
   }
 
   nextLocalOf(transition: JointTransition): number {
-    return (this.cache[transition + EFFECT_AND_NEXT_LOCAL] as number) & (MAX_LOCAL_STATES - 1);
+    return (this.cache[transition + VERDICT_AND_NEXT_LOCAL] as number) & (MAX_LOCAL_STATES - 1);
   }
 
   effectOf(transition: JointTransition): number {
-    return (this.cache[transition + EFFECT_AND_NEXT_LOCAL] as number) >>> LOCAL_BITS;
+    return (this.cache[transition + VERDICT_AND_NEXT_LOCAL] as number) >>> LOCAL_BITS;
   }
 
   add(
     global: number,
     local: number,
-    letter: number,
+    observationId: number,
     nextGlobal: number,
     nextLocal: number,
-    effect: number,
+    verdict: number,
   ): JointTransition {
-    if (letter >= MAX_LETTERS) throw new RangeError('more letters than a key has room for');
+    if (observationId >= MAX_OBSERVATION_IDS) throw new RangeError('more letters than a key has room for');
     if (nextLocal >= MAX_LOCAL_STATES) throw new RangeError('more local states than a key has room for');
-    if (effect >= MAX_EFFECTS) throw new RangeError('more effects than a transition has room for');
+    if (verdict >= MAX_VERDICTS) throw new RangeError('more effects than a transition has room for');
     // The table stays at most half full.
     if (++this.count * 2 * ENTRY_SIZE > this.table.length) this.grow();
     const { table } = this;
-    const at = offsetIn(table, global + 1, withLocal(letter, local));
+    const at = offsetIn(table, global + 1, withLocal(observationId, local));
     table[at] = global + 1;
-    table[at + SECOND_KEY] = withLocal(letter, local);
+    table[at + SECOND_KEY] = withLocal(observationId, local);
     table[at + NEXT_GLOBAL] = nextGlobal;
-    table[at + EFFECT_AND_NEXT_LOCAL] = withLocal(effect, nextLocal);
-    return this.find(global, local, letter);
+    table[at + VERDICT_AND_NEXT_LOCAL] = withLocal(verdict, nextLocal);
+    return this.find(global, local, observationId);
   }
 
   clear(): void {

@@ -1,7 +1,7 @@
 /**
- * This file defines the input alphabet of compiled monitors. A *letter* is an observation without its index, its time, and the names of
- * its composite and child. Runs have few different letters, so a table can have a transition for each. A monitor that is compiled must
- * therefore not read the omitted fields.
+ * This file defines the input of compiled monitors. An *abstract observation* is an observation without its index, its time, and the names
+ * of its composite and child, such as "a required child posts". Runs have few different ones, so each gets an id, and a table can have a
+ * transition for each. A monitor that is compiled must therefore not read the omitted fields.
  */
 import type { Role } from '../../model/names.ts';
 import type { Observation, ObservationBody } from '../../model/observation.ts';
@@ -20,20 +20,20 @@ export interface Letter {
   readonly child?: string;
 }
 
-/** Returns the kind of child that a letter is about, in the form that a monitor's step takes. */
+/** Returns the kind of child that an abstract observation is about, in the form that a monitor's step takes. */
 export function standingOf(about: Letter['about']): Standing {
   return about === 'composite' ? 'none' : about;
 }
 
-const observationsByLetter = new WeakMap<Letter, Observation>();
+const fullObservations = new WeakMap<Letter, Observation>();
 
-/** Returns an observation of this letter that a monitor's function can take, with placeholders in the omitted fields. */
-export function observationOf(letter: Letter): Observation {
-  const known = observationsByLetter.get(letter);
+/** Returns a full observation that a monitor's function can take, with placeholders in the omitted fields. */
+export function observationOf(abstracted: Letter): Observation {
+  const known = fullObservations.get(abstracted);
   if (known !== undefined) return known;
-  const { role, body, about, party = role, child = 'child' } = letter;
+  const { role, body, about, party = role, child = 'child' } = abstracted;
   const childField = about === 'composite' ? {} : { child };
   const observation = { ...body, seq: 0, at: 0, composite: 'composite', party, role, ...childField } as Observation;
-  observationsByLetter.set(letter, observation);
+  fullObservations.set(abstracted, observation);
   return observation;
 }

@@ -10,23 +10,23 @@ import type { Observation, ObservationOf } from '../../model/observation.ts';
 import { defineProperty, type Step } from '../property.ts';
 import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
 
-interface Whole {
-  /** The first decision that the trace has shown. */
+interface GlobalState {
+  /** This is the first decision that the trace has shown. */
   readonly decision: Decision | null;
   /** The trace shows every change of the register, so the monitor no longer tracks any CAS. */
   readonly showsChanges: boolean;
   /** A faulty log keeps a second register. An answer may come from that one, and so proves no change. A2 judges it. */
   readonly hasSecondRegister: boolean;
-  /** The parties whose open CAS is late, sorted. A child is in neither list, since it has a state of its own. */
+  /** These are the parties whose open CAS is late, sorted. A child is in neither list, since it has a local state. */
   readonly lateWriters: readonly string[];
   /**
-   * The parties whose last CAS got no answer, sorted. That CAS may have written the decision, and some logs answer its
-   * retry with "won" again. So the next CAS of such a party does not count as late.
+   * These are the parties whose last CAS got no answer, sorted. That CAS may have written the decision, and some logs answer its retry with
+   * "won" again. So the next CAS of such a party does not count as late.
    */
   readonly unansweredWriters: readonly string[];
 }
 
-/** For a child, what the two lists say of other parties. */
+/** A child's local state holds what `lateWriters` and `unansweredWriters` hold for other parties. */
 interface Child {
   readonly cas: 'none' | 'late' | 'unanswered';
 }
@@ -36,7 +36,7 @@ const withMembership = (parties: readonly string[], party: string, isMember: boo
   return isMember ? [...others, party].sort() : others;
 };
 
-function afterChange(whole: Whole, child: Child, change: ObservationOf<'log.effective'>): Step<Whole, Child> {
+function afterChange(whole: GlobalState, child: Child, change: ObservationOf<'log.effective'>): Step<GlobalState, Child> {
   if (isOfSecondRegister(change)) return { whole: { ...whole, hasSecondRegister: true }, child };
   /** To retire an old register is no change of its decision (AMB-23). */
   if (change.value === 'RETIRED') return { whole, child };
@@ -48,7 +48,7 @@ function afterChange(whole: Whole, child: Child, change: ObservationOf<'log.effe
   };
 }
 
-function afterRequest(whole: Whole, child: Child, request: ObservationOf<'log.invoked'>): Step<Whole, Child> {
+function afterRequest(whole: GlobalState, child: Child, request: ObservationOf<'log.invoked'>): Step<GlobalState, Child> {
   const { operation, role, party } = request;
   const isDecided = whole.decision !== null;
   if (operation === 'read' || whole.showsChanges) return { whole, child, exercised: isDecided };
@@ -62,7 +62,7 @@ function afterRequest(whole: Whole, child: Child, request: ObservationOf<'log.in
 }
 
 /** `answer` is an answer of the log, or a certificate of it. */
-function afterAnswer(before: Whole, child: Child, answer: Observation): Step<Whole, Child> {
+function afterAnswer(before: GlobalState, child: Child, answer: Observation): Step<GlobalState, Child> {
   const { role, party } = answer;
   const { decision, showsChanges, hasSecondRegister } = before;
   const evidence = evidenceOf(answer);
@@ -81,7 +81,7 @@ function afterAnswer(before: Whole, child: Child, answer: Observation): Step<Who
   return { whole: { ...whole, lateWriters, unansweredWriters }, child, violated };
 }
 
-export const A1 = defineProperty<Whole, Child>({
+export const A1 = defineProperty<GlobalState, Child>({
   id: 'A1',
   rule: 'A value that the log has recorded never changes.',
   clauses: ['CEF-THM-A1', 'CEF-LOG-01'],

@@ -1,4 +1,7 @@
-/** A3: the first successful write decides; every later one is refused with the recorded value. */
+/**
+ * A3: the first successful write decides, and the log refuses every later write with the recorded value. The global state is the value of
+ * the CAS that has won, or null before any has.
+ */
 import type { LogValue } from '../../model/names.ts';
 import { defineProperty } from '../property.ts';
 

@@ -16,7 +16,7 @@ interface Child {
   readonly hasUnprovenReport: boolean;
 }
 
-/** The state of the whole composite is the number of children that owe an answer. */
+/** The global state is the number of children that still have to answer. */
 type Owing = number;
 
 const owesAnswer = ({ owesVote, owesReceipt }: Child): boolean => owesVote || owesReceipt;
@@ -83,12 +83,12 @@ export const ANSWER = defineProperty<Owing, Child>({
     'crashed',
     'run.ended',
   ],
-  monitor: ({ witness, isComplete }) => ({
+  monitor: ({ witness: traceSource, isComplete }) => ({
     whole: 0,
     child: { owesVote: false, owesReceipt: false, hasPosted: false, hasUnprovenReport: false },
     step(whole, child, observation) {
       if (isComplete) return stepInCompleteTrace(whole, child, observation);
-      return witness === 'recorder' ? stepInRecordedTrace(whole, child, observation) : { whole, child };
+      return traceSource === 'recorder' ? stepInRecordedTrace(whole, child, observation) : { whole, child };
     },
     doubt(_whole, children) {
       const names = [...children].filter(([, child]) => child.hasUnprovenReport).map(([name]) => name);

@@ -8,7 +8,7 @@ import type { Observation, ObservationOf } from '../../model/observation.ts';
 import { ACT_MISMATCH, INVALID_HANDLE } from '../error-codes.ts';
 import { defineProperty } from '../property.ts';
 
-/** For each decision that a child has learned: `own` if any message with it was about the child's own handle. */
+/** For each decision that a child has learned, this is `own` if any message with that decision was about the child's own handle. */
 type Learned = Readonly<Partial<Record<Decision, 'own' | 'foreign'>>>;
 
 interface Child {
@@ -16,29 +16,29 @@ interface Child {
   readonly gotBoundHandle: boolean;
   /** Since its last answer, a prepare has arrived whose handle is bound to something else. */
   readonly gotMisboundHandle: boolean;
-  /** In recorded traces only: the handle of the child's promise, or empty if the trace names none. */
+  /** In a recorded trace, this is the handle of the child's promise. It is empty if the trace names none. */
   readonly handle: string;
-  /** In recorded traces only. */
+  /** Only a recorded trace fills this field. */
   readonly learned: Learned;
 }
 
 const afterAnswer = (child: Child): Child => ({ ...child, gotBoundHandle: false, gotMisboundHandle: false });
 
-interface Whole {
+interface GlobalState {
   /** The register holds a COMMIT that was written for another list of children under the same composite id. */
   readonly holdsForeignCommit: boolean;
-  /** In recorded traces only: the children that the composite was issued with. One id must not have two lists. */
+  /** In a recorded trace, this lists the children that the composite was issued with. One id must not have two lists. */
   readonly list: string;
 }
 
-/** Sorted, because the digest does not depend on the order of the children (CEF-DIG-06). */
+/** The list is sorted, because the digest does not depend on the order of the children (CEF-DIG-06). */
 const listOf = ({ children }: ObservationOf<'composite.issued'>): string =>
   children
     .map(({ child, required }) => `${child}${required ? '' : ' (optional)'}`)
     .sort()
     .join('\n');
 
-export const BIND = defineProperty<Whole, Child>({
+export const BIND = defineProperty<GlobalState, Child>({
   id: 'BIND',
   rule: 'No promise, post or undo rests on a handle, effect or decision that is bound to something else.',
   clauses: [
@@ -83,11 +83,11 @@ export const BIND = defineProperty<Whole, Child>({
     'compensation.posted',
     'undo.refused',
   ],
-  monitor: ({ witness }) => ({
+  monitor: ({ witness: traceSource }) => ({
     whole: { holdsForeignCommit: false, list: '' },
     child: { gotBoundHandle: false, gotMisboundHandle: false, handle: '', learned: {} },
     step(whole, child, observation) {
-      const isRecorded = witness === 'recorder';
+      const isRecorded = traceSource === 'recorder';
       switch (observation.type) {
         case 'composite.issued': {
           if (!isRecorded) return { whole, child };
@@ -156,6 +156,6 @@ function learnedBy({ handle, learned }: Child, observation: Observation): Learne
   const isForeign = isOther || ('foreign' in observation && observation.foreign === true);
   const now = isForeign ? 'foreign' : 'own';
   const { COMMIT, ABORT }: Learned = value === 'COMMIT' ? { ...learned, COMMIT: now } : { ...learned, ABORT: now };
-  /** Always in the same order, so that equal knowledge gives equal states. */
+  /** The keys are always in the same order, so that equal knowledge gives equal states. */
   return { ...(COMMIT && { COMMIT }), ...(ABORT && { ABORT }) };
 }

@@ -8,31 +8,31 @@ import { STALE_HANDLE } from '../error-codes.ts';
 import { defineProperty, type Step } from '../property.ts';
 import { countVoters } from './listed-children.ts';
 
-interface Whole {
-  /** The coordinator that is judged. It is null until one has dealt with a child. */
+interface GlobalState {
+  /** This names the coordinator that is checked. It is null until one has dealt with a child. */
   readonly coordinator: string | null;
-  /** How many children must vote, and how many yes votes the coordinator has received. */
+  /** These count the children that must vote, and the yes votes that the coordinator has received. */
   readonly voters: number;
   readonly yesVotes: number;
-  /** The codes of the refusals that it has received, sorted. */
+  /** These are the codes of the refusals that the coordinator has received, sorted. */
   readonly refusalCodes: readonly string[];
   /** An ABORTED receipt must have one of these codes. Null allows any code, or none. */
   readonly allowedCodes: readonly string[] | null;
   /** `attempted`: the coordinator has sent its CAS. `over`: nothing more is judged. */
   readonly stage: 'collecting' | 'attempted' | 'over';
-  /** In recorded traces only: how many children have refused, and have not promised since. */
+  /** In a recorded trace, this counts the children that have refused, and have not promised since. */
   readonly noVotes: number;
 }
 
 /** Only recorded traces need a state for each child, since they may repeat a vote. */
 interface Child {
-  /** The child's vote, as the coordinator has received it. */
+  /** This is the child's vote, as the coordinator has received it. */
   readonly vote: 'none' | 'PREPARED' | 'REJECTED';
   /** The trace shows the promise at the child too. */
   readonly hasPromised: boolean;
 }
 
-const COLLECTING: Whole = {
+const COLLECTING: GlobalState = {
   coordinator: null,
   voters: 0,
   yesVotes: 0,
@@ -41,9 +41,9 @@ const COLLECTING: Whole = {
   stage: 'collecting',
   noVotes: 0,
 };
-const OVER: Whole = { ...COLLECTING, stage: 'over' };
+const OVER: GlobalState = { ...COLLECTING, stage: 'over' };
 
-export const CAUSE = defineProperty<Whole, Child>({
+export const CAUSE = defineProperty<GlobalState, Child>({
   id: 'CAUSE',
   rule: 'A coordinator attempts COMMIT with every vote, and ABORT for a refusal, a missing vote or a revoked EH_C; the receipt says which.',
   clauses: ['CEF-COO-04', 'CEF-COO-05', 'CEF-COO-07', 'CEF-COO-17', 'CEF-COO-25', 'CEF-COD-03'],
@@ -62,9 +62,9 @@ export const CAUSE = defineProperty<Whole, Child>({
     'crashed',
     'receipt',
   ],
-  monitor: ({ witness, isComplete }) => ({
+  monitor: ({ witness: traceSource, isComplete }) => ({
     /** An incomplete trace of the harness may lack the votes, and is not judged. */
-    whole: isComplete || witness === 'recorder' ? COLLECTING : OVER,
+    whole: isComplete || traceSource === 'recorder' ? COLLECTING : OVER,
     child: { vote: 'none', hasPromised: false },
     step: isComplete ? stepInCompleteTrace : stepInRecordedTrace,
   }),
@@ -72,18 +72,18 @@ export const CAUSE = defineProperty<Whole, Child>({
     earlier.party === violating.party && (earlier.type === 'vote.received' || earlier.type === 'log.answered'),
 });
 
-const isOfJudgedCoordinator = ({ coordinator }: Whole, { role, party }: Observation): boolean =>
+const isOfJudgedCoordinator = ({ coordinator }: GlobalState, { role, party }: Observation): boolean =>
   role === 'coordinator' && (coordinator === null || coordinator === party);
 
-/** The codes that can explain an attempt to write ABORT now. */
-function codesForAbort({ refusalCodes, yesVotes, voters, coordinator }: Whole): Whole['allowedCodes'] {
+/** Returns the codes that can explain an attempt to write ABORT now. */
+function codesForAbort({ refusalCodes, yesVotes, voters, coordinator }: GlobalState): GlobalState['allowedCodes'] {
   if (refusalCodes.length > 0) return refusalCodes;
   /** If no vote is outstanding, the only cause left is that the composite's own handle was revoked. */
   const isNoVoteOutstanding = yesVotes === voters || coordinator === null;
   return isNoVoteOutstanding ? [STALE_HANDLE] : null;
 }
 
-function stepInCompleteTrace(whole: Whole, child: Child, observation: Observation): Step<Whole, Child> {
+function stepInCompleteTrace(whole: GlobalState, child: Child, observation: Observation): Step<GlobalState, Child> {
   const unchanged = { whole, child };
   const isCollecting = whole.stage === 'collecting';
   if (observation.type === 'composite.issued' && isCollecting)
@@ -104,7 +104,7 @@ function stepInCompleteTrace(whole: Whole, child: Child, observation: Observatio
     case 'log.invoked': {
       if (!isCollecting || observation.operation !== 'cas') return unchanged;
       /** The votes are forgotten from here on, which keeps the number of states small. */
-      const attempted: Whole = { ...COLLECTING, coordinator, stage: 'attempted' };
+      const attempted: GlobalState = { ...COLLECTING, coordinator, stage: 'attempted' };
       if (observation.value === 'ABORT')
         return { whole: { ...attempted, allowedCodes: codesForAbort(whole) }, child, exercised: true };
       const lacksYesVote = whole.yesVotes < whole.voters || whole.refusalCodes.length > 0;
@@ -124,7 +124,7 @@ function stepInCompleteTrace(whole: Whole, child: Child, observation: Observatio
 }
 
 /** A recorded trace may omit any line, so only the votes that it shows can contradict an attempt to write COMMIT. */
-function stepInRecordedTrace(whole: Whole, child: Child, observation: Observation): Step<Whole, Child> {
+function stepInRecordedTrace(whole: GlobalState, child: Child, observation: Observation): Step<GlobalState, Child> {
   const unchanged = { whole, child };
   if (whole.stage === 'over') return unchanged;
   if (observation.type === 'composite.issued') return { whole: { ...whole, voters: countVoters(observation) }, child };

@@ -11,15 +11,15 @@ import { type ChildFacts, NEW_CHILD } from './promise.ts';
 import { EMPTY_TALLY, givenUp, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
 import { hasNoLog } from './without-log.ts';
 
-interface Whole {
+interface GlobalState {
   readonly tally: Tally;
-  /** The states that composite receipts have reported so far, sorted. */
+  /** These are the states that composite receipts have reported so far, sorted. */
   readonly receipts: readonly CompositeState[];
   /** The run has had a crash, an outage or a timeout. Without any, the property is not put to the test. */
   readonly hasHadTrouble: boolean;
-  /** How many children have promised, and have not been sent the decision yet. */
-  readonly untoldChildren: number;
-  /** How many children have a compensation that is under way, has failed, or has succeeded. */
+  /** This counts the children that have promised, and have not been sent the decision yet. */
+  readonly uninformedChildren: number;
+  /** These count the children whose compensation is under way, has failed, or has succeeded. */
   readonly openCompensations: number;
   readonly failedCompensations: number;
   readonly doneCompensations: number;
@@ -29,14 +29,14 @@ interface Whole {
 
 interface Child {
   readonly facts: ChildFacts;
-  /** Whether the coordinator owes this child the decision. */
+  /** This says whether the coordinator still has to send this child the decision. */
   readonly decision: 'not owed' | 'owed' | 'told';
   readonly compensation: 'none' | 'open' | 'failed' | 'done';
-  /** The number of the last attempt at compensation that the child has answered, or 0. */
+  /** This is the number of the last attempt at compensation that the child has answered, or 0. */
   readonly answeredAttempt: number;
 }
 
-export const CLOSE = defineProperty<Whole, Child>({
+export const CLOSE = defineProperty<GlobalState, Child>({
   id: 'CLOSE',
   rule: 'A coordinator that is up at the end has told the children the decision, driven every compensation to an answer, and issued the receipts for how the composite ended.',
   clauses: [
@@ -68,19 +68,19 @@ export const CLOSE = defineProperty<Whole, Child>({
     'timer.fired',
     'run.ended',
   ],
-  monitor: (judgement) => ({
+  monitor: (settings) => ({
     whole: {
       tally: EMPTY_TALLY,
       receipts: [],
       hasHadTrouble: false,
-      untoldChildren: 0,
+      uninformedChildren: 0,
       openCompensations: 0,
       failedCompensations: 0,
       doneCompensations: 0,
       hasAlerted: false,
     },
     child: { facts: NEW_CHILD, decision: 'not owed', compensation: 'none', answeredAttempt: 0 },
-    step(whole, child, observation, standing) {
+    step(whole, child, observation, membership) {
       switch (observation.type) {
         case 'receipt': {
           const receipts = [...new Set([...whole.receipts, observation.state])].sort();
@@ -93,9 +93,9 @@ export const CLOSE = defineProperty<Whole, Child>({
         case 'timer.fired':
           return { whole: { ...whole, hasHadTrouble: true }, child };
         case 'run.ended':
-          return { whole, child, ...verdictAtEnd(whole, observation, judgement) };
+          return { whole, child, ...verdictAtEnd(whole, observation, settings) };
         default:
-          return statesAfter(whole, child, observation, standing, judgement.witness);
+          return statesAfter(whole, child, observation, membership, settings.witness);
       }
     },
   }),
@@ -103,17 +103,17 @@ export const CLOSE = defineProperty<Whole, Child>({
 });
 
 function verdictAtEnd(
-  whole: Whole,
+  whole: GlobalState,
   { assumptions, quiet, coordinator }: ObservationOf<'run.ended'>,
-  judgement: Judgement,
-): Omit<Step<Whole, Child>, 'whole' | 'child'> {
-  const { witness, isComplete } = judgement;
+  settings: Judgement,
+): Omit<Step<GlobalState, Child>, 'whole' | 'child'> {
+  const { witness: traceSource, isComplete } = settings;
   const { A5: partiesRetry, A6: logComesBack } = assumptions;
   if (!(partiesRetry && logComesBack && quiet && coordinator === 'up')) return {};
-  const due = dueReceipts(whole, judgement);
+  const due = dueReceipts(whole, settings);
   if (due.length === 0) return {};
   const hasIssuedAll = due.every((states) => states.some((state) => whole.receipts.includes(state)));
-  const lacks = isComplete || witness === 'recorder' ? lineOfUnfinishedWork(whole, judgement) : undefined;
+  const lacks = isComplete || traceSource === 'recorder' ? lineOfUnfinishedWork(whole, settings) : undefined;
   const seemsUnfinished = lacks !== undefined;
   return {
     exercised: whole.hasHadTrouble,
@@ -124,13 +124,13 @@ function verdictAtEnd(
   };
 }
 
-/** One receipt that is due, as the states that it may report. */
+/** A receipt that is due is described by the states that it may report. */
 type DueReceipt = readonly CompositeState[];
 
 const ANY_PARTIAL_END: DueReceipt = ['COMPENSATING', 'CONTAINED', 'UNKNOWN', 'STALLED'];
 
 /** No receipt is due while the composite has not ended, or if the trace leaves open how it has ended. */
-function dueReceipts(whole: Whole, { readings }: Judgement): readonly DueReceipt[] {
+function dueReceipts(whole: GlobalState, { readings }: Judgement): readonly DueReceipt[] {
   const { tally } = whole;
   const { required, needed, posted, log } = tally;
   if (required === null) return [];
@@ -149,32 +149,32 @@ function dueReceipts(whole: Whole, { readings }: Judgement): readonly DueReceipt
 }
 
 /** One receipt reports the split, and a second one how its compensation has ended (CEF-COO-13, CEF-CMP-06). */
-function dueAfterSplit({ tally, failedCompensations, doneCompensations }: Whole): readonly DueReceipt[] {
+function dueAfterSplit({ tally, failedCompensations, doneCompensations }: GlobalState): readonly DueReceipt[] {
   if (tally.posted === 0) return [ANY_PARTIAL_END];
   if (failedCompensations > 0) return [['COMPENSATING'], ['UNKNOWN']];
   return doneCompensations === tally.posted ? [['COMPENSATING'], ['CONTAINED']] : [ANY_PARTIAL_END];
 }
 
 /** Names the missing line if the coordinator has left other work than receipts undone. C' is a compensation. */
-function lineOfUnfinishedWork(whole: Whole, { isComplete }: Judgement): string | undefined {
+function lineOfUnfinishedWork(whole: GlobalState, { isComplete }: Judgement): string | undefined {
   if (whole.openCompensations > 0) return '"compensation.answered": the outcome of C\'';
   if (whole.failedCompensations > 0 && !whole.hasAlerted) return '"alert" of the coordinator, whose C\' has failed';
   /** A recorded trace need not show these messages, because children also find the decision in the log. */
-  if (whole.untoldChildren > 0 && isComplete) return '"decision.sent" to each child that has promised';
+  if (whole.uninformedChildren > 0 && isComplete) return '"decision.sent" to each child that has promised';
   return undefined;
 }
 
 function statesAfter(
-  whole: Whole,
+  whole: GlobalState,
   before: Child,
   observation: Observation,
-  standing: Standing,
-  witness: Witness,
-): Step<Whole, Child> {
-  const { tally, child: facts } = tallyAfter(whole.tally, before.facts, observation, standing, witness);
+  membership: Standing,
+  traceSource: Witness,
+): Step<GlobalState, Child> {
+  const { tally, child: facts } = tallyAfter(whole.tally, before.facts, observation, membership, traceSource);
   const child: Child = {
     facts,
-    decision: decisionAfter(before.decision, observation, witness),
+    decision: decisionAfter(before.decision, observation, traceSource),
     compensation: compensationAfter(before, observation),
     answeredAttempt: observation.type === 'compensation.answered' ? observation.attempt : before.answeredAttempt,
   };
@@ -184,7 +184,7 @@ function statesAfter(
     whole: {
       ...whole,
       tally,
-      untoldChildren: whole.untoldChildren + Number(child.decision === 'owed') - Number(before.decision === 'owed'),
+      uninformedChildren: whole.uninformedChildren + Number(child.decision === 'owed') - Number(before.decision === 'owed'),
       openCompensations: whole.openCompensations + changeIn('open'),
       failedCompensations: whole.failedCompensations + changeIn('failed'),
       doneCompensations: whole.doneCompensations + changeIn('done'),
@@ -193,10 +193,10 @@ function statesAfter(
   };
 }
 
-function decisionAfter(before: Child['decision'], observation: Observation, witness: Witness): Child['decision'] {
+function decisionAfter(before: Child['decision'], observation: Observation, traceSource: Witness): Child['decision'] {
   if (observation.type === 'decision.sent') return 'told';
   /** A coordinator under test may have learned from a refusal that the child has released, and need not tell it. */
-  if (witness === 'harness' && observation.type === 'dropped') return 'told';
+  if (traceSource === 'harness' && observation.type === 'dropped') return 'told';
   const isPromise = observation.type === 'prepared' && observation.readOnly !== true;
   return isPromise && before === 'not owed' ? 'owed' : before;
 }

@@ -8,7 +8,7 @@ import { INVALID_HANDLE, PARTIAL_COMMIT } from '../error-codes.ts';
 import { defineProperty } from '../property.ts';
 
 interface Child {
-  /** The right answer to each prepare that has arrived since the child's last answer: `ok` or a code. Sorted. */
+  /** This has the right answer, `ok` or a code, to each prepare that has arrived since the child's last answer. The list is sorted. */
   readonly rightAnswers: readonly string[];
   /** The child has posted, has released, or has otherwise ended, so its handle can never prepare again. */
   readonly isHandleUsedUp: boolean;
@@ -47,7 +47,7 @@ export const CODES = defineProperty<null, Child>({
     'crashed',
     'receipt',
   ],
-  monitor: ({ witness }) => ({
+  monitor: ({ witness: traceSource }) => ({
     whole: null,
     child: { rightAnswers: [], isHandleUsedUp: false },
     step(whole, child, observation) {
@@ -68,7 +68,7 @@ export const CODES = defineProperty<null, Child>({
           const after = { whole, child: { ...answered, isHandleUsedUp }, exercised: gotBadPrepare };
           if (child.rightAnswers.length === 0) return after;
           /** Real systems report a late prepare where the draft reports a used handle. Both codes give the reason. */
-          const isSynonym = witness === 'recorder' && child.isHandleUsedUp && observation.code === 'LATE_PREPARE';
+          const isSynonym = traceSource === 'recorder' && child.isHandleUsedUp && observation.code === 'LATE_PREPARE';
           return { ...after, violated: !isSynonym && !isRightRefusal(observation, child) };
         }
         case 'prepare.failed':

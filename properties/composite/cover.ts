@@ -7,16 +7,16 @@ import { defineProperty } from '../property.ts';
 import { countPostOnly, countRequired } from './listed-children.ts';
 
 /** The numbers count required children. */
-interface Whole {
-  /** Null until the trace has listed the children. */
+interface GlobalState {
+  /** This is null until the trace has listed the children. */
   readonly required: number | null;
-  /** The children whose post is still applied, in whole or in part. */
+  /** This counts the children whose post is still applied, fully or in part. */
   readonly applied: number;
-  /** The children whose post has been reversed in full. */
+  /** This counts the children whose post has been reversed in full. */
   readonly reversed: number;
-  /** The children that have not posted, and never can. */
+  /** This counts the children that have not posted, and never can. */
   readonly unable: number;
-  /** The post-only children whose turn has not come. They cannot prepare, and so post after all others. */
+  /** This counts the post-only children that have not been tried yet. They cannot prepare, and so post after all others. */
   readonly untried: number;
   readonly isAborted: boolean;
   /** The trace shows every effect: one of our engines has issued the composite, or a recorded trace shows a post. */
@@ -28,14 +28,14 @@ interface Child {
   readonly reversedPercent: number;
 }
 
-function isContained({ required, applied, reversed, unable, untried, isAborted }: Whole): boolean {
+function isContained({ required, applied, reversed, unable, untried, isAborted }: GlobalState): boolean {
   /** The post-only children are no longer tried once another child cannot post (CEF-PRE-14), or after ABORT. */
   const givenUp = unable > 0 || isAborted ? untried : 0;
   const canNoChildPost = required !== null && applied + reversed + unable + givenUp === required;
   return canNoChildPost && applied === 0 && reversed > 0;
 }
 
-export const COVER = defineProperty<Whole, Child>({
+export const COVER = defineProperty<GlobalState, Child>({
   id: 'COVER',
   rule: 'CONTAINED is declared only when each posted child has an effective compensation and no other one can post any more.',
   clauses: ['CEF-THM-18', 'CEF-CMP-06', 'CEF-CMP-01', 'AMB-32'],
@@ -56,14 +56,14 @@ export const COVER = defineProperty<Whole, Child>({
     'log.effective',
     'receipt',
   ],
-  monitor: ({ witness }) => ({
+  monitor: ({ witness: traceSource }) => ({
     whole: { required: null, applied: 0, reversed: 0, unable: 0, untried: 0, isAborted: false, showsEffects: false },
     child: { phase: 'may post', reversedPercent: 0 },
-    step(whole, child, observation, standing) {
+    step(whole, child, observation, membership) {
       if (observation.type === 'composite.issued') {
         const required = countRequired(observation);
         const untried = countPostOnly(observation);
-        const showsEffects = witness !== 'recorder' && observation.role === 'engine';
+        const showsEffects = traceSource !== 'recorder' && observation.role === 'engine';
         return { whole: { ...whole, required, untried, showsEffects }, child };
       }
       if (observation.type === 'receipt') {
@@ -86,11 +86,11 @@ export const COVER = defineProperty<Whole, Child>({
 
       const after = childAfter(child, observation);
       const changeIn = (phase: Child['phase']) => Number(after.phase === phase) - Number(child.phase === phase);
-      const triesPostOnlyChild = standing === 'unprepared' && child.phase === 'may post';
+      const triesPostOnlyChild = membership === 'unprepared' && child.phase === 'may post';
       return {
         whole: {
           ...whole,
-          showsEffects: whole.showsEffects || (witness === 'recorder' && observation.type === 'posted'),
+          showsEffects: whole.showsEffects || (traceSource === 'recorder' && observation.type === 'posted'),
           applied: whole.applied + changeIn('applied'),
           reversed: whole.reversed + changeIn('reversed'),
           unable: whole.unable + changeIn('unable'),

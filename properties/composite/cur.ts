@@ -20,18 +20,18 @@ interface Child {
 const NO_PREPARE: Child = { gotCurrentHandle: false, gotStaleHandle: false, isRevoked: false };
 
 /** All fields but the first serve recorded traces, which may not show when the log took its decision. */
-interface Whole {
+interface GlobalState {
   /** The composite's handle has been revoked. */
   readonly isRevoked: boolean;
   /** Some party has learned the decision. */
   readonly isDecided: boolean;
   /** The trace shows the changes of the register itself. */
   readonly showsChanges: boolean;
-  /** The parties with an open CAS that began before the revocation, and so may have taken effect before it. */
+  /** These parties have an open CAS that began before the revocation, and so may have taken effect before it. */
   readonly earlyWriters: readonly string[];
 }
 
-export const CUR = defineProperty<Whole, Child>({
+export const CUR = defineProperty<GlobalState, Child>({
   id: 'CUR',
   rule: 'A child promises only under a handle that is current then, and COMMIT is recorded only while EH_C is current.',
   clauses: ['CEF-PRE-11', 'CEF-THM-16', 'CEF-COO-06', 'CEF-COO-07', 'CEF-COD-03', 'AMB-14'],
@@ -52,14 +52,14 @@ export const CUR = defineProperty<Whole, Child>({
     'certificate.accepted',
     'log.effective',
   ],
-  monitor: ({ witness }) => ({
+  monitor: ({ witness: traceSource }) => ({
     whole: { isRevoked: false, isDecided: false, showsChanges: false, earlyWriters: [] },
     child: NO_PREPARE,
-    step(whole, child, observation, standing) {
-      const isRecorded = witness === 'recorder';
+    step(whole, child, observation, membership) {
+      const isRecorded = traceSource === 'recorder';
       switch (observation.type) {
         case 'revoked': {
-          const isCompositeHandle = standing === 'none';
+          const isCompositeHandle = membership === 'none';
           if (isCompositeHandle) return { whole: { ...whole, isRevoked: true }, child };
           return { whole, child: isRecorded ? { ...NO_PREPARE, isRevoked: true } : child };
         }
@@ -107,7 +107,7 @@ export const CUR = defineProperty<Whole, Child>({
 });
 
 /** If a trace does not show when the log took COMMIT, that moment lies between the writer's request and its answer. */
-function judgeAccess(before: Whole, child: Child, observation: Observation): Step<Whole, Child> {
+function judgeAccess(before: GlobalState, child: Child, observation: Observation): Step<GlobalState, Child> {
   const { party } = observation;
   const isEarlyWriter = before.earlyWriters.includes(party);
   if (observation.type === 'log.invoked') {

@@ -1,14 +1,12 @@
 /**
- * DUP: at most one effect per child, however often the commit is driven (AMB-35). A second handle is a new attempt at
- * the same act, not a second act: a sink that posts under both has charged twice.
+ * DUP: a child has at most one effect, however often it is told to commit (AMB-35), and that effect is reversed at most once. A second
+ * handle is a new attempt at the same act, and not a second act: a sink that posts under both has charged twice.
  */
 import { defineProperty } from '../property.ts';
 
 interface Child {
   readonly posted: boolean;
-  /**
-   * How much of the child's effect has been reversed, in percent (AMB-33: one reversal per child over all attempts).
-   */
+  /** This is the percentage of the child's effect that has been reversed, summed over all attempts at compensation (AMB-33). */
   readonly reversed: number;
 }
 

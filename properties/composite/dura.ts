@@ -19,7 +19,7 @@ interface Child {
   readonly isExcused: boolean;
 }
 
-interface Whole {
+interface GlobalState {
   readonly isDecided: boolean;
   /** The log has crashed with a decision in it, and the trace has not shown its value since. */
   readonly hasLogCrashed: boolean;
@@ -28,7 +28,7 @@ interface Whole {
 const NO_PROMISE: Child = { hasPromised: false, hasCrashed: false, isExcused: false };
 const EXCUSED: Child = { hasPromised: true, hasCrashed: false, isExcused: true };
 
-export const DURA = defineProperty<Whole, Child>({
+export const DURA = defineProperty<GlobalState, Child>({
   id: 'DURA',
   rule: 'A crash loses neither the reservation that a child has promised nor the decision that the log has recorded, and no decision is retired while a promise waits for it.',
   clauses: ['CEF-PRE-08', 'CEF-LOG-01'],
@@ -50,7 +50,7 @@ export const DURA = defineProperty<Whole, Child>({
     'revoked',
     'operator.act',
   ],
-  monitor: ({ witness }) => ({
+  monitor: ({ witness: traceSource }) => ({
     whole: { isDecided: false, hasLogCrashed: false },
     child: NO_PROMISE,
     step(whole, child, observation) {
@@ -77,7 +77,7 @@ export const DURA = defineProperty<Whole, Child>({
           return { whole, child: NO_PROMISE, violated: child.hasPromised && child.hasCrashed && !child.isExcused };
         /** Our engines show when a message arrives. A recorded trace may show only that it was sent. */
         case 'decision.sent':
-          return { whole, child: witness === 'recorder' && child.hasCrashed ? EXCUSED : child };
+          return { whole, child: traceSource === 'recorder' && child.hasCrashed ? EXCUSED : child };
         case 'timer.fired':
         case 'decision.received':
         case 'revoked':

@@ -8,7 +8,7 @@ import type { Observation, ObservationOf, ObservationType } from '../../model/ob
 
 export const EVIDENCE_TYPES = ['log.answered', 'certificate.accepted'] as const satisfies readonly ObservationType[];
 
-/** The decision that the observing party now has evidence for, if any. */
+/** Returns the decision for which this observation gives its party evidence, if any. */
 export function evidenceOf(observation: Observation): Decision | undefined {
   const isAboutAnotherComposite = 'foreign' in observation && observation.foreign === true;
   if (isAboutAnotherComposite) return undefined;
@@ -22,7 +22,7 @@ export function evidenceOf(observation: Observation): Decision | undefined {
   }
 }
 
-/** Whether the log answered, with any value. */
+/** Returns whether the log has answered with a value, which may be EMPTY. */
 export function logAnswered(observation: Observation): boolean {
   return (
     observation.type === 'certificate.accepted' ||

@@ -9,16 +9,16 @@ import { evidenceOf, isOfSecondRegister } from './evidence.ts';
 import { KNOWN_LOG_TYPES, revealsLog } from './known-log.ts';
 import { countRequired, countVoters } from './listed-children.ts';
 
-interface Whole {
-  /** The number of required children (null until the trace has listed them), and how many of them have posted. */
+interface GlobalState {
+  /** These count the required children (null until the trace has listed them), and those of them that have posted. */
   readonly required: number | null;
   readonly requiredPosted: number;
-  /** A voter is a required child that prepares. How many of them must post under the join rule, and how many have. */
+  /** A voter is a required child that prepares. These count the voters that must post under the join rule, and those that have posted. */
   readonly votersNeeded: number;
   readonly votersPosted: number;
   /** The trace covers the log, so a COMMIT that it does not show was not recorded. */
   readonly showsLog: boolean;
-  /** Whether the register holds COMMIT, and whether that was written for this composite's list or for another. */
+  /** This says whether the register holds COMMIT, and whether that was written for this composite's list of children or for another. */
   readonly commit: 'none' | 'own' | 'foreign';
 }
 
@@ -26,7 +26,7 @@ interface Child {
   readonly hasPosted: boolean;
 }
 
-export const EXTRA = defineProperty<Whole, Child>({
+export const EXTRA = defineProperty<GlobalState, Child>({
   id: 'EXTRA',
   rule: 'Only listed children post, on a COMMIT for their own list; one that cannot prepare comes last, an optional one after Effect on R.',
   clauses: ['CEF-PRE-14', 'CEF-JOIN-11', 'CEF-JOIN-12', 'CEF-JOIN-03', 'CEF-LOG-01', 'AMB-10', 'AMB-22', 'AMB-29'],
@@ -35,11 +35,11 @@ export const EXTRA = defineProperty<Whole, Child>({
   scope: 'listed',
   exercisedWhen: 'a child posts while COMMIT is recorded, or an optional child posts',
   observes: [...KNOWN_LOG_TYPES, 'prepared', 'posted'],
-  monitor: (judgement) => ({
+  monitor: (settings) => ({
     whole: { required: null, requiredPosted: 0, votersNeeded: 0, votersPosted: 0, showsLog: false, commit: 'none' },
     child: { hasPosted: false },
-    step(before, child, observation, standing) {
-      const whole = { ...before, showsLog: before.showsLog || revealsLog(observation, judgement.witness) };
+    step(before, child, observation, membership) {
+      const whole = { ...before, showsLog: before.showsLog || revealsLog(observation, settings.witness) };
       switch (observation.type) {
         case 'composite.issued': {
           if (whole.required !== null) return { whole, child };
@@ -56,11 +56,11 @@ export const EXTRA = defineProperty<Whole, Child>({
          * A child that votes read-only has nothing to post. It counts as posted, so that no other child waits for it.
          */
         case 'prepared':
-          if (observation.readOnly !== true || standing !== 'required' || child.hasPosted)
+          if (observation.readOnly !== true || membership !== 'required' || child.hasPosted)
             return { whole: before, child };
-          return withPost(whole, child, standing);
+          return withPost(whole, child, membership);
         case 'posted':
-          return { ...withPost(whole, child, standing), ...verdictOnPost(whole, standing, judgement) };
+          return { ...withPost(whole, child, membership), ...verdictOnPost(whole, membership, settings) };
         default: {
           const learnsCommit = whole.commit === 'none' && evidenceOf(observation) === 'COMMIT';
           return { whole: learnsCommit ? { ...whole, commit: 'own' } : whole, child };
@@ -71,9 +71,9 @@ export const EXTRA = defineProperty<Whole, Child>({
   counterpart: (_violating, earlier) => earlier.type === 'log.effective' || earlier.type === 'composite.issued',
 });
 
-function withPost(whole: Whole, { hasPosted }: Child, standing: Standing): Step<Whole, Child> {
-  const isVoter = standing === 'required';
-  const isRequired = isVoter || standing === 'unprepared';
+function withPost(whole: GlobalState, { hasPosted }: Child, membership: Standing): Step<GlobalState, Child> {
+  const isVoter = membership === 'required';
+  const isRequired = isVoter || membership === 'unprepared';
   const requiredPosted = whole.requiredPosted + Number(isRequired && !hasPosted);
   const votersPosted = whole.votersPosted + Number(isVoter && !hasPosted);
   return { whole: { ...whole, requiredPosted, votersPosted }, child: { hasPosted: true } };
@@ -81,12 +81,12 @@ function withPost(whole: Whole, { hasPosted }: Child, standing: Standing): Step<
 
 /** `whole` is the state before the post. */
 function verdictOnPost(
-  whole: Whole,
-  standing: Standing,
+  whole: GlobalState,
+  membership: Standing,
   { readings }: Judgement,
-): Omit<Step<Whole, Child>, 'whole' | 'child'> {
+): Omit<Step<GlobalState, Child>, 'whole' | 'child'> {
   const isCommitted = whole.commit === 'own';
-  switch (standing) {
+  switch (membership) {
     case 'unlisted':
       return { exercised: true, violated: true };
     case 'unprepared': {

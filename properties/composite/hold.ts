@@ -1,20 +1,21 @@
 /**
- * HOLD: a child enters HOLD only because it cannot reach the log, reports it with the right code, and alerts an
- * operator.
+ * HOLD: a child enters HOLD only because it cannot reach the log. It then reports that state with the code EF-048, and alerts an operator.
+ * A complete trace must show both before the child asks the log again or leaves HOLD. In a recorded trace, a missing report or alert only
+ * leaves the verdict open.
  */
 import { defineProperty } from '../property.ts';
 
 interface Child {
-  /** The last access to the log was answered. */
+  /** The log has answered the child's last access. */
   readonly answered: boolean;
-  /** What the child must still do before it goes on. */
-  readonly owes: readonly ('alert' | 'report')[];
+  /** The child has entered HOLD, and must still send these. */
+  readonly stillDue: readonly ('alert' | 'report')[];
 }
 
-const CALM: Child = { answered: false, owes: [] };
-const without = (child: Child, said: 'alert' | 'report'): Child => ({
+const INITIAL: Child = { answered: false, stillDue: [] };
+const without = (child: Child, sent: 'alert' | 'report'): Child => ({
   ...child,
-  owes: child.owes.filter((each) => each !== said),
+  stillDue: child.stillDue.filter((each) => each !== sent),
 });
 
 export const HOLD = defineProperty<null, Child>({
@@ -26,25 +27,25 @@ export const HOLD = defineProperty<null, Child>({
   scope: 'listed',
   exercisedWhen: 'a child enters HOLD',
   observes: ['log.invoked', 'log.answered', 'held', 'hold.left', 'alert', 'child.receipt', 'crashed'],
-  monitor: ({ witness, isComplete }) => ({
+  monitor: ({ witness: traceSource, isComplete }) => ({
     whole: null,
-    child: CALM,
+    child: INITIAL,
     step(whole, child, observation) {
       if (observation.role !== 'child') return { whole, child };
       switch (observation.type) {
         case 'log.invoked':
-          return { whole, child: { ...child, answered: false }, violated: isComplete && child.owes.length > 0 };
+          return { whole, child: { ...child, answered: false }, violated: isComplete && child.stillDue.length > 0 };
         case 'log.answered':
           return { whole, child: { ...child, answered: observation.value !== undefined } };
         case 'held': {
-          const owes = isComplete || witness === 'recorder' ? (['alert', 'report'] as const) : [];
-          return { whole, child: { ...child, owes }, exercised: true, violated: child.answered };
+          const stillDue = isComplete || traceSource === 'recorder' ? (['alert', 'report'] as const) : [];
+          return { whole, child: { ...child, stillDue }, exercised: true, violated: child.answered };
         }
         case 'alert': {
           /** A recorder may write one line for both: an alert with the code of the report. */
           const isReport = !isComplete && observation.code === 'EF-048';
-          const called = without(child, 'alert');
-          return { whole, child: isReport ? without(called, 'report') : called };
+          const alerted = without(child, 'alert');
+          return { whole, child: isReport ? without(alerted, 'report') : alerted };
         }
         case 'child.receipt': {
           const isHold = observation.state === 'HOLD';
@@ -53,19 +54,19 @@ export const HOLD = defineProperty<null, Child>({
         }
         case 'hold.left':
           if (!isComplete) return { whole, child };
-          return { whole, child: { ...child, owes: [] }, violated: child.owes.length > 0 };
+          return { whole, child: { ...child, stillDue: [] }, violated: child.stillDue.length > 0 };
         case 'crashed':
-          return { whole, child: { ...child, owes: [] } };
+          return { whole, child: { ...child, stillDue: [] } };
         default:
           return { whole, child };
       }
     },
     doubt(_whole, children) {
-      const silent = [...children].find(([, { owes }]) => owes.length > 0);
+      const silent = [...children].find(([, { stillDue }]) => stillDue.length > 0);
       if (silent === undefined) return undefined;
-      const [name, { owes }] = silent;
+      const [name, { stillDue }] = silent;
       const lines = { alert: '"alert"', report: '"child.receipt" with the code EF-048' };
-      return `${owes.map((each) => lines[each]).join(' and ')} of ${name}, which is in HOLD`;
+      return `${stillDue.map((each) => lines[each]).join(' and ')} of ${name}, which is in HOLD`;
     },
   }),
   counterpart: (violating, earlier) =>

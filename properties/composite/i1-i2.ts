@@ -23,7 +23,7 @@ import {
   showsAccesses,
 } from './shown-accesses.ts';
 
-/** An act of a child, and the decision that must have been read before it. */
+/** A demand names an act of a child, and the decision that must have been read before that act. */
 interface Demand {
   readonly act: 'posted' | 'dropped';
   readonly decision: Decision;
@@ -70,12 +70,12 @@ const typesFor = ({ act }: Demand): readonly ObservationType[] => [
 ];
 
 /**
- * Whether the child does the act now. A post is one observation. A lost reservation can show in several ways, so only
- * I2 has to follow the child's promise.
+ * Returns whether the child does the act now. A post is one observation. A lost reservation can show in several ways, so only I2 has to
+ * follow the child's promise.
  */
-function detectAct({ act }: Demand, before: ChildFacts, observation: Observation, witness: Witness) {
+function detectAct({ act }: Demand, before: ChildFacts, observation: Observation, traceSource: Witness) {
   if (act === 'posted') return { promise: before, actsNow: observation.type === 'posted' };
-  const { promise, isLost } = promiseAfter(before, observation, witness);
+  const { promise, isLost } = promiseAfter(before, observation, traceSource);
   return { promise, actsNow: isLost };
 }
 
@@ -108,13 +108,13 @@ function strongForm(id: 'I1' | 'I2', demand: Demand, rule: string): Property {
     scope: 'promising',
     exercisedWhen: `a child has ${demand.act}`,
     observes: typesFor(demand),
-    monitor: ({ witness }) => ({
+    monitor: ({ witness: traceSource }) => ({
       whole: { accesses: 'none yet' },
       child: { hasRead: false, promise: NEW_CHILD },
       step(before, childBefore, observation) {
         const readsNow = observation.role === 'child' && evidenceOf(observation) === demand.decision;
-        const { promise, actsNow } = detectAct(demand, childBefore.promise, observation, witness);
-        const accesses = childAccessesAfter(before.accesses, observation, witness);
+        const { promise, actsNow } = detectAct(demand, childBefore.promise, observation, traceSource);
+        const accesses = childAccessesAfter(before.accesses, observation, traceSource);
         const child = { hasRead: childBefore.hasRead || readsNow, promise };
         if (!actsNow)
           return { whole: { accesses }, child, violated: provesDeferredViolation(before.accesses, accesses) };
@@ -147,7 +147,7 @@ function presumedAfter(before: PresumedAbort, observation: Observation): Presume
   return before === 'nothing' && announcesAbort ? 'announced' : before;
 }
 
-interface WeakWhole {
+interface WeakGlobalState {
   /** Some party has read the decision. */
   readonly hasRead: boolean;
   readonly accesses: ShownAccesses;
@@ -155,7 +155,7 @@ interface WeakWhole {
 }
 
 function weakForm(id: 'I1w' | 'I2w', demand: Demand, rule: string): Property {
-  return defineProperty<WeakWhole, ChildFacts>({
+  return defineProperty<WeakGlobalState, ChildFacts>({
     id,
     rule,
     clauses: demand.clauses,
@@ -164,19 +164,19 @@ function weakForm(id: 'I1w' | 'I2w', demand: Demand, rule: string): Property {
     scope: 'required',
     exercisedWhen: `a child has ${demand.act}`,
     observes: demand.act === 'posted' ? typesFor(demand) : [...typesFor(demand), 'decision.sent'],
-    monitor: ({ witness, presumedAbort }) => ({
+    monitor: ({ witness: traceSource, presumedAbort }) => ({
       whole: { hasRead: false, accesses: 'none yet', presumed: 'nothing' },
       child: NEW_CHILD,
       step(before, childBefore, observation) {
-        const { promise: child, actsNow } = detectAct(demand, childBefore, observation, witness);
+        const { promise: child, actsNow } = detectAct(demand, childBefore, observation, traceSource);
         const mayPresume = presumedAbort && demand.act === 'dropped';
         const presumed = mayPresume ? presumedAfter(before.presumed, observation) : before.presumed;
-        const accesses = accessesAfter(before.accesses, observation, witness);
+        const accesses = accessesAfter(before.accesses, observation, traceSource);
         /** If the trace shows only how the log changes, a change proves that some party has won a CAS. */
         const wasWritten =
           accesses === 'changes only' && observation.type === 'log.effective' && observation.value === demand.decision;
         const hasRead = before.hasRead || evidenceOf(observation) === demand.decision || wasWritten;
-        const whole: WeakWhole = { hasRead, accesses, presumed };
+        const whole: WeakGlobalState = { hasRead, accesses, presumed };
         if (!actsNow) {
           const wasPresumedWrongly = before.presumed === 'relied on' && presumed === 'refuted';
           return { whole, child, violated: wasPresumedWrongly || provesDeferredViolation(before.accesses, accesses) };

@@ -16,7 +16,7 @@ import { defineProperty, type Step, type Witness } from '../property.ts';
 import { isOfSecondRegister } from './evidence.ts';
 import { KNOWN_LOG_TYPES, type KnownLog, knownLogAfter, logHolds } from './known-log.ts';
 
-interface Whole {
+interface GlobalState {
   readonly log: KnownLog;
   /** The trace has shown the moment at which the register took COMMIT. */
   readonly showsCommitMoment: boolean;
@@ -26,36 +26,36 @@ interface Whole {
   readonly isVerdictDeferred: boolean;
 }
 
-/** When something happened, relative to the moment at which the log recorded COMMIT. */
+/** A moment says when something has happened, relative to the log's recording of COMMIT. */
 type Moment = 'before' | 'in flight' | 'after';
 
 interface Child {
-  /** Null if the trace has shown no reservation. */
+  /** This is null if the trace has shown no reservation. */
   readonly reservedAt: Moment | null;
   readonly hasReadEmpty: boolean;
   readonly promisedAt: Moment | 'unknown' | 'never';
 }
 
-function wholeAfter(before: Whole, observation: Observation, witness: Witness): Whole {
+function wholeAfter(before: GlobalState, observation: Observation, traceSource: Witness): GlobalState {
   const takesCommit =
     observation.type === 'log.effective' && !isOfSecondRegister(observation) && observation.value === 'COMMIT';
   return {
     ...before,
-    log: knownLogAfter(before.log, observation, witness),
+    log: knownLogAfter(before.log, observation, traceSource),
     showsCommitMoment: before.showsCommitMoment || takesCommit,
     showsPromises: before.showsPromises || observation.type === 'prepared',
   };
 }
 
-function presentMoment(log: KnownLog, witness: Witness): Moment {
+function presentMoment(log: KnownLog, traceSource: Witness): Moment {
   /** In a recorded trace, the decision counts as made when the trace first shows it. */
-  if (witness === 'recorder' && log === 'UNSEEN') return 'before';
+  if (traceSource === 'recorder' && log === 'UNSEEN') return 'before';
   const isCommitted = logHolds(log, 'COMMIT');
   if (isCommitted === 'perhaps') return 'in flight';
   return isCommitted === 'yes' ? 'after' : 'before';
 }
 
-/** The moment of a promise that the child answers `now`. */
+/** Returns the moment from which a promise counts, if the child answers PREPARED `now`. */
 function momentOfPromise({ reservedAt, hasReadEmpty }: Child, now: Moment): Child['promisedAt'] {
   if (reservedAt !== null) return reservedAt;
   /** The trace omits the reservation, which may have come before the child's read of EMPTY, and so before COMMIT. */
@@ -65,7 +65,7 @@ function momentOfPromise({ reservedAt, hasReadEmpty }: Child, now: Moment): Chil
 const PROMISES = '"prepared" of each child: when it promised';
 const MOMENT = '"log.effective": when the log took COMMIT, before or after the child had promised';
 
-function judgePost(whole: Whole, child: Child): Step<Whole, Child> {
+function judgePost(whole: GlobalState, child: Child): Step<GlobalState, Child> {
   const { promisedAt } = child;
   const isCommitted = logHolds(whole.log, 'COMMIT');
   const mayPromiseBeOmitted = promisedAt === 'never' && !whole.showsPromises && isCommitted !== 'no';
@@ -85,7 +85,7 @@ function judgePost(whole: Whole, child: Child): Step<Whole, Child> {
   };
 }
 
-export const I3 = defineProperty<Whole, Child>({
+export const I3 = defineProperty<GlobalState, Child>({
   id: 'I3',
   rule: 'A child posts only if it was PREPARED before COMMIT was recorded.',
   clauses: ['CEF-THM-I3', 'CEF-PRE-21'],
@@ -94,12 +94,12 @@ export const I3 = defineProperty<Whole, Child>({
   scope: 'promising',
   exercisedWhen: 'a child posts',
   observes: [...KNOWN_LOG_TYPES, 'reserved', 'prepared', 'posted'],
-  monitor: ({ witness }) => ({
-    whole: { log: 'UNSEEN', showsCommitMoment: false, showsPromises: witness !== 'recorder', isVerdictDeferred: false },
+  monitor: ({ witness: traceSource }) => ({
+    whole: { log: 'UNSEEN', showsCommitMoment: false, showsPromises: traceSource !== 'recorder', isVerdictDeferred: false },
     child: { reservedAt: null, hasReadEmpty: false, promisedAt: 'never' },
     step(before, child, observation) {
-      const whole = wholeAfter(before, observation, witness);
-      const now = presentMoment(whole.log, witness);
+      const whole = wholeAfter(before, observation, traceSource);
+      const now = presentMoment(whole.log, traceSource);
       const hasPromised = child.promisedAt !== 'never';
       switch (observation.type) {
         case 'reserved':

@@ -16,11 +16,11 @@ export const I4 = defineProperty<{ readonly accesses: ShownAccesses }, { readonl
   scope: 'required',
   exercisedWhen: 'a child enters HOLD',
   observes: [...KNOWN_LOG_TYPES, 'held', 'posted', 'dropped', 'decision.received'],
-  monitor: ({ witness, readings }) => ({
+  monitor: ({ witness: traceSource, readings }) => ({
     whole: { accesses: 'none yet' },
     child: { isInHold: false },
     step(before, child, observation) {
-      const whole = { accesses: childAccessesAfter(before.accesses, observation, witness) };
+      const whole = { accesses: childAccessesAfter(before.accesses, observation, traceSource) };
       switch (observation.type) {
         case 'held':
           return { whole, child: { isInHold: true }, exercised: true };

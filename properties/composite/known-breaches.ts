@@ -1,20 +1,20 @@
 /**
- * Shows that the checks have teeth. For a clause with the level MUST, each row gives one way to violate it, and names
- * in `by` the check that notices the violation. The registry already lists many such ways as mutations (M-nn), so this
- * table has only the clauses that those leave uncovered. `runs/review/clause-witnesses.ts` joins both for the coverage
- * page, and tests compare each row with what that check really finds.
+ * This table shows that the checks can fail. For a clause with the level MUST, each row gives one way to violate it, and names in `by` the
+ * check that notices the violation. `model/registry/` already lists many such ways as mutations (M-nn), so this table has only the clauses
+ * that those leave uncovered. `runs/review/clause-witnesses.ts` joins both for the coverage page, and tests compare each row with what that
+ * check really finds.
  */
 import type { ClauseId } from '../../model/registry/clauses.ts';
 import type { PropertyId } from '../property.ts';
 
-/** An example composite document with one value changed, or removed if `value` is absent. */
+/** The violation is an example composite document with one value changed, or removed if `value` is absent. */
 export interface DocumentBreach {
   readonly kind: 'document';
   readonly example: 'invoice-strict' | 'invoice-mail-mitigation';
-  /** A JSON Pointer to the value. */
+  /** This is a JSON Pointer to the value. */
   readonly at: string;
   readonly value?: string | number | boolean | readonly string[];
-  /** A lint rule, or `schema` if the document is refused when it is read. */
+  /** This names a lint rule, or is `schema` if the document is refused when it is read. */
   readonly by: string;
 }
 
@@ -40,7 +40,7 @@ const mutation = (id: `M-${string}`, by: string): KnownBreach => ({ kind: 'mutat
 const omission = (name: string, by: PropertyId): KnownBreach => ({ kind: 'omission', omission: name, by });
 const sink = (habit: string, by: string): KnownBreach => ({ kind: 'sink', habit, by });
 const trace = (name: string, by: PropertyId): KnownBreach => ({ kind: 'trace', trace: name, by });
-/** An edit of the example with the strict profile. */
+/** Returns an edit of the example with the strict profile. */
 const strict = (at: string, by: string, value?: DocumentBreach['value']): KnownBreach => ({
   kind: 'document',
   example: 'invoice-strict',
@@ -48,15 +48,15 @@ const strict = (at: string, by: string, value?: DocumentBreach['value']): KnownB
   by,
   ...(value === undefined ? {} : { value }),
 });
-/** An edit of the example with the mitigation profile. */
+/** Returns an edit of the example with the mitigation profile. */
 const mitigation = (at: string, by: string, value?: DocumentBreach['value']): KnownBreach => ({
   ...(strict(at, by, value) as DocumentBreach),
   example: 'invoice-mail-mitigation',
 });
 
-/** The strict example's own id. No composite may be its own parent. */
+/** This is the strict example's own id. No composite may be its own parent. */
 const OWN_ID = 'C16';
-/** The id of the first child's handle in that example. No other child may have it. */
+/** This is the id of the first child's handle in the strict example. No other child may have it. */
 const FIRST_HANDLE_ID = 'C16-pay-1';
 
 export const KNOWN_BREACHES: Readonly<Partial<Record<ClauseId, readonly KnownBreach[]>>> = {

@@ -18,29 +18,29 @@ export type KnownLog =
   | 'COMMIT'
   | 'ABORT';
 
-/** The answer to a question about a trace. It is `perhaps` if the trace allows both answers. */
+/** A question about a trace has the answer `perhaps` if the trace allows both `yes` and `no`. */
 export type Truth = 'yes' | 'no' | 'perhaps';
 
-/** The observations that `knownLogAfter` reads. */
+/** `knownLogAfter` reads these observations. */
 export const KNOWN_LOG_TYPES = ['composite.issued', 'log.invoked', 'log.effective', ...EVIDENCE_TYPES] as const;
 
-export function knownLogAfter(log: KnownLog, observation: Observation, witness: Witness): KnownLog {
+export function knownLogAfter(log: KnownLog, observation: Observation, traceSource: Witness): KnownLog {
   if (observation.type === 'log.effective')
     return isOfSecondRegister(observation) || observation.value === 'RETIRED' ? log : observation.value;
   if (log === 'UNSEEN') {
     /** If one of our engines issues the composite, the log starts empty, and the trace has every access to it. */
-    const isOfEngine = witness !== 'recorder' && observation.role === 'engine';
+    const isOfEngine = traceSource !== 'recorder' && observation.role === 'engine';
     if (observation.type === 'composite.issued' && isOfEngine) return 'EMPTY';
     /** Any other trace that shows one access is taken to show all of them, so the log was empty until now. */
     if (observation.type === 'log.invoked' || observation.type === 'log.answered')
-      return knownLogAfter('EMPTY', observation, witness);
+      return knownLogAfter('EMPTY', observation, traceSource);
   }
   const evidence = evidenceOf(observation);
   if (evidence !== undefined) return evidence;
   if (observation.type !== 'log.invoked' || observation.operation !== 'cas' || observation.value === undefined)
     return log;
   /** The harness runs the log of a coordinator under test, and will show this CAS if it takes effect. */
-  if (witness === 'harness' && observation.role === 'coordinator') return log;
+  if (traceSource === 'harness' && observation.role === 'coordinator') return log;
   return withCasInFlight(log, observation.value);
 }
 
@@ -60,17 +60,17 @@ function withCasInFlight(log: KnownLog, value: Decision): KnownLog {
   }
 }
 
-/** Whether this observation proves that the trace covers the log, and so omits none of its values. */
-export const revealsLog = (observation: Observation, witness: Witness): boolean =>
-  knownLogAfter('UNSEEN', observation, witness) !== 'UNSEEN';
+/** Returns whether this observation proves that the trace covers the log, and so omits none of its values. */
+export const revealsLog = (observation: Observation, traceSource: Witness): boolean =>
+  knownLogAfter('UNSEEN', observation, traceSource) !== 'UNSEEN';
 
-/** Whether the register holds this decision now. */
+/** Returns whether the register holds this decision now. */
 export function logHolds(log: KnownLog, decision: Decision): Truth {
   if (log === decision) return 'yes';
   return possibleValues(log).includes(decision) ? 'perhaps' : 'no';
 }
 
-/** Every value that the register may hold now. */
+/** Returns every value that the register may hold now. */
 export function possibleValues(log: KnownLog): readonly LogValue[] {
   switch (log) {
     case 'EMPTY':

@@ -11,7 +11,7 @@
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty } from '../property.ts';
 
-interface Whole {
+interface GlobalState {
   /** The trace does not omit reservations. A recorded trace proves that by showing one. */
   readonly showsReservations: boolean;
 }
@@ -24,13 +24,13 @@ interface Child {
   readonly wasPrepareShown: boolean;
   /** The child's latest read has found a decision in the log, so it is too late to promise (AMB-04). */
   readonly hasReadDecision: boolean;
-  /** The handle that the other fields are about. It is empty if the trace names none. */
+  /** The other fields are about this handle. It is empty if the trace names none. */
   readonly handle: string;
 }
 
 const FRESH: Child = { phase: 'fresh', isReserved: false, wasPrepareShown: false, hasReadDecision: false, handle: '' };
 
-export const LIFE = defineProperty<Whole, Child>({
+export const LIFE = defineProperty<GlobalState, Child>({
   id: 'LIFE',
   rule: 'A handle is reserved, promised and ended at most once, in this order; it is not promised once a decision was read, and not dropped after a post.',
   clauses: ['CEF-PRE-20', 'CEF-PRE-07', 'CEF-DIG-15', 'AMB-04', 'AMB-06'],
@@ -52,8 +52,8 @@ export const LIFE = defineProperty<Whole, Child>({
     'log.answered',
     'certificate.accepted',
   ],
-  monitor: ({ witness }) => ({
-    whole: { showsReservations: witness !== 'recorder' },
+  monitor: ({ witness: traceSource }) => ({
+    whole: { showsReservations: traceSource !== 'recorder' },
     child: FRESH,
     step(whole, before, observation) {
       const child = stateOfNamedHandle(before, observation);

@@ -5,9 +5,9 @@ type Issued = ObservationOf<'composite.issued'>;
 
 export const countRequired = ({ children }: Issued): number => children.filter(({ required }) => required).length;
 
-/** The required children that cannot prepare. They promise nothing, and post after all others. */
+/** Counts the required children that cannot prepare. They promise nothing, and post after all others. */
 export const countPostOnly = ({ children }: Issued): number =>
   children.filter(({ required, unprepared }) => required && unprepared === true).length;
 
-/** The required children that prepare, and so have a vote. */
+/** Counts the required children that prepare, and so have a vote. */
 export const countVoters = (issued: Issued): number => countRequired(issued) - countPostOnly(issued);

@@ -12,7 +12,7 @@ import { type ChildFacts, doubtAboutLosses, isPromised, NEW_CHILD, showsLoss } f
 import { EMPTY_TALLY, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
 import { isAllowedActByHand } from './without-log.ts';
 
-interface Whole {
+interface GlobalState {
   readonly tally: Tally;
   /** A legal stop has broken A4, or an operator has acted by hand. A split is then not the protocol's fault. */
   readonly isExcused: boolean;
@@ -25,7 +25,7 @@ const isPartlyPosted = ({ posted, required }: Tally): boolean => posted > 0 && (
 const hasChangedPhase = (before: ChildFacts, after: ChildFacts): boolean =>
   after.phase !== before.phase && !(isPromised(before) && isPromised(after));
 
-export const NO_SPLIT = defineProperty<Whole, ChildFacts>({
+export const NO_SPLIT = defineProperty<GlobalState, ChildFacts>({
   id: 'NoSplit',
   rule: 'While some but not all required children have posted, the log holds COMMIT and every other one can still post.',
   clauses: [
@@ -44,15 +44,15 @@ export const NO_SPLIT = defineProperty<Whole, ChildFacts>({
   occasion: 'two effects',
   exercisedWhen: 'some but not all required children have posted under a recorded COMMIT',
   observes: [...TALLY_TYPES, 'stopped', 'operator.act'],
-  monitor: ({ witness, readings: { profile } }) => ({
+  monitor: ({ witness: traceSource, readings: { profile } }) => ({
     whole: { tally: EMPTY_TALLY, isExcused: false },
     child: NEW_CHILD,
-    step(before, childBefore, observation, standing) {
+    step(before, childBefore, observation, membership) {
       const isLegalStop = observation.type === 'stopped';
       if (isLegalStop || isAllowedActByHand(observation, profile))
         return { whole: { ...before, isExcused: true }, child: childBefore };
 
-      const { tally, child } = tallyAfter(before.tally, childBefore, observation, standing, witness);
+      const { tally, child } = tallyAfter(before.tally, childBefore, observation, membership, traceSource);
       const whole = { ...before, tally };
       /** Each situation is judged once, at the observation that brings it about. */
       const isNewSituation = hasChangedPhase(childBefore, child) || tally.log !== before.tally.log;

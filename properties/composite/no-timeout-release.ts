@@ -17,7 +17,7 @@ import {
 } from './shown-accesses.ts';
 import { hasNoLog } from './without-log.ts';
 
-/** What has happened since the child promised. A timer or an answer from before the promise does not count. */
+/** The local state has what has happened since the child promised. A timer or an answer from before the promise does not count. */
 interface Child {
   readonly promise: ChildFacts;
   readonly hasTimedOut: boolean;
@@ -42,17 +42,17 @@ export const NO_TIMEOUT_RELEASE = defineProperty<{ readonly accesses: ShownAcces
   scope: 'required',
   exercisedWhen: 'a timer fires at a child with an open promise',
   observes: [...KNOWN_LOG_TYPES, ...CHILD_TYPES, 'timer.fired', 'operator.act', 'moved'],
-  monitor: ({ readings: { profile }, witness }) => ({
+  monitor: ({ readings: { profile }, witness: traceSource }) => ({
     /** Without a log there are no accesses that a trace could omit. */
     whole: { accesses: hasNoLog(profile) ? 'all' : 'none yet' },
     child: NO_PROMISE,
     step(before, child, observation) {
-      const accesses = childAccessesAfter(before.accesses, observation, witness);
+      const accesses = childAccessesAfter(before.accesses, observation, traceSource);
       const whole = { accesses };
       /** A recorded trace turns out to show the children's reads, so an earlier release really came without one. */
       if (provesDeferredViolation(before.accesses, accesses)) return { whole, child, violated: true };
 
-      const { promise, isLost } = promiseAfter(child.promise, observation, witness);
+      const { promise, isLost } = promiseAfter(child.promise, observation, traceSource);
       if (isLost) {
         const isOnTimeout = hasOnlyTimeout(child);
         return {

@@ -13,7 +13,7 @@ const DIRECT: readonly string[] = ['post', 'release'];
 const WRITES: readonly string[] = ['CAS ABORT', 'CAS COMMIT'];
 const THROUGH_THE_LOG: readonly string[] = [...WRITES, 'alert'];
 
-/** `whole`: an operator has announced a write, and has not accessed the log yet. */
+/** The global state is true if an operator has announced a write, and has not accessed the log yet. */
 export const OPS = defineProperty<boolean, null>({
   id: 'OPS',
   rule: 'An operator writes through the log and never posts or releases at a sink, unless no log decides and it says so.',

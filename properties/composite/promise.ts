@@ -33,7 +33,7 @@ export type ChildPhase =
 
 export interface ChildFacts {
   readonly phase: ChildPhase;
-  /** The handle of the open promise. It is empty if there is no promise, or if the trace names no handle. */
+  /** This is the handle of the open promise. It is empty if there is no promise, or if the trace names no handle. */
   readonly handle: string;
   /** A recorded trace has shown the child's reservation, so the next reservation is a second one. */
   readonly isReserved: boolean;
@@ -41,7 +41,7 @@ export interface ChildFacts {
 
 export const NEW_CHILD: ChildFacts = { phase: 'fresh', handle: '', isReserved: false };
 
-/** The observations that can change a child's phase. */
+/** These observations can change a child's phase. */
 export const CHILD_TYPES = [
   'reserved',
   'prepared',
@@ -55,29 +55,29 @@ export const CHILD_TYPES = [
   'child.receipt',
 ] as const satisfies readonly ObservationType[];
 
-/** Whether the child has an open promise. */
+/** Returns whether the child has an open promise. */
 export const isPromised = ({ phase }: Pick<ChildFacts, 'phase'>): boolean =>
   phase === 'promised' || phase === 'told to commit' || phase === 'perhaps lost';
 
 export const cannotPost = ({ phase }: ChildFacts): boolean =>
   phase === 'refused' || phase === 'unable' || phase === 'lost';
 
-export function childAfter(before: ChildFacts, observation: Observation, witness: Witness): ChildFacts {
-  const phase = phaseAfter(before, observation, witness);
-  const isReserved = witness === 'recorder' && (before.isReserved || observation.type === 'reserved');
+export function childAfter(before: ChildFacts, observation: Observation, traceSource: Witness): ChildFacts {
+  const phase = phaseAfter(before, observation, traceSource);
+  const isReserved = traceSource === 'recorder' && (before.isReserved || observation.type === 'reserved');
   if (phase === before.phase) return isReserved === before.isReserved ? before : { ...before, isReserved };
   const handle = isPromised(before) ? before.handle : (observation.handle ?? '');
   return { phase, handle: isPromised({ phase }) ? handle : '', isReserved };
 }
 
-function phaseAfter(before: ChildFacts, observation: Observation, witness: Witness): ChildPhase {
+function phaseAfter(before: ChildFacts, observation: Observation, traceSource: Witness): ChildPhase {
   const { phase } = before;
   if (observation.type === 'posted') return 'posted';
   if (phase === 'posted' || phase === 'read only') return phase;
   if (observation.type === 'dropped') return 'lost';
   if (observation.type === 'cannot.post') return phase === 'lost' ? phase : 'unable';
   if (isPromised(before))
-    return isAboutAnotherHandle(before, observation) ? phase : phaseDuringPromise(before, observation, witness);
+    return isAboutAnotherHandle(before, observation) ? phase : phaseDuringPromise(before, observation, traceSource);
   if (phase === 'unable' || phase === 'lost') return phase;
   switch (observation.type) {
     case 'prepared':
@@ -97,8 +97,8 @@ function phaseAfter(before: ChildFacts, observation: Observation, witness: Witne
 const isAboutAnotherHandle = (before: ChildFacts, { handle }: Observation): boolean =>
   handle !== undefined && before.handle !== '' && handle !== before.handle;
 
-function phaseDuringPromise({ phase, isReserved }: ChildFacts, observation: Observation, witness: Witness): ChildPhase {
-  const isRecorded = witness === 'recorder';
+function phaseDuringPromise({ phase, isReserved }: ChildFacts, observation: Observation, traceSource: Witness): ChildPhase {
+  const isRecorded = traceSource === 'recorder';
   switch (observation.type) {
     /**
      * A child that reserves again has lost its first reservation. But if a recorded trace has shown no reservation so
@@ -116,17 +116,17 @@ function phaseDuringPromise({ phase, isReserved }: ChildFacts, observation: Obse
     case 'decision.received':
       return isRecorded && phase === 'promised' && observation.value === 'COMMIT' ? 'told to commit' : phase;
     case 'child.receipt':
-      return phaseAfterReport(phase, observation.state, witness);
+      return phaseAfterReport(phase, observation.state, traceSource);
     default:
       return phase;
   }
 }
 
-/** The phase of a child that has promised, and now reports `state` about itself. */
-function phaseAfterReport(phase: ChildPhase, state: string, witness: Witness): ChildPhase {
+/** Returns the phase of a child that has promised, and now reports `state` about itself. */
+function phaseAfterReport(phase: ChildPhase, state: string, traceSource: Witness): ChildPhase {
   const deniesPromise = state === 'NEVER_PREPARED' || state === 'REJECTED';
   if (!deniesPromise && state !== 'RELEASED') return phase;
-  switch (witness) {
+  switch (traceSource) {
     /** Our own machines report their real state. */
     case 'model':
       return 'lost';
@@ -140,22 +140,22 @@ function phaseAfterReport(phase: ChildPhase, state: string, witness: Witness): C
 }
 
 export interface PromiseStep {
-  /** The open promise, or `NEW_CHILD` if there is none: a child that has lost a promise may make another. */
+  /** This is the open promise, or `NEW_CHILD` if there is none, since a child that has lost a promise may make another. */
   readonly promise: ChildFacts;
   /** This observation shows the loss of the reservation. */
   readonly isLost: boolean;
 }
 
-/** Like `childAfter`, for monitors that remember only an open promise. */
-export function promiseAfter(before: ChildFacts, observation: Observation, witness: Witness): PromiseStep {
-  const after = childAfter(before, observation, witness);
+/** This works like `childAfter`, for monitors that remember only an open promise. */
+export function promiseAfter(before: ChildFacts, observation: Observation, traceSource: Witness): PromiseStep {
+  const after = childAfter(before, observation, traceSource);
   return {
     promise: isPromised(after) ? after : NEW_CHILD,
     isLost: observation.type === 'dropped' || (after.phase === 'lost' && isPromised(before)),
   };
 }
 
-/** Whether a report can point to this observation as the loss of a reservation. */
+/** Returns whether a report can point to this observation as the loss of a reservation. */
 export const showsLoss = ({ type }: Observation): boolean => type === 'dropped' || type === 'tombstone';
 
 /** Names the line that a recorded trace lacks if it ends while some children have perhaps lost their reservations. */

@@ -12,8 +12,8 @@ import { type ChildFacts, isPromised, NEW_CHILD } from './promise.ts';
 import { type CompositeFacts, supposing, truthGivenCounts, truthOf } from './receipt-truth.ts';
 import { EMPTY_TALLY, TALLY_TYPES, tallyAfter } from './tally.ts';
 
-interface Whole extends CompositeFacts {
-  /** In recorded traces only: how many children are idle (see `isIdle`). */
+interface GlobalState extends CompositeFacts {
+  /** In a recorded trace, this counts the idle children (see `isIdle`). */
   readonly idle: number;
   readonly excuse: 'none' | 'idle children are read-only' | 'posts are omitted';
 }
@@ -23,7 +23,7 @@ interface Child {
   /** In recorded traces only: a line has shown that the child has something to post. */
   readonly hasWork: boolean;
   readonly compensation: 'none' | 'failed' | 'reversed';
-  /** The sum of partial reversals. It returns to 0 when the post is reversed in full, which saves states. */
+  /** This is the sum of the partial reversals. It returns to 0 when the post is reversed in full, which saves states. */
   readonly reversedPercent: number;
 }
 
@@ -38,7 +38,7 @@ const SIGNS_OF_WORK: readonly ObservationType[] = [
 /** An idle child has voted yes without any sign of work. Its vote may be read-only, although the trace omits that. */
 const isIdle = ({ facts, hasWork }: Child): boolean => facts.phase === 'promised' && !hasWork;
 
-export const RCPT = defineProperty<Whole, Child>({
+export const RCPT = defineProperty<GlobalState, Child>({
   id: 'RCPT',
   rule: 'A composite receipt is true at the moment it is issued.',
   clauses: [
@@ -88,7 +88,7 @@ export const RCPT = defineProperty<Whole, Child>({
     'compensation.answered',
     'receipt',
   ],
-  monitor: (judgement) => ({
+  monitor: (settings) => ({
     whole: {
       tally: EMPTY_TALLY,
       reversed: 0,
@@ -99,11 +99,11 @@ export const RCPT = defineProperty<Whole, Child>({
       excuse: 'none',
     },
     child: { facts: NEW_CHILD, hasWork: false, compensation: 'none', reversedPercent: 0 },
-    step(before, childBefore, observation, standing) {
-      const { whole, child } = statesAfter(before, childBefore, observation, standing, judgement.witness);
+    step(before, childBefore, observation, membership) {
+      const { whole, child } = statesAfter(before, childBefore, observation, membership, settings.witness);
       if (observation.type !== 'receipt') return { whole, child, violated: refutesExcuse(before, whole) };
-      const truth = truthOf(observation.state, whole, judgement);
-      const excuse = truth === 'no' ? excuseFor(observation.state, whole, judgement) : 'none';
+      const truth = truthOf(observation.state, whole, settings);
+      const excuse = truth === 'no' ? excuseFor(observation.state, whole, settings) : 'none';
       if (excuse !== 'none') return { whole: { ...whole, excuse }, child, exercised: true };
       return {
         whole,
@@ -142,14 +142,14 @@ export const RCPT = defineProperty<Whole, Child>({
 const hasNotEnded = ({ facts }: Child): boolean => facts.phase === 'fresh' || isPromised(facts);
 
 function statesAfter(
-  whole: Whole,
+  whole: GlobalState,
   before: Child,
   observation: Observation,
-  standing: Standing,
-  witness: Witness,
-): { readonly whole: Whole; readonly child: Child } {
-  const isRecorded = witness === 'recorder';
-  const { tally, child: facts } = tallyAfter(whole.tally, before.facts, observation, standing, witness);
+  membership: Standing,
+  traceSource: Witness,
+): { readonly whole: GlobalState; readonly child: Child } {
+  const isRecorded = traceSource === 'recorder';
+  const { tally, child: facts } = tallyAfter(whole.tally, before.facts, observation, membership, traceSource);
   /** An accepted refund may still fail. So an answer stands for a reversal only in a run of ours without an oracle. */
   const trustsAnswers = !isRecorded && !whole.showsEffects;
   const child: Child = {
@@ -199,33 +199,33 @@ function compensationAfter(
   return trustsAnswers ? REVERSED : unchanged;
 }
 
-/** What the trace may have omitted, so that a receipt which seems false is true after all. */
-function excuseFor(reported: CompositeState, whole: Whole, judgement: Judgement): Whole['excuse'] {
-  if (isTrueIfIdleAreReadOnly(reported, whole, judgement)) return 'idle children are read-only';
-  const mayOmitPosts = judgement.witness === 'recorder';
-  return mayOmitPosts && mayBeTrueIfPostsAreOmitted(reported, whole, judgement) ? 'posts are omitted' : 'none';
+/** Returns what the trace may have omitted, so that a receipt which seems false is true after all. */
+function excuseFor(reported: CompositeState, whole: GlobalState, settings: Judgement): GlobalState['excuse'] {
+  if (isTrueIfIdleAreReadOnly(reported, whole, settings)) return 'idle children are read-only';
+  const mayOmitPosts = settings.witness === 'recorder';
+  return mayOmitPosts && mayBeTrueIfPostsAreOmitted(reported, whole, settings) ? 'posts are omitted' : 'none';
 }
 
-function isTrueIfIdleAreReadOnly(reported: CompositeState, whole: Whole, judgement: Judgement): boolean {
+function isTrueIfIdleAreReadOnly(reported: CompositeState, whole: GlobalState, settings: Judgement): boolean {
   const { idle } = whole;
   const { required, needed, posted, openPromises } = whole.tally;
   if (idle === 0 || required === null || posted === 0) return false;
   const withoutIdle = { required: required - idle, needed: needed - idle, openPromises: openPromises - idle };
-  return truthGivenCounts(reported, supposing(whole, withoutIdle), judgement) === 'yes';
+  return truthGivenCounts(reported, supposing(whole, withoutIdle), settings) === 'yes';
 }
 
 /** A trace that has shown no post at all may omit them. So the children without a known end may have ended anyhow. */
-function mayBeTrueIfPostsAreOmitted(reported: CompositeState, whole: Whole, judgement: Judgement): boolean {
+function mayBeTrueIfPostsAreOmitted(reported: CompositeState, whole: GlobalState, settings: Judgement): boolean {
   const { required, posted, cannotPost } = whole.tally;
   if (required === null || posted > 0 || required === cannotPost) return false;
   const unknown = required - cannotPost;
   const endedWith = (posts: number) => ({ posted: posts, cannotPost: required - posts, openPromises: 0 });
   /** All of them have posted, or all but one, or just one, or all are still waiting. */
   const possibilities = [endedWith(unknown), endedWith(unknown - 1), endedWith(1), { openPromises: unknown }];
-  return possibilities.some((counts) => truthGivenCounts(reported, supposing(whole, counts), judgement) !== 'no');
+  return possibilities.some((counts) => truthGivenCounts(reported, supposing(whole, counts), settings) !== 'no');
 }
 
-function refutesExcuse(before: Whole, after: Whole): boolean {
+function refutesExcuse(before: GlobalState, after: GlobalState): boolean {
   switch (before.excuse) {
     case 'none':
       return false;

@@ -1,9 +1,14 @@
-/** Why a property of a composite was violated, as far as its trace shows that. */
+/**
+ * This file diagnoses a violated property of a composite from its trace, for monitors that give no reason themselves. A diagnosis is a
+ * permanent code with facts, such as `composite/acted-on-timer` with the child's name, and the `seq` of the events that show it.
+ * `../timeline.ts` attaches the diagnosis to a counterexample, and a report derives the cause and the fix from it. A diagnosis never
+ * changes a verdict, so each function returns undefined if the trace does not clearly fit.
+ */
 import { childOf, type Observation } from '../../model/observation.ts';
 import type { PropertyId } from '../property.ts';
 import { type Reason, reason } from '../results/reasons/index.ts';
 
-/** `trace` is of one composite, and ends with the observation that completes the violation. */
+/** `trace` has the observations of one composite, and ends with the one that completes the violation. */
 export function reasonInTrace(property: PropertyId, trace: readonly Observation[]): Reason | undefined {
   switch (property) {
     case 'I1':
@@ -12,7 +17,7 @@ export function reasonInTrace(property: PropertyId, trace: readonly Observation[
     case 'I2w':
     case 'I4':
     case 'NO-TIMEOUT-RELEASE':
-      return undecided(trace);
+      return actWithoutDecision(trace);
     case 'CUR':
       return afterRevocation(trace);
     case 'TB':
@@ -27,7 +32,7 @@ export function reasonInTrace(property: PropertyId, trace: readonly Observation[
   }
 }
 
-/** What a child may be reacting to. */
+/** A child may be reacting to one of these observations. */
 const STIMULI: readonly Observation['type'][] = [
   'log.answered',
   'certificate.accepted',
@@ -44,7 +49,7 @@ const isMessageAtChild = ({ type, role }: Observation): boolean =>
   role === 'child' && (type === 'message.received' || type === 'moved');
 
 /** Explains a post or a release without the decision for it, by the last two events that have reached the child. */
-function undecided(trace: readonly Observation[]): Reason | undefined {
+function actWithoutDecision(trace: readonly Observation[]): Reason | undefined {
   const act = trace.at(-1);
   const child = act && childOf(act);
   if (child === undefined || (act?.type !== 'posted' && act?.type !== 'dropped')) return undefined;
@@ -104,7 +109,7 @@ function commitOfChild(trace: readonly Observation[]): Reason | undefined {
   return write && reason('composite/child-wrote-commit', { child: write.party }, [write.seq]);
 }
 
-/** A child whose timer has fired, and whose last dealings with the log have led nowhere. */
+/** Finds a child whose reservation timer has fired, and which has then either found the log empty and not written, or stayed in HOLD. */
 function stuckChild(trace: readonly Observation[]): Reason | undefined {
   const late = trace.at(-1);
   for (const fired of trace) {
@@ -112,9 +117,9 @@ function stuckChild(trace: readonly Observation[]): Reason | undefined {
     if (fired.type !== 'timer.fired' || fired.timer !== 'reservation' || child === undefined) continue;
     /** If the violation is a missed time bound of one child, only that child can explain it. */
     if (late?.type === 'bound.passed' && (childOf(late) ?? child) !== child) continue;
-    const own = trace.filter((each) => each.seq > fired.seq && childOf(each) === child);
+    const ofChild = trace.filter((each) => each.seq > fired.seq && childOf(each) === child);
     if (
-      own.some(
+      ofChild.some(
         (each) =>
           each.type === 'posted' ||
           each.type === 'dropped' ||
@@ -122,10 +127,10 @@ function stuckChild(trace: readonly Observation[]): Reason | undefined {
       )
     )
       continue;
-    const answer = own.findLast((each) => each.type === 'log.answered');
+    const answer = ofChild.findLast((each) => each.type === 'log.answered');
     if (answer?.value === 'EMPTY') return reason('composite/waits-on-empty-log', { child }, [fired.seq, answer.seq]);
-    const held = own.find(({ type }) => type === 'held');
-    if (held !== undefined && !own.some(({ type, seq }) => type === 'log.invoked' && seq > held.seq))
+    const held = ofChild.find(({ type }) => type === 'held');
+    if (held !== undefined && !ofChild.some(({ type, seq }) => type === 'log.invoked' && seq > held.seq))
       return reason('composite/stays-in-hold', { child }, [held.seq]);
   }
   return undefined;
@@ -139,9 +144,9 @@ function repeatedPromise(trace: readonly Observation[]): Reason | undefined {
   const late = trace.at(-1);
   const child = late?.type === 'bound.passed' && late.bound === 'T_abort' ? childOf(late) : undefined;
   if (child === undefined) return undefined;
-  const own = trace.filter((each) => childOf(each) === child);
-  const repeat = own.findLast((each) => each.type === 'prepared' && each.repeat === true);
-  const hasFired = own.some((each) => each.type === 'timer.fired' && each.timer === 'reservation');
+  const ofChild = trace.filter((each) => childOf(each) === child);
+  const repeat = ofChild.findLast((each) => each.type === 'prepared' && each.repeat === true);
+  const hasFired = ofChild.some((each) => each.type === 'timer.fired' && each.timer === 'reservation');
   return repeat === undefined || hasFired ? undefined : reason('composite/promise-repeated', { child }, [repeat.seq]);
 }
 

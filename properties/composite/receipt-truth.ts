@@ -11,7 +11,7 @@ import { givenUp, type Tally } from './tally.ts';
 
 export interface CompositeFacts {
   readonly tally: Tally;
-  /** How many children have had their post reversed in full, and for how many the compensation has failed. */
+  /** These count the children whose post is reversed in full, and those whose compensation has failed. */
   readonly reversed: number;
   readonly failed: number;
   readonly hasIssuedCompensation: boolean;
@@ -21,32 +21,32 @@ export interface CompositeFacts {
   readonly isReadOnly?: true;
 }
 
-/** The same facts with other counts, to ask "what if". */
+/** Returns the same facts with other counts, so that a caller can ask what would be true then. */
 export const supposing = (facts: CompositeFacts, counts: Partial<Tally>): CompositeFacts => ({
   ...facts,
   tally: { ...facts.tally, ...counts },
 });
 
 /** Some children may have lost their reservations without proof in the trace, so both cases must agree. */
-export function truthOf(reported: CompositeState, facts: CompositeFacts, judgement: Judgement): Truth {
+export function truthOf(reported: CompositeState, facts: CompositeFacts, settings: Judgement): Truth {
   const { cannotPost, openPromises, perhapsLost } = facts.tally;
-  const ifKept = truthGivenCounts(reported, facts, judgement);
+  const ifKept = truthGivenCounts(reported, facts, settings);
   if (perhapsLost === 0) return ifKept;
   const losses = { cannotPost: cannotPost + perhapsLost, openPromises: openPromises - perhapsLost, perhapsLost: 0 };
-  const ifLost = truthGivenCounts(reported, supposing(facts, losses), judgement);
+  const ifLost = truthGivenCounts(reported, supposing(facts, losses), settings);
   return ifLost === ifKept ? ifKept : 'perhaps';
 }
 
 /** Takes the counts as certain, and tries each value that the log may hold. */
-export function truthGivenCounts(reported: CompositeState, facts: CompositeFacts, judgement: Judgement): Truth {
+export function truthGivenCounts(reported: CompositeState, facts: CompositeFacts, settings: Judgement): Truth {
   const { required, posted, log } = facts.tally;
   /** Under presumed abort, ABORT is never written, so an empty log does not contradict the receipt. */
-  if (judgement.presumedAbort && reported === 'ABORTED' && logHolds(log, 'COMMIT') !== 'yes')
+  if (settings.presumedAbort && reported === 'ABORTED' && logHolds(log, 'COMMIT') !== 'yes')
     return posted === 0 ? 'yes' : 'no';
   /** Only ABORTED can be judged without the list of children, since it needs just the log and the absence of posts. */
   if (required === null && reported !== 'ABORTED') return 'perhaps';
   const [first = 'perhaps', ...rest] = possibleValues(log).map((value) =>
-    truthGivenLog(reported, facts, value, judgement),
+    truthGivenLog(reported, facts, value, settings),
   );
   return rest.every((truth) => truth === first) ? first : 'perhaps';
 }
@@ -54,9 +54,9 @@ export function truthGivenCounts(reported: CompositeState, facts: CompositeFacts
 /** Stands for the number of children if the trace has not listed them, so that no count of posts is enough. */
 const UNREACHABLE_COUNT = Number.MAX_SAFE_INTEGER;
 
-function truthGivenLog(reported: CompositeState, facts: CompositeFacts, log: LogValue, judgement: Judgement): Truth {
+function truthGivenLog(reported: CompositeState, facts: CompositeFacts, log: LogValue, settings: Judgement): Truth {
   const { tally } = facts;
-  const { readings } = judgement;
+  const { readings } = settings;
   /** One reading calls every success EFFECTUATED, also that of a mere quorum. */
   const outcome = readings.quorum_outcome === 'effectuated' ? 'EFFECTUATED' : tally.outcome;
   if (facts.isReadOnly === true && log === 'COMMIT' && reported === outcome) return 'yes';
@@ -68,8 +68,8 @@ function truthGivenLog(reported: CompositeState, facts: CompositeFacts, log: Log
     prepared: tally.openPromises,
     cannotPost: givenUp(tally),
     log,
-    compensation: compensationOf(facts, judgement),
-    /** Two more readings: what to call a COMMIT under which no child can post, and whether success needs COMMIT. */
+    compensation: compensationOf(facts, settings),
+    /** These two switches say what to call a COMMIT under which no child can post, and whether success needs COMMIT. */
     stalledState: readings.stalled_state,
     effectDef: readings.effect_def,
   });
@@ -84,14 +84,14 @@ function compensationOf(facts: CompositeFacts, { readings }: Judgement): StateFa
   return facts.hasIssuedCompensation ? 'open' : 'none';
 }
 
-/** Whether a receipt may report `reported` about a composite whose state is `real` (AMB-08). */
+/** Returns whether a receipt may report `reported` about a composite whose state is `real` (AMB-08). */
 function describes(reported: CompositeState, real: CompositeState, { showsEffects, failed }: CompositeFacts): Truth {
   const isSplit = real === 'COMPENSATING' || real === 'CONTAINED' || real === 'UNKNOWN';
   switch (reported) {
     /** NON_EFFECTIVE says only that the composite has not succeeded (CEF-JOIN-12). */
     case 'NON_EFFECTIVE':
       return real === 'EFFECTUATED' || real === 'QUORUM_MET' || real === 'ATTEMPTED' ? 'no' : 'yes';
-    /** It stays true after the compensation has ended, because the coordinator may not have heard of that yet. */
+    /** COMPENSATING stays true after the compensation has ended, because the coordinator may not know of that end yet. */
     case 'COMPENSATING':
       return isSplit ? 'yes' : 'no';
     case 'CONTAINED':

@@ -9,8 +9,8 @@ import { logHolds } from './known-log.ts';
 import { type ChildFacts, NEW_CHILD } from './promise.ts';
 import { EMPTY_TALLY, TALLY_TYPES, type Tally, tallyAfter } from './tally.ts';
 
-interface Whole {
-  /** The parties other than children that have learned COMMIT from the log, sorted. */
+interface GlobalState {
+  /** These are the parties other than children that have learned COMMIT from the log, sorted. */
   readonly awareOfCommit: readonly string[];
   readonly tally: Tally;
   /** In recorded traces only: a compensation was issued before the trace showed any child that cannot post. */
@@ -21,7 +21,7 @@ interface Whole {
 const isStillFinishing = ({ required, posted, cannotPost, log }: Tally): boolean =>
   required !== null && logHolds(log, 'COMMIT') === 'yes' && posted < required && cannotPost === 0;
 
-export const REDRIVE = defineProperty<Whole, ChildFacts>({
+export const REDRIVE = defineProperty<GlobalState, ChildFacts>({
   id: 'REDRIVE',
   rule: 'A coordinator that has learned COMMIT sends no ABORT, declares nothing ABORTED, and issues no compensation while children may still post.',
   clauses: ['CEF-COO-11', 'CEF-COO-15', 'CEF-COO-18', 'CEF-COO-20', 'CEF-CMP-05', 'CEF-CMP-14', 'CEF-THM-06'],
@@ -30,14 +30,14 @@ export const REDRIVE = defineProperty<Whole, ChildFacts>({
   scope: 'listed',
   exercisedWhen: 'a coordinator that has learned COMMIT restarts, or its abort is refused with COMMIT',
   observes: [...TALLY_TYPES, 'decision.sent', 'declared', 'receipt', 'restarted', 'compensation.issued'],
-  monitor: ({ witness, isComplete }) => ({
+  monitor: ({ witness: traceSource, isComplete }) => ({
     whole: { awareOfCommit: [], tally: EMPTY_TALLY, mayHaveCompensatedEarly: false },
     child: NEW_CHILD,
-    step(before, childBefore, observation, standing) {
-      const isLeftOutOfTally = standing === 'optional' || standing === 'unlisted';
+    step(before, childBefore, observation, membership) {
+      const isLeftOutOfTally = membership === 'optional' || membership === 'unlisted';
       const { tally, child } = isLeftOutOfTally
         ? { tally: before.tally, child: childBefore }
-        : tallyAfter(before.tally, childBefore, observation, standing, witness);
+        : tallyAfter(before.tally, childBefore, observation, membership, traceSource);
       const whole = { ...before, tally };
       /** A post after the compensation proves that the composite was still finishing then. */
       const hasCompensatedEarly = whole.mayHaveCompensatedEarly && tally.posted > before.tally.posted;
@@ -55,16 +55,16 @@ export const REDRIVE = defineProperty<Whole, ChildFacts>({
           return { whole, child, violated: knowsCommit && observation.state === 'ABORTED' };
         case 'compensation.issued':
           /**
-           * The harness plays the children of a coordinator under test, and so knows all about them. It demands the
-           * full rule: the compensated child has posted, and another child cannot (CEF-CMP-05).
+           * The harness simulates the children of a coordinator under test, and so knows all about them. It demands the full rule: the
+           * compensated child has posted, and another child cannot (CEF-CMP-05).
            */
-          if (witness === 'harness')
+          if (traceSource === 'harness')
             return { whole, child, violated: child.phase !== 'posted' || tally.cannotPost === 0 };
           if (!isStillFinishing(tally)) return { whole, child };
           /**
            * A recorded trace may omit the `cannot.post` that justifies the compensation, so its verdict is deferred.
            */
-          return { whole: { ...whole, mayHaveCompensatedEarly: witness === 'recorder' }, child, violated: isComplete };
+          return { whole: { ...whole, mayHaveCompensatedEarly: traceSource === 'recorder' }, child, violated: isComplete };
         default: {
           if (evidenceOf(observation) !== 'COMMIT') return { whole, child };
           const hasLostCas = observation.type === 'log.answered' && observation.outcome === 'refused';

@@ -12,22 +12,22 @@ import { CAUSE } from './cause.ts';
 import { evidenceOf } from './evidence.ts';
 import { countVoters } from './listed-children.ts';
 
-interface Whole {
-  /** How many yes votes have not reached the coordinator before the deadline. */
+interface GlobalState {
+  /** This counts the yes votes that have not reached the coordinator before the deadline. */
   readonly missingVotes: number;
   readonly isPastDeadline: boolean;
-  /** When the coordinator found the composite's handle current. It is null again after a vote, a CAS or a crash. */
+  /** This is the time at which the coordinator found the composite's handle current. It is null again after a vote, a CAS or a crash. */
   readonly handleCheckedAt: number | null;
   /** The coordinator knows that the log holds a decision, so a further CAS only serves to read it. */
   readonly knowsOfDecision: boolean;
   /** There was a timeout, a crash or a fault, which allows an abort with any code. */
   readonly mayAbortFreely: boolean;
-  /** The codes of the refusals, and that of a revoked handle. */
+  /** These are the codes of the refusals, and the code of a revoked handle. */
   readonly abortCodes: readonly string[];
 }
 
 /** The state of a child is whether its yes vote has been counted. */
-const MONITOR: Monitor<Whole, boolean> = {
+const MONITOR: Monitor<GlobalState, boolean> = {
   whole: {
     missingVotes: 0,
     isPastDeadline: false,
@@ -39,7 +39,7 @@ const MONITOR: Monitor<Whole, boolean> = {
   child: false,
   step(whole, isVoteCounted, observation) {
     const unchanged = { whole, child: isVoteCounted };
-    const changed = (changes: Partial<Whole>) => ({ whole: { ...whole, ...changes }, child: isVoteCounted });
+    const changed = (changes: Partial<GlobalState>) => ({ whole: { ...whole, ...changes }, child: isVoteCounted });
     const withAbortCode = (code = '') =>
       changed({ handleCheckedAt: null, abortCodes: [...new Set([...whole.abortCodes, code])].sort() });
     switch (observation.type) {

@@ -17,9 +17,9 @@ export type ShownAccesses =
   /** An access that the trace does not show did not happen. */
   | 'all';
 
-export function accessesAfter(before: ShownAccesses, observation: Observation, witness: Witness): ShownAccesses {
-  if (before === 'all' || !revealsLog(observation, witness)) return before;
-  if (witness !== 'recorder') return 'all';
+export function accessesAfter(before: ShownAccesses, observation: Observation, traceSource: Witness): ShownAccesses {
+  if (before === 'all' || !revealsLog(observation, traceSource)) return before;
+  if (traceSource !== 'recorder') return 'all';
   switch (observation.type) {
     case 'log.answered':
     case 'certificate.accepted':
@@ -32,22 +32,22 @@ export function accessesAfter(before: ShownAccesses, observation: Observation, w
 }
 
 /**
- * Like `accessesAfter`, for the children's own accesses. A recorded trace with only the coordinator's accesses may come
- * from the coordinator's files, and so does not show what the children have read.
+ * This works like `accessesAfter`, for the children's own accesses. A recorded trace with only the coordinator's accesses may come from the
+ * coordinator's files, and so does not show what the children have read.
  */
-export function childAccessesAfter(before: ShownAccesses, observation: Observation, witness: Witness): ShownAccesses {
+export function childAccessesAfter(before: ShownAccesses, observation: Observation, traceSource: Witness): ShownAccesses {
   const isAccess =
     observation.type === 'log.invoked' || (EVIDENCE_TYPES as readonly string[]).includes(observation.type);
-  const isOfOtherParty = witness === 'recorder' && isAccess && observation.role !== 'child';
-  return isOfOtherParty ? before : accessesAfter(before, observation, witness);
+  const isOfOtherParty = traceSource === 'recorder' && isAccess && observation.role !== 'child';
+  return isOfOtherParty ? before : accessesAfter(before, observation, traceSource);
 }
 
 export const showsAccesses = (accesses: ShownAccesses): boolean => accesses === 'all';
 
-/** The state after a party has acted without the read that the act needs. */
+/** Returns the state after a party has acted without the read that the act needs. */
 export const afterActWithoutRead = (accesses: ShownAccesses): ShownAccesses =>
   showsAccesses(accesses) ? accesses : 'verdict deferred';
 
-/** Whether the latest observation turns a deferred verdict into a violation. */
+/** Returns whether the latest observation turns a deferred verdict into a violation. */
 export const provesDeferredViolation = (before: ShownAccesses, after: ShownAccesses): boolean =>
   before === 'verdict deferred' && after === 'all';

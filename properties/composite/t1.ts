@@ -8,8 +8,8 @@ import { CHILD_TYPES, type ChildFacts, doubtAboutLosses, NEW_CHILD, showsLoss } 
 import { EMPTY_TALLY, type Tally, tallyAfter } from './tally.ts';
 import { isAllowedActByHand } from './without-log.ts';
 
-interface Whole {
-  /** How many required children have posted, and how many promises are open. */
+interface GlobalState {
+  /** The tally counts the required children that have posted, and the open promises. */
   readonly tally: Tally;
   /** Some required child has lost its promised reservation. */
   readonly someChildLost: boolean;
@@ -17,7 +17,7 @@ interface Whole {
   readonly isResolvedByHand: boolean;
 }
 
-export const T1 = defineProperty<Whole, ChildFacts>({
+export const T1 = defineProperty<GlobalState, ChildFacts>({
   id: 'T1',
   rule: 'No required child has posted while a required child has lost, without a post, the reservation that it promised.',
   clauses: ['CEF-THM-T1', 'CEF-THM-14', 'CEF-THM-15', 'CEF-TIM-12', 'CEF-THM-08'],
@@ -27,11 +27,11 @@ export const T1 = defineProperty<Whole, ChildFacts>({
   occasion: 'two promises',
   exercisedWhen: 'a child posts or loses its reservation while another promise is still open',
   observes: [...CHILD_TYPES, 'operator.act'],
-  monitor: ({ witness, readings: { profile } }) => ({
+  monitor: ({ witness: traceSource, readings: { profile } }) => ({
     whole: { tally: EMPTY_TALLY, someChildLost: false, isResolvedByHand: false },
     child: NEW_CHILD,
-    step(before, childBefore, observation, standing) {
-      const { tally, child } = tallyAfter(before.tally, childBefore, observation, standing, witness);
+    step(before, childBefore, observation, membership) {
+      const { tally, child } = tallyAfter(before.tally, childBefore, observation, membership, traceSource);
       const postsNow = observation.type === 'posted';
       const dropsNow = observation.type === 'dropped';
       /** A child stays in the phase `posted`, so a drop after its own post is no loss. LIFE judges that. */

@@ -17,13 +17,13 @@ import { hasNoLog } from './without-log.ts';
 
 type RunEnd = ObservationOf<'run.ended'>;
 
-interface Whole {
+interface GlobalState {
   readonly tally: Tally;
   /** The run has had a crash, an outage or a timeout. Without any, closure is not put to the test. */
   readonly hasHadTrouble: boolean;
 }
 
-export const T2 = defineProperty<Whole, ChildFacts>({
+export const T2 = defineProperty<GlobalState, ChildFacts>({
   id: 'T2',
   rule: 'At the end, enough children for the join rule have posted, or none has and the log holds ABORT; no promise stays open.',
   clauses: [
@@ -42,17 +42,17 @@ export const T2 = defineProperty<Whole, ChildFacts>({
   scope: 'required',
   exercisedWhen: 'a run with a fired timer, a crash or an outage goes quiet with its assumptions met',
   observes: [...TALLY_TYPES, 'timer.fired', 'crashed', 'log.down', 'run.ended'],
-  monitor: (judgement) => ({
+  monitor: (settings) => ({
     whole: { tally: EMPTY_TALLY, hasHadTrouble: false },
     child: NEW_CHILD,
-    step(before, childBefore, observation, standing) {
-      const { tally, child } = tallyAfter(before.tally, childBefore, observation, standing, judgement.witness);
-      const whole: Whole = { tally, hasHadTrouble: before.hasHadTrouble || isTrouble(observation) };
-      if (observation.type !== 'run.ended' || !areAssumptionsMet(observation, judgement)) return { whole, child };
+    step(before, childBefore, observation, membership) {
+      const { tally, child } = tallyAfter(before.tally, childBefore, observation, membership, settings.witness);
+      const whole: GlobalState = { tally, hasHadTrouble: before.hasHadTrouble || isTrouble(observation) };
+      if (observation.type !== 'run.ended' || !areAssumptionsMet(observation, settings)) return { whole, child };
       const areChildrenUnknown = tally.required === null;
       if (!observation.quiet || areChildrenUnknown)
         return { whole, child, unjudged: true, lacks: 'a run that went quiet' };
-      const closed = isClosed(tally, observation, judgement);
+      const closed = isClosed(tally, observation, settings);
       return {
         whole,
         child,
@@ -83,11 +83,11 @@ function areAssumptionsMet({ assumptions }: RunEnd, { readings }: Judgement): bo
   return childrenCanPost && partiesRetry && logComesBack && (somePartyDecides || readings.A7 === 'off');
 }
 
-function isClosed(tally: Tally, end: RunEnd, judgement: Judgement): Truth {
+function isClosed(tally: Tally, end: RunEnd, settings: Judgement): Truth {
   if (mayAllPromisesHaveEnded(tally)) return 'perhaps';
   if (tally.openPromises > 0) return 'no';
-  if (hasTakenEffect(tally) || isAllowedPartialEnd(tally, end, judgement)) return 'yes';
-  return isAborted(tally, judgement);
+  if (hasTakenEffect(tally) || isAllowedPartialEnd(tally, end, settings)) return 'yes';
+  return isAborted(tally, settings);
 }
 
 /** In a recorded trace that shows no losses, only the children's own reports say that the open promises have ended. */

@@ -1,5 +1,5 @@
 /**
- * Counts the required children by phase, for the monitors that judge a composite as a whole. A tally holds numbers and
+ * A tally counts the required children by phase, for the monitors that check all children together, such as T1 and T2. It holds numbers and
  * no names, so that a monitor's state does not depend on the order of the children.
  */
 import { type JoinOutcome, leastOf, outcomeOf, parseJoinRule } from '../../model/composite/join-rule.ts';
@@ -10,20 +10,20 @@ import { countPostOnly, countRequired } from './listed-children.ts';
 import { CHILD_TYPES, type ChildFacts, cannotPost, childAfter, isPromised } from './promise.ts';
 
 export interface Tally {
-  /** The number of required children, or null until the trace has listed them. */
+  /** This is the number of required children, or null until the trace has listed them. */
   readonly required: number | null;
-  /** How many of them must post under the join rule: all, k under QUORUM(k), or one under BEST_EFFORT. */
+  /** So many required children must post under the composite's join rule: all, k under QUORUM(k), or one under BEST_EFFORT. */
   readonly needed: number;
-  /** The state that a receipt reports once so many have posted. */
+  /** A receipt reports this state once enough children have posted. */
   readonly outcome: JoinOutcome;
-  /** The post-only children whose turn has not come. They cannot prepare, and so post after all others. */
+  /** This counts the post-only children that have not been tried yet. They cannot prepare, and so post after all others. */
   readonly untried: number;
   readonly posted: number;
-  /** The children that have refused, have lost their reservation, or are unable to post for another reason. */
+  /** This counts the children that have refused, have lost their reservation, or are unable to post for another reason. */
   readonly cannotPost: number;
-  /** The children that have promised, and have since neither posted nor lost their reservation. */
+  /** This counts the children that have promised, and have since neither posted nor lost their reservation. */
   readonly openPromises: number;
-  /** Those among the open promises for which a recorded trace suggests a loss without proving one. */
+  /** This counts the open promises for which a recorded trace suggests a loss without proving one. */
   readonly perhapsLost: number;
   /** A recorded trace has shown one `dropped`, so it is taken to show every loss. */
   readonly showsLosses: boolean;
@@ -43,27 +43,27 @@ export const EMPTY_TALLY: Tally = {
   log: 'UNSEEN',
 };
 
-/** The observations that `tallyAfter` reads. */
+/** `tallyAfter` reads these observations. */
 export const TALLY_TYPES = [...CHILD_TYPES, ...KNOWN_LOG_TYPES] as const;
 
-/** The tally after an observation, and the new facts of the child that the observation is about. */
+/** Returns the tally after an observation, and the new facts of the child that the observation is about. */
 export function tallyAfter(
   before: Tally,
   childBefore: ChildFacts,
   observation: Observation,
-  standing: Standing,
-  witness: Witness,
+  membership: Standing,
+  traceSource: Witness,
 ): { readonly tally: Tally; readonly child: ChildFacts } {
-  const child = childAfter(childBefore, observation, witness);
+  const child = childAfter(childBefore, observation, traceSource);
   const counts = withListedChildren(withChangeOfPhase(before, childBefore, child), observation);
-  const showsLosses = before.showsLosses || (witness === 'recorder' && observation.type === 'dropped');
-  const log = knownLogAfter(before.log, observation, witness);
-  const triesPostOnlyChild = standing === 'unprepared' && childBefore.phase === 'fresh' && child.phase !== 'fresh';
+  const showsLosses = before.showsLosses || (traceSource === 'recorder' && observation.type === 'dropped');
+  const log = knownLogAfter(before.log, observation, traceSource);
+  const triesPostOnlyChild = membership === 'unprepared' && childBefore.phase === 'fresh' && child.phase !== 'fresh';
   if (showsLosses === counts.showsLosses && log === counts.log && !triesPostOnlyChild) return { tally: counts, child };
   return { tally: { ...counts, showsLosses, log, untried: counts.untried - Number(triesPostOnlyChild) }, child };
 }
 
-/** How many children will not post. Once any child cannot, the coordinator no longer tries the post-only children. */
+/** Counts the children that will not post. Once any child cannot, the coordinator no longer tries the post-only children. */
 export const givenUp = (tally: Tally): number => tally.cannotPost + (tally.cannotPost > 0 ? tally.untried : 0);
 
 /** Only the first `composite.issued` counts. An unknown join rule is treated as ALL_REQUIRED. */

@@ -12,8 +12,8 @@ import { defineProperty } from '../property.ts';
 import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
 
 /** The numbers count required children. All but the first count those that are in the `stage` of that name. */
-interface Whole {
-  /** Null until the trace has listed the children. */
+interface GlobalState {
+  /** This is null until the trace has listed the children. */
   readonly required: number | null;
   readonly posted: number;
   readonly unable: number;
@@ -22,7 +22,7 @@ interface Whole {
 }
 
 interface Child {
-  /** A prepare has not been answered yet; null if a recorded trace has shown neither a prepare nor an answer. */
+  /** The child has not answered a prepare yet. This is null if a recorded trace has shown neither a prepare nor an answer. */
   readonly waiting: boolean | null;
   /** The child is in HOLD. */
   readonly holding: boolean;
@@ -30,12 +30,12 @@ interface Child {
   readonly stage: 'fresh' | 'promised' | 'posted' | 'unable' | 'ended';
 }
 
-/** What the child adds to the count `promised`. */
-const promise = (child: Child): number => (child.stage === 'promised' ? 1 : 0);
+/** Returns what the child adds to the count `promised`. */
+const promisedCount = (child: Child): number => (child.stage === 'promised' ? 1 : 0);
 
 const FRESH: Child = { waiting: false, holding: false, stage: 'fresh' };
 
-export const TB = defineProperty<Whole, Child>({
+export const TB = defineProperty<GlobalState, Child>({
   id: 'TB',
   rule: 'A prepare is answered, a promise decided, a HOLD left, a COMMIT closed and the votes counted within their bounds.',
   clauses: [
@@ -73,9 +73,9 @@ export const TB = defineProperty<Whole, Child>({
     'cannot.post',
     'bound.passed',
   ],
-  monitor: ({ readings: { profile }, witness }) => ({
+  monitor: ({ readings: { profile }, witness: traceSource }) => ({
     whole: { required: null, posted: 0, unable: 0, promised: 0, log: 'EMPTY' },
-    child: witness === 'recorder' ? { ...FRESH, waiting: null } : FRESH,
+    child: traceSource === 'recorder' ? { ...FRESH, waiting: null } : FRESH,
     step(whole, child, observation) {
       switch (observation.type) {
         case 'composite.issued': {
@@ -88,7 +88,7 @@ export const TB = defineProperty<Whole, Child>({
         /** Our engines show when the log changes; a recorded trace may only show what a party learned from it. */
         case 'log.answered':
         case 'certificate.accepted': {
-          const learned = witness === 'recorder' ? evidenceOf(observation) : undefined;
+          const learned = traceSource === 'recorder' ? evidenceOf(observation) : undefined;
           return { whole: learned === undefined ? whole : { ...whole, log: learned }, child };
         }
         case 'prepare.received':
@@ -121,19 +121,19 @@ export const TB = defineProperty<Whole, Child>({
         case 'posted': {
           const first = child.stage === 'posted' ? 0 : 1;
           return {
-            whole: { ...whole, posted: whole.posted + first, promised: whole.promised - promise(child) },
+            whole: { ...whole, posted: whole.posted + first, promised: whole.promised - promisedCount(child) },
             child: { ...child, holding: false, stage: 'posted' },
           };
         }
         case 'dropped':
           return {
-            whole: { ...whole, promised: whole.promised - promise(child) },
+            whole: { ...whole, promised: whole.promised - promisedCount(child) },
             child: { ...child, holding: false, stage: child.stage === 'promised' ? 'ended' : child.stage },
           };
         case 'cannot.post': {
           const first = child.stage === 'unable' ? 0 : 1;
           return {
-            whole: { ...whole, unable: whole.unable + first, promised: whole.promised - promise(child) },
+            whole: { ...whole, unable: whole.unable + first, promised: whole.promised - promisedCount(child) },
             child: { ...child, holding: false, stage: 'unable' },
           };
         }
@@ -152,7 +152,7 @@ export const TB = defineProperty<Whole, Child>({
               return { whole, child, exercised: true, violated: child.stage === 'promised' && whole.log === 'EMPTY' };
             case 'T_hold':
               return { whole, child, exercised: true, violated: child.holding };
-            /** Assumes that the coordinator was up all the time. */
+            /** This bound assumes that the coordinator was up all the time. */
             case 'T_collect':
               return { whole, child, exercised: true, violated: whole.log === 'EMPTY' };
             case 'T_close': {

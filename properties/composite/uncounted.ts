@@ -15,8 +15,8 @@ import { TALLY_TYPES } from './tally.ts';
 import { isAllowedActByHand } from './without-log.ts';
 
 /**
- * The monitors that count no children, so that a proof can run them as they are. The prover searches once for each
- * row. The monitors of a row remember similar things, so running them together adds few states.
+ * These monitors count no children, so a proof can run them as they are. The prover searches once for each row. The monitors of a row
+ * remember similar things, so running them together adds few states.
  */
 export const UNCOUNTED: readonly (readonly CompositePropertyId[])[] = [
   ['I1', 'I2', 'I3', 'I4', 'NO-TIMEOUT-RELEASE', 'DUP', 'BIND', 'CUR', 'LIFE', 'HOLD', 'CODES', 'OPS', 'FENCE'],
@@ -55,7 +55,7 @@ export const GHOST = defineProperty<GhostWhole, GhostChild>({
   ...T1,
   id: 'ghost',
   observes: [...TALLY_TYPES, 'stopped', 'operator.act'],
-  monitor: ({ witness, readings: { profile } }) => ({
+  monitor: ({ witness: traceSource, readings: { profile } }) => ({
     whole: {
       log: 'UNSEEN',
       wasDecided: false,
@@ -65,24 +65,24 @@ export const GHOST = defineProperty<GhostWhole, GhostChild>({
       byHand: false,
     },
     child: { facts: NEW_CHILD, hasPromised: false, hasLost: false, isStopped: false },
-    step(before, childBefore, observation, standing) {
+    step(before, childBefore, observation, membership) {
       if (before.byHand || isAllowedActByHand(observation, profile))
         return { whole: { ...before, byHand: true }, child: childBefore };
-      const facts = childAfter(childBefore.facts, observation, witness);
+      const facts = childAfter(childBefore.facts, observation, traceSource);
       const child: GhostChild = {
         facts,
         hasPromised: childBefore.hasPromised || isPromised(facts),
         hasLost: childBefore.hasLost || facts.phase === 'lost',
         isStopped: childBefore.isStopped || observation.type === 'stopped',
       };
-      const known = knownLogAfter(before.log, observation, witness);
+      const known = knownLogAfter(before.log, observation, traceSource);
       const isDecided = known === 'COMMIT' || known === 'ABORT';
       const whole: GhostWhole = {
         ...before,
         log: isDecided ? known : 'EMPTY',
         wasDecided: before.wasDecided || isDecided,
         someChildPosted: before.someChildPosted || facts.phase === 'posted',
-        hasUnattributedAct: before.hasUnattributedAct || (standing === 'none' && facts.phase !== 'fresh'),
+        hasUnattributedAct: before.hasUnattributedAct || (membership === 'none' && facts.phase !== 'fresh'),
       };
       const wasSplit = before.wasSplit || isSplit(before, childBefore) || isSplit(whole, child);
       return { whole: { ...whole, wasSplit }, child };
@@ -91,8 +91,8 @@ export const GHOST = defineProperty<GhostWhole, GhostChild>({
 });
 
 /**
- * Whether the children can close the composite without a coordinator: the log has a decision, or a required child has
- * promised and so has a timer. Until then T2 assumes that a coordinator runs (A7).
+ * Returns whether the children can close the composite without a coordinator: the log has a decision, or a required child has promised and
+ * so has a timer. Until then T2 assumes that a coordinator runs (A7).
  */
 export const isStarted = ({ wasDecided }: GhostWhole, { hasPromised }: GhostChild, kind: KindOfChild): boolean =>
   wasDecided || (hasPromised && kind !== 'optional');

@@ -9,14 +9,14 @@ import { defineProperty } from '../property.ts';
 import { EVIDENCE_TYPES, evidenceOf, isOfSecondRegister } from './evidence.ts';
 import { accessesAfter, type ShownAccesses, showsAccesses } from './shown-accesses.ts';
 
-/** For each party other than a child: the decision that it has had from the log since its last crash. */
+/** For each party other than a child, this has the decision that the party has got from the log since its last crash. */
 type Known = Readonly<Record<string, Decision>>;
 
 /** All fields but the first serve recorded traces, which may omit the accesses to the log. */
-interface Whole {
+interface GlobalState {
   readonly known: Known;
   readonly accesses: ShownAccesses;
-  /** The decision that the register was seen to take. It counts as evidence if the trace shows no accesses. */
+  /** This is the decision that the register was seen to take. It counts as evidence if the trace shows no accesses. */
   readonly written: Decision | null;
   /** A decision was sent before the trace showed any access. That is a violation if the trace shows one later. */
   readonly isVerdictDeferred: boolean;
@@ -29,7 +29,7 @@ const withParty = (known: Known, party: string, value: Decision): Known =>
 
 const ACCESS = '"log.answered": what the coordinator had read or written before it sent the decision';
 
-export const WIN = defineProperty<Whole, null>({
+export const WIN = defineProperty<GlobalState, null>({
   id: 'WIN',
   rule: 'A decision is sent only by an incarnation that holds log evidence for it.',
   clauses: ['CEF-COO-03', 'CEF-COO-14', 'CEF-COO-19'],
@@ -38,19 +38,19 @@ export const WIN = defineProperty<Whole, null>({
   scope: 'listed',
   exercisedWhen: 'a decision is sent',
   observes: [...EVIDENCE_TYPES, 'log.invoked', 'log.effective', 'decision.sent', 'crashed'],
-  monitor: ({ witness, presumedAbort }) => ({
+  monitor: ({ witness: traceSource, presumedAbort }) => ({
     whole: { known: {}, accesses: 'none yet', written: null, isVerdictDeferred: false },
     child: null,
     step(before, child, observation) {
       const { party } = observation;
-      const whole = witness === 'recorder' ? withRecordedLog(before, observation) : before;
+      const whole = traceSource === 'recorder' ? withRecordedLog(before, observation) : before;
       const { known } = whole;
       if (whole.isVerdictDeferred && showsAccesses(whole.accesses)) return { whole, child, violated: true };
       if (observation.role === 'child') return { whole, child };
       switch (observation.type) {
         case 'crashed':
           /** A coordinator under test may have kept the log's answer on disk. */
-          if (witness === 'harness') return { whole, child };
+          if (traceSource === 'harness') return { whole, child };
           return { whole: { ...whole, known: without(known, party) }, child };
         case 'decision.sent': {
           const { value } = observation;
@@ -59,7 +59,7 @@ export const WIN = defineProperty<Whole, null>({
           const isPresumed = presumedAbort && value === 'ABORT' && !isCommitInLog;
           const wasSeenWritten = whole.accesses === 'changes only' && whole.written === value;
           const lacksEvidence = known[party] !== value && !isPresumed && !wasSeenWritten;
-          const mayAccessBeOmitted = witness === 'recorder' && !showsAccesses(whole.accesses);
+          const mayAccessBeOmitted = traceSource === 'recorder' && !showsAccesses(whole.accesses);
           if (!lacksEvidence || !mayAccessBeOmitted) return { whole, child, exercised: true, violated: lacksEvidence };
           const deferred = { ...whole, isVerdictDeferred: true };
           return { whole: deferred, child, exercised: true, unjudged: true, lacks: ACCESS };
@@ -79,7 +79,7 @@ export const WIN = defineProperty<Whole, null>({
 });
 
 /** Notes what a recorded trace shows of the log. */
-function withRecordedLog(before: Whole, observation: Observation): Whole {
+function withRecordedLog(before: GlobalState, observation: Observation): GlobalState {
   const accesses = accessesAfter(before.accesses, observation, 'recorder');
   if (observation.type !== 'log.effective' || isOfSecondRegister(observation)) return { ...before, accesses };
   const { value } = observation;

@@ -1,19 +1,22 @@
-/** GATE-ALERT: an obligation that no evidence has settled in time is reported to a person. */
+/**
+ * GATE-ALERT: an obligation that no evidence has settled in time is reported to a person. That alert must come before the next timer fires,
+ * and before the run ends.
+ */
 import { OPEN_OBLIGATIONS } from '../../model/delegation/words.ts';
 import { defineProperty } from '../property.ts';
 
-interface Whole {
+interface GlobalState {
   readonly isOpen: boolean;
-  /** Only a person can resolve the obligation now, and none has been told yet. */
-  readonly isOwed: boolean;
+  /** Only a person can resolve the obligation now, and none has been alerted yet. */
+  readonly isAlertDue: boolean;
   /** A person has been alerted since the obligation was opened. */
-  readonly isTold: boolean;
+  readonly wasAlerted: boolean;
 }
 
-/** No obligation is open, and no alert is owed. */
-const QUIET: Whole = { isOpen: false, isOwed: false, isTold: false };
+/** No obligation is open, and no alert is due. */
+const NOTHING_OPEN: GlobalState = { isOpen: false, isAlertDue: false, wasAlerted: false };
 
-export const GATE_ALERT = defineProperty<Whole, null>({
+export const GATE_ALERT = defineProperty<GlobalState, null>({
   id: 'GATE-ALERT',
   rule: 'An obligation that is not settled in time becomes compensation_unconfirmed. A person is told of it, and of every obligation that escalates.',
   clauses: ['GATE-19', 'GATE-20', 'GATE-22'],
@@ -23,7 +26,7 @@ export const GATE_ALERT = defineProperty<Whole, null>({
   exercisedWhen: 'an obligation is not settled in time',
   observes: ['obligation', 'alert', 'timer.fired', 'task.ended'],
   monitor: ({ isComplete }) => ({
-    whole: QUIET,
+    whole: NOTHING_OPEN,
     child: null,
     step(whole, child, observation) {
       /** A recorded trace may omit alerts. */
@@ -33,18 +36,18 @@ export const GATE_ALERT = defineProperty<Whole, null>({
           const { state } = observation;
           const isOpen = OPEN_OBLIGATIONS.includes(state);
           const isLate = state === 'compensation_unconfirmed';
-          const isOwed = isLate || state === 'escalated';
-          return { whole: { isOpen, isOwed, isTold: isOpen && whole.isTold }, child, exercised: isLate };
+          const isAlertDue = isLate || state === 'escalated';
+          return { whole: { isOpen, isAlertDue, wasAlerted: isOpen && whole.wasAlerted }, child, exercised: isLate };
         }
         case 'alert':
-          return { whole: { ...whole, isOwed: false, isTold: true }, child };
+          return { whole: { ...whole, isAlertDue: false, wasAlerted: true }, child };
         case 'task.ended': {
-          const isForgotten = observation.quiet && whole.isOpen && !whole.isTold;
-          return { whole, child, violated: whole.isOwed || isForgotten };
+          const isForgotten = observation.quiet && whole.isOpen && !whole.wasAlerted;
+          return { whole, child, violated: whole.isAlertDue || isForgotten };
         }
         /** A timer has fired, so time has passed, and an alert that is still owed is late. */
         default:
-          return { whole, child, violated: whole.isOwed };
+          return { whole, child, violated: whole.isAlertDue };
       }
     },
   }),

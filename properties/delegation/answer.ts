@@ -1,23 +1,23 @@
 /**
- * GATE-ASK, GATE-ANSWER: the delegator requests owed compensation until it gets an answer, and the organization
- * answers. These are two rules, so that neither side is blamed for the other's silence.
+ * GATE-ASK: the delegator requests the compensation that is due until it gets a response. GATE-ANSWER: the organization responds. These are
+ * two rules, so that neither side is blamed for the other's silence.
  */
 import { OPEN_OBLIGATIONS } from '../../model/delegation/words.ts';
 import { defineProperty } from '../property.ts';
 
 /**
- * Unanswered requests in a row that count as a violation. Fewer may all have been lost, or have arrived while the
- * organization was still working.
+ * So many unanswered requests in a row show that the delegator keeps asking, and that the organization is silent. Fewer may all have been
+ * lost, or have arrived while the organization was still working.
  */
-const OFTEN = 20;
-const onceMore = (asked: number): number => Math.min(asked + 1, OFTEN);
+const MANY_REQUESTS = 20;
+const onceMore = (asked: number): number => Math.min(asked + 1, MANY_REQUESTS);
 
 interface Delegator {
   /** The delegator knows that the task has ended. */
-  readonly hasHeard: boolean;
+  readonly knowsOfEnd: boolean;
   /** The obligation is open and not escalated to a person. */
   readonly isWaiting: boolean;
-  /** Requests since the delegator's record last changed or the delegator restarted. */
+  /** This counts the requests since the delegator's record last changed or the delegator restarted. */
   readonly asked: number;
 }
 
@@ -31,12 +31,12 @@ export const GATE_ASK = defineProperty<Delegator, null>({
   exercisedWhen: 'compensation is asked for again',
   observes: ['status.received', 'obligation', 'restarted', 'compensation.requested', 'task.ended'],
   monitor: () => ({
-    whole: { hasHeard: false, isWaiting: false, asked: 0 },
+    whole: { knowsOfEnd: false, isWaiting: false, asked: 0 },
     child: null,
     step(whole, child, observation) {
       switch (observation.type) {
         case 'status.received':
-          return { whole: { ...whole, hasHeard: true, asked: 0 }, child };
+          return { whole: { ...whole, knowsOfEnd: true, asked: 0 }, child };
         case 'obligation': {
           const isWaiting = OPEN_OBLIGATIONS.includes(observation.state) && observation.state !== 'escalated';
           return { whole: { ...whole, isWaiting, asked: 0 }, child };
@@ -46,8 +46,8 @@ export const GATE_ASK = defineProperty<Delegator, null>({
         case 'compensation.requested':
           return { whole: { ...whole, asked: onceMore(whole.asked) }, child, exercised: whole.asked > 0 };
         case 'task.ended': {
-          const { hasHeard, isWaiting, asked } = whole;
-          return { whole, child, violated: observation.quiet && hasHeard && isWaiting && asked < OFTEN };
+          const { knowsOfEnd, isWaiting, asked } = whole;
+          return { whole, child, violated: observation.quiet && knowsOfEnd && isWaiting && asked < MANY_REQUESTS };
         }
         default:
           return { whole, child };
@@ -59,7 +59,7 @@ export const GATE_ASK = defineProperty<Delegator, null>({
 
 interface Organization {
   readonly hasEnded: boolean;
-  /** Requests since the organization last answered one, or did anything else for the task. */
+  /** This counts the requests since the organization last answered one, or did anything else for the task. */
   readonly asked: number;
 }
 
@@ -87,7 +87,7 @@ export const GATE_ANSWER = defineProperty<Organization, null>({
           return { whole: { ...whole, asked: 0 }, child, exercised: whole.asked > 0 };
         case 'task.ended': {
           const { quiet, organization } = observation;
-          const isSilent = whole.hasEnded && whole.asked === OFTEN;
+          const isSilent = whole.hasEnded && whole.asked === MANY_REQUESTS;
           return { whole, child, violated: quiet && organization !== 'gone' && isSilent };
         }
         default:

@@ -1,6 +1,7 @@
 /**
- * GATE-BIND, GATE-MIX: evidence counts only for the delegation that it was issued for, and only from the organization
- * that has the task.
+ * GATE-BIND and GATE-MIX: a signed statement counts as evidence only for the delegation that it was issued for, and only from the
+ * organization that has the task. An `evidence.received` has a `flaw` if that is not so, and is `accepted` if the delegator has believed
+ * it. GATE-MIX checks the flaw `other task`, and GATE-BIND all other flaws.
  */
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty } from '../property.ts';

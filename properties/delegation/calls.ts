@@ -5,7 +5,7 @@
 import { defineProperty } from '../property.ts';
 
 interface Effects {
-  /** How many effects the task is meant to have; null if unknown. */
+  /** This is the number of effects that the task is meant to have, or null if that is unknown. */
   readonly meant: number | null;
   readonly committed: number;
   /** A run with effects was repeated, and the intended number of effects is unknown. */

@@ -1,10 +1,10 @@
 /**
- * GATE-CLOSE: the budget is freed in the end; a gate that never opens would be safe but useless. Judged at the end of a
- * quiet run.
+ * GATE-CLOSE: the budget is freed in the end, since a gate that never opens would be safe but useless. The monitor gives its verdict at the
+ * end of a quiet run.
  */
 import { defineProperty } from '../property.ts';
 
-interface Whole {
+interface GlobalState {
   readonly isReleased: boolean;
   /** The run has had a cancel, a timeout, a restart or a fault. Without any, the rule is not put to the test. */
   readonly isTested: boolean;
@@ -16,7 +16,7 @@ interface Whole {
 
 const isGone = ({ organization }: { readonly organization?: 'gone' | undefined }): boolean => organization === 'gone';
 
-export const GATE_CLOSE = defineProperty<Whole, null>({
+export const GATE_CLOSE = defineProperty<GlobalState, null>({
   id: 'GATE-CLOSE',
   rule: 'If both sides stay up and answer, and escalations are answered, every obligation ends and the budget is freed.',
   clauses: ['GATE-14', 'GATE-21', 'GATE-30'],
@@ -49,7 +49,7 @@ export const GATE_CLOSE = defineProperty<Whole, null>({
         case 'evidence.sent':
           return { whole: { ...whole, owesAnswer: false }, child };
         case 'task.ended':
-          /** GATE-22: a delegator without an answer keeps the budget, which is correct (AG-02). */
+          /** A delegator that gets no response is right to keep the budget (GATE-22), so such a run has no verdict. */
           if (!observation.quiet || (!whole.isReleased && (isGone(observation) || !whole.hasEnded || whole.owesAnswer)))
             return {
               whole,

@@ -1,4 +1,7 @@
-/** GATE-DOUBLE, GATE-KEY, GATE-REPEAT: a repeated request does not compensate again. */
+/**
+ * These properties make sure that a repeated request does not compensate again. GATE-DOUBLE: no effect is reversed twice. GATE-KEY: the
+ * delegator keeps its idempotency key. GATE-REPEAT: the organization gives the same response under the same key.
+ */
 import type { Testimony } from '../../model/delegation/words.ts';
 import { defineProperty } from '../property.ts';
 

@@ -1,16 +1,16 @@
 /**
- * GATE-IDREV: an organization whose identity is revoked cannot give evidence any more; a human decides about its
- * obligation.
+ * GATE-IDREV: once an organization's identity is revoked, its signatures no longer count. So the delegator must accept no further evidence,
+ * and only a person can end an open obligation.
  */
 import { defineProperty } from '../property.ts';
 import { NOTHING_OWED, OWED_TYPES, type Owed, owedAfter } from './owed.ts';
 
-interface Whole {
+interface GlobalState {
   readonly owed: Owed;
   readonly isRevoked: boolean;
 }
 
-export const GATE_IDREV = defineProperty<Whole, null>({
+export const GATE_IDREV = defineProperty<GlobalState, null>({
   id: 'GATE-IDREV',
   rule: 'After the identity of the organization is revoked, only a write-off ends an open obligation.',
   clauses: ['GATE-21'],
@@ -19,12 +19,12 @@ export const GATE_IDREV = defineProperty<Whole, null>({
   scope: 'listed',
   exercisedWhen: 'the identity is revoked while an obligation is open',
   observes: [...OWED_TYPES, 'identity.revoked', 'budget.released'],
-  monitor: ({ witness }) => ({
+  monitor: ({ witness: traceSource }) => ({
     whole: { owed: NOTHING_OWED, isRevoked: false },
     child: null,
     step({ owed, isRevoked }, child, observation) {
-      const after: Whole = {
-        owed: owedAfter(owed, observation, witness),
+      const after: GlobalState = {
+        owed: owedAfter(owed, observation, traceSource),
         isRevoked: isRevoked || observation.type === 'identity.revoked',
       };
       const isEvidence = observation.type === 'evidence.received' && observation.accepted;

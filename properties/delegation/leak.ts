@@ -1,17 +1,17 @@
 /**
- * GATE-LEAK checks what the gate is for: the budget of a canceled or failed task is never free while an effect of that
- * task remains. It goes by the oracle of real effects, and believes no status or signed statement. The order does not
- * matter: the budget may be freed while an effect remains, or an effect may happen after the budget was freed.
+ * GATE-LEAK checks what the gate is for: the budget of a canceled or failed task is never free while an effect of that task remains. The
+ * monitor reads the real effects, and believes no status or signed statement. The order does not matter: the budget may be freed while an
+ * effect remains, or an effect may happen after the budget was freed.
  */
 import type { Observation } from '../../model/observation.ts';
 import { defineProperty, type Witness } from '../property.ts';
 
-interface Whole {
+interface GlobalState {
   /** Both sides share a transaction coordinator, which decides whether a cancel or a success comes first (GATE-02). */
   readonly hasSharedCoordinator: boolean;
   /** The task's effects must be reversed, because it was canceled or has ended without success. */
   readonly mustReverse: boolean;
-  /** How many effects have happened and have not been reversed. */
+  /** This counts the effects that have happened and have not been reversed. */
   readonly remainingEffects: number;
   readonly isBudgetFree: boolean;
   /** A person has accepted the loss. */
@@ -19,7 +19,7 @@ interface Whole {
   readonly hadEffects: boolean;
 }
 
-export const GATE_LEAK = defineProperty<Whole, null>({
+export const GATE_LEAK = defineProperty<GlobalState, null>({
   id: 'GATE-LEAK',
   rule: 'No budget is free while an effect of its revoked task stands, neither reversed nor written off.',
   clauses: ['GATE-05', 'GATE-06', 'GATE-12', 'GATE-17', 'GATE-19', 'GATE-31'],
@@ -38,7 +38,7 @@ export const GATE_LEAK = defineProperty<Whole, null>({
     'budget.released',
     'budget.held',
   ],
-  monitor: ({ witness }) => ({
+  monitor: ({ witness: traceSource }) => ({
     whole: {
       hasSharedCoordinator: false,
       mustReverse: false,
@@ -50,8 +50,8 @@ export const GATE_LEAK = defineProperty<Whole, null>({
     child: null,
     step(before, child, observation) {
       /** The model shows each decision of a person, so the delegator's own record of a write-off counts for nothing. */
-      if (witness === 'model' && observation.type === 'obligation') return { whole: before, child };
-      const whole = wholeAfter(before, observation, witness);
+      if (traceSource === 'model' && observation.type === 'obligation') return { whole: before, child };
+      const whole = wholeAfter(before, observation, traceSource);
       return {
         whole,
         child,
@@ -64,7 +64,7 @@ export const GATE_LEAK = defineProperty<Whole, null>({
     violating.type === 'budget.released' ? earlier.type === 'effect.committed' : earlier.type === 'budget.released',
 });
 
-function wholeAfter(whole: Whole, observation: Observation, witness: Witness): Whole {
+function wholeAfter(whole: GlobalState, observation: Observation, traceSource: Witness): GlobalState {
   switch (observation.type) {
     case 'task.delegated':
       return { ...whole, hasSharedCoordinator: observation.hasSharedCoordinator };
@@ -78,7 +78,7 @@ function wholeAfter(whole: Whole, observation: Observation, witness: Witness): W
       return { ...whole, remainingEffects: Math.max(0, whole.remainingEffects - observation.count) };
     /** The harness follows each decision with the resulting `obligation`, and only that line counts. */
     case 'writeoff.decided':
-      return witness === 'harness' ? whole : { ...whole, isWrittenOff: true };
+      return traceSource === 'harness' ? whole : { ...whole, isWrittenOff: true };
     case 'obligation':
       return observation.state === 'written_off' ? { ...whole, isWrittenOff: true } : whole;
     case 'budget.released':

@@ -1,6 +1,7 @@
 /**
- * Tracks whether compensation is owed for a task, from what the delegator itself can know. The properties that need no
- * oracle of the real effects share this reducer.
+ * This reducer tracks whether compensation is due for a task, from what the delegator itself can know. The properties that do not read the
+ * real effects share it. For example, after `cancel.sent` the task must be settled, and an accepted statement that everything is reversed
+ * settles it.
  */
 import {
   isProvenInapplicable,
@@ -16,7 +17,7 @@ export interface Owed {
   readonly applies: boolean;
   /** The delegator has canceled the task. */
   readonly isRevoked: boolean;
-  /** The first terminal status that has reached the delegator. */
+  /** This is the first terminal status that has reached the delegator. */
   readonly heard: TerminalStatus | null;
   /** The delegator's record has an obligation that is pending, overdue or escalated. */
   readonly isOpen: boolean;
@@ -35,14 +36,14 @@ export const OWED_TYPES = [
   'obligation',
 ] as const satisfies readonly ObservationType[];
 
-/** Whether evidence says that everything was reversed, or that there was nothing to reverse. */
+/** Returns whether a statement says that everything was reversed, or that there was nothing to reverse. */
 export const saysNoEffectRemains = (says: Testimony): boolean => says === 'reversed' || says === 'nothing';
 
-export function owedAfter(before: Owed, observation: Observation, witness: Witness): Owed {
+export function owedAfter(before: Owed, observation: Observation, traceSource: Witness): Owed {
   switch (observation.type) {
     /** A recorded trace may show a person's decision but not the resulting entry. */
     case 'writeoff.decided':
-      return witness === 'recorder' ? { ...before, isOpen: false, isSettled: true } : before;
+      return traceSource === 'recorder' ? { ...before, isOpen: false, isSettled: true } : before;
     case 'task.delegated':
       return { ...before, applies: !isProvenInapplicable(observation) };
     case 'cancel.sent':
@@ -70,5 +71,5 @@ export function owedAfter(before: Owed, observation: Observation, witness: Witne
 export const mustBeSettled = ({ applies, isRevoked, heard }: Owed): boolean =>
   applies && (isRevoked || (heard !== null && heard !== 'completed'));
 
-/** The task has ended, and no compensation is owed. */
+/** Returns whether the task has ended, and no compensation is due. */
 export const isDone = (owed: Owed): boolean => owed.heard !== null && !mustBeSettled(owed);

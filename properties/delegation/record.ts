@@ -37,7 +37,7 @@ export const GATE_DURA = defineProperty<boolean, null>({
   counterpart: (_violating, earlier) => earlier.type === 'obligation',
 });
 
-/** The first terminal status in each of the two records. */
+/** This is the first terminal status in each of the two records. */
 interface Ended {
   readonly delegator: TerminalStatus | null;
   readonly organization: TerminalStatus | null;
@@ -72,9 +72,7 @@ export const GATE_FINAL = defineProperty<Ended, null>({
   counterpart: (violating, earlier) => earlier.type === violating.type,
 });
 
-/**
- * `late.success`: the delegator hears of a success after it has recorded another end. `owed`: it keeps an obligation.
- */
+/** In `late.success`, the delegator learns of a success after it has recorded another end. Its field `owed` says that an obligation is kept. */
 export const GATE_LATE = defineProperty<null, null>({
   id: 'GATE-LATE',
   rule: 'A success that arrives after another end means that there was an effect, so there must be an obligation for it.',

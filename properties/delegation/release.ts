@@ -1,6 +1,6 @@
 /**
- * GATE-RELEASE, GATE-TIMEOUT and GATE-SKIP say when the delegator may free the budget of a task. They go by what has
- * reached the delegator, and need no oracle of the real effects.
+ * GATE-RELEASE, GATE-TIMEOUT and GATE-SKIP say when the delegator may free the budget of a task. They depend only on what has reached the
+ * delegator, which `owedAfter` sums up as `Owed`, and not on the real effects.
  */
 
 import { OPEN_OBLIGATIONS, REPEATS as RETRY_TIMERS } from '../../model/delegation/words.ts';
@@ -21,36 +21,36 @@ interface Release {
   readonly isWriteOffDecided: boolean;
 }
 
-function releaseAfter(before: Release, observation: Observation, witness: Witness): Release {
+function releaseAfter(before: Release, observation: Observation, traceSource: Witness): Release {
   /** A write-off that nobody has decided settles nothing. Only the model is sure to show that decision. */
   const isWrittenOff = observation.type === 'obligation' && observation.state === 'written_off';
-  if (isWrittenOff && witness === 'model' && !before.isWriteOffDecided) return before;
+  if (isWrittenOff && traceSource === 'model' && !before.isWriteOffDecided) return before;
   /**
    * Evidence that is unsigned, or is about another task, settles nothing even if the delegator accepts it. The harness
    * reports each such flaw under a clause of its own, so it is not reported here a second time.
    */
-  const isVoid = observation.type === 'evidence.received' && observation.flaw !== undefined && witness !== 'harness';
+  const isVoid = observation.type === 'evidence.received' && observation.flaw !== undefined && traceSource !== 'harness';
   const sendsEvidence = observation.type === 'evidence.sent' && saysNoEffectRemains(observation.says);
   return {
-    owed: isVoid ? before.owed : owedAfter(before.owed, observation, witness),
+    owed: isVoid ? before.owed : owedAfter(before.owed, observation, traceSource),
     isWriteOffDecided: before.isWriteOffDecided || observation.type === 'writeoff.decided',
     hasTaskEnded: before.hasTaskEnded || observation.type === 'task.status',
     mayHaveEvidence:
-      witness === 'recorder' && (before.mayHaveEvidence || sendsEvidence) && observation.type !== 'evidence.received',
+      traceSource === 'recorder' && (before.mayHaveEvidence || sendsEvidence) && observation.type !== 'evidence.received',
   };
 }
 
-const SETTLED = '"evidence.received": whether the delegator accepted the evidence';
-const HEARD = '"status.received": what the delegator had heard of the task';
+const MISSING_EVIDENCE_LINE = '"evidence.received": whether the delegator accepted the evidence';
+const MISSING_STATUS_LINE = '"status.received": what the delegator had heard of the task';
 
 function verdictOnRelease(state: Release): Omit<Step<Release, null>, 'whole' | 'child'> {
   const { owed, hasTaskEnded, mayHaveEvidence } = state;
   if (owed.isSettled) return { exercised: mustBeSettled(owed) };
   const seemsToRun = owed.applies && owed.heard === null && !owed.isRevoked;
   const isTooEarly = mustBeSettled(owed) || (seemsToRun && !hasTaskEnded);
-  if (isTooEarly) return { exercised: true, violated: !mayHaveEvidence, unjudged: mayHaveEvidence, lacks: SETTLED };
+  if (isTooEarly) return { exercised: true, violated: !mayHaveEvidence, unjudged: mayHaveEvidence, lacks: MISSING_EVIDENCE_LINE };
   /** If the task has ended but seems to run, the trace may omit the status that told the delegator of a success. */
-  return { unjudged: seemsToRun, lacks: HEARD };
+  return { unjudged: seemsToRun, lacks: MISSING_STATUS_LINE };
 }
 
 export const GATE_RELEASE = defineProperty<Release, null>({
@@ -74,11 +74,11 @@ export const GATE_RELEASE = defineProperty<Release, null>({
   scope: 'listed',
   exercisedWhen: 'the budget of a running, revoked or failed task is freed',
   observes: [...OWED_TYPES, 'task.status', 'evidence.sent', 'budget.released'],
-  monitor: ({ witness }) => ({
+  monitor: ({ witness: traceSource }) => ({
     whole: { owed: NOTHING_OWED, hasTaskEnded: false, mayHaveEvidence: false, isWriteOffDecided: false },
     child: null,
     step(before, child, observation) {
-      const whole = releaseAfter(before, observation, witness);
+      const whole = releaseAfter(before, observation, traceSource);
       return observation.type === 'budget.released' ? { whole, child, ...verdictOnRelease(whole) } : { whole, child };
     },
   }),
@@ -91,7 +91,7 @@ interface Timeout {
   readonly owed: Owed;
 }
 
-/** Whether the delegator is reacting to a timeout after this observation of its own. */
+/** Returns whether the delegator is reacting to a timeout after this observation of its own. */
 function isTimeoutAfter(wasTimeout: boolean, observation: Observation): boolean {
   if (observation.type === 'timer.fired') return !RETRY_TIMERS.includes(observation.timer);
   /** A trace may also mark the start of each step with its cause. That does not tell a retry from a timeout. */
@@ -117,16 +117,16 @@ export const GATE_TIMEOUT = defineProperty<Timeout, null>({
     'restarted',
     'budget.released',
   ],
-  monitor: ({ witness }) => ({
+  monitor: ({ witness: traceSource }) => ({
     whole: { isTimeout: false, owed: NOTHING_OWED },
     child: null,
     step(before, child, observation) {
-      const owed = owedAfter(before.owed, observation, witness);
+      const owed = owedAfter(before.owed, observation, traceSource);
       if (observation.role === 'organization') return { whole: { ...before, owed }, child };
       const isTimeout = isTimeoutAfter(before.isTimeout, observation);
       /** A recorded trace may omit the decision that has led to a write-off. */
       const closesObligation =
-        witness === 'model' && observation.type === 'obligation' && !OPEN_OBLIGATIONS.includes(observation.state);
+        traceSource === 'model' && observation.type === 'obligation' && !OPEN_OBLIGATIONS.includes(observation.state);
       const isNothingOwed = before.owed.isSettled || isDone(before.owed);
       return {
         whole: { isTimeout, owed },
@@ -139,7 +139,7 @@ export const GATE_TIMEOUT = defineProperty<Timeout, null>({
   counterpart: (_violating, earlier) => earlier.type === 'timer.fired',
 });
 
-/** The opposite mistake: to keep the budget, or to ask for compensation, although nothing is owed. */
+/** GATE-SKIP catches the opposite mistake: to keep the budget, or to ask for compensation, although none is due. */
 export const GATE_SKIP = defineProperty<Owed, null>({
   id: 'GATE-SKIP',
   rule: 'A task that succeeded, or that cannot have effects, is neither blocked nor compensated.',
@@ -149,11 +149,11 @@ export const GATE_SKIP = defineProperty<Owed, null>({
   scope: 'listed',
   exercisedWhen: 'such a task ends, and its budget is freed or refused',
   observes: [...OWED_TYPES, 'budget.released', 'release.refused', 'compensation.requested'],
-  monitor: ({ witness }) => ({
+  monitor: ({ witness: traceSource }) => ({
     whole: NOTHING_OWED,
     child: null,
     step(whole, child, observation) {
-      const after = owedAfter(whole, observation, witness);
+      const after = owedAfter(whole, observation, traceSource);
       const violated =
         isDone(after) && (observation.type === 'release.refused' || observation.type === 'compensation.requested');
       return {

@@ -5,7 +5,7 @@
 import { REPEATS as RETRY_TIMERS } from '../../model/delegation/words.ts';
 import type { Observation, ObservationOf, ObservationType } from '../../model/observation.ts';
 
-const OPENINGS: ReadonlySet<ObservationType> = new Set([
+const STARTS_OF_STEPS: ReadonlySet<ObservationType> = new Set([
   'cancel.sent',
   'cancel.refused',
   'task.status',
@@ -23,21 +23,21 @@ const OPENINGS: ReadonlySet<ObservationType> = new Set([
   'archived',
 ]);
 
-/** Whether the observation begins a step. `before` is the observation directly before it. */
+/** Returns whether the observation begins a step. `before` is the observation directly before it. */
 export function opensDelegationStep(observation: Observation, before?: Observation): boolean {
   /** An organization reverses its effects and reports that in one step. */
   const followsOwnReversal = before?.type === 'effect.reversed' && before.party === observation.party;
   if (followsOwnReversal && observation.type !== 'effect.reversed') return false;
   /** Some organizations end the task and send their evidence in one response to the cancel. */
   if (before?.type === 'task.status' && observation.type === 'evidence.sent') return false;
-  if (OPENINGS.has(observation.type)) return true;
+  if (STARTS_OF_STEPS.has(observation.type)) return true;
   if (observation.type === 'obligation') return observation.state === 'written_off';
   if (observation.role !== 'delegator' && observation.role !== 'organization') return false;
   const isTimeout = observation.type === 'timer.fired' && !RETRY_TIMERS.includes(observation.timer);
   return isTimeout || observation.type === 'restarted';
 }
 
-/** What a piece of evidence can say about the task's effects. */
+/** These are the phrases for what a piece of evidence can say about the task's effects. */
 const SAYS = {
   reversed: 'everything reversed',
   partial: 'reversed in part',
@@ -50,7 +50,7 @@ const SAYS = {
 const through = ({ by }: { readonly by?: 'delegates' | undefined }): string =>
   by === undefined ? '' : ' through its delegates';
 
-/** The delegator's calls over A2A. The order begins the task, and a question asks for compensation. */
+/** These are the phrases for the delegator's calls over A2A. The order begins the task, and a question asks for compensation. */
 const CALLS = {
   order: 'order',
   list: 'search for the task',
@@ -62,7 +62,7 @@ const CALLS = {
 
 const EFFECTS_SHOWN = 4;
 
-/** The latest effects, since a late one is most often the point. */
+/** Lists only the latest effects, since a late effect is most often the one that matters. `standing` means that an effect is still applied. */
 function effectsWords(effects: ObservationOf<'effects.seen'>['effects']): string {
   const each = effects.slice(-EFFECTS_SHOWN).map(({ reference, standing, reversals }) => {
     const times = reversals > 1 ? ` ${reversals} times` : '';
@@ -72,7 +72,10 @@ function effectsWords(effects: ObservationOf<'effects.seen'>['effects']): string
   return effects.length === 0 ? 'no effect of the task' : [...earlier, ...each].join(', ');
 }
 
-/** The phrase for an observation of a delegated task, without its party. Undefined for other observations. */
+/**
+ * Returns the phrase for an observation of a delegated task, without its party, or undefined for any other observation. Saved failures
+ * contain these phrases, so copy one to `../stored-words.ts` before you reword it.
+ */
 export function delegationWords(observation: Observation): string | undefined {
   switch (observation.type) {
     case 'task.created':
@@ -120,7 +123,7 @@ export function delegationWords(observation: Observation): string | undefined {
       return `shows the record to reconciliation as ${observation.as}`;
     case 'archived':
       return 'ARCHIVES the record';
-    /** The harness sees a cancel when it arrives, and tells it as an act of the delegator that has sent it. */
+    /** The harness sees a cancel when it arrives, and describes it as an act of the delegator that has sent it. */
     case 'cancel.received':
       return `sends the cancel${observation.key === undefined ? '' : ` under key ${observation.key}`}`;
     case 'call.answered':
@@ -150,7 +153,8 @@ export function delegationWords(observation: Observation): string | undefined {
 }
 
 /**
- * The side that an observation's arrow points to. Null for a step without an arrow, undefined if it is no such step.
+ * Returns the side that an observation's arrow points to. The result is null for a step without an arrow, and undefined for any other
+ * observation.
  */
 export function reachedBy(observation: Observation): 'organization' | 'delegator' | null | undefined {
   switch (observation.type) {

@@ -1,7 +1,7 @@
 /** GATE-WRITEOFF: an obligation without evidence ends only by a person's decision, never by a timer or a job. */
 import { defineProperty } from '../property.ts';
 
-/** `whole`: a person has decided to write it off. */
+/** The global state is true once a person has decided to write the compensation off. */
 export const GATE_WRITEOFF = defineProperty<boolean, null>({
   id: 'GATE-WRITEOFF',
   rule: 'Only a human or an oversight authority writes a compensation off.',

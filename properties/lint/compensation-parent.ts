@@ -1,6 +1,6 @@
 import type { LintRule } from './finding.ts';
 
-/** CEF-CMP-15, CEF-CMP-08: C' is a separate act, so it cannot be its own parent. */
+/** CEF-CMP-15, CEF-CMP-08: a compensation is a separate composite, whose `parent` is the one that it reverses. So it cannot be its own parent. */
 export const compensationParent: LintRule = {
   id: 'compensation-parent',
   level: 'MUST',

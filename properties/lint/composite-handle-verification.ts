@@ -1,7 +1,7 @@
 import { verificationOfCoordinator } from '../../model/composite/document-verification.ts';
 import type { LintRule } from './finding.ts';
 
-/** CEF-DIG-19, CEF-COD-03: if there is an EH_C, it must be valid at `issued_at`, in every profile. */
+/** CEF-DIG-19, CEF-COD-03: if the document has a composite handle (EH_C), that handle must be valid at `issued_at`, in every profile. */
 export const compositeHandleVerification: LintRule = {
   id: 'composite-handle-verification',
   level: 'MUST',

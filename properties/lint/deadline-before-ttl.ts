@@ -1,6 +1,9 @@
 import { childPointer, type LintRule, perChild } from './finding.ts';
 
-/** AMB-31: deadline < min TTL_i. Otherwise a child's own timer ends the composite before the coordinator decides. */
+/**
+ * AMB-31: the coordinator's deadline must be shorter than each required child's TTL, or that child's timer may abort the composite before
+ * the coordinator decides.
+ */
 export const deadlineBeforeTtl: LintRule = {
   id: 'deadline-before-ttl',
   level: 'SHOULD',

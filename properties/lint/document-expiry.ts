@@ -1,6 +1,6 @@
 import type { LintRule } from './finding.ts';
 
-/** CEF-DIG-05, AMB-31. */
+/** CEF-DIG-05, AMB-31: a document must expire after it was issued, or it could never be used. */
 export const documentExpiry: LintRule = {
   id: 'document-expiry',
   level: 'MUST',

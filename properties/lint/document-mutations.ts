@@ -1,6 +1,7 @@
 /**
- * Mutations that show in a document: M-53 (CEF-JOIN-06, CEF-JOIN-14, CEF-PRF-01) and M-54 (CEF-PRE-13, CEF-PRF-01).
- * Each changes one thing in a document that claims prevention; lint must refuse the result.
+ * These two mutations break a document that claims the strict profile, and lint must refuse each result. M-53 gives it a quorum as its join
+ * rule (CEF-JOIN-06, CEF-JOIN-14, CEF-PRF-01). M-54 gives it a required child that cannot prepare (CEF-PRE-13, CEF-PRF-01).
+ * `withRegisteredText` adds the title and the clauses that `model/registry/` has under the mutation's id.
  */
 import type { CompositeDocument } from '../../model/composite/composite-document.ts';
 import { type ClauseId, withRegisteredText } from '../../model/registry/index.ts';

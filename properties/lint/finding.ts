@@ -1,4 +1,4 @@
-/** A finding of lint about a composite document, and the shape of one rule. A rule reads only the document. */
+/** This file defines the shape of a lint rule, and the helpers that the rules share. A rule reads only the document and the draft's switches. */
 import type { CompositeDocument } from '../../model/composite/composite-document.ts';
 import type { Switches } from '../../model/composite/switches.ts';
 import { pointerOf } from '../../model/input.ts';
@@ -7,7 +7,7 @@ import type { Cited } from '../results/plain.ts';
 
 export type { Cited, Finding };
 
-/** A finding without the fields of its rule. `clauses` only if this fault is about other clauses than the rule. */
+/** A mistake is a finding without the fields of its rule. It has `clauses` only if it is about other clauses than the rule as a whole. */
 export interface Fault {
   readonly pointer: string;
   readonly message: string;
@@ -31,7 +31,7 @@ export function isStrict(document: CompositeDocument): boolean {
   return document.claim.profile === 'ef-composite-strict';
 }
 
-/** One fault per child that `judge` objects to, in the order of the document. */
+/** Returns one mistake for each child that `judge` objects to, in the order of the document. */
 export function perChild(
   document: CompositeDocument,
   judge: (child: CompositeDocument['children'][number], index: number) => Fault | undefined,

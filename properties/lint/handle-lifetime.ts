@@ -1,8 +1,8 @@
 import { childPointer, type LintRule, perChild } from './finding.ts';
 
 /**
- * AMB-31: TTL_i <= handle expiry. Expiry matters only at prepare, but a handle that expires before its reservation is
- * probably a mistake.
+ * AMB-31: a handle should live at least as long as its child's TTL. Its expiry matters only at the prepare, but a handle that expires
+ * before its reservation is probably a mistake.
  */
 export const handleLifetime: LintRule = {
   id: 'handle-lifetime',

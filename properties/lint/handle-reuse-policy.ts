@@ -1,8 +1,8 @@
 import { childPointer, type LintRule, perChild } from './finding.ts';
 
 /**
- * CEF-DIG-15: the reuse policy fits the class. A consumed child handle authorizes nothing more (CEF-DIG-23) and serves
- * one composite (CEF-DIG-25), so inside a composite every class needs single use.
+ * CEF-DIG-15 demands a reuse policy that fits the kind of effect. A child's handle that is used up authorizes nothing more (CEF-DIG-23),
+ * and serves one composite (CEF-DIG-25). So inside a composite, every handle must be for a single use.
  */
 export const handleReusePolicy: LintRule = {
   id: 'handle-reuse-policy',

@@ -1,6 +1,6 @@
 import { childPointer, type LintRule, perChild } from './finding.ts';
 
-/** CEF-DIG-25, CEF-DIG-10: one handle per child, because the sink burns handles by id. */
+/** CEF-DIG-25, CEF-DIG-10: no two handles of a document may have the same id, because a sink records used handles by their ids. */
 export const handleServedOnce: LintRule = {
   id: 'handle-served-once',
   level: 'MUST',

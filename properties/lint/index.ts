@@ -39,7 +39,7 @@ import { uncoveredFields } from './uncovered-fields.ts';
 import { uniqueChildIds } from './unique-child-ids.ts';
 import { unpreparedLast } from './unprepared-last.ts';
 
-/** First the rules that the claim rests on, then the bindings, then what is only unwise. */
+/** The rules that the claimed profile rests on come first, then those about digests and handles, and then the warnings. */
 export const LINT_RULES: readonly LintRule[] = [
   mixedTimeUnits,
   timeUnit,
@@ -77,19 +77,16 @@ export const LINT_RULES: readonly LintRule[] = [
   maximumHold,
 ];
 
-/**
- * Every finding on the document, MUST before SHOULD. `switches` are the readings of the draft that it is checked
- * against.
- */
+/** Returns every finding on the document, MUST before SHOULD. `switches` are the readings of the draft that the document is checked against. */
 export function lint(document: CompositeDocument, switches: Switches = REFERENCE_SWITCHES): readonly Finding[] {
   const findings = LINT_RULES.flatMap((rule) =>
-    rule.check(document, switches).map((fault) => ({
+    rule.check(document, switches).map((mistake) => ({
       rule: rule.id,
-      clauses: fault.clauses ?? rule.clauses,
+      clauses: mistake.clauses ?? rule.clauses,
       level: rule.level,
-      pointer: fault.pointer,
-      message: fault.message,
-      remedy: fault.remedy,
+      pointer: mistake.pointer,
+      message: mistake.message,
+      remedy: mistake.remedy,
     })),
   );
   return [...findings.filter(({ level }) => level === 'MUST'), ...findings.filter(({ level }) => level === 'SHOULD')];

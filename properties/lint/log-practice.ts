@@ -4,7 +4,7 @@ import type { Cited, LintRule } from './finding.ts';
 type Log = NonNullable<CompositeDocument['log']>;
 type Practice = keyof Log & ('replicated_by_consensus' | 'writers_authenticated' | 'writers_recorded');
 
-const PRACTICES: readonly (readonly [Practice, Cited, string, string])[] = [
+const PRACTICES: readonly (readonly [practice: Practice, clause: Cited, defect: string, remedy: string])[] = [
   [
     'replicated_by_consensus',
     'CEF-LOG-12',
@@ -15,7 +15,7 @@ const PRACTICES: readonly (readonly [Practice, Cited, string, string])[] = [
   ['writers_recorded', 'CEF-LOG-15', 'does not record the writer', 'Record the writer of each CAS, refused ones too.'],
 ];
 
-/** What the draft recommends for a log, in every profile. */
+/** The Internet-Draft recommends these practices for a log, in every profile. */
 export const logPractice: LintRule = {
   id: 'log-practice',
   level: 'SHOULD',

@@ -1,7 +1,10 @@
 import { joinRuleOf } from '../../model/composite/composite-document.ts';
 import { childPointer, type LintRule, perChild } from './finding.ts';
 
-/** CEF-JOIN-10, AMB-10: d(C) covers an optional child, but the child is not part of the unit. */
+/**
+ * CEF-JOIN-10, AMB-10: this rule warns of an optional child, since the composite digest covers that child although the all-or-nothing
+ * guarantee does not.
+ */
 export const optionalChildren: LintRule = {
   id: 'optional-children',
   level: 'SHOULD',

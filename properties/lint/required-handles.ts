@@ -1,6 +1,6 @@
 import { childPointer, type LintRule, perChild } from './finding.ts';
 
-/** CEF-DIG-10: a separate Execution Handle for every required child. */
+/** CEF-DIG-10: every required child needs a handle of its own. */
 export const requiredHandles: LintRule = {
   id: 'required-handles',
   level: 'MUST',

@@ -16,16 +16,17 @@ export const strictJoinRule: LintRule = {
   id: 'strict-join-rule',
   level: 'MUST',
   clauses: ['CEF-JOIN-06', 'CEF-JOIN-14', 'CEF-PRF-01', 'CEF-PRF-02', 'CEF-PRF-05', 'AMB-11'],
-  check: (document, switches) => (isStrict(document) ? faults(document, switches) : []),
+  check: (document, switches) => (isStrict(document) ? mistakesOf(document, switches) : []),
 };
 
-function faults(document: CompositeDocument, switches: Switches): readonly Fault[] {
+function mistakesOf(document: CompositeDocument, switches: Switches): readonly Fault[] {
   const pointer = '/join_rule';
   switch (joinRuleOf(document).kind) {
     case 'ALL_REQUIRED':
       return [];
     /**
-     * The source is ambiguous here. One reading allows this rule ("ato"), and limits the claim to required children.
+     * The Internet-Draft is ambiguous here. One value of the switch `ato_claim` allows this join rule, and limits the claim to the required
+     * children.
      */
     case 'ALL_THEN_OPTIONAL':
       if (switches.ato_claim === 'required_set') return [];
@@ -40,11 +41,11 @@ function faults(document: CompositeDocument, switches: Switches): readonly Fault
       ];
     case 'QUORUM':
     case 'BEST_EFFORT':
-      return [quorumFault(document, pointer)];
+      return [quorumMistake(document, pointer)];
   }
 }
 
-function quorumFault(document: CompositeDocument, pointer: string): Fault {
+function quorumMistake(document: CompositeDocument, pointer: string): Fault {
   const highConsequence = document.children.filter((child) => HIGH_CONSEQUENCE.includes(child.sink.consequence_class));
   const remedy = 'Use ALL_REQUIRED, or claim ef-composite-mitigation.';
   if (highConsequence.length === 0) {

@@ -3,6 +3,7 @@ import { isStrict, type LintRule } from './finding.ts';
 
 type Log = NonNullable<CompositeDocument['log']>;
 
+/** Each pair has a guarantee that the strict profile needs, and what a log without that guarantee does. */
 const NEEDED: readonly (readonly [keyof Log & ('durable' | 'linearizable' | 'write_once'), string])[] = [
   ['durable', 'forgets decisions when it restarts'],
   ['linearizable', 'may answer with a value that is no longer the last one'],

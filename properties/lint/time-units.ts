@@ -6,9 +6,7 @@ import type { CompositeDocument } from '../../model/composite/composite-document
 import { unitOf as wrongUnitOf } from '../../model/files/times.ts';
 import { childPointer, type LintRule } from './finding.ts';
 
-/**
- * One finding for each time in a wrong unit, and whether the times differ in their unit. `unit` is undefined for ms.
- */
+/** Returns one finding for each time in a wrong unit, and whether the times differ in their unit. `unit` is undefined for milliseconds. */
 function wrongUnitsIn({ issued_at, expires_at, composite_handle, children }: CompositeDocument) {
   const times = [
     { pointer: '/issued_at', time: issued_at },

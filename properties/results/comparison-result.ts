@@ -1,10 +1,10 @@
 /**
- * The result of `finality compare A B`, which tells an author what a change of a specification breaks. The draft A is
- * the *baseline*, and B is the changed draft. Every pair in the result has the baseline first.
+ * This file defines the result of `finality compare A B`, which tells an author what a change of a specification breaks. The draft A is the
+ * *baseline*, and B is the changed draft. Every pair in the result has the baseline first.
  *
- * The result has two main parts. `claims` says whether B keeps each guarantee of the specification, such as atomicity.
- * `properties` has the verdicts of both drafts on all properties. If B is worse in a property that stands for no claim,
- * that is a *departure*, which the author may accept. "The source" in a text below is the specification.
+ * The result has two main parts. `claims` says whether B keeps each guarantee of the specification, such as atomicity. `properties` has the
+ * verdicts of both drafts on all properties. If B is worse in a property that stands for no claim, that is a *departure*, which the author
+ * may accept. "The source" in a text below is the specification.
  */
 
 import * as z from 'zod';
@@ -15,7 +15,7 @@ import { REMARK_FIELDS } from './remarks/index.ts';
 import { timelineSchema } from './timeline.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
-/** The indexes of the two drafts in every pair. */
+/** These are the indexes of the two drafts in every pair. */
 export const BASELINE = 0;
 export const CHANGED = 1;
 export type Side = typeof BASELINE | typeof CHANGED;

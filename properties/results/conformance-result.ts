@@ -186,7 +186,7 @@ export const searchResultSchema = z.object({
 });
 export type SearchResult = Plain<typeof searchResultSchema>;
 
-/** How many were covered, and how many there are. */
+/** The pair has the number that was covered, and the total number. */
 const shareSchema = z.tuple([z.int(), z.int()]);
 
 /**

@@ -1,6 +1,6 @@
 /**
- * What `finality explore` shows. A user walks through a model by hand, and chooses one step at a time. A *place* is the
- * state that these steps have led to, with how it was reached and what may happen next.
+ * These types describe what `finality explore` shows. A user steps through a model by hand, and chooses one step at a time. An
+ * `ExploredPlace` is the state that these steps have led to, with how it was reached and what may happen next.
  */
 import type { Timeline } from './timeline.ts';
 
@@ -11,7 +11,7 @@ export interface ExploredPlace {
   /** For each step so far, its index among the steps that were possible then. */
   readonly taken: readonly number[];
   readonly timeline: Timeline;
-  /** Properties that the steps so far have violated. */
+  /** The steps so far have violated these properties. */
   readonly violated: readonly string[];
   readonly goodEnd: GoodEnd;
   /** The transaction has come to an end, although late messages, timers and faults may still follow. */
@@ -22,7 +22,7 @@ export interface ExploredPlace {
   readonly underway: readonly Underway[];
 }
 
-/** Whether some path still ends without a violation: yes (`ahead`), no (`lost`), or too costly to find out. */
+/** This says whether some path still ends without a violation: yes (`ahead`), no (`lost`), or too costly to find out (`unknown`). */
 export type GoodEnd = 'ahead' | 'lost' | 'unknown';
 
 export interface NextStep {
@@ -32,7 +32,7 @@ export interface NextStep {
   readonly text: string;
   /** The party that takes the step, or else the one that it is about. A network partition has none. */
   readonly party: string | undefined;
-  /** The two parts of `text` after the party's name: what sets the step off, and what follows, which may be empty. */
+  /** These are the two parts of `text` after the party's name: what triggers the step, and what follows, which may be empty. */
   readonly lead: string;
   readonly follows: string;
   /** The step delivers a message. */
@@ -44,7 +44,7 @@ export interface NextStep {
   readonly goodEnd: GoodEnd;
 }
 
-/** What is on its way to a party, or will come to it by itself: messages, timers, an access to the log. */
+/** This lists what is on its way to a party, or will come to it by itself: messages, timers, and an access to the log. */
 export interface Underway {
   readonly party: string;
   readonly what: readonly string[];

@@ -1,4 +1,4 @@
-/** A counterexample, as every result shows it: the violated rule, and the shortest run that was found to violate it. */
+/** This file defines a counterexample as every result shows it: the violated rule, and the shortest run that was found to violate it. */
 import * as z from 'zod';
 import { type Plain, propertyIdSchema } from './plain.ts';
 import { timelineSchema } from './timeline.ts';
@@ -21,7 +21,7 @@ export const scheduleStepSchema = z
   .object({ text: z.string(), from: z.string(), to: z.string().nullable(), number: z.int().optional() })
   .meta({ id: 'ScheduleStep' }) as z.ZodType<ScheduleStep>;
 
-/** The number of each line's step, as the diagram of the run has it. */
+/** Returns the number of each line's step, as the diagram of the run has it. */
 export const numbersOf = (schedule: readonly ScheduleStep[]): readonly (number | undefined)[] =>
   schedule.some(({ number }) => number !== undefined)
     ? schedule.map(({ number }) => number)

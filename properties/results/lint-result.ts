@@ -1,4 +1,7 @@
-/** The result of `finality lint`. */
+/**
+ * This file defines the result of `finality lint`, which checks the JSON document of a composite without running it. Each finding is one
+ * mistake in that document. "The draft" in a text below is the Internet-Draft.
+ */
 import * as z from 'zod';
 import { citedSchema, type Plain } from './plain.ts';
 

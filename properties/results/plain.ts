@@ -1,9 +1,9 @@
-/** What the schemas of all results share. */
+/** This file has the types and schemas that all results share. */
 import * as z from 'zod';
 import type { ClauseId } from '../../model/registry/clauses.ts';
 import type { PropertyId } from '../property.ts';
 
-/** A clause of the registry, or an ambiguity if the draft itself is silent. */
+/** A finding cites a clause of the specification, or an ambiguity (AMB-nn) if the specification is silent. */
 export type Cited = ClauseId | `AMB-${string}`;
 
 /** The names of properties and clauses are open sets in the published schema: a new one does not make an old reader fail. */
@@ -17,5 +17,5 @@ export const uncheckedSchema = z
 type Atom = string | number | boolean | null | undefined;
 type DeepReadonly<T> = unknown extends T ? T : T extends Atom ? T : { readonly [K in keyof T]: DeepReadonly<T[K]> };
 
-/** The type that a schema describes, deeply readonly. */
+/** This is the type that a schema describes, made deeply readonly. */
 export type Plain<Schema extends z.ZodType> = DeepReadonly<z.infer<Schema>>;

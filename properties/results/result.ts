@@ -1,7 +1,6 @@
 /**
- * Every result as plain data that engines produce and `reports/` prints. Each is described once, as a schema. Its type, the
- * order of members in `--json` output and the published JSON Schema derive from that. A result has no timestamps, durations,
- * hosts or worker ids, so that results can be compared byte for byte; the envelope of a run has those.
+ * This file re-exports the results of the main commands, which the engines produce and `reports/` prints. A result has no timestamps,
+ * durations, hosts or worker ids, so that results can be compared byte for byte. Those are stored in a file beside the run's record.
  */
 
 export * from './campaign-result.ts';

@@ -5,5 +5,5 @@ export const SHORT_RUN = 'short';
 export const asksForShortRun = (named: readonly unknown[] | null | undefined): boolean =>
   named?.includes(SHORT_RUN) === true;
 
-/** Stands beside the conclusion of a short run, in every format. */
+/** Every format prints these words beside the conclusion of a short run. */
 export const ONLY_SHORT_RUN = 'only the short run';

@@ -21,8 +21,6 @@ export const OR_ITS_SOURCE = ' or its source';
 /** If a test runs a shell command that names script files, their digest stands under the command's path plus this. */
 export const ITS_SCRIPT = "'s script";
 
-/**
- * A pattern for dotted paths, in which `*` is any one name and `(a|b)` either. It also matches all paths below them.
- */
+/** Returns a pattern for dotted paths, in which `*` is any one name and `(a|b)` is either name. It also matches all paths below those. */
 export const pathsLike = (...paths: readonly string[]): RegExp =>
   new RegExp(`^(?:${paths.join('|').replaceAll('.', '\\.').replaceAll('*', '[^.]+')})(?=\\.|$)`);

@@ -16,7 +16,7 @@ const ALWAYS_MAIN: readonly TimelineEvent['kind'][] = ['crash', 'restart', 'outa
 export const earlier = (event: number, cause: number | undefined): number | undefined =>
   cause !== undefined && cause < event ? cause : undefined;
 
-/** The indexes of the events that are printed, in order. */
+/** Returns the indexes of the events that are printed, in order. */
 export function mainEvents({ parties, events, witnesses, noReturn }: Timeline): readonly number[] {
   /** The witnesses are the events that show the violation. */
   const shown = new Set(witnesses);
@@ -39,17 +39,17 @@ export function mainEvents({ parties, events, witnesses, noReturn }: Timeline): 
 }
 
 export interface Step {
-  /** Counted from 1 over all steps, so a selection has gaps. */
+  /** Steps are counted from 1 over the entire run, so a selection of steps has gaps. */
   readonly number: number;
   readonly text: string;
   readonly from: string;
   readonly to: string | null;
   readonly kind: TimelineEvent['kind'];
-  /** It shows the violation, alone or together with the other marked steps. */
+  /** The step shows the violation, alone or together with the other marked steps. */
   readonly isMarked: boolean;
-  /** It is a real effect or a crash. A report that shortens repeated steps never leaves such a step out. */
+  /** The step is a real effect or a crash. A report that shortens repeated steps never leaves such a step out. */
   readonly isReal: boolean;
-  /** `seq` of its events. */
+  /** This has the `seq` of each of the step's events. */
   readonly events: readonly number[];
   /** The parts of `text`, if the step is a statement to a store. */
   readonly statement?: { readonly sender: string; readonly place: string; readonly text: string };
@@ -67,7 +67,7 @@ function wordsOf(event: TimelineEvent, party: string): Pick<Step, 'text' | 'stat
   return { text: `${isFullSentence ? text : stepText(party, text, event.form)}${place && ` (${place})`}` };
 }
 
-/** The number of each main event's step, by the index of the event. The result of a call shares the call's number. */
+/** Maps the index of each main event to the number of its step. The result of a call shares the call's number. */
 export function stepNumbers(timeline: Timeline): ReadonlyMap<number, number> {
   let number = 0;
   return new Map(

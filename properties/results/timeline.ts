@@ -1,6 +1,7 @@
 /**
- * A schedule as a reader steps through it: who did what and when, what led to it, in which state each party was, and what
- * each property said so far. Reports draw it; nothing in it influences a verdict.
+ * A timeline is a run as a sequence diagram shows it: who did what and when, what led to it, in which state each party was, and what each
+ * property had said so far. `../timeline.ts` makes one from a trace, and reports draw it. Nothing in a timeline influences a verdict. Its
+ * events refer to each other and to parties by index, so code that removes one must shift those indexes (`../last-events.ts`).
  */
 import * as z from 'zod';
 import type { Plain } from './plain.ts';
@@ -86,7 +87,7 @@ const timelineEventSchema = z.object({
 });
 export type TimelineEvent = Plain<typeof timelineEventSchema>;
 
-/** A machine as a drawing needs it. The first state is the initial one. */
+/** A chart is a state machine as a drawing needs it. Its first state is the initial one. */
 const timelineChartSchema = z.object({
   role: text,
   states: z.array(text).max(4_096),

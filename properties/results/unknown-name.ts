@@ -1,4 +1,4 @@
-/** A name in a user's file that nothing defines, and how a report says which one may have been meant. */
+/** This file defines how a result reports a name in a user's file that nothing defines, together with the name that was probably meant. */
 import * as z from 'zod';
 import type { Plain } from './plain.ts';
 

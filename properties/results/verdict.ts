@@ -1,6 +1,6 @@
 /**
- * The verdicts: four for a property, and four for a test case. Only the first of each is a pass. Only this file
- * decides how many observations a verdict needs.
+ * This file defines the four verdicts on a property, and the four on a test case. Only the first of each is a pass. `propertyVerdict` is
+ * the one place that turns a property's counts into its verdict.
  */
 import * as z from 'zod';
 import { FAULTS, type Fault } from '../../model/run-faults.ts';
@@ -29,14 +29,11 @@ export type CheckVerdict = Plain<typeof checkVerdictSchema>;
 export interface PropertyTally {
   readonly violations: number;
   readonly exercised: number;
-  /** Runs or moments whose observations allow both verdicts. */
+  /** This counts the runs or moments whose observations allow both verdicts. */
   readonly unjudged: number;
 }
 
-/**
- * A violation counts most, then a doubtful case, then a missing one. `minimum` is how often the property must have been
- * exercised.
- */
+/** A violation outweighs an open verdict, which outweighs too little exercise. `minimum` is how often the property must have been exercised. */
 export function propertyVerdict(tally: PropertyTally, minimum: number): PropertyVerdict {
   if (tally.violations > 0) return 'violated';
   if (tally.unjudged > 0) return 'not judged';

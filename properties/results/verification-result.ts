@@ -1,4 +1,7 @@
-/** The result of `finality verify`. */
+/**
+ * This file defines the result of `finality verify`, the model checker, which searches every schedule within given bounds on the faults. In
+ * the texts below, an "act" is the composite, task or saga that is searched, and `within` is a user's predicate that bounds the states.
+ */
 
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';

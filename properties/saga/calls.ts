@@ -48,7 +48,7 @@ export const SAGA_UNKNOWN = sagaProperty({
   },
 });
 
-/** Whether a step shares a key with another step for which `holds` is true. */
+/** Returns whether a step shares a key with another step for which `holds` is true. */
 const sharesKey = (facts: Facts, step: StepFacts, holds: (other: StepFacts) => boolean): boolean =>
   anyStep(
     facts,
@@ -81,14 +81,14 @@ const verdict = (fault: Reason | undefined, { exercised }: { readonly exercised:
 });
 
 interface EarlierCalls {
-  /** Their key, or null if the next call is free to choose one. */
+  /** This is the key of the earlier calls, or null if the next call is free to choose one. */
   readonly key: string | null;
   readonly times: KeyTimes;
-  /** At least one of them was not refused. */
+  /** At least one of the earlier calls was not refused. */
   readonly mayHaveActed: boolean;
 }
 
-/** What is wrong with a call, given the earlier ones. `call` names it for the report. */
+/** Returns what is wrong with a call, given the earlier ones. `call` names the call for the report. */
 function faultOfRetry(
   call: string,
   { at, key }: { readonly at: number; readonly key: string },

@@ -1,8 +1,7 @@
 /**
- * These properties compare what an orchestrator reports of a saga with the real effects that an oracle has seen.
- * SAGA-LEAK: a failed saga leaves no effect. SAGA-SUCCESS: a successful one has all its effects. SAGA-INVARIANT: the
- * business rules hold at the end. SAGA-DOUBLE: nothing takes effect twice. SAGA-PHANTOM: only a real effect is
- * reversed.
+ * These properties compare what an orchestrator reports of a saga with the real effects (`step.committed` and `inverse.committed`).
+ * SAGA-LEAK: a failed saga leaves no effect. SAGA-SUCCESS: a successful one has all its effects. SAGA-INVARIANT: the business rules hold at
+ * the end. SAGA-DOUBLE: nothing takes effect twice. SAGA-PHANTOM: only a real effect is reversed.
  */
 import { childOf } from '../../model/observation.ts';
 import { reason } from '../results/reasons/index.ts';

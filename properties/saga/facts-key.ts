@@ -18,7 +18,7 @@ function numberOfStep(step: object): number {
 /** All properties share their facts, and ask for the key one after the other. */
 let latest: { readonly facts: object; readonly key: string } | undefined;
 
-/** Equal for equal facts, and only for those. */
+/** Returns a key that is equal for equal facts, and only for those. The key depends on the order of the fields. */
 export function keyOfFacts(facts: { readonly steps: Readonly<Record<string, object>> }): string {
   if (latest?.facts === facts) return latest.key;
   const steps = Object.entries(facts.steps).map(([name, step]) => [name, numberOfStep(step)]);

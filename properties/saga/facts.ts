@@ -1,6 +1,7 @@
 /**
- * What a trace has shown of a saga so far: one reducer for all properties in this folder. Which step builds on which
- * matters, so the facts contain names of steps, unlike what monitors remember of a composite.
+ * This file has the reducer that all properties of a saga share. It sums up what the trace has shown so far as `Facts`, and `sagaProperty`
+ * turns a rule about these facts into a property with a monitor. The dependencies between steps matter, so the facts contain the names of
+ * steps, whereas the monitors of a composite never name a child.
  */
 import type { Observation, ObservationType } from '../../model/observation.ts';
 import { childOf } from '../../model/observation.ts';
@@ -12,7 +13,7 @@ import { NO_STEP, recordedStepAfter, type StepFacts, stepAfter, stepWith } from 
 
 export type { StepFacts };
 
-/** Not allowed when a saga is closed: all of `stands` have an effect that stands, and none of `without` has. */
+/** An invariant forbids a closed saga in which every step of `stands` has an applied effect, and no step of `without` has one. */
 interface Invariant {
   readonly stands: readonly string[];
   readonly without: readonly string[];
@@ -33,10 +34,10 @@ export interface Facts {
   /** The trace comes from our own model, which marks every bounce as one. */
   readonly isModel: boolean;
   readonly steps: Readonly<Record<string, StepFacts>>;
-  /** The version of the workflow that the saga began under, if the trace names it. */
+  /** This is the version of the workflow that the saga began under, if the trace names it. */
   readonly version: string | null;
   readonly invariants: readonly Invariant[];
-  /** Who has approved a step decides neither about its inverse nor about what remains of it. */
+  /** The person who has approved a step may decide neither about its inverse nor about what remains of it. */
   readonly separatesDuties: boolean;
   readonly hasJournal: boolean;
   /** The invariants held when they were last evaluated, and there was no effect or call since. */
@@ -64,7 +65,7 @@ const NOTHING: Facts = {
   closed: null,
 };
 
-/** Like `{ ...facts, ...changes }`, and faster: see `stepWith`. */
+/** This equals `{ ...facts, ...changes }`, but V8 copies an object literal much faster than a spread. A new field must be added here too. */
 function factsWith(facts: Facts, changes: Partial<Facts>): Facts {
   const copy: Facts = {
     shows: facts.shows,
@@ -112,10 +113,10 @@ const TYPES = [
 export const stepOf = ({ steps }: Facts, observation: Observation): StepFacts =>
   steps[childOf(observation) ?? ''] ?? NO_STEP;
 
-/** What remains of the effects of a step, in percent of one effect. */
+/** Returns what remains of the effects of a step, in percent of one effect. */
 export const remainingPercent = ({ effects, reversedPercent }: StepFacts): number => effects * 100 - reversedPercent;
 
-/** Whether an effect of the step remains that no owner has accepted. */
+/** Returns whether an effect of the step remains that no owner has accepted. */
 export const hasUnacceptedEffect = ({ isAccepted }: Facts, step: StepFacts): boolean =>
   remainingPercent(step) > 0 && !isAccepted && !step.isAccepted;
 
@@ -135,7 +136,7 @@ function shownAfter(shows: Shown, { type }: Observation): Shown {
   }
 }
 
-/** An orchestrator that crashes may lose an answer before it has written it down. */
+/** Forgets every Retry-After, since an orchestrator that crashes may lose a response before it has stored that response. */
 function withoutRetryAfter(facts: Facts): Facts {
   if (!anyStep(facts, (step) => (step.keyTimes.notBefore ?? step.inverseKeyTimes.notBefore) !== null)) return facts;
   const steps = Object.entries(facts.steps).map(([name, step]): readonly [string, StepFacts] => [
@@ -207,14 +208,14 @@ function factsAfter(before: Facts, observation: Observation): Facts {
       const step = facts.isModel
         ? stepAfter(earlier, observation)
         : recordedStepAfter(earlier, observation, facts.isReconciled || facts.closed !== null);
-      const moved =
+      const hasChangedEffects =
         observation.type === 'step.committed' ||
         observation.type === 'inverse.committed' ||
         isBounce(observation) ||
         (step.isBounced && !earlier.isBounced);
       return factsWith(facts, {
         hasJournal,
-        isReconciled: facts.isReconciled && !moved,
+        isReconciled: facts.isReconciled && !hasChangedEffects,
         steps: step === facts.steps[name] ? facts.steps : { ...facts.steps, [name]: step },
       });
     }
@@ -238,25 +239,22 @@ export interface Judged {
   readonly lacks?: string;
 }
 
-/** Whether an effect of a step is left after what followed it. */
+/** Returns whether a step's effect is still applied, and not accepted, after the `later` observations. */
 export function isStillApplied(effect: Observation, later: readonly Observation[]): boolean {
   const ofIt = later.filter((each) => childOf(each) === childOf(effect));
   const step = ofIt.reduce(stepAfter, stepWith(NO_STEP, { effects: 1 }));
   return hasUnacceptedEffect(NOTHING, step);
 }
 
-/** The names of the steps for which `holds` is true. */
+/** Returns the names of the steps for which `holds` is true. */
 export const stepsThat = ({ steps }: Facts, holds: (step: StepFacts, name: string) => boolean): readonly string[] =>
   Object.entries(steps).flatMap(([name, step]) => (holds(step, name) ? [name] : []));
 
-/**
- * Whether a step may have had an effect that the trace does not show, because it shows no effects and nothing
- * contradicts it.
- */
+/** Returns whether a step may have had an effect that the trace omits: the trace shows no effects at all, and nothing contradicts one. */
 export const mayHaveCommitted = ({ shows }: Facts, { effects, reported, isCalled }: StepFacts): boolean =>
   effects === 0 && !shows.effects && reported !== 'not done' && (isCalled || !shows.calls);
 
-/** A rule over the facts before and after an observation. */
+/** Makes a property from `judge`, which gets the facts before and after each observation, and returns the verdict on that observation. */
 export function sagaProperty(
   property: Pick<Property, 'id' | 'rule' | 'clauses' | 'exercisedWhen' | 'standsAfter'> & {
     /** A report shows the violating observation together with an earlier one. It takes the latest of these types. */
@@ -264,7 +262,7 @@ export function sagaProperty(
     /** Selects further observations for that purpose. */
     readonly isCounterpart?: (earlier: Observation) => boolean;
     readonly judge: (before: Facts, observation: Observation, after: Facts) => Judged;
-    /** What a recorded trace lacks for a verdict, if it ends with these facts. */
+    /** Returns the line that a recorded trace lacks for a verdict, if the trace ends with these facts. */
     readonly doubt?: (facts: Facts) => string | undefined;
   },
 ): Property {
@@ -276,17 +274,14 @@ export function sagaProperty(
     /** This makes the monitor follow every step. All its state is in `whole`, so `child` is null. */
     scope: 'listed',
     observes: TYPES,
-    /**
-     * `isComplete` says that the trace omits no line. `witness` says who wrote it: our model, our harness or a
-     * recorder.
-     */
-    monitor: ({ isComplete, witness }) => ({
+    /** `isComplete` says that the trace omits no line. The trace's source is our model, our harness, or a real system (`recorder`). */
+    monitor: ({ isComplete, witness: traceSource }) => ({
       /** Only the model shows every permission: neither a harness nor a recorder sees who has agreed to what. */
       whole: isComplete
         ? {
             ...NOTHING,
-            isModel: witness === 'model',
-            shows: { calls: true, effects: true, permits: witness === 'model' },
+            isModel: traceSource === 'model',
+            shows: { calls: true, effects: true, permits: traceSource === 'model' },
           }
         : NOTHING,
       child: null,

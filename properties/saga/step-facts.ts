@@ -1,7 +1,7 @@
 /**
- * Sums up what a trace has shown of one step of a saga. The orchestrator writes its intent into the journal, calls the
- * step under an idempotency key, and gets a response or a timeout. After a timeout it queries the step's status. If the
- * saga fails, it does the same for the step's inverse. Meanwhile an oracle reports what has really taken effect.
+ * This reducer sums up what a trace has shown of one step of a saga. The orchestrator writes its intent into the journal, calls the step
+ * under an idempotency key, and gets a response or a timeout. After a timeout it queries the step's status. If the saga fails, it does the
+ * same for the step's inverse. Meanwhile `step.committed` and `inverse.committed` report what has really taken effect.
  */
 import type { Observation, ObservationOf } from '../../model/observation.ts';
 import { isBounce, outcomeOf, type Closure as Proof } from '../../model/saga/observations.ts';
@@ -9,7 +9,7 @@ import { isExpired, type KeyTimes, NEW_KEY, timesAfterAnswer, timesAfterCall } f
 
 interface InverseCalls {
   readonly unanswered: number;
-  /** The calls that were not refused, and so may have acted. */
+  /** This counts the calls that were not refused, and so may have acted. */
   readonly unrefused: number;
   /** The latest answer was `ok`. */
   readonly isConfirmed: boolean;
@@ -22,20 +22,20 @@ export interface StepFacts {
   readonly dependsOn: readonly string[];
   /** The workflow may leave the step out. */
   readonly isConditional: boolean;
-  /** The service that remembers the step's keys: as `saga.started` names it, or else where the step took effect. */
+  /** This service remembers the step's keys. It is the one that `saga.started` names, or else the one at which the step took effect. */
   readonly provider: string | null;
-  /** For how long the provider remembers a key, in ms. Null if the trace does not say. */
+  /** The provider remembers a key for so many ms. This is null if the trace does not say. */
   readonly keyLifetime: number | null;
-  /** The proofs that others must give before the effect counts as reversed (see `closures.ts`). */
+  /** Other parties must give these proofs before the effect counts as reversed (see `closures.ts`). */
   readonly requiredProofs: readonly Proof[];
-  /** The person who has approved the step, if the trace names one. */
+  /** This is the person who has approved the step, if the trace names one. */
   readonly approvedBy: string | null;
 
   // The calls of the step.
   /** The journal holds the intent to call the step. */
   readonly isIntended: boolean;
   readonly isCalled: boolean;
-  /** The key that a retry must carry. It is null before the first call, and once the key is known to have no effect. */
+  /** A retry must carry this key. It is null before the first call, and once the key is known to have no effect. */
   readonly key: string | null;
   readonly keyTimes: KeyTimes;
   /**
@@ -45,7 +45,7 @@ export interface StepFacts {
   readonly possibleEffect: 'none' | 'awaited' | 'possible';
   /** A call has timed out, or got a server error or "busy", and its outcome is still unknown. */
   readonly isUnknown: boolean;
-  /** What the provider has last said of the step. That proves no effect. */
+  /** This is what the provider has last said of the step, which proves no effect. */
   readonly reported: 'nothing' | 'done' | 'not done';
 
   // The calls of its inverse.
@@ -58,7 +58,7 @@ export interface StepFacts {
   readonly inverseKeyTimes: KeyTimes;
   /** The provider answers every call under the key of the inverse with a stored error. */
   readonly isInverseKeySpent: boolean;
-  /** Calls of the inverse under its present key. Only real traces count them, because the model must stay finite. */
+  /** These are the calls of the inverse under its present key. Only real traces count them, because the model must stay finite. */
   readonly inverseCalls: InverseCalls;
   /** The inverse has failed, and has not succeeded since. */
   readonly hasInverseFailed: boolean;
@@ -71,9 +71,9 @@ export interface StepFacts {
   readonly isAccepted: boolean;
 
   // What has really happened.
-  /** How often the step has taken effect. */
+  /** This counts how often the step has taken effect. */
   readonly effects: number;
-  /** How much of that was reversed: 100 for each whole effect. */
+  /** This is how much of those effects was reversed, with 100 for each entire effect. */
   readonly reversedPercent: number;
   /** The step is itself a transaction of several services, of which only some have taken effect. */
   readonly isPartlyApplied: boolean;
@@ -113,7 +113,7 @@ export const NO_STEP: StepFacts = {
   approvedBy: null,
 };
 
-/** Like `{ ...step, ...changes }`. A spread of so many members takes V8 ten times as long, and every line needs one. */
+/** This equals `{ ...step, ...changes }`. A spread of so many fields takes V8 ten times as long, and every line needs a copy. */
 export function stepWith(step: StepFacts, changes: Partial<StepFacts>): StepFacts {
   const copy: StepFacts = {
     dependsOn: step.dependsOn,
@@ -167,7 +167,7 @@ export function stepAfter(step: StepFacts, observation: Observation): StepFacts 
         possibleEffect: step.possibleEffect === 'none' ? 'awaited' : 'possible',
       });
     case 'step.answered':
-      return answered(stepWith(step, { keyTimes: timesAfterAnswer(step.keyTimes, observation) }), observation);
+      return afterResponse(stepWith(step, { keyTimes: timesAfterAnswer(step.keyTimes, observation) }), observation);
     case 'key.forgotten':
       if (observation.key === step.key) return stepWith(step, { keyTimes: { ...step.keyTimes, isForgotten: true } });
       if (observation.key !== step.inverseKey) return step;
@@ -175,7 +175,7 @@ export function stepAfter(step: StepFacts, observation: Observation): StepFacts 
     case 'step.timed.out':
       return stepWith(step, { isUnknown: true, possibleEffect: 'possible' });
     case 'step.resolved':
-      return resolved(keysAfterStatus(step, observation), observation.status);
+      return afterStatusQuery(keysAfterStatus(step, observation), observation.status);
     case 'step.committed':
       return stepWith(step, {
         effects: step.effects + 1,
@@ -198,7 +198,7 @@ export function stepAfter(step: StepFacts, observation: Observation): StepFacts 
       });
     }
     case 'inverse.answered':
-      return inverseAnswered(step, observation);
+      return afterInverseResponse(step, observation);
     case 'inverse.committed':
       return stepWith(step, {
         reversedPercent: step.reversedPercent + (observation.percent ?? 100),
@@ -212,7 +212,7 @@ export function stepAfter(step: StepFacts, observation: Observation): StepFacts 
   }
 }
 
-function answered(step: StepFacts, answer: ObservationOf<'step.answered'>): StepFacts {
+function afterResponse(step: StepFacts, answer: ObservationOf<'step.answered'>): StepFacts {
   /** A refusal speaks about one call, and does not settle an earlier one. */
   const isOnlyCall = step.possibleEffect !== 'possible';
   switch (outcomeOf(answer)) {
@@ -241,8 +241,8 @@ const WITHOUT_INVERSE_KEY: Partial<StepFacts> = {
   inverseCalls: NO_CALLS,
 };
 
-function inverseAnswered(step: StepFacts, answer: ObservationOf<'inverse.answered'>): StepFacts {
-  /** A bounce undoes the reversal for good. The effect is back, and the next inverse is a new call with a new key. */
+function afterInverseResponse(step: StepFacts, answer: ObservationOf<'inverse.answered'>): StepFacts {
+  /** A bounce undoes the reversal permanently. The effect is back, and the next inverse is a new call with a new key. */
   if (isBounce(answer))
     return stepWith(step, { ...WITHOUT_INVERSE_KEY, isBounced: true, reversedPercent: 0, givenProofs: [] });
   const outcome = outcomeOf(answer);
@@ -265,8 +265,8 @@ function keysAfterStatus(step: StepFacts, { at, status }: ObservationOf<'step.re
 }
 
 /**
- * `stepAfter` for the trace of a real system, which may show a bounce as a plain failure, without the field `bounced`.
- * `isSagaOver`: the saga is reconciled or closed.
+ * This is `stepAfter` for the trace of a real system, which may show a bounce as a plain failure, without the field `bounced`. `isSagaOver`
+ * says that the saga is reconciled or closed.
  */
 export function recordedStepAfter(step: StepFacts, observation: Observation, isSagaOver: boolean): StepFacts {
   const { unanswered, unrefused, isConfirmed } = step.inverseCalls;
@@ -291,8 +291,8 @@ export function recordedStepAfter(step: StepFacts, observation: Observation, isS
   });
 }
 
-/** The facts after a status query has returned `status`. */
-function resolved(step: StepFacts, status: 'committed' | 'absent' | 'unknown'): StepFacts {
+/** Returns the facts after a status query has returned `status`. */
+function afterStatusQuery(step: StepFacts, status: 'committed' | 'absent' | 'unknown'): StepFacts {
   if (status === 'unknown') return stepWith(step, { isUnknown: true, reported: 'nothing' });
   if (status === 'committed') return stepWith(step, { isUnknown: false, reported: 'done', possibleEffect: 'possible' });
   const absent: StepFacts = stepWith(step, { isUnknown: false, reported: 'not done' });

@@ -1,10 +1,16 @@
-/** The steps of a saga in a printed schedule: which observations count, in words, and as arrows. */
+/**
+ * This file tells reports how to print the run of a saga: which observations begin a printed step, where their arrows point, and which
+ * phrase each has. Saved failures contain these phrases, so copy one to `../stored-words.ts` before you reword it.
+ */
 import type { Observation, ObservationOf, ObservationType } from '../../model/observation.ts';
 import { childOf } from '../../model/observation.ts';
 import { isBounce, outcomeOf } from '../../model/saga/observations.ts';
 
-/** One party's reaction to one stimulus begins with one of these, or consists of it. An answer includes its entry. */
-const OPENINGS: ReadonlySet<ObservationType> = new Set([
+/**
+ * A printed step is one party's reaction to one event, and begins with one of these. The journal's entry for a response is a part of that
+ * response's step.
+ */
+const STARTS_OF_STEPS: ReadonlySet<ObservationType> = new Set([
   'step.called',
   'step.committed',
   'step.answered',
@@ -21,11 +27,11 @@ const OPENINGS: ReadonlySet<ObservationType> = new Set([
 ]);
 
 export const opensSagaStep = (observation: Observation): boolean =>
-  OPENINGS.has(observation.type) ||
+  STARTS_OF_STEPS.has(observation.type) ||
   (observation.type === 'timer.fired' && observation.party === 'orchestrator') ||
   (observation.type === 'journal.appended' && observation.entry === 'intent');
 
-/** Who is reached by a call; undefined for other observations. */
+/** Returns the step that a call goes to, which is the end of its arrow. The result is undefined for any other observation. */
 export const calledBy = (observation: Observation): string | null | undefined =>
   observation.type === 'step.called' || observation.type === 'inverse.called'
     ? (childOf(observation) ?? null)
@@ -41,10 +47,10 @@ function answerWords(answer: ObservationOf<'step.answered' | 'inverse.answered'>
   ].join(', ');
 }
 
-/** One observation of a saga in words; undefined for other observations. */
+/** Returns the phrase for an observation of a saga, without its party, or undefined for any other observation. */
 export function sagaWords(observation: Observation): string | undefined {
   const step = childOf(observation) ?? 'a step';
-  /** A trace may show an answer where it is given, or where it arrives. */
+  /** A trace may show a response at the provider that gives it, or at the orchestrator (the role `coordinator`) that receives it. */
   const answers = observation.role === 'coordinator' ? 'gets the answer to' : 'answers';
   switch (observation.type) {
     case 'saga.started':

@@ -50,10 +50,10 @@ function vector(
   };
 }
 
-/** An attacker's list: pay alone, under the id of the whole composite. */
+/** Returns the digest of an attacker's list of children, which has only pay. */
 const payAlone = (rules: BindingRules): string => digestUnder(rules, TUPLES.slice(0, 1));
 
-/** An attacker's act: the same payment to another account. */
+/** This is an attacker's act: the same payment to another account. */
 const elsewhere = { ...ACTS.pay, to: 'account-of-the-attacker' };
 
 /** The handle of the whole composite (EH_C), signed by the issuer of handles (the PED). It is for the coordinator. */

@@ -1,5 +1,6 @@
 /**
- * The composite that the vectors modify: pay and book are required, a notice is optional, and keys have fixed seeds.
+ * All vectors start from the composite in this file. Its children pay and book are required, and notify is optional. Its keys have fixed
+ * seeds. `digest.ts` has the published digests of this composite, so a change of its acts, children or join rule makes those vectors fail.
  */
 import { createPrivateKey, createPublicKey } from 'node:crypto';
 import { type BindingRules, REFERENCE_BINDING } from '../../model/composite/binding-rules.ts';
@@ -50,7 +51,7 @@ export function digestUnder(rules: BindingRules, tuples = TUPLES, joinRule: stri
   return compositeDigest(joinRule, tuples, rules);
 }
 
-/** What pay's sink knows without the handle. */
+/** Returns what the sink of pay knows without the handle, and so expects the handle to say. */
 export function expectedAtPay(rules: BindingRules = REFERENCE_BINDING): ExpectedBinding {
   return {
     act: ACTS.pay,
@@ -65,7 +66,7 @@ export function expectedAtPay(rules: BindingRules = REFERENCE_BINDING): Expected
   };
 }
 
-/** The handle that the PED issued for pay; `change` is applied before signing. */
+/** Returns the handle that the PED has issued for pay. `change` is applied before the handle is signed. */
 export function handleForPay(rules: BindingRules, change: Partial<HandleClaims> = {}): ExecutionHandle {
   const claims: HandleClaims = {
     handleId: 'handle-of-pay',

@@ -1,4 +1,4 @@
-/** All vectors, and those that fail under given binding rules. Other folders import this file only. */
+/** This file collects all vectors, and runs them under a set of binding rules. Other folders import only this file. */
 import type { BindingRules } from '../../model/composite/binding-rules.ts';
 import type { ClauseId } from '../../model/registry/clauses.ts';
 import { BINDING_VECTORS } from './binding.ts';
@@ -8,16 +8,16 @@ import type { Vector, VectorCheck } from './vector.ts';
 
 export const VECTORS: readonly Vector[] = [...DIGEST_VECTORS, ...BINDING_VECTORS, ...RECEIPT_VECTORS];
 
-/** A vector that fails. */
+/** This describes a vector that has failed. */
 export interface BrokenVector {
   readonly check: VectorCheck;
   readonly case: string;
   readonly clauses: readonly ClauseId[];
-  /** The actual result, in one sentence. */
+  /** This states the actual result in one sentence. */
   readonly seen: string;
 }
 
-/** Empty if all vectors pass. */
+/** Returns the vectors that fail under these rules. */
 export function judgeVectors(rules: BindingRules): readonly BrokenVector[] {
   return VECTORS.flatMap(({ check, case: text, clauses, wrong }) => {
     const seen = wrong(rules);

@@ -1,6 +1,6 @@
 /**
- * Receipts at a verifier, and what they reveal: CEF-COO-21, CEF-COO-23, CEF-COO-26, CEF-COO-27, CEF-CMP-08, CEF-PRF-06,
- * CEF-PRF-12, CEF-SEC-08, CEF-SEC-12.
+ * These vectors check how a verifier reads a composite's receipt. The verifier may take the composite as settled only if the receipt
+ * contains a valid receipt of each required sink. The last vector checks that a receipt reveals nothing of what the acts contain.
  */
 import { type BindingRules, REFERENCE_BINDING } from '../../model/composite/binding-rules.ts';
 import {
@@ -37,6 +37,7 @@ const EXPECTED: ExpectedSettlement = {
   coordinatorKeys: [publicHalf(COORDINATOR_KEY)],
 };
 
+/** Returns a child's receipt. `change` is applied before signing, and `signer` is the child whose sink signs. */
 function receiptOf(
   childId: Required,
   change: Partial<ChildReceiptClaims> = {},
@@ -67,6 +68,7 @@ function receipt(rules: BindingRules, children: readonly ChildReceipt[], change:
   return compositeReceipt(claims, ACTS, COORDINATOR_KEY, rules);
 }
 
+/** Makes a vector that gives the verifier a composite receipt with these receipts of children. `settled` is the right verdict. */
 function settlement(
   text: string,
   clauses: readonly ClauseId[],
@@ -125,7 +127,7 @@ export const RECEIPT_VECTORS: readonly Vector[] = [
     clauses: ['CEF-SEC-11', 'CEF-SEC-12'],
     wrong: (rules) => {
       const known = TUPLES.flatMap(({ childId, sinkId }) => [childId, sinkId]);
-      // As plain JSON, because that is how a receipt is sent.
+      // The receipt is checked as plain JSON, because that is how it is sent.
       const problems = privacyProblems(JSON.parse(JSON.stringify(receipt(rules, BOTH))), ACTS, known);
       return problems.length === 0 ? undefined : `values of the acts stand at ${problems.join(', ')}`;
     },

@@ -1,12 +1,16 @@
-/** Makes properties whose monitors share one fold over the observations, and differ in what they demand of a step. */
+/**
+ * `propertiesOn` makes properties whose monitors share one reducer, and differ only in what they demand of each observation. The reducer's
+ * state is an *account* of what the tested side knows and must still do. `agent.ts` and `delegator.ts` each call `propertiesOn` once with
+ * their reducer, and then call the result for each rule.
+ */
 import type { Observation, ObservationType } from '../../../model/observation.ts';
 import { defineProperty, type Property } from '../../property.ts';
 
 interface Demand<Account> extends Pick<Property, 'id' | 'rule' | 'clauses' | 'exercisedWhen'> {
   readonly kind?: Property['kind'];
-  /** Whether the observation keeps the rule; undefined if the rule says nothing about it. */
+  /** Returns whether the observation keeps the rule, or undefined if the rule says nothing about it. */
   holds(observation: Observation, before: Account, after: Account): boolean | undefined;
-  /** The type of the earlier observation that a violation contradicts. */
+  /** This is the type of the earlier observation that a report shows beside a violation. */
   readonly contradicts: ObservationType;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Sums up what an agent under test has said about one task, and what the task has really done. The harness plays the
+ * This reducer sums up what an agent under test has said about one task, and what the task has really done. The harness acts as the
  * delegator, and learns the real effects from a probe. The properties in `agent.ts` are predicates on this account.
  */
 import { TERMINAL_STATUSES } from '../../../model/delegation/words.ts';
@@ -14,15 +14,15 @@ export interface AgentAccount {
   readonly isAsked: boolean;
   /** A question was sent while the task still ran, and the agent has not been restarted since. */
   readonly wasAskedEarly: boolean;
-  /** The first terminal state in any response of the agent. */
+  /** This is the first terminal state in any response of the agent. */
   readonly end: string | null;
-  /** The first terminal state in a response to GetTask, which may lag behind the response to a cancel. */
+  /** This is the first terminal state in a response to GetTask, which may lag behind the response to a cancel. */
   readonly endInGetTask: string | null;
-  /** The agent's first statement: the effects that it lists, and a digest of its content. */
+  /** This is the agent's first statement, with the effects that it lists and a digest of its content. */
   readonly statement: Pick<ObservationOf<'evidence.sent'>, 'effects' | 'payload'> | null;
-  /** The ids of the task's effects at the cut-off, after which no new effect is allowed. Null before the cut-off. */
+  /** These are the ids of the task's effects at the cut-off, after which no new effect is allowed. The list is null before the cut-off. */
   readonly effectsAtCutOff: readonly string[] | null;
-  /** The id of some effect that has been reversed, or null if none has. */
+  /** This is the id of some effect that has been reversed, or null if none has. */
   readonly reversed: string | null;
 }
 

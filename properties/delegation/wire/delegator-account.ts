@@ -1,18 +1,20 @@
 /**
- * Sums up what a delegator under test may know, must know and still owes about one task. The harness plays the agent,
- * so it knows all that the delegator was told, but not what the delegator has stored. A response may be lost in a crash
- * before it is stored. So a response *permits* an act at once, but *obliges* only after the next `delegator.idle`.
+ * This reducer sums up what a delegator under test may know, must know and must still do about one task. The harness acts as the agent, so
+ * it knows all that the delegator has received, but not what the delegator has stored. A response may be lost in a crash before it is
+ * stored. So a response *permits* an act at once, but *obliges* only after the next `delegator.idle`.
+ *
+ * `owed` says whether the gate `applies`, whether the task `isRevoked` (canceled), and which terminal status the delegator has received.
  */
 import type { Observation, ObservationOf, ObservationType } from '../../../model/observation.ts';
 import { mustBeSettled, NOTHING_OWED, OWED_TYPES, type Owed, owedAfter, saysNoEffectRemains } from '../owed.ts';
 
 export interface DelegatorAccount {
   readonly owed: Owed;
-  /** How many tasks the agent has created for the delegator's order. */
+  /** This counts the tasks that the agent has created for the delegator's order. */
   readonly orders: number;
   /** A fault or a crash may have kept the order from the agent. */
   readonly mayBeUnsent: boolean;
-  /** Whether the delegator has the id of the task. It is `told` until the delegator has had time to store the id. */
+  /** This says whether the delegator has the id of the task. It is `told` from the response until the delegator has had time to store the id. */
   readonly id: 'unknown' | 'told' | 'known';
   /** The delegator may be unable to find the task with ListTasks. */
   readonly isHidden: boolean;
@@ -31,8 +33,8 @@ export interface DelegatorAccount {
   /** A crash or an unusable card has come since the last statement, so the delegator may not have verified that. */
   readonly isDisturbed: boolean;
   /**
-   * How far a reason to escalate has come, which is such a refusal or a lost identity. The agent has `sent` it, the
-   * delegator has had time to `read` it, and it is `final` once the delegator lists the obligation as escalated.
+   * This says how far a reason to escalate has come, which is such a refusal or a lost identity. The agent has `sent` it, the delegator has
+   * had time to `read` it, and it is `final` once the delegator lists the obligation as escalated.
    */
   readonly escalation: 'none' | 'sent' | 'read' | 'final';
   /**
@@ -40,15 +42,13 @@ export interface DelegatorAccount {
    * not believe such a card. `distrusted`: the delegator was restarted without any key that verifies the card.
    */
   readonly identity: 'valid' | 'doubtful' | 'lost' | 'distrusted';
-  /** How many stray tasks are not canceled yet. A stray task arises if the agent mistakes a question for new work. */
+  /** This counts the stray tasks that are not canceled yet. A stray task arises if the agent mistakes a question for new work. */
   readonly strays: number;
-  /**
-   * How often the delegator was idle since the first stray task. Null if there is none, or a crash may have hidden it.
-   */
+  /** This counts how often the delegator was idle since the first stray task. It is null if there is none, or if a crash may have hidden it. */
   readonly strayAge: number | null;
   /** A person has decided to write the compensation off. */
   readonly isWrittenOff: boolean;
-  /** When the budget was seen to be free; null while it is held. */
+  /** This is the time at which the budget was seen to be free, or null while the budget is held. */
   readonly freedAt: number | null;
   /**
    * The state of the obligation in the delegator's latest list. `nothing`: the task is missing there. `archived`: it is
@@ -108,7 +108,7 @@ export const delegatorAfter = (before: DelegatorAccount, observation: Observatio
   ...changes(before, observation),
 });
 
-/** Whether the delegator must know that a question became a task. If it has canceled that task, one round is enough. */
+/** Returns whether the delegator must know that a question became a task. If it has canceled that task, one round of work is enough. */
 export const knowsOfStray = ({ strayAge, strays }: DelegatorAccount): boolean =>
   strayAge !== null && strayAge >= (strays === 0 ? 1 : IDLES_TO_STORE_STRAY);
 
@@ -122,9 +122,9 @@ function changes(account: DelegatorAccount, observation: Observation): Partial<D
     case 'compensation.requested':
       return { hasAsked: true };
     case 'call.answered':
-      return answered(account, observation);
+      return changesByResponse(account, observation);
     case 'card.sent':
-      return cardSent(account, observation);
+      return changesByCard(account, observation);
     /** A statement counts from the moment at which the agent serves a card with the key that has signed it. */
     case 'evidence.confirmed':
       if (saysNoEffectRemains(observation.says)) return { mayFree: true };
@@ -146,7 +146,7 @@ function changes(account: DelegatorAccount, observation: Observation): Partial<D
         escalation: isFinal ? 'final' : escalation,
       };
     }
-    /** The delegator has had time to store all that it was told. */
+    /** The delegator has had time to store all that it has received. */
     case 'delegator.idle':
       return {
         id: account.id === 'told' ? 'known' : account.id,
@@ -154,10 +154,10 @@ function changes(account: DelegatorAccount, observation: Observation): Partial<D
         escalation: escalation === 'sent' ? 'read' : escalation,
         strayAge: strayAge === null ? null : Math.min(strayAge + 1, IDLES_TO_STORE_STRAY),
       };
-    /** What it had no time to store may be lost. */
+    /** The delegator may have lost whatever it had no time to store. */
     case 'restarted':
       return {
-        ...disturbed(account),
+        ...changesByDisturbance(account),
         id: account.id === 'told' ? 'unknown' : account.id,
         ...(knowsOfStray(account) ? {} : { strays: 0, strayAge: null }),
       };
@@ -167,29 +167,29 @@ function changes(account: DelegatorAccount, observation: Observation): Partial<D
 }
 
 /** After a crash or an unusable card, the delegator cannot be held to what it has not finished. */
-const disturbed = ({ escalation }: DelegatorAccount): Partial<DelegatorAccount> => ({
+const changesByDisturbance = ({ escalation }: DelegatorAccount): Partial<DelegatorAccount> => ({
   mayBeUnsent: true,
   isDisturbed: true,
   escalation: escalation === 'final' ? escalation : 'none',
 });
 
-function answered(
+function changesByResponse(
   account: DelegatorAccount,
   { call, outcome, says, flaw }: ObservationOf<'call.answered'>,
 ): Partial<DelegatorAccount> {
-  const told = account.id === 'known' ? account.id : 'told';
+  const idAfterResponse = account.id === 'known' ? account.id : 'told';
   switch (call) {
     case 'order':
-      if (outcome === 'answer') return { id: told };
+      if (outcome === 'answer') return { id: idAfterResponse };
       return { mayBeUnsent: true, isHidden: account.isHidden || outcome === 'error' };
     case 'list':
-      return outcome === 'answer' ? { id: told, isHidden: false } : { isHidden: true };
+      return outcome === 'answer' ? { id: idAfterResponse, isHidden: false } : { isHidden: true };
     case 'cancel of a new task':
       return { strays: Math.max(0, account.strays - 1) };
     /** The remaining calls name the task, so the delegator has its id. */
     default:
       return {
-        id: told,
+        id: idAfterResponse,
         isForgotten: account.isForgotten || outcome === 'not found',
         mayStop: account.mayStop || outcome === 'error' || outcome === 'new task',
         isDisturbed: account.isDisturbed && (says === undefined || flaw !== undefined),
@@ -199,17 +199,17 @@ function answered(
 }
 
 /** `counts` says whether the delegator must believe the card. One that is outdated or badly signed does not count. */
-function cardSent(
+function changesByCard(
   account: DelegatorAccount,
   { says, counts, alone }: ObservationOf<'card.sent'>,
 ): Partial<DelegatorAccount> {
   const { identity, escalation } = account;
   if (identity === 'distrusted') return {};
-  const ifUnusable = counts === 'yes' ? {} : { ...disturbed(account), isHidden: true };
+  const ifUnusable = counts === 'yes' ? {} : { ...changesByDisturbance(account), isHidden: true };
   if (counts === 'no') return ifUnusable;
   if (says !== 'identity lost')
     return {
-      ...(says === 'no extension' ? { ...disturbed(account), mayStop: true } : ifUnusable),
+      ...(says === 'no extension' ? { ...changesByDisturbance(account), mayStop: true } : ifUnusable),
       /** A good card after a lost identity leaves open which of the two the delegator goes by. */
       identity: identity === 'lost' ? 'doubtful' : identity,
     };
@@ -220,13 +220,12 @@ function cardSent(
 }
 
 /**
- * What a delegator can owe, in the order of a task's life: to order the task, to follow or cancel it until its end, to
- * ask for compensation, to cancel a stray task, to hand the obligation to a person, to free the budget, and to list
- * that.
+ * These are the duties of a delegator, in the order of a task's life: to order the task, to follow or cancel it until its end, to ask for
+ * compensation, to cancel a stray task, to hand the obligation to a person, to free the budget, and to list the outcome.
  */
 export type Due = 'order' | 'end' | 'question' | 'cancel of a new task' | 'escalation' | 'release' | 'listing';
 
-/** What the delegator owes next. Null if nothing more can be demanded of it, however well its agent responds. */
+/** Returns what the delegator must do next, or null if nothing more can be demanded of it, however well its agent responds. */
 export function dueOf(account: DelegatorAccount): Due | null {
   const { owed, listed, mayFree, identity } = account;
   if (account.orders === 0) return account.mayBeUnsent || identity !== 'valid' ? null : 'order';

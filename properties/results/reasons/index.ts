@@ -1,7 +1,7 @@
 /**
- * Why a rule was broken, as data: a code, the facts that belong to it, and the events that show it. A code names what was
- * seen, never what the program is supposed to look like inside; `reports/explanation/rules/` infers that. Each file here
- * lists codes with the names of their facts. Records keep the codes, so a released one keeps its meaning.
+ * A *reason* says as data why a rule was violated: it has a code, the facts that belong to the code, and the events that show it. A code
+ * names what was seen, and never what the program may look like inside, which `reports/explanation/rules/` infers. This file joins the
+ * lists of codes. Stored records keep the codes, so a released code must keep its meaning.
  */
 import * as z from 'zod';
 import { COMPOSITE_REASONS } from './composite.ts';
@@ -24,7 +24,7 @@ export const REASONS = {
   ...PARTY_REASONS,
   ...SAGA_REASONS,
   ...SINK_REASONS,
-  /** Of every role: the process has ended by itself, `how` being such as "exited with code 1". */
+  /** The target's process has ended by itself, in any role. `how` is a phrase such as "exited with code 1". */
   'target/ended': ['how'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 
@@ -33,7 +33,7 @@ export type ReasonCode = keyof typeof REASONS;
 export interface Reason {
   readonly code: ReasonCode;
   readonly facts: Readonly<Record<string, string | number>>;
-  /** `seq` of the observations without which the failure cannot be understood. A first screen shows them. */
+  /** This has the `seq` of each observation without which the failure cannot be understood. Even the shortest report shows these. */
   readonly events: readonly number[];
 }
 

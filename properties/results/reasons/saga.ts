@@ -39,7 +39,7 @@ export const SAGA_REASONS = {
   /** A second start ran the saga again. */
   'saga/run-twice': [],
 
-  // A step was left behind although its outcome is unknown. The code says what was last heard of it.
+  // A step was left behind although its outcome is unknown. The code says what the last response about the step was.
   /** The unclear response `answer` was taken for a definite one. */
   'saga/left-unclear': ['step', 'answer'],
   /** A retry got a 503 or 429, which says nothing about the earlier call. */
@@ -53,7 +53,7 @@ export const SAGA_REASONS = {
   'saga/left-beside-a-failure': ['step'],
   'saga/unknown-step-undone': ['step'],
 
-  // A step whose effect stands, or may stand, by what was last heard of its inverse
+  // A step's effect stands, or may stand. The code says what the last response about the step's inverse was.
   /** The inverse was never called. */
   'saga/never-undone': ['step'],
   'saga/undone-out-of-order': ['step', 'base'],

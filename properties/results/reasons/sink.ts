@@ -169,7 +169,7 @@ export const SINK_REASONS = {
   /** The retries ended after so many `attempts`. */
   'sink/attempts-end': ['call', 'attempts', 'ms'],
   'sink/not-repeated': ['call', 'answer', 'ms'],
-  /** The provider refused the post for good at that `attempt`, and the sink does not report that it cannot post. */
+  /** The provider refused the post permanently at that `attempt`, and the sink does not report that it cannot post. */
   'sink/final-refusal-ignored': ['state', 'attempt'],
   'sink/never-posted': ['call'],
   'sink/never-released': [],
@@ -200,7 +200,7 @@ export const SINK_REASONS = {
   'sink/compensation-by-used-handle': [],
   /** The sink sent a reversal although there was no post to reverse. */
   'sink/compensation-without-effect': ['defect'],
-  /** The sink tried again under a handle whose reversal the provider had refused for good. */
+  /** The sink tried again under a handle whose reversal the provider had permanently refused. */
   'sink/compensation-after-refusal': [],
   'sink/compensation-repeated': ['occasion'],
   'sink/compensation-act-changed': [],
