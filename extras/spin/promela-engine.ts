@@ -1,7 +1,22 @@
 /**
- * The steps of the parties in Promela, which are the same for every draft. One pass of the loop is one step: a
- * stimulus, the reaction with its log access, the orders that the legs carry out, and the folds that the heads react
- * to.
+ * `ENGINE` is the fixed part of every export: the Promela code that runs the machines' tables. `promela.ts` writes those tables and the
+ * `#define`s of their sizes before it, and replaces the comments STARTS, STIMULI, ASKED and CONDITIONS by generated code. It must reach the
+ * same states as our model checker does without reductions.
+ *
+ * One pass of the loop is one step. It chooses a stimulus, and then goes through these labels:
+ *
+ * - `reacts`: the party `side` handles `event`. `X_next` has a machine's next state, and `X_does` the start of its outputs in `X_out`. An
+ *   output is 1 + operation + 8 * argument, and the operations 0 to 5 are send, call the log, arm, disarm, order the legs, and observe.
+ * - `asks`, `applied` and `answered`: an access reaches the log and takes effect, and its caller then reacts to the reply.
+ * - `told`: the legs carry out the orders, and a head reacts to the first fold that holds. Then the step ends.
+ *
+ * A stimulus sets `goes` to the label at which the step starts. ALONE and EVERYWHERE first give the event `asked` to one register of the
+ * log, or to all. `first` and `second` are what the stimulus itself lets the monitor observe, and `then` is a further event for a head.
+ *
+ * `hear`, `hear_of` and `say` pass an observation to the monitor. `means` gives the monitor's column (`letter`) for it, by head (`voice`)
+ * and group. `memory` is the monitor's global state, `seen` its state for a child, and `broken` says that the property is violated. `stray`
+ * counts the writes that may still reach the log after their caller has stopped waiting. `by_hand` is an operator's message to a child, and
+ * `mistaken` a decision that a faulty sink also applies to its other composite. `look` evaluates a condition on all children.
  */
 export const ENGINE = `
 /* the party that reacts: side; the head, the child and the composite that it is about: h, i, k */

@@ -1,6 +1,7 @@
 /**
- * Everything that an export can observe, by number. A monitor's letter also depends on the head that speaks and on the
- * group of the child, so every number stands for one letter per voice and group.
+ * This class numbers everything that an export can observe. The id that the monitor knows an observation by also depends on the head that
+ * makes it, and on the group of the child, but a machine's table is shared by all heads and children. So the tables hold one number, which
+ * stands for a list of observation ids, one for each head and group. The exported array `means` resolves it.
  */
 import { GROUPS, type Group } from '../../model/outputs.ts';
 import type { Assembly } from '../../sims/model-checker/assembly.ts';
@@ -8,11 +9,11 @@ import type { Observer } from '../../sims/model-checker/observer.ts';
 import type { HeardLetter, SmallMonitor } from './promela-monitor.ts';
 
 export class Speech {
-  /** Number of heads that are distinguished; with two composites, each has only one. */
+  /** So many heads are told apart. With two composites, each has only one head. */
   readonly voices: number;
   readonly groups: readonly Group[];
   private readonly observer: Observer;
-  private readonly said: (readonly HeardLetter[])[] = [];
+  private readonly observationsByNumber: (readonly HeardLetter[])[] = [];
   private readonly numbers = new Map<string, number>();
 
   constructor({ heads, composites, kinds }: Assembly, observer: Observer) {
@@ -20,31 +21,32 @@ export class Speech {
     this.voices = composites === 2 ? 1 : heads;
     const found = GROUPS.filter((group) => kinds?.some((kind) => kind.group === group));
     this.groups = found.length === 0 ? ['preparing'] : found;
-    /** Number 0: no observation. */
+    /** The number 0 stands for no observation, which has the id -1. */
     this.number(false, () => -1);
   }
 
-  number(ofChild: boolean, letterOf: (head: number) => number): number {
-    const letters = Array.from({ length: this.voices }, (_, head) => letterOf(head)).flatMap((letter) =>
-      this.groups.map((group) => ({
-        letter: letter >= 0 && ofChild ? this.observer.forGroup(letter, group) : letter,
+  /** Returns the number for an observation, and adds it if it is new. `idAt` gives the observation's id at each head. */
+  number(ofChild: boolean, idAt: (head: number) => number): number {
+    const observations = Array.from({ length: this.voices }, (_, head) => idAt(head)).flatMap((id) =>
+      this.groups.map((group): HeardLetter => ({
+        letter: id >= 0 && ofChild ? this.observer.forGroup(id, group) : id,
         ofChild,
       })),
     );
-    const key = letters.map(({ letter }) => letter).join();
+    const key = observations.map((each) => each.letter).join();
     const known = this.numbers.get(key);
     if (known !== undefined) return known;
-    const number = this.said.push(letters) - 1;
+    const number = this.observationsByNumber.push(observations) - 1;
     this.numbers.set(key, number);
     return number;
   }
 
   get letters(): readonly HeardLetter[] {
-    return this.said.flat().filter(({ letter }) => letter >= 0);
+    return this.observationsByNumber.flat().filter((each) => each.letter >= 0);
   }
 
-  /** `[(number * voices + head) * groups + group]`: a letter of the monitor. */
+  /** Returns the monitor's column for each number, head and group, at the index `(number * headCount + head) * groups + group`. */
   meansTo(monitor: SmallMonitor): readonly number[] {
-    return this.said.flat().map(({ letter }) => (letter < 0 ? 0 : monitor.letterOf(letter)));
+    return this.observationsByNumber.flat().map((each) => (each.letter < 0 ? 0 : monitor.letterOf(each.letter)));
   }
 }

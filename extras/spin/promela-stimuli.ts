@@ -1,6 +1,13 @@
 /**
- * Events that may happen by themselves, as options of a Promela choice: their conditions and their effects before a
- * party reacts.
+ * This file writes the stimuli of an export: all that can start a step, such as a delivery, a timer or a crash. Each is one option of a
+ * Promela choice, which `promela.ts` puts into the loop of `promela-engine.ts`. For example, a child's timer becomes:
+ *
+ *     :: !down[0] && (timers[0] >> 0) & 1 -> timers[0] = timers[0] & ~1; side = CHILD; event = 4; first = 7
+ *
+ * An option sets variables of that loop. `side` is the kind of party that reacts, `h` and `i` are the indexes of the head and the child,
+ * and `event` is what the party gets. `first` and `second` are the numbers of what the monitor observes, and `then` is a further event for
+ * a head. `goes` skips the reaction: ASKS continues an access to the log, TOLD goes to the end of the step, and ALONE and EVERYWHERE give
+ * the event `asked` to the log's register `k`, or to all registers.
  */
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
 import { MachineRefused } from '../../model/machine/table.ts';
@@ -20,44 +27,46 @@ export interface Exported {
   readonly observer: Observer;
   readonly tables: Tables;
   readonly speech: Speech;
-  /** Names of the facts that a step can depend on. */
+  /** These name the facts that a step can depend on. A fact is a condition on all children, such as "every child has voted yes". */
   readonly conditions: readonly string[];
-  /** Accesses that may take effect after their caller has stopped waiting. */
+  /** These writes may take effect after their caller has stopped waiting. The Promela array `stray` counts those that are under way. */
   readonly strays: readonly Stray[];
 }
 
 export interface Stray {
-  /** Accesses that the log cannot distinguish. */
+  /** These are the indexes of accesses that the log cannot tell apart. */
   readonly accesses: readonly number[];
+  /** The write is still a `request` on its way to the log, or the log has read the register and has yet to `write`. */
   readonly stage: 'request' | 'write';
 }
 
-type Option = (guards: readonly (string | false)[], does: readonly (string | false)[], about?: string) => string;
+/** An option has guards, which must all hold, then statements, and perhaps a comment. Items that are false are left out. */
+type Option = (guards: readonly (string | false)[], statements: readonly (string | false)[], about?: string) => string;
 
-const option: Option = (guards, does, about) => {
-  const asks = guards.filter((each) => each !== false).join(' && ');
-  return `      :: ${asks} -> ${does.filter((each) => each !== false).join('; ')}${about === undefined ? '' : ` /* ${about} */`}`;
+const option: Option = (guards, statements, about) => {
+  const conditions = guards.filter((each) => each !== false).join(' && ');
+  return `      :: ${conditions} -> ${statements.filter((each) => each !== false).join('; ')}${about === undefined ? '' : ` /* ${about} */`}`;
 };
 
-/** The condition that the machine does not ignore the event. */
-const hears = (place: MachineRole, state: string, event: number): string => {
+/** Returns the Promela condition that the machine does not ignore the event. */
+const handlesEvent = (place: MachineRole, state: string, event: number): string => {
   const name = place.toUpperCase();
   return `${place}_next[${state} * ${name}_EVENTS + ${event}] != ${name}_IGNORES`;
 };
 
-const held = ({ conditions }: Exported, name: string, composite: string): string => {
+const factHolds = ({ conditions }: Exported, name: string, composite: string): string => {
   const index = conditions.indexOf(name);
   return conditions.length === 1
     ? `holding[${composite}]`
     : `holding[(${composite}) * ${conditions.length} + ${index}]`;
 };
 
-/** The conditions for this kind of access to the log. */
+/** Returns the Promela conditions under which an access reaches the log as this event. */
 export function askedWhen(exported: Exported, { when, unless, revoked }: SmallAsked, composite: string) {
   return [
     revoked !== undefined && `${revoked ? '' : '!'}revoked[${composite}]`,
-    when !== undefined && held(exported, when, composite),
-    unless !== undefined && `!${held(exported, unless, composite)}`,
+    when !== undefined && factHolds(exported, when, composite),
+    unless !== undefined && `!${factHolds(exported, unless, composite)}`,
   ];
 }
 
@@ -66,21 +75,21 @@ export function stimuliText(exported: Exported): readonly string[] {
   return [
     ...Array.from({ length: assembly.heads }, (_, head) => atHead(exported, head)).flat(),
     ...atLog(exported),
-    ...strayText(exported),
+    ...abandonedWriteOptions(exported),
     ...tables.kinds.flatMap((_, child) => [`      /* child ${child + 1} */`, ...atChild(exported, child)]),
   ];
 }
 
-const served = ({ composites }: Assembly, head: number): number => (composites === 2 ? head : 0);
+const compositeOfHead = ({ composites }: Assembly, head: number): number => (composites === 2 ? head : 0);
 
-/** A used budget, as a condition and an effect. */
-function spent({ assembly }: Exported, budget: string | undefined): readonly [string | false, string | false] {
+/** Returns the Promela condition that a fault's budget is not used up, and the statement that uses one unit. Both are false without a budget. */
+function budgetUse({ assembly }: Exported, budget: string | undefined): readonly [string | false, string | false] {
   if (budget === undefined) return [false, false];
   const name = `used[${Object.keys(assembly.budgets).indexOf(budget)}]`;
   return [`${name} < ${assembly.budgets[budget] ?? 0}`, `${name}++`];
 }
 
-const firing = ({ timers }: Assembly, { events }: SmallMachine) =>
+const timersOf = ({ timers }: Assembly, { events }: SmallMachine) =>
   timers.flatMap((timer, index) => {
     const event = events.findIndex(({ type }) => type === `TIMER.${timer}`);
     return event < 0 ? [] : [{ timer, index, event }];
@@ -88,56 +97,56 @@ const firing = ({ timers }: Assembly, { events }: SmallMachine) =>
 
 function atHead(exported: Exported, head: number): readonly string[] {
   const { assembly, observer, speech, tables } = exported;
-  const composite = served(assembly, head);
-  const says = (letterOf: (party: Party) => number) =>
-    `first = ${speech.number(false, (voice) => letterOf(partyOfHead(voice)))}`;
+  const composite = compositeOfHead(assembly, head);
+  const observes = (idOf: (party: Party) => number) =>
+    `first = ${speech.number(false, (headIndex) => idOf(partyOfHead(headIndex)))}`;
   const who = [`side = HEAD`, head > 0 && `h = ${head}`];
   const reacts = (event: number) => [...who, `event = ${event}`];
   const then = (which: number, event: number) => `then = ${1 + assembly.heads * event + which}`;
   const { revocation } = assembly;
-  const happens = (each: Spontaneous): readonly string[] => {
-    const [enough, spend] = spent(exported, each.budget);
+  const optionsOf = (each: Spontaneous): readonly string[] => {
+    const [hasBudget, spend] = budgetUse(exported, each.budget);
     if (each.head !== undefined && each.head !== head) return [];
     if (each.effect === 'revoke composite') {
-      /** All heads of the composite receive it, one after the other; the option of the first one covers them all. */
+      /** All heads of the composite receive the revocation, one after the other, so the first head's option covers them all. */
       if (head > 0 && assembly.composites !== 2) return [];
-      const event = tables.head.event(heardAt(each));
+      const event = tables.head.event(eventOf(each));
       const second = assembly.composites !== 2 && assembly.heads === 2;
-      const does = [spend, `revoked[${composite}] = 1`, ...reacts(event), second && then(1, event)];
-      const letter = speech.number(false, () => observer.emitted('engine', 0, { type: 'revoked' }, false));
+      const statements = [spend, `revoked[${composite}] = 1`, ...reacts(event), second && then(1, event)];
+      const observed = speech.number(false, () => observer.emitted('engine', 0, { type: 'revoked' }, false));
       return [
         option(
-          [enough, !isEdited(assembly, 'head') && `!revoked[${composite}]`],
-          [...does, `first = ${letter}`],
+          [hasBudget, !isEdited(assembly, 'head') && `!revoked[${composite}]`],
+          [...statements, `first = ${observed}`],
           each.name,
         ),
       ];
     }
-    const event = tables.head.event(heardAt(each));
+    const event = tables.head.event(eventOf(each));
     const isDown = `head_down[${head}]`;
-    const mayHappen = [enough, `!${isDown}`, each.effect === 'start' && `!head_started[${head}]`];
-    const handles = (number: number): string => hears('head', `head[${head}]`, number);
+    const mayHappen = [hasBudget, `!${isDown}`, each.effect === 'start' && `!head_started[${head}]`];
+    const handles = (number: number): string => handlesEvent('head', `head[${head}]`, number);
     if (each.effect === 'crash') {
       const stops = [`abandon(head_pending[${head}], ${composite})`, `head_timers[${head}] = 0`, `${isDown} = 1`];
-      const does = [spend, ...stops, ...reacts(event), says(observer.crashed)];
-      return [option([...mayHappen, !crashesAnywhere(assembly) && handles(event)], does, each.name)];
+      const statements = [spend, ...stops, ...reacts(event), observes(observer.crashed)];
+      return [option([...mayHappen, !crashesAnywhere(assembly) && handles(event)], statements, each.name)];
     }
     if (each.effect === 'restart') {
-      const asks = [enough, isDown];
-      const restarts = `${isDown} = 0; ${says(observer.restarted)}`;
-      if (revocation === undefined) return [option(asks, [spend, ...reacts(event), restarts], each.name)];
+      const conditions = [hasBudget, isDown];
+      const restarts = `${isDown} = 0; ${observes(observer.restarted)}`;
+      if (revocation === undefined) return [option(conditions, [spend, ...reacts(event), restarts], each.name)];
       const learns = [...reacts(tables.head.event(revocation)), then(head, event)];
       return [
-        option([...asks, `!revoked[${composite}]`], [spend, ...reacts(event), restarts], each.name),
-        option([...asks, `revoked[${composite}]`], [spend, ...learns, restarts], 'and learns of the revocation'),
+        option([...conditions, `!revoked[${composite}]`], [spend, ...reacts(event), restarts], each.name),
+        option([...conditions, `revoked[${composite}]`], [spend, ...learns, restarts], 'and learns of the revocation'),
       ];
     }
-    const asks = [...mayHappen, handles(event)];
+    const conditions = [...mayHappen, handles(event)];
     const starts = each.effect === 'start' && `head_started[${head}] = 1`;
-    if (each.eventOnceRevoked === undefined) return [option(asks, [spend, starts, ...reacts(event)], each.name)];
+    if (each.eventOnceRevoked === undefined) return [option(conditions, [spend, starts, ...reacts(event)], each.name)];
     const once = tables.head.event(each.eventOnceRevoked);
     return [
-      option([...asks, `!revoked[${composite}]`], [spend, starts, ...reacts(event)], each.name),
+      option([...conditions, `!revoked[${composite}]`], [spend, starts, ...reacts(event)], each.name),
       option(
         [...mayHappen, handles(once), `revoked[${composite}]`],
         [spend, starts, ...reacts(once)],
@@ -146,18 +155,18 @@ function atHead(exported: Exported, head: number): readonly string[] {
     ];
   };
   return [
-    ...assembly.spontaneous.filter(({ at }) => at === 'head').flatMap(happens),
+    ...assembly.spontaneous.filter(({ at }) => at === 'head').flatMap(optionsOf),
     option(
       [`head_pending[${head}] != 0`],
       [`access = head_pending[${head}]`, `head_pending[${head}] = 0`, ...who, 'goes = ASKS'],
     ),
-    ...firing(assembly, tables.head).map(({ timer, index, event }) =>
+    ...timersOf(assembly, tables.head).map(({ timer, index, event }) =>
       option(
         [`(head_timers[${head}] >> ${index}) & 1`],
         [
           `head_timers[${head}] = head_timers[${head}] & ~${1 << index}`,
           ...reacts(event),
-          says((side) => observer.fired(side, index)),
+          observes((side) => observer.fired(side, index)),
         ],
         timer,
       ),
@@ -165,7 +174,7 @@ function atHead(exported: Exported, head: number): readonly string[] {
   ];
 }
 
-function heardAt({ name, event }: Spontaneous): EventObject {
+function eventOf({ name, event }: Spontaneous): EventObject {
   if (event === undefined) throw new MachineRefused(`the export to Promela cannot say that ${name}`);
   return event;
 }
@@ -173,28 +182,28 @@ function heardAt({ name, event }: Spontaneous): EventObject {
 function atLog(exported: Exported): readonly string[] {
   const { assembly, observer, speech, tables } = exported;
   const registers = assembly.composites === 2 && assembly.sharedRegister !== true ? [0, 1] : [0];
-  const says = (speaker: 'engine' | 'log', type: 'log.down' | 'log.up' | 'crashed') =>
-    `first = ${speech.number(false, () => observer.emitted(speaker, 0, { type }, false))}`;
+  const observes = (source: 'engine' | 'log', type: 'log.down' | 'log.up' | 'crashed') =>
+    `first = ${speech.number(false, () => observer.emitted(source, 0, { type }, false))}`;
   return assembly.spontaneous
     .filter(({ at }) => at === 'log')
     .flatMap((each) => {
-      const [enough, spend] = spent(exported, each.budget);
-      const told = 'goes = TOLD';
+      const [hasBudget, spend] = budgetUse(exported, each.budget);
+      const skipsReaction = 'goes = TOLD';
       if (each.effect === 'log down')
-        return option([enough, '!log_down'], [spend, 'log_down = 1', told, says('engine', 'log.down')], each.name);
+        return option([hasBudget, '!log_down'], [spend, 'log_down = 1', skipsReaction, observes('engine', 'log.down')], each.name);
       if (each.effect === 'log up')
-        return option(['log_down', enough], [spend, 'log_down = 0', told, says('engine', 'log.up')], each.name);
-      const event = tables.log.event(heardAt(each));
-      const felt = registers.map((register) => hears('log', `log[${register}]`, event));
+        return option(['log_down', hasBudget], [spend, 'log_down = 0', skipsReaction, observes('engine', 'log.up')], each.name);
+      const event = tables.log.event(eventOf(each));
+      const handledAt = registers.map((register) => handlesEvent('log', `log[${register}]`, event));
       if (each.effect === 'log crash')
         return option(
-          [enough, `(${felt.join(' || ')})`],
-          [spend, `asked = ${event}`, 'goes = EVERYWHERE', says('log', 'crashed')],
+          [hasBudget, `(${handledAt.join(' || ')})`],
+          [spend, `asked = ${event}`, 'goes = EVERYWHERE', observes('log', 'crashed')],
           each.name,
         );
       return registers.map((register) =>
         option(
-          [enough, felt[register] ?? false],
+          [hasBudget, handledAt[register] ?? false],
           [spend, `k = ${register}`, `asked = ${event}`, 'goes = ALONE'],
           each.name,
         ),
@@ -202,7 +211,7 @@ function atLog(exported: Exported): readonly string[] {
     });
 }
 
-function strayText(exported: Exported): readonly string[] {
+function abandonedWriteOptions(exported: Exported): readonly string[] {
   const { assembly, strays, tables } = exported;
   const composites = assembly.composites ?? 1;
   return strays.flatMap(({ accesses, stage }, index) =>
@@ -238,14 +247,14 @@ function atChild(exported: Exported, i: number): readonly string[] {
   const alphabet = assembly.child.alphabet.map(eventKey);
   const who = ['side = CHILD', i > 0 && `i = ${i}`];
   const reacts = (event: number) => [...who, `event = ${event}`];
-  const says = (letter: number) => `first = ${speech.number(true, () => letter)}`;
+  const observes = (observed: number) => `first = ${speech.number(true, () => observed)}`;
   const isUp = `!down[${i}]`;
   const heads = Array.from({ length: assembly.heads }, (_, head) => head).filter(
-    (head) => served(assembly, head) === composite,
+    (head) => compositeOfHead(assembly, head) === composite,
   );
-  const atLeg = (head: number, event: number, asks: string | false, spend: string | false, name?: string) =>
+  const atLeg = (head: number, event: number, conditions: string | false, spend: string | false, name?: string) =>
     option(
-      [asks, `!head_down[${head}]`, hears('leg', `leg[${i * assembly.heads + head}]`, event)],
+      [conditions, `!head_down[${head}]`, handlesEvent('leg', `leg[${i * assembly.heads + head}]`, event)],
       [spend, 'side = LEG', i > 0 && `i = ${i}`, head > 0 && `h = ${head}`, `event = ${event}`, 'goes = TOLD'],
       name,
     );
@@ -255,11 +264,11 @@ function atChild(exported: Exported, i: number): readonly string[] {
     ) as [number[], number[]];
     const isSame = current.join() === revoked.join();
     const deliver = (event: number, guard: string | false) => {
-      const letters = observer.delivered(alphabet.indexOf(eventKey(child.events[event] as EventObject)));
-      const [first = 0, second = 0] = letters.map((letter) => speech.number(true, () => letter));
+      const ids = observer.delivered(alphabet.indexOf(eventKey(child.events[event] as EventObject)));
+      const [first = 0, second = 0] = ids.map((observed) => speech.number(true, () => observed));
       const isMistaken = assembly.endsWhateverIsPending === true && assembly.composites === 2 && first !== 0;
       return option(
-        [isUp, `(to_child[${i}] >> ${number}) & 1`, guard, hears('child', `child[${i}]`, event)],
+        [isUp, `(to_child[${i}] >> ${number}) & 1`, guard, handlesEvent('child', `child[${i}]`, event)],
         [
           ...reacts(event),
           first > 0 && `first = ${first}`,
@@ -274,36 +283,36 @@ function atChild(exported: Exported, i: number): readonly string[] {
       ...revoked.map((event) => deliver(event, `handle_revoked[${i}]`)),
     ];
   });
-  const happens = (each: Spontaneous): readonly string[] => {
-    const [enough, spend] = spent(exported, each.budget);
-    const condition = each.when !== undefined && held(exported, each.when, String(composite));
+  const optionsOf = (each: Spontaneous): readonly string[] => {
+    const [hasBudget, spend] = budgetUse(exported, each.budget);
+    const condition = each.when !== undefined && factHolds(exported, each.when, String(composite));
     if (each.at === 'leg')
       return heads
         .filter((head) => each.head === undefined || each.head === head)
-        .map((head) => atLeg(head, leg.event(heardAt(each)), enough, spend, each.name));
+        .map((head) => atLeg(head, leg.event(eventOf(each)), hasBudget, spend, each.name));
     if (each.at === 'operator') {
-      const event = tables.operator.event(heardAt(each));
+      const event = tables.operator.event(eventOf(each));
       return [
         option(
-          [enough, condition, hears('operator', 'operator', event)],
+          [hasBudget, condition, handlesEvent('operator', 'operator', event)],
           [spend, 'side = OPERATOR', i > 0 && `i = ${i}`, `event = ${event}`],
           each.name,
         ),
       ];
     }
-    const event = child.event(heardAt(each));
+    const event = child.event(eventOf(each));
     switch (each.effect) {
       case 'crash':
         return [
           option(
-            [enough, isUp],
+            [hasBudget, isUp],
             [
               spend,
               `abandon(pending[${i}], ${composite})`,
               `timers[${i}] = 0`,
               `down[${i}] = 1`,
               ...reacts(event),
-              says(observer.crashed('child')),
+              observes(observer.crashed('child')),
             ],
             each.name,
           ),
@@ -311,34 +320,34 @@ function atChild(exported: Exported, i: number): readonly string[] {
       case 'restart':
         return [
           option(
-            [`down[${i}]`, enough],
-            [spend, `down[${i}] = 0`, ...reacts(event), says(observer.restarted('child'))],
+            [`down[${i}]`, hasBudget],
+            [spend, `down[${i}] = 0`, ...reacts(event), observes(observer.restarted('child'))],
             each.name,
           ),
         ];
       case 'revoke handle': {
-        const letter = says(observer.emitted('engine', 0, { type: 'revoked' }, true));
-        const does = [spend, `handle_revoked[${i}] = 1`, ...reacts(event), letter];
+        const observed = observes(observer.emitted('engine', 0, { type: 'revoked' }, true));
+        const statements = [spend, `handle_revoked[${i}] = 1`, ...reacts(event), observed];
         const isNew = !isEdited(assembly, 'child') && `!handle_revoked[${i}]`;
         return [
-          option([enough, isNew, isUp], does, each.name),
-          option([enough, isNew, `down[${i}]`], [...does, 'goes = TOLD'], 'and it is down'),
+          option([hasBudget, isNew, isUp], statements, each.name),
+          option([hasBudget, isNew, `down[${i}]`], [...statements, 'goes = TOLD'], 'and it is down'),
         ];
       }
       default: {
-        const letter = each.effect === 'stop' && says(observer.emitted('engine', 0, { type: 'stopped' }, true));
+        const observed = each.effect === 'stop' && observes(observer.emitted('engine', 0, { type: 'stopped' }, true));
         return [
-          option([enough, isUp, hears('child', `child[${i}]`, event)], [spend, ...reacts(event), letter], each.name),
+          option([hasBudget, isUp, handlesEvent('child', `child[${i}]`, event)], [spend, ...reacts(event), observed], each.name),
         ];
       }
     }
   };
   return [
     ...delivered,
-    ...firing(assembly, child).map(({ timer, index, event }) =>
+    ...timersOf(assembly, child).map(({ timer, index, event }) =>
       option(
         [isUp, `(timers[${i}] >> ${index}) & 1`],
-        [`timers[${i}] = timers[${i}] & ~${1 << index}`, ...reacts(event), says(observer.fired('child', index))],
+        [`timers[${i}] = timers[${i}] & ~${1 << index}`, ...reacts(event), observes(observer.fired('child', index))],
         timer,
       ),
     ),
@@ -350,7 +359,7 @@ function atChild(exported: Exported, i: number): readonly string[] {
           heads.map((head) => atLeg(head, leg.event(event), `(to_leg[${i}] >> ${number}) & 1`, false)),
         ),
     ),
-    ...assembly.spontaneous.filter(({ at }) => at !== 'head' && at !== 'log').flatMap(happens),
+    ...assembly.spontaneous.filter(({ at }) => at !== 'head' && at !== 'log').flatMap(optionsOf),
     ...lossesAt(exported, i),
   ];
 }
@@ -359,12 +368,12 @@ function atChild(exported: Exported, i: number): readonly string[] {
 function lossesAt(exported: Exported, i: number): readonly string[] {
   const { assembly, observer, speech, tables } = exported;
   if (assembly.loss === undefined) return [];
-  const [enough, spend] = spent(exported, assembly.loss);
+  const [hasBudget, spend] = budgetUse(exported, assembly.loss);
   const lost = speech.number(true, () => observer.emitted('engine', 0, { type: 'fault', fault: 'message lost' }, true));
   return (['to_child', 'to_leg'] as const).flatMap((link) =>
     (link === 'to_child' ? tables.toChild : tables.toLeg).map((message, number) =>
       option(
-        [enough, `(${link}[${i}] >> ${number}) & 1`],
+        [hasBudget, `(${link}[${i}] >> ${number}) & 1`],
         [
           spend,
           `${link}[${i}] = ${link}[${i}] & ~${1 << number}`,

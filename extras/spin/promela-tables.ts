@@ -1,6 +1,7 @@
 /**
- * An assembly as tables of numbers, for a checker that shares no code with ours: machines with the events that can
- * reach them, messages, and accesses to the log.
+ * This file computes the part of each machine that a run can reach, and numbers its states and events densely, so that `promela.ts` can
+ * write them as arrays. It also lists the messages between a leg and its child, and the accesses to the log. The input is an `Assembly`,
+ * which has the machines and faults for our model checker. Its `spontaneous` events are those that no party sends, such as a crash.
  */
 import { openedOn } from '../../model/composite/rogue-writes.ts';
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
@@ -8,7 +9,7 @@ import { MachineRefused, MachineTable } from '../../model/machine/table.ts';
 import { LOG_REPLIES, type LogAccess, type LogReply, type Message, type Output } from '../../model/outputs.ts';
 import type { Assembly, Caller, ChildKind, LogEvent, MachineRole } from '../../sims/model-checker/assembly.ts';
 
-/** States and events of a machine with new numbers. `next` is `states.length` if an event is ignored. */
+/** `next` and `outputs` have the index `state * events.length + event`. The next state is `states.length` if the event is ignored. */
 export interface SmallMachine {
   readonly states: readonly { readonly key: string; readonly tags: ReadonlySet<string> }[];
   readonly events: readonly EventObject[];
@@ -17,7 +18,7 @@ export interface SmallMachine {
   event(event: EventObject): number;
 }
 
-/** `revoked`: only if EH_C is revoked, or only if it is not. */
+/** If `revoked` is set, the access arrives as this event only while the composite's handle is revoked (true), or is not (false). */
 export interface SmallAsked extends LogEvent {
   readonly revoked?: boolean;
 }
@@ -25,6 +26,7 @@ export interface SmallAsked extends LogEvent {
 export interface SmallAccess {
   readonly caller: Caller;
   readonly access: LogAccess;
+  /** The access may reach the log as one of these events. The caller gets the reply `unknown` if no answer comes. */
   readonly asked: readonly SmallAsked[];
   readonly outcomes: ReturnType<Assembly['outcomes']>;
   readonly unknown: LogReply;
@@ -37,8 +39,8 @@ export interface Tables extends Readonly<Record<MachineRole, SmallMachine>> {
   readonly accesses: readonly SmallAccess[];
 }
 
-const ALIKE: ChildKind = { group: 'preparing', verification: 'ok' };
-/** For drafts in which the operator is never asked. */
+const DEFAULT_KIND: ChildKind = { group: 'preparing', verification: 'ok' };
+/** This empty machine serves drafts that have no operator. */
 const NO_OPERATOR: SmallMachine = { states: [], events: [], next: [], outputs: [], event: () => 0 };
 
 export function tablesOf(assembly: Assembly): Tables {
@@ -48,10 +50,10 @@ export function tablesOf(assembly: Assembly): Tables {
     child: new MachineTable(assembly.child),
     log: new MachineTable(assembly.log),
   };
-  const kinds = assembly.kinds ?? Array.from({ length: assembly.children }, () => ALIKE);
+  const kinds = assembly.kinds ?? Array.from({ length: assembly.children }, () => DEFAULT_KIND);
   const common = [...LOG_REPLIES, ...assembly.timers.map((timer) => `TIMER.${timer}`)];
   const known = (table: MachineTable) => table.events.filter(({ type }) => common.includes(type));
-  const happening = (place: MachineRole): readonly EventObject[] => [
+  const spontaneousAt = (place: MachineRole): readonly EventObject[] => [
     ...assembly.spontaneous.flatMap(({ at, event, eventOnceRevoked }) =>
       at === place ? [event ?? [], eventOnceRevoked ?? []].flat() : [],
     ),
@@ -59,30 +61,27 @@ export function tablesOf(assembly: Assembly): Tables {
   const operator =
     assembly.operator === undefined
       ? NO_OPERATOR
-      : small(new MachineTable(assembly.operator), [
-          ...happening('operator'),
+      : reachablePart(new MachineTable(assembly.operator), [
+          ...spontaneousAt('operator'),
           ...LOG_REPLIES.map((type): EventObject => ({ type })),
         ]);
-  const head = small(tables.head, [
+  const head = reachablePart(tables.head, [
     ...known(tables.head),
-    ...happening('head'),
+    ...spontaneousAt('head'),
     ...(assembly.revocation === undefined ? [] : [assembly.revocation]),
     ...assembly.triggers.map(({ event }) => event),
   ]);
-  const orders = [...happening('leg'), ...sentBy(head, 'tell').map(({ order }): EventObject => ({ type: order }))];
+  const orders = [...spontaneousAt('leg'), ...sentBy(head, 'tell').map(({ order }): EventObject => ({ type: order }))];
   const toChildAnyway = [
     ...known(tables.child),
-    ...happening('child'),
+    ...spontaneousAt('child'),
     ...sentBy(operator, 'send').map(({ message }): EventObject => message),
   ];
-  /**
-   * Repeated until nothing changes, because what a leg sends depends on what it receives from the child, and vice
-   * versa.
-   */
-  let [legHears, childHears]: readonly (readonly EventObject[])[] = [orders, toChildAnyway];
+  /** The loop runs until nothing changes, because what a leg sends depends on what it receives from the child, and vice versa. */
+  let [legEvents, childEvents]: readonly (readonly EventObject[])[] = [orders, toChildAnyway];
   for (;;) {
-    const leg = small(tables.leg, legHears ?? []);
-    const child = small(tables.child, childHears ?? [], startsOf(kinds));
+    const leg = reachablePart(tables.leg, legEvents ?? []);
+    const child = reachablePart(tables.child, childEvents ?? [], startsOf(kinds));
     const toChild = messagesOf(assembly, leg, 'child');
     const toLeg = messagesOf(assembly, child, 'leg');
     const nextLeg = distinct([...orders, ...toLeg.flatMap(assembly.eventsAtLeg)]);
@@ -98,18 +97,18 @@ export function tablesOf(assembly: Assembly): Tables {
         ...accessesOf(assembly, child, 'child'),
         ...accessesOf(assembly, operator, 'operator'),
       ];
-      const log = small(tables.log, [
+      const log = reachablePart(tables.log, [
         ...accesses.flatMap(({ asked }) => asked.map(({ event }) => event)),
         ...accesses.map(({ access }) => secondHalf(access)),
-        ...happening('log'),
+        ...spontaneousAt('log'),
       ]);
       return { head, leg, child, log, operator, kinds, toChild, toLeg, accesses };
     }
-    [legHears, childHears] = [nextLeg, nextChild];
+    [legEvents, childEvents] = [nextLeg, nextChild];
   }
 }
 
-/** The delayed write of a log that reads first (M-44). */
+/** Returns the event of the delayed write, for a faulty log that first reads and only later writes (the mutation M-44). */
 export const secondHalf = (access: LogAccess): EventObject => ({
   type: `WRITE.${access.operation === 'cas' ? access.value : 'COMMIT'}`,
 });
@@ -118,18 +117,18 @@ const distinct = (events: readonly EventObject[]): EventObject[] => [
   ...new Map(events.map((event) => [eventKey(event), event])).values(),
 ];
 
-/** The states at which children begin; they are the first of the child's small machine. */
+/** Returns the states in which children begin. They are the first states of the child's `SmallMachine`. */
 const startsOf = (kinds: readonly ChildKind[]): number[] => [...new Set(kinds.map(({ start = 0 }) => start))];
 
-/** The initial value of the children's states, if they differ. */
+/** Returns the Promela initializer of the children's states, or nothing if all children begin in the same state. */
 export function startsText({ kinds }: Tables): string {
   const starts = startsOf(kinds);
   return starts.length === 1 ? '' : ` = { ${kinds.map(({ start = 0 }) => starts.indexOf(start)).join(', ')} }`;
 }
 
-/** The part of a machine that these events can reach. */
-function small(table: MachineTable, hears: readonly EventObject[], starts = [table.initial]): SmallMachine {
-  const events = distinct(hears);
+/** Returns the part of a machine that these events can reach. */
+function reachablePart(table: MachineTable, inputs: readonly EventObject[], starts = [table.initial]): SmallMachine {
+  const events = distinct(inputs);
   const numbers = events.map((event) => table.event(event));
   const reached = [...starts];
   const next: (number | undefined)[] = [];
@@ -141,6 +140,7 @@ function small(table: MachineTable, hears: readonly EventObject[], starts = [tab
       if (table.ignored[row] === 0 && !reached.includes(after)) reached.push(after);
       next.push(table.ignored[row] === 1 ? undefined : reached.indexOf(after));
       const cause = table.events[event] as EventObject;
+      /** `openedOn` marks an access that a dishonest coordinator makes as a lie. */
       const asOpened = (output: Output): Output =>
         output.type === 'call' ? { ...output, access: openedOn(cause, output.access) } : output;
       outputs.push((table.outputs[row] ?? []).map(asOpened));
@@ -167,7 +167,7 @@ function sentBy<T extends Output['type']>({ outputs }: SmallMachine, type: T): r
 
 function messagesOf(assembly: Assembly, machine: SmallMachine, to: 'child' | 'leg'): readonly Message[] {
   const sent = sentBy(machine, 'send').map(({ message }) => [assembly.messageKey(message, to), message] as const);
-  /** The first message of each kind, as on a link. */
+  /** Of the messages with the same key, the first is kept. */
   return [...new Map(sent.toReversed()).values()].toReversed();
 }
 
@@ -182,7 +182,7 @@ function accessesOf(assembly: Assembly, machine: SmallMachine, caller: Caller): 
   }));
 }
 
-/** As events of the log. An access that depends on EH_C has one entry for each case. */
+/** Returns the events as which an access may reach the log. If they depend on the composite's handle, both cases are listed. */
 export function askedBy(assembly: Assembly, access: LogAccess, caller: Caller): readonly SmallAsked[] {
   const [current, revoked] = [false, true].map((isRevoked) => assembly.eventsAtLog(access, caller, isRevoked));
   if (current === undefined || revoked === undefined || JSON.stringify(current) === JSON.stringify(revoked))

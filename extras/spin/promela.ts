@@ -1,7 +1,10 @@
 /**
- * A compiled draft as Promela: its machines as arrays, and the rules for their interaction, reimplemented in Promela.
- * Spin then checks the same draft without sharing code with our explorer. One property is judged, by its monitor's
- * table.
+ * `promela` writes a draft as the text of a Promela model, for `finality export promela`. Spin can then check the draft without sharing
+ * code with our model checker. The text has the machines and the monitor of one property as arrays of numbers, followed by the fixed code
+ * that runs them (`promela-engine.ts`). That code refers to every array and `#define` here by its name, and the last argument of `array` is
+ * the comment that explains the array's layout.
+ *
+ * The input is an `Assembly`, which has the machines and faults for our model checker. Its `observer` gives each observation an id.
  */
 import { replyAsHeard } from '../../model/composite/rogue-writes.ts';
 import { type EventObject, eventKey } from '../../model/machine/setup.ts';
@@ -17,7 +20,7 @@ import { askedBy, type SmallMachine, secondHalf, startsText, type Tables, tables
 
 /** Spin's parser cannot read longer lists. */
 const LONGEST = 9_500;
-/** How an output is encoded in the arrays: 1 + one of these + 8 * its number. */
+/** An output is encoded in the arrays as 1 + its operation + 8 * its argument. The engine's code has the same numbers. */
 const OPERATIONS = { send: 0, call: 1, arm: 2, disarm: 3, tell: 4, say: 5 } as const;
 
 /** `title` becomes a comment. The assembly's observer must have exactly one property. */
@@ -32,9 +35,9 @@ export function promela(assembly: Assembly, title: string): string {
     tables,
     speech: new Speech(assembly, observer),
     conditions: conditionsOf(assembly, tables),
-    strays: straysOf(assembly, tables),
+    strays: abandonedWritesOf(assembly, tables),
   };
-  /** Collects all observations first, because the monitor's table depends on them. */
+  /** This text and the next two number their observations as a side effect. So they must be made before the monitor's table. */
   const engine = ENGINE.replace('/* STIMULI */', stimuliText(exported).join('\n'))
     .replace('/* STARTS */', startsText(tables))
     .replace('/* ASKED */', askedText(exported).join('\n'))
@@ -52,7 +55,7 @@ export function promela(assembly: Assembly, title: string): string {
     define('LETTERS', monitor.letters),
     define('MEMORIES', monitor.children),
     ...machines,
-    ...heardText(monitor.heard),
+    ...monitorTableText(monitor.heard),
     array('means', exported.speech.meansTo(monitor), 'what is said, per voice and group, as a letter of the monitor'),
     ...accesses,
     ...factsText(exported),
@@ -69,16 +72,16 @@ function array(name: string, values: readonly number[], about: string): string {
   return `/* ${about} */\nhidden int ${name}[${Math.max(1, values.length)}] = {\n${lines.join(',\n') || '  0'}\n};`;
 }
 
-/** Split into several lists, because the monitor may have more entries than one list can hold. */
-function heardText(heard: readonly number[]): readonly string[] {
+/** The table is split into several lists, because it may have more entries than one list can hold. The macro HEARD looks an entry up. */
+function monitorTableText(entries: readonly number[]): readonly string[] {
   const about = 'the monitor: 2 * (memory of C * MEMORIES + memory of the child), and 1 where it is violated';
-  const parts = Array.from({ length: Math.ceil(heard.length / LONGEST) }, (_, part) => part * LONGEST);
+  const parts = Array.from({ length: Math.ceil(entries.length / LONGEST) }, (_, part) => part * LONGEST);
   const inPart = (part: number): string => {
     const element = `heard_${part}[(x) - ${part * LONGEST}]`;
     return part + 1 < parts.length ? `((x) < ${(part + 1) * LONGEST} -> ${element} : ${inPart(part + 1)})` : element;
   };
   return [
-    ...parts.map((from, part) => array(`heard_${part}`, heard.slice(from, from + LONGEST), about)),
+    ...parts.map((from, part) => array(`heard_${part}`, entries.slice(from, from + LONGEST), about)),
     define('HEARD(x)', inPart(0)),
   ];
 }
@@ -113,7 +116,7 @@ function sizes({ assembly, tables, speech, conditions, strays }: Exported, compo
   ];
 }
 
-/** Facts that a log access or a spontaneous event depends on. */
+/** Returns the names of the facts that an access to the log or a spontaneous event depends on. */
 function conditionsOf({ spontaneous }: Assembly, { accesses }: Tables): readonly string[] {
   const asked = accesses.flatMap((access) => access.asked);
   return [
@@ -125,8 +128,8 @@ function conditionsOf({ spontaneous }: Assembly, { accesses }: Tables): readonly
   ];
 }
 
-/** Writes of heads and children; those that the log cannot distinguish are combined. */
-function straysOf({ logAccess }: Assembly, { accesses, log }: Tables): readonly Stray[] {
+/** Returns the writes of heads and children that may outlive their caller. Writes that the log cannot tell apart are combined. */
+function abandonedWritesOf({ logAccess }: Assembly, { accesses, log }: Tables): readonly Stray[] {
   const writesLater = log.outputs.flat().some(({ type }) => type === 'later');
   const stages = [...(logAccess === 'split' ? ['request' as const] : []), ...(writesLater ? ['write' as const] : [])];
   const alike = new Map<string, number[]>();
@@ -168,8 +171,8 @@ function machineText(kind: 'head' | 'leg' | 'child' | 'operator', exported: Expo
       case 'tell':
         return number('tell', tables.leg.event({ type: output.order }));
       case 'observe': {
-        const said = speech.number(ofChild, (head) => observer.emitted(kind, head, output.observation, ofChild));
-        return said === 0 ? [] : number('say', said);
+        const observed = speech.number(ofChild, (head) => observer.emitted(kind, head, output.observation, ofChild));
+        return observed === 0 ? [] : number('say', observed);
       }
       case 'answer':
       case 'later':
@@ -206,22 +209,22 @@ const legend = (kind: string, { states, events }: SmallMachine): readonly string
 ];
 
 const placeOf = (key: string): string => JSON.stringify((JSON.parse(key) as readonly unknown[])[0]).replaceAll('"', '');
-const sayAccess = (access: object): string => JSON.stringify(access).replaceAll('"', '');
+const accessText = (access: object): string => JSON.stringify(access).replaceAll('"', '');
 
-/** The log, and how the parties access it. */
+/** Returns the arrays of the log's machine, and of the parties' accesses to the log. */
 function accessesText({ assembly, observer, speech, tables, strays }: Exported): readonly string[] {
   const { log, accesses } = tables;
   const rows = log.outputs.map((outputs) => {
     const reply = outputs.find((output) => output.type === 'answer')?.reply;
     const seen = outputs.flatMap((output) => (output.type === 'observe' ? [output.observation] : []));
     if (seen.length > 1) throw new MachineRefused('decision-log: the export to Promela has one observation at a time');
-    const letter = seen.map((observation) => observer.emitted('log', 0, observation, false))[0] ?? -1;
+    const id = seen.map((observation) => observer.emitted('log', 0, observation, false))[0] ?? -1;
     return {
       reply: reply === undefined ? LOG_REPLIES.length : LOG_REPLIES.indexOf(reply),
-      says: speech.number(false, () => letter),
+      says: speech.number(false, () => id),
       shows:
-        assembly.sharedRegister === true && letter >= 0
-          ? speech.number(false, () => observer.asForeignWrite(letter))
+        assembly.sharedRegister === true && id >= 0
+          ? speech.number(false, () => observer.asForeignWrite(id))
           : 0,
     };
   });
@@ -231,9 +234,9 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
       accesses.map(({ outcomes }) => (outcomes.some((each) => each === outcome) ? 1 : 0)),
       about,
     );
-  const saidBy = (caller: string, letterOf: (party: Party) => number) =>
+  const numberObservedBy = (caller: string, idOf: (party: Party) => number) =>
     speech.number(caller === 'child', (head) =>
-      letterOf(caller === 'child' || caller === 'operator' ? caller : partyOfHead(head)),
+      idOf(caller === 'child' || caller === 'operator' ? caller : partyOfHead(head)),
     );
   const replyTo = (machine: SmallMachine) =>
     LOG_REPLIES.map((type) =>
@@ -244,7 +247,7 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
     );
   return [
     ...legend('log', log),
-    `/* accesses: ${accesses.map(({ caller, access }, index) => `${index} ${caller} ${sayAccess(access)}`).join('; ')}`,
+    `/* accesses: ${accesses.map(({ caller, access }, index) => `${index} ${caller} ${accessText(access)}`).join('; ')}`,
     `   replies: ${LOG_REPLIES.map((reply, index) => `${index} ${reply}`).join('; ')}; LATER: it has read, and will write */`,
     array('log_next', log.next, 'state * events + event: the next state'),
     array(
@@ -288,7 +291,7 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
     ),
     array(
       'invoked',
-      accesses.map(({ caller, access }) => saidBy(caller, (side) => observer.invoked(side, access))),
+      accesses.map(({ caller, access }) => numberObservedBy(caller, (side) => observer.invoked(side, access))),
       'per access: what is said when it is made',
     ),
     array(
@@ -296,7 +299,7 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
       accesses.flatMap(({ caller, access }) =>
         LOG_REPLIES.map((reply) =>
           reply.startsWith('READ') === (access.operation === 'read')
-            ? saidBy(caller, (side) => observer.answered(side, access, reply))
+            ? numberObservedBy(caller, (side) => observer.answered(side, access, reply))
             : 0,
         ),
       ),
@@ -314,7 +317,7 @@ function accessesText({ assembly, observer, speech, tables, strays }: Exported):
   ];
 }
 
-/** How each access reaches the log. If there are several ways, any whose condition holds may be taken. */
+/** Returns one Promela option for each event as which an access may reach the log. Spin may take any option whose condition holds. */
 function askedText(exported: Exported): readonly string[] {
   const { assembly, tables } = exported;
   return tables.accesses.flatMap(({ access, caller }, index) =>
@@ -334,11 +337,14 @@ function conditionsText({ assembly, conditions }: Exported): readonly string[] {
   ).flat();
 }
 
-/** Facts about the children of a composite, as counts of children per class. */
+/**
+ * Returns the arrays of the facts. A fact holds if each of its counts is within its range, and a count is of the children that have one of
+ * some tags.
+ */
 function factsText({ assembly, conditions, speech, tables }: Exported): readonly string[] {
   const { head, leg, child, kinds } = tables;
   const classes = [...new Set(assembly.facts.flatMap(({ counts }) => counts.map(({ tags }) => tags.join())))];
-  const members = ({ states }: SmallMachine) =>
+  const membership = ({ states }: SmallMachine) =>
     classes.flatMap((each) => states.map(({ tags }) => (each.split(',').some((tag) => tags.has(tag)) ? 1 : 0)));
   const counts = assembly.facts.flatMap((fact) => fact.counts);
   const begins = assembly.facts.map((_, index) => assembly.facts.slice(0, index).flatMap((fact) => fact.counts).length);
@@ -381,8 +387,8 @@ function factsText({ assembly, conditions, speech, tables }: Exported): readonly
       counts.flatMap(({ over }) => kinds.map(({ group }) => (isOver(over, group) ? 1 : 0))),
       'count * N + child: whether it is one of those that are counted',
     ),
-    array('leg_is', members(leg), `class * LEG_IGNORES + state: whether it counts; classes: ${classes.join('; ')}`),
-    array('child_is', members(child), 'the same of the child itself'),
+    array('leg_is', membership(leg), `class * LEG_IGNORES + state: whether it counts; classes: ${classes.join('; ')}`),
+    array('child_is', membership(child), 'the same of the child itself'),
     array(
       'told_to',
       orders.flatMap((groups) => kinds.map(({ group }) => (groups.includes(group) ? 1 : 0))),

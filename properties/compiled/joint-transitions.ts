@@ -82,9 +82,9 @@ export class JointTransitions {
     nextLocal: number,
     verdict: number,
   ): JointTransition {
-    if (observationId >= MAX_OBSERVATION_IDS) throw new RangeError('more letters than a key has room for');
+    if (observationId >= MAX_OBSERVATION_IDS) throw new RangeError('more observation ids than a key has room for');
     if (nextLocal >= MAX_LOCAL_STATES) throw new RangeError('more local states than a key has room for');
-    if (verdict >= MAX_VERDICTS) throw new RangeError('more effects than a transition has room for');
+    if (verdict >= MAX_VERDICTS) throw new RangeError('more joint verdicts than a transition has room for');
     // The table stays at most half full.
     if (++this.count * 2 * ENTRY_SIZE > this.table.length) this.grow();
     const { table } = this;

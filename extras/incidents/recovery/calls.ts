@@ -1,40 +1,49 @@
-/** The calls of a step, or of its inverse, by their keys, and what each entry changes about them. */
+/**
+ * These functions track the calls of one step, or of its inverse, with one `Call` for each idempotency key. `saga-record.ts` calls them for
+ * each entry of the journal, and each returns a new list. For example, two calls under one key and a timeout give one `Call` with `times:
+ * 2` and `is: 'timed out'`.
+ */
 import type { ObservationOf } from '../../../model/observation.ts';
 import { type OpenOutcome, outcomeOf } from '../../../model/saga/observations.ts';
 import type { Entry } from './entry.ts';
 
-/** What is known of the call under one key. */
+/** A `Call` sums up all tries under one key. `saga-view.ts` copies most of its fields into the result, so they keep their names. */
 export interface Call {
-  /** Null: the intention is in the journal, and no call. */
+  /** The key is null if no entry has named one, as for an intent without a key. */
   readonly key: string | null;
   readonly firstAt: number;
   readonly lastAt: number;
+  /** This counts the tries. It is 0 if the journal has only the intent to call. */
   readonly times: number;
-  /** `timed out`: the orchestrator has given up waiting. An effect that an oracle saw does not tell it the outcome. */
+  /** `timed out` means that the orchestrator has given up waiting, or got an unclear response. A real effect in the trace does not change this. */
   readonly is: 'unanswered' | 'timed out' | 'done' | 'not done';
-  /** It was answered with a failure, and has not worked since. */
+  /** The call has got a failure as its response, and has not succeeded since. */
   readonly hasFailed?: boolean;
-  /** How many of its `times` were answered with a failure. */
+  /** This counts the tries that have failed, were throttled, or that a status query has shown to be without effect. */
   readonly refusals?: number;
   readonly reason?: string;
-  /** The last answer that settled nothing. */
+  /** This is the last response that left the outcome open. */
   readonly lastAnswer?: OpenOutcome;
-  /** The provider has stored an error under the key. */
+  /** The provider has stored an error under the key, and will return that error to every retry. */
   readonly isSpent?: boolean;
   /** A line says that the provider has forgotten the key. */
   readonly isForgotten?: boolean;
-  /** The end of its Retry-After. */
+  /** This is the time at which the call's Retry-After ends. */
   readonly notBefore?: number;
-  /** The latest repeat at a time when an earlier call may have acted. */
+  /** This is the latest retry that was made while an earlier try may have acted. */
   readonly repeat?: { readonly at: number; readonly previousAt: number; readonly isForgotten: boolean };
 }
 
 export const isOpen = ({ is }: Call): boolean => is === 'unanswered' || is === 'timed out';
 
-/** Whether the outcome of a call is unknown to the orchestrator. What is known to have happened needs no answer. */
-export const isUnresolved = (calls: readonly Call[], isSeen: boolean): boolean =>
-  calls.some(({ is }) => is === 'timed out' || (is === 'unanswered' && !isSeen));
+/**
+ * Returns whether the outcome of some call is unknown. `isEffectShown` says that the trace shows the real effect, which settles an
+ * unanswered call.
+ */
+export const isUnresolved = (calls: readonly Call[], isEffectShown: boolean): boolean =>
+  calls.some(({ is }) => is === 'timed out' || (is === 'unanswered' && !isEffectShown));
 
+/** Marks the last unanswered call as timed out. If the journal has shown no call at all, the timeout itself proves one. */
 export function timedOut(calls: readonly Call[], at: number): readonly Call[] {
   const index = calls.findLastIndex(({ is }) => is === 'unanswered');
   const call = calls[index];
@@ -42,8 +51,9 @@ export function timedOut(calls: readonly Call[], at: number): readonly Call[] {
   return calls.length === 0 ? [{ key: null, firstAt: at, lastAt: at, times: 1, is: 'timed out' }] : calls;
 }
 
+/** Notes a try under `key`, or with `times = 0` only the intent to call. */
 export function called(calls: readonly Call[], key: string | null, at: number, times = 1): readonly Call[] {
-  /** An intention without a key is that of the call that follows it. */
+  /** An intent without a key belongs to the call that follows it. */
   const known = calls.findIndex((call) => call.key === key || (call.key === null && call.times === 0));
   const call = calls[known];
   if (call === undefined) return [...calls, { key, firstAt: at, lastAt: at, times, is: 'unanswered' }];
@@ -61,7 +71,7 @@ export function called(calls: readonly Call[], key: string | null, at: number, t
   });
 }
 
-/** The answer is to the call under its key, or else to the last one that has none. */
+/** Sets the status `is` of the call that a response belongs to. That is the call with the entry's key, or else the last open call. */
 export function answered(
   calls: readonly Call[],
   is: Call['is'],
@@ -74,12 +84,12 @@ export function answered(
   const answer = { is, hasFailed: is === 'not done', refusals, ...(reason && { reason }) };
   if (call === undefined) return [{ key: key ?? null, firstAt: at, lastAt: at, times: 0, ...answer }];
   if (index === -1) return call.is === 'done' ? calls : calls.with(-1, { ...call, ...answer });
-  /** Faster than a spread, and every answer comes here. */
+  /** `Object.assign` is faster than a spread, and every response passes through here. */
   const updated: Partial<Call> = {};
   return calls.with(index, Object.assign(updated, call, answer));
 }
 
-/** After any answer. An error and a busy key leave the outcome unknown, and a 429 speaks about one call only. */
+/** Applies a provider's response. A server error or "busy" leaves the outcome unknown, and a 429 (`throttled`) refuses only one try. */
 export function heard(
   calls: readonly Call[],
   answer: ObservationOf<'step.answered' | 'inverse.answered'>,
@@ -88,6 +98,7 @@ export function heard(
   const outcome = outcomeOf(answer);
   if (outcome === 'ok' || outcome === 'in part') return answered(calls, 'done', entry);
   const after = answered(calls, 'not done', entry);
+  /** `withCallStatus` has replaced one call and marked it as failed. For an unclear response, that mark is corrected here. */
   return after.map((call, index) => {
     if (call === calls[index]) return call;
     const { refusals = 0, hasFailed = false, is }: Partial<Call> = calls[index] ?? {};

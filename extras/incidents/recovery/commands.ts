@@ -1,4 +1,8 @@
-/** What may be done next about a saga, and what may not, each with the reason. The rules are those of `properties/saga`. */
+/**
+ * This file tells an operator what may be done next about a saga, and what may not, each with the reason. For example, after a payment has
+ * timed out, it permits a status query, and forbids a refund until the outcome is known. `saga-view.ts` calls it for each saga that needs a
+ * person. The rules must agree with those that `properties/saga/` checks.
+ */
 import type { RecoveryCommand } from '../../../properties/results/recovery.ts';
 import { isTurningBack } from './needs.ts';
 import { againstRepeat } from './repeats.ts';
@@ -14,20 +18,20 @@ interface Context {
   readonly now: number;
 }
 
-type Ruled = Pick<RecoveryCommand, 'isPermitted' | 'because'>;
-const yes = (because: string): Ruled => ({ isPermitted: true, because });
-const no = (because: string): Ruled => ({ isPermitted: false, because });
+type Permission = Pick<RecoveryCommand, 'isPermitted' | 'because'>;
+const permitted = (because: string): Permission => ({ isPermitted: true, because });
+const forbidden = (because: string): Permission => ({ isPermitted: false, because });
 
-/** First what may be done, in the order in which it helps; then what may not. */
+/** Returns the permitted commands in the order in which they help, and then the forbidden ones. */
 export function commandsOf(context: Context): readonly RecoveryCommand[] {
   const { saga, steps, owner } = context;
   const commands = [
-    ...steps.flatMap((each) => ask(each, context)),
-    ...steps.flatMap((each) => askForClosures(each, context)),
-    ...steps.flatMap((each) => call(each, context)),
-    ...steps.filter((each) => isLeft(each)).flatMap((each) => reverse(each, context)),
-    ...reconcile(context),
-    ...close(context),
+    ...steps.flatMap((each) => statusQueryCommands(each, context)),
+    ...steps.flatMap((each) => proofRequestCommands(each, context)),
+    ...steps.flatMap((each) => retryCommands(each, context)),
+    ...steps.filter((each) => isLeft(each)).flatMap((each) => reverseCommands(each, context)),
+    ...reconcileCommands(context),
+    ...closeCommands(context),
     ...steps
       .filter(
         (each) =>
@@ -39,7 +43,7 @@ export function commandsOf(context: Context): readonly RecoveryCommand[] {
           command: 'accept',
           step: record.step,
           ...(owner && { by: owner }),
-          ...yes('It stays as it is then. Write down who decides, by what authority, and why.'),
+          ...permitted('It stays as it is then. Write down who decides, by what authority, and why.'),
         }),
       ),
     ...(saga.escalated === null && saga.closed === null
@@ -47,7 +51,7 @@ export function commandsOf(context: Context): readonly RecoveryCommand[] {
           {
             command: 'hand over',
             ...(owner && { by: owner }),
-            ...yes('Say what is unknown, and what was tried.'),
+            ...permitted('Say what is unknown, and what was tried.'),
           } as const,
         ]
       : []),
@@ -58,13 +62,13 @@ export function commandsOf(context: Context): readonly RecoveryCommand[] {
 const rulesOf = ({ workflow }: Context, { record }: StepOutcome): StepRules | undefined =>
   workflow.steps.get(record.step);
 
-/** The first key that has no answer, else the last one. */
+/** Returns the key of the first open call, or else that of the last call. */
 const keyOf = (calls: StepOutcome['record']['calls']): Pick<RecoveryCommand, 'key'> => {
   const key = (calls.find(({ is }) => is === 'timed out' || is === 'unanswered') ?? calls.at(-1))?.key;
   return key ? { key } : {};
 };
 
-function ask(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
+function statusQueryCommands(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
   const { record, effect, isUnknown, isInverseUnknown } = each;
   const isOfStep = isUnknown || effect === 'unknown';
   if (effect === 'accepted' || !(isOfStep || isInverseUnknown || effect === 'reversal unconfirmed')) return [];
@@ -82,14 +86,14 @@ function ask(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
       ...(record.remoteId && { remoteId: record.remoteId }),
       ...keyOf(isOfStep ? record.calls : record.inverses),
       ...(canBeAsked === false
-        ? no('It cannot say. Look in its records, or ask the people who run it.')
-        : yes(because)),
+        ? forbidden('It cannot say. Look in its records, or ask the people who run it.')
+        : permitted(because)),
     },
   ];
 }
 
-/** Only they can close it, whatever the systems say. */
-const askForClosures = (each: StepOutcome, context: Context): readonly RecoveryCommand[] =>
+/** Only the other party can give such a proof of the reversal, whatever a status query says. */
+const proofRequestCommands = (each: StepOutcome, context: Context): readonly RecoveryCommand[] =>
   each.open.map((about) => {
     const { provider } = rulesOf(context, each) ?? {};
     return {
@@ -99,111 +103,113 @@ const askForClosures = (each: StepOutcome, context: Context): readonly RecoveryC
       ...(provider && { provider }),
       ...(each.record.remoteId && { remoteId: each.record.remoteId }),
       ...keyOf(each.record.inverses),
-      ...yes('Keep it with the journal. Without it, its owner has to accept what may be left.'),
+      ...permitted('Keep it with the journal. Without it, its owner has to accept what may be left.'),
     };
   });
 
-/** Only calls that were made already: a saga that is on its way makes the next ones itself. */
-function call(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
+/** Offers only to retry a call that was made already, since a running saga makes the next calls itself. */
+function retryCommands(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
   const { record, effect, isUnknown } = each;
   if (record.calls.length === 0 || !(effect === 'unknown' || effect === 'none')) return [];
   if (context.saga.closed !== null && !isUnknown) return [];
   const rules = rulesOf(context, each);
   const again = { command: 'call', step: record.step, ...keyOf(record.calls) } as const;
   const against = againstRepeat(record.calls, record, context.workflow, context.now);
-  if (against !== undefined) return [{ ...again, ...no(against) }];
+  if (against !== undefined) return [{ ...again, ...forbidden(against) }];
   if (isUnknown)
     return [
       {
         ...again,
         ...(rules?.remembersKeys === true && !each.mayBeDouble
-          ? yes('Only under the same key: its service remembers it, so there is no second effect.')
-          : no('It may have taken effect already. Ask first, or it happens twice.')),
+          ? permitted('Only under the same key: its service remembers it, so there is no second effect.')
+          : forbidden('It may have taken effect already. Ask first, or it happens twice.')),
       },
     ];
   const times = record.calls.reduce((sum, each) => sum + each.times, 0);
   if (context.steps.some(({ record: { inverses } }) => inverses.length > 0)) return [];
   if (rules?.attempts !== undefined && times >= rules.attempts)
-    return [{ ...again, ...no(`Its ${rules.attempts} attempts are used up.`) }];
+    return [{ ...again, ...forbidden(`Its ${rules.attempts} attempts are used up.`) }];
   if (record.calls.at(-1)?.isSpent === true) {
     const fresh = { command: 'call', step: record.step } as const;
     return record.checks.at(-1)?.status === 'absent'
-      ? [{ ...fresh, ...yes('It has had no effect. Use a new key: an error is stored under the old one.') }]
-      : [{ ...again, ...no('An error is stored under the key. Ask first; if it is absent, use a new key.') }];
+      ? [{ ...fresh, ...permitted('It has had no effect. Use a new key: an error is stored under the old one.') }]
+      : [{ ...again, ...forbidden('An error is stored under the key. Ask first; if it is absent, use a new key.') }];
   }
-  return [{ ...again, ...yes('It has had no effect. Use the same key.') }];
+  return [{ ...again, ...permitted('It has had no effect. Use the same key.') }];
 }
 
+/** Returns the calls of the inverse whose keys can be used again: they have neither bounced nor a stored error. */
 const usableInverses = ({ record: { inverses, bouncedKeys = [] } }: StepOutcome): StepOutcome['record']['inverses'] =>
   inverses.filter(({ key, isSpent }) => !bouncedKeys.includes(key) && isSpent !== true);
 
-function reverse(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
+function reverseCommands(each: StepOutcome, context: Context): readonly RecoveryCommand[] {
   const { saga, steps } = context;
   if (!isTurningBack(saga, steps) && !each.isUnknown) return [];
   return [{ command: 'reverse', step: each.record.step, ...keyOf(usableInverses(each)), ...mayReverse(each, context) }];
 }
 
-function mayReverse(each: StepOutcome, context: Context): Ruled {
+function mayReverse(each: StepOutcome, context: Context): Permission {
   const { record, effect, isUnknown, isInverseUnknown } = each;
   const { saga, steps, workflow } = context;
   const rules = rulesOf(context, each);
-  if (isUnknown) return no('Nothing shows that there is an effect to undo. Ask first.');
-  if (rules?.hasInverse === false) return no('Nothing undoes it. Its owner decides.');
-  const above = steps.find((other) => other.record.after.includes(record.step) && isLeft(other));
-  if (above !== undefined) return no(`${above.record.step} builds on it, and is not undone yet.`);
+  if (isUnknown) return forbidden('Nothing shows that there is an effect to undo. Ask first.');
+  if (rules?.hasInverse === false) return forbidden('Nothing undoes it. Its owner decides.');
+  const dependent = steps.find((other) => other.record.after.includes(record.step) && isLeft(other));
+  if (dependent !== undefined) return forbidden(`${dependent.record.step} builds on it, and is not undone yet.`);
   const stuck = steps.find((other) => hasFailedInverse(other) && other !== each);
   if (stuck !== undefined && saga.escalated === null && !workflow.goesOn)
-    return no(`${stuck.record.step} could not be undone. Decide about that first.`);
-  if (isTooLate(each, context)) return no('It is too late for that. Its owner decides.');
-  if (effect === 'reversal unconfirmed') return no('Its service has answered that it is undone. Ask whether it is.');
+    return forbidden(`${stuck.record.step} could not be undone. Decide about that first.`);
+  if (isTooLate(each, context)) return forbidden('It is too late for that. Its owner decides.');
+  if (effect === 'reversal unconfirmed') return forbidden('Its service has answered that it is undone. Ask whether it is.');
   const against = againstRepeat(record.inverses, record, workflow, context.now);
-  if (against !== undefined) return no(against);
+  if (against !== undefined) return forbidden(against);
   if (record.inverses.at(-1)?.isSpent === true) {
     const check = record.checks.at(-1);
     return check?.status === 'committed' && check.at >= (record.inverses.at(-1)?.lastAt ?? 0)
-      ? yes('Under a new key: an error is stored under the old one.')
-      : no('An error is stored under the key. Ask first; if the effect stands, use a new key.');
+      ? permitted('Under a new key: an error is stored under the old one.')
+      : forbidden('An error is stored under the key. Ask first; if the effect stands, use a new key.');
   }
   if (record.inverses.length > 0 && usableInverses(each).length === 0)
-    return yes('Under a new key: the one that has bounced is used up.');
+    return permitted('Under a new key: the one that has bounced is used up.');
   if (!isInverseUnknown)
-    return yes(
+    return permitted(
       record.inverses.length > 0 ? 'Under the same key as before.' : 'Under a key of its own, not that of the step.',
     );
   if (rules?.remembersKeys === true)
-    return yes('Only under the same key: its service remembers it, so it is undone once.');
-  return no('It may be undone already. Ask first, or it is undone twice.');
+    return permitted('Only under the same key: its service remembers it, so it is undone once.');
+  return forbidden('It may be undone already. Ask first, or it is undone twice.');
 }
 
+/** If no deadline is known, the sum is NaN and the comparison is false. */
 const isTooLate = (each: StepOutcome, context: Context): boolean => {
   const { reversibleUntil, committedAt } = each.record;
   const { reversibleMs } = rulesOf(context, each) ?? {};
   return (reversibleUntil ?? (committedAt ?? Number.NaN) + (reversibleMs ?? Number.NaN)) < context.now;
 };
 
-/** Whether its inverse exists, is still of use, and has not failed. */
+/** Returns whether the step's inverse exists, is not too late, and has not failed. */
 const canBeReversed = (each: StepOutcome, context: Context): boolean =>
   !each.isStuck && !isTooLate(each, context) && rulesOf(context, each)?.hasInverse !== false;
 
-function reconcile({ saga, steps }: Context): readonly RecoveryCommand[] {
+function reconcileCommands({ saga, steps }: Context): readonly RecoveryCommand[] {
   if (saga.closed?.as === 'success' || !isTurningBack(saga, steps) || saga.reconciled?.holds === true) return [];
   const left = steps.filter((each) => isLeft(each) && each.effect !== 'reversal unconfirmed');
   const command = { command: 'reconcile' } as const;
   if (left.length > 0 || !hasActed(saga, steps)) return [];
-  return [{ ...command, ...yes('Compare every system with the rules of the business. Only that is a proof.') }];
+  return [{ ...command, ...permitted('Compare every system with the rules of the business. Only that is a proof.') }];
 }
 
-function close({ saga, steps, owner }: Context): readonly RecoveryCommand[] {
+function closeCommands({ saga, steps, owner }: Context): readonly RecoveryCommand[] {
   if (saga.closed !== null || !isTurningBack(saga, steps)) return [];
   const command = { command: 'close', ...(owner && { by: owner }) } as const;
   const left = steps.filter(isLeft).map(({ record }) => record.step);
-  if (left.length > 0) return [{ ...command, ...no(`Not before this is undone or accepted: ${left.join(', ')}.`) }];
+  if (left.length > 0) return [{ ...command, ...forbidden(`Not before this is undone or accepted: ${left.join(', ')}.`) }];
   const open = steps.filter((each) => each.open.length > 0).map(({ record }) => record.step);
-  if (open.length > 0) return [{ ...command, ...no(`Not before others have shown it, too: ${open.join(', ')}.`) }];
+  if (open.length > 0) return [{ ...command, ...forbidden(`Not before others have shown it, too: ${open.join(', ')}.`) }];
   const isAccepted = saga.acceptance !== undefined || steps.some(({ effect }) => effect === 'accepted');
-  if (isAccepted) return [{ ...command, ...yes('As partially resolved: an owner has accepted what remains.') }];
-  if (!hasActed(saga, steps)) return [{ ...command, ...yes('As compensated: no call has had an effect.') }];
+  if (isAccepted) return [{ ...command, ...permitted('As partially resolved: an owner has accepted what remains.') }];
+  if (!hasActed(saga, steps)) return [{ ...command, ...permitted('As compensated: no call has had an effect.') }];
   if (saga.reconciled?.holds === true)
-    return [{ ...command, ...yes('As compensated: nothing is left, and that was checked.') }];
-  return [{ ...command, ...no('Not before every system was read again.') }];
+    return [{ ...command, ...permitted('As compensated: nothing is left, and that was checked.') }];
+  return [{ ...command, ...forbidden('Not before every system was read again.') }];
 }

@@ -1,10 +1,15 @@
-/** Counts over all sagas of a journal (SAGA-70). */
+/**
+ * `SagaCounts` adds up the summary of `finality saga` over all sagas of a journal (SAGA-70): their states and ages, the money that they
+ * have left behind, and the most frequent reasons for failures. `recovery.ts` adds one saga at a time, so that settled sagas need not be
+ * kept.
+ */
 import type { Recovery, RecoverySaga } from '../../../properties/results/recovery.ts';
 import { Sums } from './money.ts';
 
 type Counts = Recovery['counts'];
 
 const HOUR = 3_600_000;
+/** At most so many different reasons are counted, and the result lists the `MOST_CAUSES` most frequent ones. */
 const MOST_REASONS = 1_000;
 const MOST_CAUSES = 5;
 
@@ -19,8 +24,9 @@ export class SagaCounts {
     inverses: { steps: 0, reversed: 0, accepted: 0, failed: 0, open: 0 },
     decidedByPerson: 0,
   };
+  /** These sum the amounts that an owner has accepted, that failed sagas have not reversed yet, and whose fate is unknown. */
   private readonly accepted = new Sums();
-  private readonly standing = new Sums();
+  private readonly stillApplied = new Sums();
   private readonly unknown = new Sums();
   private readonly reasons = new Map<string, Counts['causes'][number]>();
   private readonly now: number;
@@ -43,13 +49,13 @@ export class SagaCounts {
   }
 
   result(): Counts {
-    const currencies = new Set([this.accepted, this.standing, this.unknown].flatMap((sums) => sums.currencies()));
+    const currencies = new Set([this.accepted, this.stillApplied, this.unknown].flatMap((sums) => sums.currencies()));
     return {
       ...this.counts,
       residual: [...currencies].sort().map((currency) => ({
         currency,
         accepted: this.accepted.of(currency),
-        standing: this.standing.of(currency),
+        standing: this.stillApplied.of(currency),
         unknown: this.unknown.of(currency),
       })),
       causes: [...this.reasons.values()].sort((a, b) => b.times - a.times).slice(0, MOST_CAUSES),
@@ -67,6 +73,7 @@ export class SagaCounts {
 
   private addStep(step: RecoverySaga['steps'][number], { closedAs, state, steps }: RecoverySaga): void {
     const { counts } = this;
+    /** `step.left` is the percentage of the step's effect that remains at most. */
     const { effect, amount, inverse } = step;
     if (step.isUnresolved) counts.unresolved += 1;
     if (inverse.length > 0) {
@@ -74,12 +81,12 @@ export class SagaCounts {
       const isFailed = inverse.at(-1)?.outcome === 'not done';
       counts.inverses[effect === 'reversed' || effect === 'accepted' ? effect : isFailed ? 'failed' : 'open'] += 1;
     }
-    const hasTurned = closedAs !== 'success' && steps.some((each) => each.inverse.length > 0 || isRefused(each));
+    const isCompensating = closedAs !== 'success' && steps.some((each) => each.inverse.length > 0 || isRefused(each));
     if (effect === 'accepted') this.accepted.add(amount, step.left);
     else if (effect === 'unknown' || effect === 'reversal unknown' || effect === 'reversal unconfirmed')
       this.unknown.add(amount, step.left);
-    else if (state !== 'settled' && hasTurned && (effect === 'stands' || effect === 'partly reversed'))
-      this.standing.add(amount, step.left);
+    else if (state !== 'settled' && isCompensating && (effect === 'stands' || effect === 'partly reversed'))
+      this.stillApplied.add(amount, step.left);
     for (const { reason, outcome } of [...step.forward, ...inverse])
       if (outcome === 'not done' && reason !== undefined) this.addReason(step.step, reason);
   }

@@ -1,4 +1,8 @@
-/** Deadlines that still matter: of the saga, of calls without an answer, and of inverses that are still needed. */
+/**
+ * This file lists the deadlines of a saga that still matter, the earliest first. They are the deadline of the saga itself, those of calls
+ * whose outcome is unknown, and those for the inverses of effects that remain. A time in the journal overrides one that is computed from
+ * the workflow.
+ */
 import type { RecoveryDeadline } from '../../../properties/results/recovery.ts';
 import type { SagaRecord } from './saga-record.ts';
 import type { StepOutcome } from './step-effect.ts';
@@ -10,23 +14,23 @@ export function deadlinesOf(
   workflow: WorkflowRules,
   now: number,
 ): readonly RecoveryDeadline[] {
-  const due = (of: RecoveryDeadline['of'], at: number | undefined, owner?: string, step?: string) =>
+  const deadlineIfKnown = (of: RecoveryDeadline['of'], at: number | undefined, owner?: string, step?: string) =>
     at === undefined ? [] : [{ of, ...(step && { step }), at, isPassed: at < now, ...(owner && { owner }) }];
   const owner = saga.details.owner ?? workflow.owner;
-  const end = saga.details.deadline ?? later(saga.startedAt, workflow.deadlineMs);
+  const end = saga.details.deadline ?? timeAfter(saga.startedAt, workflow.deadlineMs);
   return [
-    ...due('saga', end, owner),
+    ...deadlineIfKnown('saga', end, owner),
     ...steps.flatMap((each) => {
       const { record } = each;
       const rules = workflow.steps.get(record.step);
-      const team = record.owner ?? rules?.owner ?? owner;
+      const stepOwner = record.owner ?? rules?.owner ?? owner;
       if (each.isUnknown) {
         const call = record.calls.at(-1);
-        return due('step', record.deadline ?? later(call?.firstAt, rules?.validMs), team, record.step);
+        return deadlineIfKnown('step', record.deadline ?? timeAfter(call?.firstAt, rules?.validMs), stepOwner, record.step);
       }
       if (!NEEDS_INVERSE.includes(each.effect)) return [];
-      const useful = record.reversibleUntil ?? later(record.committedAt ?? undefined, rules?.reversibleMs);
-      return due('inverse', least(record.inverseDeadline, useful), team, record.step);
+      const reversibleEnd = record.reversibleUntil ?? timeAfter(record.committedAt ?? undefined, rules?.reversibleMs);
+      return deadlineIfKnown('inverse', earlierOf(record.inverseDeadline, reversibleEnd), stepOwner, record.step);
     }),
   ].sort((a, b) => a.at - b.at);
 }
@@ -38,8 +42,8 @@ const NEEDS_INVERSE: readonly StepOutcome['effect'][] = [
   'reversal unconfirmed',
 ];
 
-const later = (from: number | undefined, ms: number | undefined): number | undefined =>
+const timeAfter = (from: number | undefined, ms: number | undefined): number | undefined =>
   from === undefined || ms === undefined ? undefined : from + ms;
 
-const least = (a: number | undefined, b: number | undefined): number | undefined =>
+const earlierOf = (a: number | undefined, b: number | undefined): number | undefined =>
   a === undefined ? b : b === undefined ? a : Math.min(a, b);

@@ -1,4 +1,8 @@
-/** One line of a journal: an observation of a saga with the details that a trace may leave out. */
+/**
+ * This file parses one JSON line of a journal into an `Entry`, for `journal.ts`. An entry is an observation of a saga, together with the
+ * optional details that no property needs, such as an amount or an owner. An invalid detail is left out and reported, but an invalid
+ * observation makes the line `unread`.
+ */
 
 import { excerpt } from '../../../model/excerpt.ts';
 import type { JsonObject, JsonValue } from '../../../model/json/canonical-json.ts';
@@ -15,13 +19,13 @@ import {
 } from '../../sagas/model/journal-details.ts';
 
 export interface Entry {
-  /** The part of the journal that the line is in, and its number there. */
+  /** This is the index of the journal's part that has the line. Each header line begins a new part. */
   readonly part: number;
   readonly observation: SagaObservation;
   readonly details: JournalDetails;
-  /** Of `saga.started`: what is at stake in each step, and who owns its inverse. */
+  /** In `saga.started`, this has the amount of each step, and the owner of its inverse. */
   readonly stepDetails: Readonly<Record<string, StepDetails>>;
-  /** Of `saga.started`: the workflow, if the journal keeps it with the saga. */
+  /** In `saga.started`, this is the workflow, if the journal keeps it with the saga. */
   readonly document?: WorkflowDocument;
 }
 
@@ -34,23 +38,24 @@ export type Line =
   | {
       readonly kind: 'entry';
       readonly entry: Entry;
-      /** Details with a value that cannot be right. */
+      /** These details have an invalid value, and were left out. */
       readonly misread: readonly string[];
     }
-  /** An observation, but of a composite or a task. */
+  /** The line is an observation of a composite or a task, and not of a saga. */
   | { readonly kind: 'other'; readonly seq: number }
   | { readonly kind: 'unread'; readonly reason: string };
 
+/** `accepts` is a fast check of the schema. The schema itself runs only to explain a refusal. */
 const KIND_BY_TYPE = new Map(
   SAGA_OBSERVATIONS.map((schema) => {
-    const kind = { schema, accepts: validatorOf(schema), members: new Set(Object.keys(schema.shape)) };
+    const kind = { schema, accepts: validatorOf(schema), fields: new Set(Object.keys(schema.shape)) };
     return [schema.shape.type.value as string, kind];
   }),
 );
-const OTHERS: ReadonlySet<string> = new Set(
+const NON_SAGA_TYPES: ReadonlySet<string> = new Set(
   observationSchema.options.map((option) => option.shape.type.value).filter((type) => !KIND_BY_TYPE.has(type)),
 );
-const NONE: Entry['stepDetails'] = {};
+const NO_STEP_DETAILS: Entry['stepDetails'] = {};
 const DETAILS = new Map(Object.entries(JOURNAL_DETAILS).map(([name, schema]) => [name, validatorOf(schema)]));
 const isAmount = validatorOf(amountSchema);
 
@@ -58,34 +63,34 @@ export function lineFrom(value: JsonObject, part: number): Line {
   const { type } = value;
   const kind = typeof type === 'string' ? KIND_BY_TYPE.get(type) : undefined;
   if (kind === undefined) {
-    if (typeof type === 'string' && OTHERS.has(type) && Number.isSafeInteger(value.seq))
+    if (typeof type === 'string' && NON_SAGA_TYPES.has(type) && Number.isSafeInteger(value.seq))
       return { kind: 'other', seq: Number(value.seq) };
     return {
       kind: 'unread',
       reason:
         type === undefined
           ? 'it has no "type"'
-          : `its type ${shown(type)} is unknown; ${nearestText(String(type), KIND_BY_TYPE.keys())}`,
+          : `its type ${jsonExcerpt(type)} is unknown; ${nearestText(String(type), KIND_BY_TYPE.keys())}`,
     };
   }
-  const { schema, accepts, members } = kind;
+  const { schema, accepts, fields } = kind;
   if (!accepts(value)) {
     const [issue] = schema.safeParse(value).error?.issues ?? [];
     return { kind: 'unread', reason: `"${issue?.path.join('.')}": ${issue?.message}` };
   }
   const details: Record<string, unknown> = {};
-  let hasOthers = false;
+  let hasOtherFields = false;
   let isMisread = false;
   for (const name in value) {
-    hasOthers ||= !members.has(name);
+    hasOtherFields ||= !fields.has(name);
     const isValid = DETAILS.get(name)?.(value[name]);
     if (isValid === true) details[name] = value[name];
     isMisread ||= isValid === false;
   }
   const misread = isMisread ? [...DETAILS.keys()].filter((name) => name in value && !(name in details)) : [];
-  const observation = (hasOthers ? only(members, value) : value) as SagaObservation;
+  const observation = (hasOtherFields ? withOnlyFields(fields, value) : value) as SagaObservation;
   if (observation.type !== 'saga.started')
-    return { kind: 'entry', entry: { part, observation, details, stepDetails: NONE }, misread };
+    return { kind: 'entry', entry: { part, observation, details, stepDetails: NO_STEP_DETAILS }, misread };
   const stepDetails = stepDetailsIn(observation.steps);
   const read = value.document === undefined ? undefined : workflowSchema.safeParse(value.document);
   const document = read?.data;
@@ -97,10 +102,10 @@ export function lineFrom(value: JsonObject, part: number): Line {
   };
 }
 
-/** Other members need memory, and say nothing here. */
-function only(members: ReadonlySet<string>, value: JsonObject): JsonObject {
+/** Returns a copy with only these fields. Any other field would only take memory. */
+function withOnlyFields(fields: ReadonlySet<string>, value: JsonObject): JsonObject {
   const kept: Record<string, JsonValue> = {};
-  for (const name in value) if (members.has(name)) kept[name] = value[name] as JsonValue;
+  for (const name in value) if (fields.has(name)) kept[name] = value[name] as JsonValue;
   return kept;
 }
 
@@ -116,6 +121,6 @@ function stepDetailsIn(steps: readonly Readonly<Record<string, unknown>>[]): Rea
   );
 }
 
-function shown(value: JsonValue): string {
+function jsonExcerpt(value: JsonValue): string {
   return excerpt(JSON.stringify(value));
 }

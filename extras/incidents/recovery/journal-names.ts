@@ -1,4 +1,8 @@
-/** The names in the entries of a journal that nothing defines: fields, steps and workflows. */
+/**
+ * These checks find names in a journal that nothing defines: fields, steps and workflows. A misspelt name could hide what a saga needs, as
+ * when the refund is logged for the step "paymnt". `journal.ts` runs the checks on each line, and they report each such name to `note`,
+ * with `mayChangeVerdict` if it is more than a warning.
+ */
 import * as z from 'zod';
 import type { JsonObject } from '../../../model/json/canonical-json.ts';
 import { misspeltName } from '../../../model/nearest-name.ts';
@@ -21,7 +25,7 @@ const PLAIN_ENTRY = z.looseObject({
   ended: z.looseObject({ state: z.unknown() }).nullable(),
 });
 
-/** An orchestrator's own entries have many members for its own use, so only one that resembles ours is named. */
+/** A plain entry has many fields for the orchestrator's own use, so only a field that may be meant as one of ours is reported. */
 export function checkPlainFields(line: JsonObject, note: Note): void {
   unknownFields(PLAIN_ENTRY, line, (field) => field.mayChangeVerdict && note(field));
 }
@@ -31,7 +35,7 @@ export function checkFields(line: JsonObject, note: Note): void {
   if (schema !== undefined) unknownFields(schema, line, note);
 }
 
-/** `earlier`: the entries of its saga that were read before it. Files may be given in any order. */
+/** `earlier` has the entries of the same saga that were read before this one. Files may come in any order, so the saga's start may come last. */
 export function checkEntry(
   entry: Entry,
   earlier: readonly Entry[],
@@ -63,7 +67,7 @@ function checkStep(entry: Entry, others: readonly Entry[], { steps }: Observatio
   note(unlistedStep(name, known, entry.observation.type, wasCalled));
 }
 
-/** A journal may have sagas of workflows that were not given, so only a slip of the pen is more than a warning. */
+/** A journal may have sagas of workflows that were not given, so an unknown workflow is only a warning unless it looks misspelt. */
 function checkWorkflow(
   { details }: Entry,
   { steps }: ObservationOf<'saga.started'>,

@@ -1,6 +1,7 @@
 /**
- * Collects the entries of each saga from journals that may be damaged. What cannot be read is reported with its saga, if
- * the line still names one, and nothing else is given up for it. Pure, without file or clock.
+ * `Journal` reads journal files that may be damaged, and collects the entries of each saga. For each file, the caller calls `begin`,
+ * `write` for each chunk of bytes, and `end`. `recovery.ts` then takes the sagas from `all`. A line that cannot be read is reported, with
+ * its saga if it still names one, and reading goes on. The class uses no files and no clock of its own.
  */
 
 import { type JsonLine, JsonLines } from '../../../model/files/json-lines.ts';
@@ -19,24 +20,24 @@ import type { WorkflowRules } from './workflow-rules.ts';
 
 type Problem = Recovery['journal']['problems'][number];
 
-/** The entries of one saga, in the order of their numbers. */
+/** These are the entries of one saga, in the order of their numbers. */
 export interface SagaEntries {
   readonly saga: string;
   readonly entries: readonly Entry[];
-  /** No entry that may be about it is missing. */
+  /** No entry that may be about the saga is missing. */
   readonly isWhole: boolean;
 }
 
-/** What follows one header. Numbers begin anew in each. */
-interface Part {
+/** A part is the lines that follow one header line. The lines' numbers (`seq`) begin anew in each part. */
+interface JournalPart {
   readonly sequence: Sequence;
-  /** For the order of parts: files may be given in any order. */
+  /** Parts are ordered by the time of their earliest entry, since files may be given in any order. */
   firstAt: number;
   readonly canRead: boolean;
 }
 
-/** Of a line: what follows which header, and its number there. */
-interface Place {
+/** A line's position is the index of its part, and its number within that part. */
+interface LinePosition {
   readonly part: number;
   readonly seq: number;
 }
@@ -47,30 +48,32 @@ interface Unread {
   readonly seq?: JsonValue | undefined;
 }
 
-/** How many problems are kept in words; all are counted. */
+/** At most so many problems are kept with their text. Unreadable lines beyond that are only counted. */
 const MOST_PROBLEMS = 100;
+/** At least so many of the latest closed sagas stay unpacked. */
 const MIN_UNPACKED = 32;
 
 export class Journal {
-  /** A saga that is closed is packed into a few bytes a line. Something may still come for it. */
+  /** This has the entries of each saga. Those of a closed saga are packed into a string to save memory, and unpacked if a further entry comes. */
   private readonly sagas = new Map<string, Entry[] | string>();
   private readonly packer = new LinePacker<Entry>();
-  /** The latest sagas that were closed. They are packed later, because `saga.ended` often follows soon. */
+  /** These sagas were closed last. They are packed later, because `saga.ended` often follows soon. */
   private readonly closed: string[] = [];
-  /** The last line that names a saga and cannot be read. */
-  private readonly damaged = new Map<string, Place>();
-  private readonly parts: Part[] = [];
-  private part: Part | undefined;
+  /** For each saga, this is the last line that names the saga and cannot be read. */
+  private readonly damaged = new Map<string, LinePosition>();
+  private readonly parts: JournalPart[] = [];
+  private part: JournalPart | undefined;
   private readonly problems: Problem[] = [];
   private lines = new JsonLines();
+  /** The line clock guesses the unit of a file's times, and converts them to ms. */
   private clock = new LineClock();
   private timeUnit: TimeUnit | undefined;
-  /** Of the current file: how many lines were taken, and how many could not be read. */
-  private ofFile = { taken: 0, unread: 0 };
+  /** These count the lines of the current file that were accepted, and those that could not be read. */
+  private countsOfFile = { taken: 0, unread: 0 };
   private file = '';
   private line = 0;
   private entries = 0;
-  /** The time of the latest entry. */
+  /** This is the time of the latest entry. */
   lastAt = 0;
   private unread = 0;
   private ignored = 0;
@@ -79,7 +82,7 @@ export class Journal {
   private unknown = new UnknownNames();
   private readonly unknownByFile = new Map<string, UnknownNames>();
 
-  /** `workflows`: those that its sagas may name. */
+  /** The sagas of the journal may name these workflows. */
   constructor(workflows: readonly WorkflowRules[] = []) {
     this.workflows = workflows;
   }
@@ -92,13 +95,13 @@ export class Journal {
     this.part = undefined;
     this.lines = new JsonLines();
     this.clock = new LineClock();
-    this.ofFile = { taken: 0, unread: 0 };
+    this.countsOfFile = { taken: 0, unread: 0 };
   }
 
-  /** Refuses only a file that is of another kind or another system. Damage is counted. */
+  /** Refuses a file only if it is in another format altogether. Damaged lines are merely counted. */
   write(chunk: Uint8Array): Parsed<null> {
     for (const line of this.lines.write(chunk)) this.read(line);
-    return this.ofFile.unread > MOST_PROBLEMS ? this.refuseOtherFormat() : parsed(null);
+    return this.countsOfFile.unread > MOST_PROBLEMS ? this.refuseOtherFormat() : parsed(null);
   }
 
   end(): Parsed<null> {
@@ -107,11 +110,11 @@ export class Journal {
   }
 
   private refuseOtherFormat(): Parsed<null> {
-    const other = this.ofFile.taken > 0 ? undefined : this.lines.otherFormat({ name: 'journal', kind: /^trace$/ });
+    const other = this.countsOfFile.taken > 0 ? undefined : this.lines.otherFormat({ name: 'journal', kind: /^trace$/ });
     return other === undefined ? parsed(null) : { ok: false, problems: [other] };
   }
 
-  /** What was read of the journals, apart from the entries themselves. */
+  /** Returns the counts and the problems of all that was read. */
   reading(): Pick<Recovery, 'entries' | 'journal'> {
     const { entries, ignored, repeated, unread, problems, timeUnit } = this;
     const missing = this.parts.reduce((sum, { sequence }) => sum + sequence.missing(), 0);
@@ -129,30 +132,30 @@ export class Journal {
 
   of(saga: string): SagaEntries {
     const entries = this.inOrder(this.entriesOf(saga));
-    return { saga, entries, isWhole: this.isWhole(entries, this.damaged.get(saga)) };
+    return { saga, entries, isWhole: this.hasAllEntries(entries, this.damaged.get(saga)) };
   }
 
   private read(line: JsonLine): void {
     this.line = line.line;
     this.unknown.line = line.line;
-    const unread = line.ok ? this.taken(line.value) : damageOf(line);
+    const unread = line.ok ? this.acceptLine(line.value) : damageOf(line);
     if (unread !== null) this.cannotRead(unread);
   }
 
-  /** Null if the line was taken. */
-  private taken(line: JsonObject): Unread | null {
+  /** Returns null if the line was accepted, and otherwise why it cannot be read. */
+  private acceptLine(line: JsonObject): Unread | null {
     if (line.format !== undefined && !isPlainEntry(line)) {
-      this.header(line);
+      this.beginPart(line);
       return null;
     }
     const { unit } = this.clock;
     const timed = this.clock.inMs(line);
     if (unit === undefined && this.clock.unit !== undefined) {
       this.timeUnit ??= this.clock.unit;
-      this.note(unitWarning(this.clock.unit), null);
+      this.noteProblem(unitWarning(this.clock.unit), null);
     }
     if (timed.ok && !(typeof timed.value.at === 'number' && isBeyondDates(timed.value.at)))
-      return isPlainEntry(timed.value) ? this.plain(timed.value) : this.observation(timed.value);
+      return isPlainEntry(timed.value) ? this.acceptPlainEntry(timed.value) : this.acceptObservation(timed.value);
     const [problem] = timed.ok ? [] : timed.problems;
     const reason = problem
       ? `${problem.reason} ${problem.remedy}`
@@ -161,36 +164,36 @@ export class Journal {
     return { reason, saga: typeof saga === 'string' ? saga : null, seq: line.seq };
   }
 
-  private header({ format, version }: JsonObject): void {
+  private beginPart({ format, version }: JsonObject): void {
     const known = format === JOURNAL.format ? JOURNAL : { format: TRACE_FORMAT, version: TRACE_VERSION };
     const canRead = format === known.format && version === known.version;
     this.part = { sequence: new Sequence(), firstAt: Number.POSITIVE_INFINITY, canRead };
     this.parts.push(this.part);
     if (canRead) return;
     const what = `${JSON.stringify(format)}, version ${JSON.stringify(version)}`;
-    this.note(
+    this.noteProblem(
       `from here on the journal is ${what}; this release reads ${known.format}, version ${known.version}`,
       null,
     );
   }
 
-  private plain(value: JsonObject): Unread | null {
+  private acceptPlainEntry(value: JsonObject): Unread | null {
     checkPlainFields(value, this.unknown.note);
     for (const line of traceLinesOf(value)) {
-      const unread = this.observation({ ...line, seq: this.part?.sequence.due ?? 0 });
+      const unread = this.acceptObservation({ ...line, seq: this.part?.sequence.due ?? 0 });
       if (unread !== null) return unread;
     }
     return null;
   }
 
-  private observation(value: JsonObject): Unread | null {
-    if (this.part === undefined) this.header({ format: TRACE_FORMAT, version: TRACE_VERSION });
+  private acceptObservation(value: JsonObject): Unread | null {
+    if (this.part === undefined) this.beginPart({ format: TRACE_FORMAT, version: TRACE_VERSION });
     const { part } = this;
     const saga = typeof value.composite === 'string' ? value.composite : null;
     if (part?.canRead !== true) return { reason: 'it is in another version', saga, seq: value.seq };
     const line = lineFrom(value, this.parts.length - 1);
     if (line.kind === 'unread') return { reason: line.reason, saga, seq: value.seq };
-    this.ofFile.taken += 1;
+    this.countsOfFile.taken += 1;
     checkFields(value, this.unknown.note);
     if (line.kind === 'entry') this.add(line.entry, line.misread, part);
     else {
@@ -200,7 +203,7 @@ export class Journal {
     return null;
   }
 
-  private add(entry: Entry, misread: readonly string[], part: Part): void {
+  private add(entry: Entry, misread: readonly string[], part: JournalPart): void {
     const { seq, at, composite } = entry.observation;
     part.firstAt = Math.min(part.firstAt, at);
     const kept = this.sagas.get(composite);
@@ -210,11 +213,11 @@ export class Journal {
         this.repeated += 1;
         return;
       }
-      /** History was rewritten, which nothing after it repairs. */
+      /** Two different lines have one number, so the history was rewritten, and no later line can repair that. */
       this.damaged.set(composite, { part: this.parts.length - 1, seq: Number.POSITIVE_INFINITY });
-      this.note(`another line has the number ${seq} too`, composite);
+      this.noteProblem(`another line has the number ${seq} too`, composite);
     }
-    if (misread.length > 0) this.note(`the value of ${misread.join(', ')} cannot be right, and is left out`, composite);
+    if (misread.length > 0) this.noteProblem(`the value of ${misread.join(', ')} cannot be right, and is left out`, composite);
     checkEntry(entry, known, this.workflows, this.unknown.note);
     this.entries += 1;
     this.lastAt = Math.max(this.lastAt, at);
@@ -238,38 +241,38 @@ export class Journal {
 
   private cannotRead({ reason, saga, seq }: Unread): void {
     this.unread += 1;
-    this.ofFile.unread += 1;
+    this.countsOfFile.unread += 1;
     const sequence = this.part?.sequence;
     if (saga !== null) this.damaged.set(saga, { part: this.parts.length - 1, seq: sequence?.due ?? 0 });
     if (typeof seq === 'number' && Number.isSafeInteger(seq) && seq >= 0) sequence?.take(seq);
     else sequence?.skip(saga !== null);
-    this.note(reason, saga);
+    this.noteProblem(reason, saga);
   }
 
-  private note(reason: string, saga: string | null): void {
+  private noteProblem(reason: string, saga: string | null): void {
     if (this.problems.length < MOST_PROBLEMS) this.problems.push({ file: this.file, line: this.line, saga, reason });
   }
 
   private inOrder(entries: readonly Entry[]): readonly Entry[] {
     const isSorted = entries.every((each, index) => index === 0 || follows(entries[index - 1] as Entry, each));
-    return isSorted ? entries : entries.toSorted((a, b) => this.compared(placeOf(a), placeOf(b)));
+    return isSorted ? entries : entries.toSorted((a, b) => this.comparePositions(positionOf(a), positionOf(b)));
   }
 
-  private compared(a: Place, b: Place): number {
+  private comparePositions(a: LinePosition, b: LinePosition): number {
     if (a.part === b.part) return a.seq - b.seq;
-    const firstAt = ({ part }: Place) => this.parts[part]?.firstAt ?? 0;
+    const firstAt = ({ part }: LinePosition) => this.parts[part]?.firstAt ?? 0;
     return firstAt(a) - firstAt(b) || a.part - b.part;
   }
 
-  /** `damage`: the last line that names the saga and cannot be read. */
-  private isWhole(entries: readonly Entry[], damage: Place | undefined): boolean {
+  /** Returns whether no entry of the saga may be missing. `damage` is the last line that names the saga and cannot be read. */
+  private hasAllEntries(entries: readonly Entry[], damage: LinePosition | undefined): boolean {
     if (damage === undefined && entries.every(({ part }) => this.parts[part]?.sequence.isWhole)) return true;
-    /** Who has read the world again needs no earlier entry. */
+    /** A successful reconciliation has read the real state again, so entries that are missing before it do not matter. */
     const from = entries.findLastIndex(
       ({ observation }) => observation.type === 'saga.reconciled' && observation.holds,
     );
     const proof = entries[from];
-    if (damage !== undefined && (proof === undefined || this.compared(placeOf(proof), damage) <= 0)) return false;
+    if (damage !== undefined && (proof === undefined || this.comparePositions(positionOf(proof), damage) <= 0)) return false;
     const relevant = entries.slice(Math.max(0, from));
     const end = entries.at(-1);
     const isOver = end !== undefined && isLast(end);
@@ -282,21 +285,21 @@ export class Journal {
   }
 }
 
-const placeOf = ({ part, observation: { seq } }: Entry): Place => ({ part, seq });
+const positionOf = ({ part, observation: { seq } }: Entry): LinePosition => ({ part, seq });
 
 const follows = (a: Entry, b: Entry): boolean => a.part === b.part && a.observation.seq < b.observation.seq;
 
-/** Normally nothing follows about the saga. */
+/** Returns whether the entry is normally the last one of its saga. */
 const isLast = ({ observation: { type } }: Entry): boolean => type === 'saga.closed' || type === 'saga.ended';
 
 const isSame = (a: Entry, b: Entry): boolean =>
   a.part === b.part && a.observation.seq === b.observation.seq && textOf(a) === textOf(b);
 
-/** Whatever the order of the members in the line. */
+/** Returns a text for comparing entries, which does not depend on the order of the fields in the line. */
 const textOf = ({ observation, details, stepDetails, document }: Entry): string =>
   JSON.stringify([byName(observation), byName(details), stepDetails, document]);
 
-const byName = (members: object): readonly unknown[] => Object.entries(members).sort(([a], [b]) => (a < b ? -1 : 1));
+const byName = (fields: object): readonly unknown[] => Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1));
 
 function damageOf({ damage, problem, text }: Extract<JsonLine, { ok: false }>): Unread {
   const reason = {
@@ -308,7 +311,7 @@ function damageOf({ damage, problem, text }: Extract<JsonLine, { ok: false }>): 
   return { reason, saga: sagaIn(text) };
 }
 
-/** The saga that a damaged line names. */
+/** Returns the saga that a damaged line names, if that can still be read. */
 function sagaIn(text: string): string | null {
   const [, name] = /"(?:composite|saga)"\s*:\s*("(?:[^"\\]|\\.){1,512}")/.exec(text) ?? [];
   try {

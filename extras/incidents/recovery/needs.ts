@@ -1,4 +1,8 @@
-/** Why a person is needed for a saga, the most important reason first. */
+/**
+ * This file lists the reasons why a saga needs a person, the most important first. Each has a `kind` from `NEEDS`, which also gives their
+ * order, and a sentence for the operator, such as "Nobody knows whether payment took effect: the call has no answer." `saga-view.ts` calls
+ * it for each saga that is not settled. An empty list means that the saga is still running normally.
+ */
 import { NEEDS, type RecoveryDeadline, type RecoveryNeed } from '../../../properties/results/recovery.ts';
 import type { Call } from './calls.ts';
 import { isOpen, type Proof } from './proof.ts';
@@ -11,13 +15,14 @@ export interface Situation {
   readonly proof: Proof;
   readonly deadlines: readonly RecoveryDeadline[];
   readonly owner: string | undefined;
+  /** No entry that may be about the saga is missing. */
   readonly isWhole: boolean;
-  /** The orchestrator has written something a short time ago, so what is open may still be under way. */
+  /** The orchestrator has written something a short time ago, so an open call may still be under way. */
   readonly isAtWork: boolean;
 }
 
-/** What the orchestrator itself settles as long as it is at work. */
-const ITS_OWN_WORK: readonly RecoveryNeed['kind'][] = [
+/** An active orchestrator resolves these by itself, so they need no person yet. */
+const RESOLVED_BY_ORCHESTRATOR: readonly RecoveryNeed['kind'][] = [
   'inverse unknown',
   'outcome unknown',
   'inverse unconfirmed',
@@ -25,7 +30,7 @@ const ITS_OWN_WORK: readonly RecoveryNeed['kind'][] = [
   'effects left',
 ];
 
-/** Whether the saga has turned back: a step or an inverse says so, or it is closed as anything but a success. */
+/** Returns whether the saga has failed and must be undone: a step or an inverse shows that, or the saga is closed without success. */
 export const isTurningBack = (saga: SagaRecord, steps: readonly StepOutcome[]): boolean =>
   (saga.closed !== null && saga.closed.as !== 'success') ||
   steps.some(
@@ -34,13 +39,13 @@ export const isTurningBack = (saga: SagaRecord, steps: readonly StepOutcome[]): 
 
 export function needsOf(situation: Situation): readonly RecoveryNeed[] {
   const { saga, isAtWork } = situation;
-  const isItsWork = isAtWork && saga.closed === null && saga.escalated === null;
+  const isOrchestratorInCharge = isAtWork && saga.closed === null && saga.escalated === null;
   const needs = [...situation.steps.flatMap(needsOfStep), ...needsOfSaga(situation)].filter(
-    ({ kind }) => !isItsWork || !ITS_OWN_WORK.includes(kind),
+    ({ kind }) => !isOrchestratorInCharge || !RESOLVED_BY_ORCHESTRATOR.includes(kind),
   );
   const rank = ({ kind }: RecoveryNeed) => NEEDS.indexOf(kind);
   const sorted = [...needs].sort((a, b) => rank(a) - rank(b));
-  /** A saga without an owner is no trouble as long as nothing else is. */
+  /** A missing owner alone is no reason to call a person. */
   return sorted.every(({ kind }) => kind === 'no owner') ? [] : sorted;
 }
 
@@ -51,12 +56,12 @@ function needsOfStep(outcome: StepOutcome): readonly RecoveryNeed[] {
   const call = record.calls.at(-1);
   if (effect === 'accepted') return [];
   return [
-    ...when(outcome.mayBeDouble, { kind: 'double effect', step, says: twice(record) }),
-    ...when(outcome.mayBeUndoneTooOften, { kind: 'double effect', step, says: undoneTooOften(record) }),
+    ...when(outcome.mayBeDouble, { kind: 'double effect', step, says: doubleEffectText(record) }),
+    ...when(outcome.mayBeUndoneTooOften, { kind: 'double effect', step, says: undoneTooOftenText(record) }),
     ...when(outcome.isInverseUnknown, {
       kind: 'inverse unknown',
       step,
-      says: `Nobody knows whether ${step} is undone: ${unanswered(inverse)}.`,
+      says: `Nobody knows whether ${step} is undone: ${whyOutcomeIsUnknown(inverse)}.`,
       ...since(inverse),
     }),
     ...when(outcome.isStuck, {
@@ -68,7 +73,7 @@ function needsOfStep(outcome: StepOutcome): readonly RecoveryNeed[] {
     ...when(outcome.isUnknown, {
       kind: 'outcome unknown',
       step,
-      says: `Nobody knows whether ${step} took effect: ${unanswered(call)}.`,
+      says: `Nobody knows whether ${step} took effect: ${whyOutcomeIsUnknown(call)}.`,
       ...since(call),
     }),
     ...when(effect === 'reversal unconfirmed', {
@@ -92,7 +97,7 @@ function needsOfSaga(situation: Situation): readonly RecoveryNeed[] {
   const { saga, steps, proof, deadlines, owner, isWhole, isAtWork } = situation;
   const { closed, escalated } = saga;
   const isClosed = closed !== null && closed.as !== 'escalated';
-  const standing = steps.filter(
+  const stillApplied = steps.filter(
     (each) => (each.effect === 'stands' && !each.isStuck) || each.effect === 'partly reversed',
   );
   return [
@@ -115,9 +120,9 @@ function needsOfSaga(situation: Situation): readonly RecoveryNeed[] {
           since: at,
         }),
       ),
-    ...when(!isClosed && isTurningBack(saga, steps) && standing.length > 0, {
+    ...when(!isClosed && isTurningBack(saga, steps) && stillApplied.length > 0, {
       kind: 'effects left',
-      says: `Still to be undone: ${standing.map(({ record }) => record.step).join(', ')}.`,
+      says: `Still to be undone: ${stillApplied.map(({ record }) => record.step).join(', ')}.`,
     }),
     ...when(escalated !== null && !isClosed, {
       kind: 'with a person',
@@ -148,18 +153,18 @@ const INCONCLUSIVE = {
   throttled: 'its service answered 429, which says nothing about the earlier call',
 } as const;
 
-function unanswered(call: Call | undefined): string {
+function whyOutcomeIsUnknown(call: Call | undefined): string {
   if (call === undefined || call.times === 0) return 'it was about to be called when the journal stops';
   if (call.lastAnswer !== undefined) return INCONCLUSIVE[call.lastAnswer];
   return call.times === 1 ? 'the call has no answer' : `${call.times} calls have no answer`;
 }
 
-const twice = ({ step, effects, calls }: StepRecord): string =>
+const doubleEffectText = ({ step, effects, calls }: StepRecord): string =>
   effects > 1
     ? `${step} took effect ${effects} times.`
     : `${step} was called ${calls.length > 1 ? 'under more than one key' : 'again after its key was forgotten'}, and may have taken effect twice.`;
 
-const undoneTooOften = ({ step, inverses }: StepRecord): string =>
+const undoneTooOftenText = ({ step, inverses }: StepRecord): string =>
   inverses.length > 1
     ? `${step} was undone under more than one key, and may be undone twice.`
     : `${step} may have been undone more often than it took effect.`;

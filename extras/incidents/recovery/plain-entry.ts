@@ -1,39 +1,40 @@
 /**
- * The journal that an orchestrator keeps for itself, with the words of the contract of orchestrators: a line is
- * `{"saga":"S-17","at":1766282400000,"entry":"intent","step":"payment","key":"charge-S-17"}`. It is read as the lines of a trace
- * that say the same. Keys and identifiers stay as they are.
+ * This file translates a *plain entry* into the trace lines that say the same, so that `journal.ts` can read both forms. A plain entry is a
+ * line of the journal that an orchestrator keeps for itself, in the terms of the contract for orchestrators:
+ *
+ *     {"saga":"S-17","at":1766282400000,"entry":"intent","step":"payment","key":"charge-S-17"}
  */
 import type { JsonObject, JsonValue } from '../../../model/json/canonical-json.ts';
 
-/** The optional first line. An entry has no version of its own, because orchestrators use that member for other things. */
+/** This is the optional first line of such a journal. An entry has no version of its own, because orchestrators use that field for other things. */
 export const JOURNAL = { format: 'composite-finality/journal', version: 1 } as const;
 
 export const isPlainEntry = (value: JsonObject): boolean =>
   typeof value.saga === 'string' && typeof value.entry === 'string' && value.type === undefined;
 
-/** Without their numbers: such a journal has none. */
+/** The lines lack their numbers (`seq`), which the caller adds. It validates them too, so a missing value becomes null here. */
 export function traceLinesOf(value: JsonObject): readonly JsonObject[] {
   const { saga = null, at = null, entry = null, step, key, id, begun, ended } = value;
-  const about = { at, composite: saga, party: 'orchestrator', role: 'coordinator' };
+  const commonFields = { at, composite: saga, party: 'orchestrator', role: 'coordinator' };
   switch (entry) {
     case 'begun': {
-      const document = memberOf(begun, 'workflow') ?? null;
-      const steps = memberOf(document, 'steps');
+      const document = fieldOf(begun, 'workflow') ?? null;
+      const steps = fieldOf(document, 'steps');
       const listed = (Array.isArray(steps) ? steps : []).map((each) => ({
-        step: memberOf(each, 'step') ?? null,
-        after: memberOf(each, 'after') ?? [],
+        step: fieldOf(each, 'step') ?? null,
+        after: fieldOf(each, 'after') ?? [],
       }));
-      return [{ ...about, type: 'saga.started', steps: listed, document }];
+      return [{ ...commonFields, type: 'saga.started', steps: listed, document }];
     }
     case 'ended':
-      return endOf(memberOf(ended, 'state') ?? null, memberOf(ended, 'open'), about);
+      return linesOfEnd(fieldOf(ended, 'state') ?? null, fieldOf(ended, 'open'), commonFields);
     case 'contained':
     case 'discharged':
-      return [{ ...about, type: 'inverse.proved', closure: entry, ...(step !== undefined && { child: step }) }];
+      return [{ ...commonFields, type: 'inverse.proved', closure: entry, ...(step !== undefined && { child: step }) }];
     case 'bounced':
       return [
         {
-          ...about,
+          ...commonFields,
           type: 'inverse.answered',
           outcome: 'failed',
           bounced: true,
@@ -43,7 +44,7 @@ export function traceLinesOf(value: JsonObject): readonly JsonObject[] {
     default:
       return [
         {
-          ...about,
+          ...commonFields,
           type: 'journal.appended',
           entry,
           ...(step !== undefined && { child: step }),
@@ -54,14 +55,17 @@ export function traceLinesOf(value: JsonObject): readonly JsonObject[] {
   }
 }
 
-/** `compensated` may be said only after each service was read again. What it says of single steps is checked all the same. */
-function endOf(state: JsonValue, open: JsonValue | undefined, about: JsonObject): readonly JsonObject[] {
-  const closed = { ...about, type: 'saga.closed', state };
-  if (state === 'compensated') return [{ ...about, type: 'saga.reconciled', holds: true }, closed];
+/**
+ * An orchestrator may report `compensated` only after it has read each service again, so that end implies a reconciliation. The entries
+ * about single steps are checked all the same.
+ */
+function linesOfEnd(state: JsonValue, open: JsonValue | undefined, commonFields: JsonObject): readonly JsonObject[] {
+  const closed = { ...commonFields, type: 'saga.closed', state };
+  if (state === 'compensated') return [{ ...commonFields, type: 'saga.reconciled', holds: true }, closed];
   if (state !== 'escalated') return [closed];
   const reason = Array.isArray(open) && open.length > 0 ? { reason: `open: ${open.join(', ')}` } : {};
-  return [{ ...about, type: 'saga.escalated', ...reason }, closed];
+  return [{ ...commonFields, type: 'saga.escalated', ...reason }, closed];
 }
 
-const memberOf = (value: JsonValue | undefined, name: string): JsonValue | undefined =>
+const fieldOf = (value: JsonValue | undefined, name: string): JsonValue | undefined =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonObject)[name] : undefined;

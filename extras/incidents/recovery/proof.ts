@@ -1,28 +1,32 @@
-/** Whether the journal proves that a saga is over, and if not, what speaks against it. */
+/**
+ * An orchestrator may report a saga as closed although its journal does not prove that end. This file lists what speaks against the
+ * reported end, as sentences for the operator. For example, a saga that is closed as compensated is not settled while "The effect of
+ * payment stands." `saga-view.ts` calls `proofOf` for each saga.
+ */
 import type { Closure } from '../../../model/saga/observations.ts';
 import type { SagaRecord } from './saga-record.ts';
 import { hasActed, isLeft, type StepOutcome } from './step-effect.ts';
 
 export interface Proof {
   readonly isSettled: boolean;
-  /** Of a saga that is reported as closed: why that is not proven. */
+  /** If the saga is reported as closed, these sentences say why that is not proven. */
   readonly against: readonly string[];
 }
 
-/** `isWhole`: no entry that could be about this saga is missing. */
-export function proofOf(saga: SagaRecord, steps: readonly StepOutcome[], isWhole: boolean): Proof {
+/** `hasAllEntries` says that no entry that could be about this saga is missing. */
+export function proofOf(saga: SagaRecord, steps: readonly StepOutcome[], hasAllEntries: boolean): Proof {
   const { closed } = saga;
   if (closed === null || closed.as === 'escalated') return { isSettled: false, against: [] };
-  const against = [...doubts(saga, steps, isWhole), ...(closed.as === 'success' ? short(steps) : left(saga, steps))];
+  const against = [...doubtsAboutAnyEnd(saga, steps, hasAllEntries), ...(closed.as === 'success' ? doubtsAboutSuccess(steps) : doubtsAboutCompensation(saga, steps))];
   return { isSettled: against.length === 0, against };
 }
 
-function doubts(saga: SagaRecord, steps: readonly StepOutcome[], isWhole: boolean): readonly string[] {
+function doubtsAboutAnyEnd(saga: SagaRecord, steps: readonly StepOutcome[], hasAllEntries: boolean): readonly string[] {
   const isAccepted = ({ effect, record }: StepOutcome) =>
     effect === 'accepted' || (saga.acceptance ?? record.acceptance) !== undefined;
   return [
     ...(saga.isStarted ? [] : ['The journal does not say which steps it has.']),
-    ...(isWhole ? [] : ['Entries are missing that may be about it.']),
+    ...(hasAllEntries ? [] : ['Entries are missing that may be about it.']),
     ...(saga.entriesLost > 0 ? ['An entry of its journal was lost or changed.'] : []),
     ...(saga.afterEnd > 0 ? ['It went on after it was closed.'] : []),
     ...steps
@@ -49,17 +53,17 @@ const short = (steps: readonly StepOutcome[]): readonly string[] =>
     return record.isPart ? [`Only a part of ${record.step} has taken effect.`] : [];
   });
 
-/** AMB-X02: that an effect is gone is one fact, and that others answer for it another. */
+/** Says that another party has not given its proof of a reversal. That proof is needed even if the effect is known to be gone (AMB-X02). */
 export const isOpen = (step: string, closure: Closure): string =>
   closure === 'contained'
     ? `No receipt shows that everything which ${step} has posted is undone.`
     : `The other organization has not acknowledged that ${step} is undone.`;
 
-function left(saga: SagaRecord, steps: readonly StepOutcome[]): readonly string[] {
-  const standing = steps.filter((each) => isLeft(each) && each.effect !== 'unknown');
+function doubtsAboutCompensation(saga: SagaRecord, steps: readonly StepOutcome[]): readonly string[] {
+  const stillApplied = steps.filter((each) => isLeft(each) && each.effect !== 'unknown');
   const isAccepted = saga.acceptance !== undefined || steps.some(({ effect }) => effect === 'accepted');
   return [
-    ...standing.map(({ record, effect }) =>
+    ...stillApplied.map(({ record, effect }) =>
       effect === 'reversal unconfirmed'
         ? `Only the answer to its inverse says that ${record.step} is reversed.`
         : `The effect of ${record.step} stands.`,

@@ -1,4 +1,7 @@
-/** The recovery view of whole journals: their sagas, sorted by urgency, and counts over all of them. */
+/**
+ * `recoveryOf` computes the result of `finality saga` from journals that have been read. It adds up the entries of each saga, works out
+ * what an operator should see of it, and counts all sagas. The result lists the sagas that are not settled, the most urgent first.
+ */
 import { dateInMs, FIRST_DATE } from '../../../model/files/times.ts';
 import { RECOVERY_FORMAT, type Recovery, type RecoverySaga } from '../../../properties/results/recovery.ts';
 import { SagaCounts } from './counts.ts';
@@ -9,15 +12,15 @@ import { NO_WORKFLOW, type WorkflowRules, workflowRulesOf } from './workflow-rul
 
 export interface RecoveryQuestion {
   readonly files: readonly string[];
-  /** The time for ages and deadlines. A journal that counts from 0 is seen at its last entry instead of `now`. */
+  /** Ages and deadlines are computed for this time. The default is `now`, or the last entry's time if the journal's clock counts from 0. */
   readonly at?: number;
   readonly now: number;
-  /** How long an orchestrator may write nothing before a person should look. */
+  /** An orchestrator may write nothing for so long before a person should look (`--patience`). */
   readonly patienceMs: number;
   readonly workflows?: readonly WorkflowRules[];
-  /** Only this one, whatever its state. */
+  /** The result lists only this saga, whatever its state. */
   readonly saga?: string;
-  /** Called before each saga; it may throw, for example when memory runs short. */
+  /** This is called before each saga. It may throw, for example when memory runs short. */
   readonly beforeEach?: () => void;
 }
 
@@ -25,7 +28,7 @@ export function recoveryOf(journal: Journal, question: RecoveryQuestion): Recove
   const { files, saga, workflows = [] } = question;
   const clock = journal.lastAt >= FIRST_DATE ? 'calendar' : 'counter';
   const at = clock === 'calendar' ? dateInMs(question.at ?? question.now) : (question.at ?? journal.lastAt);
-  /** A journal without dates was recorded to its end: no orchestrator is at work any more. */
+  /** A journal without dates was recorded to its end, so the negative limit makes every orchestrator count as silent. */
   const patienceMs = clock === 'calendar' ? question.patienceMs : -1;
   const counts = new SagaCounts(at);
   const shown: RecoverySaga[] = [];
@@ -50,7 +53,10 @@ export function recoveryOf(journal: Journal, question: RecoveryQuestion): Recove
   };
 }
 
-/** The one that the journal keeps with the saga, else the one that it names, or the only one if it names none. It keeps the rules of the version that it began under. */
+/**
+ * Returns the workflow that the journal keeps with the saga, or else the one given workflow that fits the saga's name and version. A saga
+ * keeps the rules of the version that it began under.
+ */
 function workflowOf({ details, document }: SagaRecord, workflows: readonly WorkflowRules[]): WorkflowRules {
   if (document !== undefined) return workflowRulesOf(document);
   const { workflow: name, workflowVersion } = details;
@@ -59,7 +65,7 @@ function workflowOf({ details, document }: SagaRecord, workflows: readonly Workf
   return (fitting.length === 1 ? fitting[0] : undefined) ?? NO_WORKFLOW;
 }
 
-/** Those that need a person come first, then those whose next deadline is the closest, then the oldest. */
+/** Sagas that need a person come first, then those whose next deadline is the closest, and then the oldest. */
 function byUrgency(a: RecoverySaga, b: RecoverySaga): number {
   const rank = ({ state }: RecoverySaga) => ['needs a person', 'running', 'settled'].indexOf(state);
   const due = ({ deadlines }: RecoverySaga) => deadlines[0]?.at ?? Number.MAX_SAFE_INTEGER;

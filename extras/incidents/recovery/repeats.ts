@@ -1,15 +1,19 @@
-/** What a provider's memory of keys means for a repeat: it may have forgotten the key, stored an error, or asked to wait. */
+/**
+ * An idempotency key makes a retry safe only under conditions: the provider may have forgotten the key, stored an error under it, or asked
+ * the caller to wait. `step-effect.ts` asks here whether a past retry may have acted twice, and `commands.ts` whether a further retry is
+ * safe.
+ */
 import { type Call, isOpen } from './calls.ts';
 import type { StepRecord } from './saga-record.ts';
 import type { WorkflowRules } from './workflow-rules.ts';
 
-/** After this time a call under the key acts again. */
+/** Returns the time after which a call under the key acts again. */
 function expiryOf(call: Call, step: StepRecord, workflow: WorkflowRules): number {
   const lifetime = step.keyLifetimeMs ?? workflow.steps.get(step.step)?.keyLifetimeMs ?? Number.POSITIVE_INFINITY;
   return call.isForgotten === true ? Number.NEGATIVE_INFINITY : call.firstAt + lifetime;
 }
 
-/** Whether a call that may have acted was made again after its key was forgotten, with no status query in between. */
+/** Returns whether a call that may have acted was made again after its key was forgotten, with no status query in between. */
 export function isRepeatedTooLate(calls: readonly Call[], step: StepRecord, workflow: WorkflowRules): boolean {
   return calls.some((call) => {
     const { repeat } = call;
@@ -19,7 +23,7 @@ export function isRepeatedTooLate(calls: readonly Call[], step: StepRecord, work
   });
 }
 
-/** Why the open calls may not be repeated under their keys any more; undefined if nothing speaks against it. */
+/** Returns why the open calls may not be retried under their keys now, or undefined if nothing speaks against that. */
 export function againstRepeat(
   calls: readonly Call[],
   step: StepRecord,

@@ -1,4 +1,8 @@
-/** Adds up the entries of one saga: what was called under which key, what was heard of it, and what a person has decided. */
+/**
+ * `sagaRecord` folds the entries of one saga into a record: what was called under which key, which responses came, and what a person has
+ * decided. The record only holds facts, and `step-effect.ts` draws the conclusions from them. For example, `step.called` and
+ * `step.timed.out` leave one call with `is: 'timed out'` in the step's `calls`.
+ */
 import { childOf, type ObservationOf } from '../../../model/observation.ts';
 import { type Closure, isBounce, outcomeOf, type SagaEnd } from '../../../model/saga/observations.ts';
 import type { WorkflowDocument } from '../../../model/saga/workflow-document.ts';
@@ -6,11 +10,13 @@ import type { SagaObservation } from '../../sagas/model/journal-details.ts';
 import { answered, type Call, called, heard, isOpen, timedOut } from './calls.ts';
 import type { Entry } from './entry.ts';
 
+/** This is the result of one status query. */
 export interface Check {
   readonly at: number;
   readonly status: 'committed' | 'absent' | 'unknown';
 }
 
+/** An owner has decided to leave an effect as it is. */
 export interface Acceptance {
   readonly at: number;
   readonly by: string;
@@ -20,34 +26,36 @@ export interface Acceptance {
 
 export interface StepRecord {
   readonly step: string;
+  /** The step depends on these steps. */
   readonly after: readonly string[];
   /** The workflow may leave the step out. */
   readonly isConditional?: boolean;
-  /** The keys of inverses that were confirmed and then taken back. */
+  /** These are the keys of inverses that have bounced, which means that they were confirmed and then taken back. */
   readonly bouncedKeys?: readonly (string | null)[];
-  /** Calls of the inverse that have had no answer. */
+  /** This counts the calls of the inverse that have had no response. */
   readonly unansweredInverses: number;
-  /** For how long its provider remembers a key. */
+  /** The step's provider remembers a key for so long. */
   readonly keyLifetimeMs?: number;
   readonly amount?: string;
   readonly owner?: string;
   readonly calls: readonly Call[];
   readonly inverses: readonly Call[];
   readonly checks: readonly Check[];
-  /** When the effect was last known to be there. */
+  /** This is the time at which the effect was last known to exist. */
   readonly committedAt: number | null;
+  /** This is the id that the provider has given to the effect. */
   readonly remoteId?: string;
   readonly deadline?: number;
   readonly reversibleUntil?: number;
   readonly inverseDeadline?: number;
-  /** Effects and reversals (in percent of one effect) that were seen in the world. A journal alone does not have them. */
+  /** These count the real effects, and their reversals in percent of one effect. An orchestrator's own journal does not show them. */
   readonly effects: number;
   readonly reversed: number;
-  /** Something better than the answer of its API shows that the inverse took effect. */
+  /** A status query or the entry `compensated` shows that the inverse took effect, which its response alone does not. */
   readonly isReversalShown: boolean;
-  /** Of a composite: only some sinks have posted, and the others never will. */
+  /** The step is a composite, of whose sinks only some have posted, and the others never will. */
   readonly isPart: boolean;
-  /** What others must show of its inverse, if the journal says so, and what they have shown (AMB-X02). */
+  /** Other parties must give these proofs of the reversal, if the journal says so (AMB-X02). `proved` has the time of each proof that was given. */
   readonly closures: readonly Closure[];
   readonly proved: ReadonlyMap<Closure, number>;
   readonly acceptance?: Acceptance;
@@ -65,22 +73,22 @@ export interface SagaRecord {
   readonly acceptance?: Acceptance;
   readonly escalated: { readonly at: number; readonly to?: string; readonly reason?: string } | null;
   readonly closed: { readonly at: number; readonly as: SagaEnd } | null;
-  /** Entries after the end that change something. */
+  /** This counts the entries after the saga's end that change something. */
   readonly afterEnd: number;
   readonly entriesLost: number;
-  /** The recorder says that nothing was under way any more. */
+  /** The trace ends with the statement that nothing was under way any more. */
   readonly isQuiet: boolean;
 }
 
 /** Records are changed in place while the entries are added up, because a copy for each entry costs most of the time. */
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
-type Step = Writable<StepRecord>;
-type Saga = Writable<Omit<SagaRecord, 'steps'>> & { readonly steps: Map<string, Step> };
+type MutableStep = Writable<StepRecord>;
+type MutableSaga = Writable<Omit<SagaRecord, 'steps'>> & { readonly steps: Map<string, MutableStep> };
 
 const NOT_PROVED: StepRecord['proved'] = new Map();
 
-/** Adds the step if the saga does not have it yet. */
-function stepIn({ steps }: Saga, name: string): Step {
+/** Returns the step of this name, and adds it if the saga does not have it yet. */
+function stepIn({ steps }: MutableSaga, name: string): MutableStep {
   const step = steps.get(name) ?? {
     step: name,
     after: [],
@@ -100,10 +108,10 @@ function stepIn({ steps }: Saga, name: string): Step {
   return step;
 }
 
-/** The entries in their order. `knownAt`: when the journal first names the saga, if no entry can be read. */
+/** The entries must be in order. `knownAt` stands for the saga's times if none of its entries can be read. */
 export function sagaRecord(saga: string, entries: readonly Entry[], knownAt = 0): SagaRecord {
   const first = entries[0]?.observation.at ?? knownAt;
-  const record: Saga = {
+  const record: MutableSaga = {
     saga,
     isStarted: false,
     startedAt: first,
@@ -121,7 +129,7 @@ export function sagaRecord(saga: string, entries: readonly Entry[], knownAt = 0)
   return record;
 }
 
-/** A failure of a confirmed inverse is a bounce if every call has had its answer, as `properties/saga` reads it. */
+/** Marks the failure of a confirmed inverse as a bounce, if every call has had its response. `properties/saga/` follows the same rule. */
 function withBounce({ steps, closed, reconciled }: SagaRecord, entry: Entry): Entry {
   const { observation } = entry;
   if (observation.type !== 'inverse.answered' || observation.bounced !== undefined) return entry;
@@ -132,7 +140,7 @@ function withBounce({ steps, closed, reconciled }: SagaRecord, entry: Entry): En
   return isConfirmed ? { ...entry, observation: { ...observation, bounced: true } } : entry;
 }
 
-function addToSaga(saga: Saga, entry: Entry): void {
+function addToSaga(saga: MutableSaga, entry: Entry): void {
   const { observation, details } = entry;
   const { at, type } = observation;
   const isAfterEnd =
@@ -141,11 +149,11 @@ function addToSaga(saga: Saga, entry: Entry): void {
   if (isAfterEnd && !isBounce(observation) && ![...saga.steps.values()].some((step) => step.bouncedKeys))
     saga.afterEnd += 1;
   saga.lastAt = Math.max(saga.lastAt, at);
-  /** The invariants were evaluated on a world that has changed since. */
-  if (saga.reconciled !== null && (MOVES.includes(type) || isBounce(observation))) saga.reconciled = null;
+  /** The real state has changed since the reconciliation, which therefore proves nothing any more. */
+  if (saga.reconciled !== null && (INVALIDATE_RECONCILIATION.includes(type) || isBounce(observation))) saga.reconciled = null;
   switch (type) {
     case 'saga.started':
-      start(saga, observation, entry);
+      applyStart(saga, observation, entry);
       return;
     case 'saga.reconciled':
       saga.reconciled = { at, holds: observation.holds };
@@ -170,12 +178,12 @@ function addToSaga(saga: Saga, entry: Entry): void {
   }
 }
 
-function start(
-  saga: Saga,
+function applyStart(
+  saga: MutableSaga,
   { at, steps }: ObservationOf<'saga.started'>,
   { details, document, stepDetails }: Entry,
 ): void {
-  /** Of a step that is listed twice, the last item counts. */
+  /** If a step is listed twice, the last item counts. */
   for (const [name, item] of new Map(steps.map((each) => [each.step, each]))) {
     const step = stepIn(saga, name);
     step.after = item.after ?? [];
@@ -190,14 +198,14 @@ function start(
   if (document) saga.document = document;
 }
 
-const MOVES: readonly SagaObservation['type'][] = [
+const INVALIDATE_RECONCILIATION: readonly SagaObservation['type'][] = [
   'step.called',
   'step.committed',
   'inverse.called',
   'inverse.committed',
 ];
 
-function addToStep(step: Step, entry: Entry): void {
+function addToStep(step: MutableStep, entry: Entry): void {
   const { observation, details } = entry;
   const { at } = observation;
   if (details.amount) step.amount = details.amount;
@@ -258,12 +266,12 @@ function addToStep(step: Step, entry: Entry): void {
   }
 }
 
-function noteCommitted(step: Step, { observation, details }: Entry): void {
+function noteCommitted(step: MutableStep, { observation, details }: Entry): void {
   step.committedAt = observation.at;
   if (details.remoteId !== undefined) step.remoteId = details.remoteId;
 }
 
-function addBounce(step: Step, { details: { reason = 'it bounced' } }: Entry): void {
+function addBounce(step: MutableStep, { details: { reason = 'it bounced' } }: Entry): void {
   step.inverses = step.inverses.map((call) => ({ ...call, is: 'not done', reason }));
   step.unansweredInverses = 0;
   step.bouncedKeys = step.inverses.map(({ key }) => key);
@@ -272,18 +280,18 @@ function addBounce(step: Step, { details: { reason = 'it bounced' } }: Entry): v
   step.proved = NOT_PROVED;
 }
 
-/** What the orchestrator has written down. A failure that it books after silence proves nothing (SAGA-52). */
-function addJournaled(step: Step, what: string, entry: Entry): void {
+/** Applies an entry that the orchestrator has written itself. A failure that it records for an unanswered call proves nothing (SAGA-52). */
+function addJournaled(step: MutableStep, what: string, entry: Entry): void {
   const { at } = entry.observation;
   const isInverse = entry.details.inverse ?? (isKnownDone(step) || step.inverses.length > 0);
-  const of = isInverse ? 'inverses' : 'calls';
-  const calls = step[of];
+  const listName = isInverse ? 'inverses' : 'calls';
+  const calls = step[listName];
   switch (what) {
     case 'intent': {
       const { key } = entry.details;
-      /** It is that of a call that is open anyway, unless it has a key of its own. */
+      /** The intent belongs to a call that is already open, unless the intent has another key. */
       const isRepeated = calls.some((call) => isOpen(call) && (key === undefined || call.key === key));
-      if (!isRepeated) step[of] = called(calls, key ?? null, at, 0);
+      if (!isRepeated) step[listName] = called(calls, key ?? null, at, 0);
       return;
     }
     case 'committed':
@@ -291,24 +299,24 @@ function addJournaled(step: Step, what: string, entry: Entry): void {
       noteCommitted(step, entry);
       return;
     case 'failed':
-      if (!calls.some((call) => isOpen(call) && call.times > 0)) step[of] = answered(calls, 'not done', entry);
+      if (!calls.some((call) => isOpen(call) && call.times > 0)) step[listName] = answered(calls, 'not done', entry);
       return;
     case 'compensated':
       step.inverses = answered(step.inverses, 'done', entry);
       step.isReversalShown = true;
       return;
     default:
-      if (calls.length === 0) step[of] = called(calls, null, at, 0);
+      if (calls.length === 0) step[listName] = called(calls, null, at, 0);
   }
 }
 
 /** The answer to a status query is about the step, whatever keys it was called under. */
-function addStatus(step: Step, status: Check['status'], entry: Entry): void {
+function addStatus(step: MutableStep, status: Check['status'], entry: Entry): void {
   step.checks = [...step.checks, { at: entry.observation.at, status }];
   if (status === 'unknown') return;
   const isInverted = step.inverses.length > 0;
   if (status === 'committed') {
-    /** An effect that only an oracle saw has not answered the call. */
+    /** A real effect in the trace has not closed the call, so this status does. */
     if (!isInverted && !step.calls.some(({ is }) => is === 'done')) step.calls = answered(step.calls, 'done', entry);
     /** An inverse that holds a stored error is over, so the status shows that it has not acted. */
     step.inverses = step.inverses.map((call): Call => (call.isSpent === true ? { ...call, is: 'not done' } : call));

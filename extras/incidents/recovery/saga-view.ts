@@ -1,4 +1,8 @@
-/** What an operator sees of one saga. */
+/**
+ * `sagaView` puts together what an operator sees of one saga. From the saga's record it derives the outcome of each step, whether the end
+ * is proven, the deadlines, the needs and the commands, in that order. `recovery.ts` calls it for each saga. The result is printed by
+ * `--json`, so its keys are a released format.
+ */
 import type { RecoverySaga, RecoveryStep } from '../../../properties/results/recovery.ts';
 import type { Call } from './calls.ts';
 import { commandsOf } from './commands.ts';
@@ -9,10 +13,10 @@ import type { SagaRecord } from './saga-record.ts';
 import { isLeft, outcomesOf, type StepOutcome } from './step-effect.ts';
 import { NO_WORKFLOW, type WorkflowRules } from './workflow-rules.ts';
 
-/** What the view depends on, besides the entries of the saga. */
+/** The view depends on these values, besides the entries of the saga. */
 export interface Viewpoint {
   readonly now: number;
-  /** How long an orchestrator may write nothing. */
+  /** An orchestrator that has written nothing for longer than this counts as silent. */
   readonly patienceMs: number;
   readonly workflow: WorkflowRules;
   /** No entry that may be about the saga is missing. */
@@ -64,6 +68,7 @@ function stepView(outcome: StepOutcome, saga: SagaRecord, workflow: WorkflowRule
     ...(amount && { amount }),
     ...(remoteId && { remoteId }),
     effect,
+    /** This is the percentage of one effect that remains at most. An effect that the trace does not show counts as one. */
     left:
       effect === 'none' || effect === 'reversed' ? 0 : Math.max(0, 100 * Math.max(1, record.effects) - record.reversed),
     isUnresolved: effect !== 'accepted' && (isUnknown || isInverseUnknown),

@@ -1,6 +1,9 @@
-/** Which numbers of a journal have been seen. Lines may be missing, come late, or come twice. */
+/**
+ * The lines of a journal are numbered from 0, but a line may be missing, come late, or come twice. `Sequence` tracks which numbers have
+ * been seen, so that `journal.ts` can tell whether a saga may lack entries. After 0, 1 and 4, for example, it has one hole, from 2 to 3.
+ */
 
-/** Numbers that no line had, from the first to the last. */
+/** No line has had the numbers of this range, which includes both ends. */
 interface Hole {
   readonly from: number;
   readonly to: number;
@@ -8,10 +11,10 @@ interface Hole {
 
 export class Sequence {
   private next = 0;
-  /** In order, and apart from each other. */
+  /** The holes are in ascending order, and do not overlap. */
   private readonly holes: Hole[] = [];
 
-  /** The number of the next line. */
+  /** This is the number that the next line should have. */
   get due(): number {
     return this.next;
   }
@@ -20,7 +23,7 @@ export class Sequence {
     return this.holes.length === 0;
   }
 
-  /** `again`: another line had this number. */
+  /** Notes a line's number. The result `again` means that an earlier line had this number. */
   take(seq: number): 'in order' | 'late' | 'again' {
     if (seq >= this.next) {
       if (seq > this.next) this.holes.push({ from: this.next, to: seq - 1 });
@@ -38,18 +41,18 @@ export class Sequence {
     return 'late';
   }
 
-  /** A line that cannot be read has the number that was due. */
-  skip(isKnown: boolean): void {
-    if (!isKnown) this.holes.push({ from: this.next, to: this.next });
+  /** Uses up the next number for a line that cannot be read. That leaves a hole, unless the caller knows which saga the line is about. */
+  skip(isSagaKnown: boolean): void {
+    if (!isSagaKnown) this.holes.push({ from: this.next, to: this.next });
     this.next += 1;
   }
 
-  /** How many numbers are missing. */
+  /** Returns how many numbers are missing. */
   missing(): number {
     return this.holes.reduce((sum, { from, to }) => sum + to - from + 1, 0);
   }
 
-  /** Whether a number between the two is missing. */
+  /** Returns whether a number from `first` to `last` is missing. A binary search finds the first hole that does not end before `first`. */
   hasHole(first: number, last: number): boolean {
     let [low, high] = [0, this.holes.length];
     while (low < high) {

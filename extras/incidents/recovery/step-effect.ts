@@ -1,4 +1,8 @@
-/** What the journal proves of the effect of one step. */
+/**
+ * This file concludes from a saga's record what has become of each step: whether its effect is applied (`stands`), reversed or unknown, and
+ * whether it may have happened twice. If the trace shows real effects, those decide. Otherwise the responses do, and a reversal counts only
+ * once a status query, the orchestrator's own entry or a reconciliation confirms it. `saga-view.ts` calls `outcomesOf` for each saga.
+ */
 import type { Closure } from '../../../model/saga/observations.ts';
 import type { Effect } from '../../../properties/results/recovery.ts';
 import { isUnresolved } from './calls.ts';
@@ -6,42 +10,42 @@ import { isRepeatedTooLate } from './repeats.ts';
 import { isKnownDone, type SagaRecord, type StepRecord } from './saga-record.ts';
 import type { WorkflowRules } from './workflow-rules.ts';
 
-/** A step of a saga with what has come of it. */
+/** This is a step of a saga, with what has become of it. */
 export interface StepOutcome {
   readonly record: StepRecord;
   readonly effect: Effect;
-  /** Whether the outcome of the step itself, or of its inverse, is unknown. */
+  /** These say whether the outcome of the step itself, or of its inverse, is unknown. */
   readonly isUnknown: boolean;
   readonly isInverseUnknown: boolean;
   /** The last inverse failed, and no other one has worked. */
   readonly isStuck: boolean;
-  /** The step may have taken effect more than once: under several keys, or as an oracle saw. */
+  /** The step may have taken effect more than once: under several keys, by a late retry, or as the real effects show. */
   readonly mayBeDouble: boolean;
-  /** It may have been undone more than once, or without having taken effect. */
+  /** The step may have been undone more than once, or without having taken effect. */
   readonly mayBeUndoneTooOften: boolean;
-  /** What others must show of its inverse, whatever was read (AMB-X02); and what of that is still open. */
+  /** Other parties must give these proofs of the reversal, whatever a status query says (AMB-X02). The next field has those that are missing. */
   readonly closures: readonly Closure[];
   readonly open: readonly Closure[];
 }
 
 export const outcomesOf = (saga: SagaRecord, workflow: WorkflowRules): readonly StepOutcome[] => {
-  /** If the journal comes with an oracle, what it has not seen did not happen. */
-  const isWorldShown = [...saga.steps.values()].some(({ effects, reversed }) => effects + reversed > 0);
-  return [...saga.steps.values()].map((step) => outcomeOf(saga, step, isWorldShown, workflow));
+  /** If the trace shows any real effect, then an effect that it does not show did not happen. */
+  const showsRealEffects = [...saga.steps.values()].some(({ effects, reversed }) => effects + reversed > 0);
+  return [...saga.steps.values()].map((step) => outcomeOf(saga, step, showsRealEffects, workflow));
 };
 
-function outcomeOf(saga: SagaRecord, step: StepRecord, isWorldShown: boolean, workflow: WorkflowRules): StepOutcome {
+function outcomeOf(saga: SagaRecord, step: StepRecord, showsRealEffects: boolean, workflow: WorkflowRules): StepOutcome {
   const { calls, inverses, effects, reversed } = step;
   const isUnknown = isUnresolved(calls, effects > 0);
   const isInverseUnknown = isUnresolved(inverses, reversed > 0);
   const done = Math.max(effects, calls.filter(({ is }) => is === 'done').length);
   const open = calls.filter(({ is }) => is === 'timed out' || is === 'unanswered').length;
-  const effect = effectOf(saga, step, isUnknown, isInverseUnknown, isWorldShown);
+  const effect = effectOf(saga, step, isUnknown, isInverseUnknown, showsRealEffects);
   const isStuck =
     !isInverseUnknown && inverses.at(-1)?.is === 'not done' && (effect === 'stands' || effect === 'partly reversed');
   const mayBeDouble =
-    done > 1 || (effects === 0 && done + open > 1) || (!isWorldShown && isRepeatedTooLate(calls, step, workflow));
-  const mayBeUndoneTooOften = isWorldShown
+    done > 1 || (effects === 0 && done + open > 1) || (!showsRealEffects && isRepeatedTooLate(calls, step, workflow));
+  const mayBeUndoneTooOften = showsRealEffects
     ? reversed > 100 * effects
     : isUndoneTooOften(step) || isRepeatedTooLate(inverses, step, workflow);
   const closures = step.closures.length > 0 ? step.closures : (workflow.steps.get(step.step)?.closures ?? []);
@@ -70,28 +74,28 @@ function effectOf(
   step: StepRecord,
   isUnknown: boolean,
   isInverseUnknown: boolean,
-  isWorldShown: boolean,
+  showsRealEffects: boolean,
 ): Effect {
   const isAccepted = (step.acceptance ?? saga.acceptance) !== undefined;
-  if (isWorldShown ? step.effects === 0 : !isKnownDone(step)) {
+  if (showsRealEffects ? step.effects === 0 : !isKnownDone(step)) {
     if (!isUnknown) return 'none';
     return isAccepted ? 'accepted' : 'unknown';
   }
-  if (isWorldShown && step.reversed >= 100 * Math.max(1, step.effects)) return 'reversed';
-  if (!isWorldShown && step.isReversalShown && !isInverseUnknown) return 'reversed';
+  if (showsRealEffects && step.reversed >= 100 * Math.max(1, step.effects)) return 'reversed';
+  if (!showsRealEffects && step.isReversalShown && !isInverseUnknown) return 'reversed';
   if (isAccepted) return 'accepted';
   if (isInverseUnknown) return 'reversal unknown';
-  if (isWorldShown) return step.reversed > 0 ? 'partly reversed' : 'stands';
+  if (showsRealEffects) return step.reversed > 0 ? 'partly reversed' : 'stands';
   if (!step.inverses.some(({ is }) => is === 'done')) return isOnlyAnswered(saga, step) ? 'unknown' : 'stands';
-  /** The invariants hold in a world that was read after the last call. */
+  /** A reconciliation after the last call confirms the reversal. */
   return saga.reconciled?.holds === true ? 'reversed' : 'reversal unconfirmed';
 }
 
-/** A recorder has seen a success to its end and has shown no effects, and no status query confirms the answer. */
+/** Returns whether a finished trace reports a success in which nothing but the response speaks for the step's effect. */
 const isOnlyAnswered = ({ isQuiet, closed }: SagaRecord, { checks }: StepRecord): boolean =>
   isQuiet && closed?.as === 'success' && !checks.some(({ status }) => status === 'committed');
 
-/** Whether there is anything to reconcile: not if every call was refused, or shown to be finally absent. */
+/** Returns whether there is anything to reconcile. There is not if every call was refused, or shown to have had no effect. */
 export const hasActed = ({ reconciled }: SagaRecord, steps: readonly StepOutcome[]): boolean =>
   steps.some(
     ({ record: { calls, inverses, effects } }) =>
@@ -102,10 +106,10 @@ export const hasActed = ({ reconciled }: SagaRecord, steps: readonly StepOutcome
       ),
   );
 
-/** Whether its inverse has failed and not worked since, even if it is being tried again. */
+/** Returns whether the step's inverse has failed and not succeeded since, even if it is being tried again. */
 export const hasFailedInverse = (step: StepOutcome): boolean =>
   isLeft(step) && step.record.inverses.some(({ hasFailed }) => hasFailed === true);
 
-/** Whether something of the step is left, or may be. */
+/** Returns whether some effect of the step remains, or may remain, that no owner has accepted. */
 export const isLeft = ({ effect }: StepOutcome): boolean =>
   effect !== 'none' && effect !== 'reversed' && effect !== 'accepted';

@@ -1,4 +1,7 @@
-/** What a workflow document adds to a journal. Without one, everything here is unknown. */
+/**
+ * A journal does not say which steps have an inverse, who owns them, or which deadlines apply. This file takes those rules from a workflow
+ * document (`--workflow`), in the form that the other files here need. A saga without a document gets `NO_WORKFLOW`.
+ */
 import type { Closure, SagaEnd } from '../../../model/saga/observations.ts';
 import { CLASSES } from '../../../model/saga/step-classes.ts';
 import type { WorkflowDocument, WorkflowStep } from '../../../model/saga/workflow-document.ts';
@@ -6,21 +9,21 @@ import { closuresOf } from '../../sagas/model/plan.ts';
 
 export interface StepRules {
   readonly provider?: string;
-  /** Who is accountable for an inverse that fails. */
+  /** This person is accountable for an inverse that fails. */
   readonly owner?: string;
   readonly hasInverse: boolean;
   /** A repeated call under the same key has no second effect. */
   readonly remembersKeys: boolean;
-  /** For how long, from the first call under it. */
+  /** The provider remembers a key for so long, counted from the first call under that key. */
   readonly keyLifetimeMs?: number;
   readonly canBeAsked: boolean;
   readonly attempts?: number;
-  /** How long the call is valid, and how long after the effect its inverse is of use. */
+  /** These say how long the call is valid, and how long after the effect its inverse still works. */
   readonly validMs?: number;
   readonly reversibleMs?: number;
-  /** What stays even after the inverse. */
+  /** These consequences stay even after the inverse. */
   readonly remains: readonly string[];
-  /** What others must show of its inverse. */
+  /** Other parties must give these proofs of the reversal. */
   readonly closures: readonly Closure[];
 }
 
@@ -37,7 +40,7 @@ export interface WorkflowRules {
 
 export const NO_WORKFLOW: WorkflowRules = { goesOn: false, parties: [], steps: new Map() };
 
-/** Members that a document leaves out stay unknown: only what it says counts. */
+/** A field that the document leaves out is omitted, and not set to undefined. */
 type Known<T> = { readonly [K in keyof T]?: Exclude<T[K], undefined> };
 const known = <T extends object>(members: T): Known<T> =>
   Object.fromEntries(Object.entries(members).filter(([, value]) => value !== undefined)) as Known<T>;

@@ -1,4 +1,8 @@
-/** Counts over all sagas of a journal, each with its label. */
+/**
+ * This file turns the counts over all sagas of a journal into rows of a label and a text, such as "unknown" and "2 steps". The terminal's
+ * output and the HTML page both end with these rows. `counted` adds a plural to its noun, and `grouped` separates the thousands of a
+ * number.
+ */
 import type { Recovery } from '../../../properties/results/recovery.ts';
 import { counted, grouped } from '../../../reports/characters.ts';
 import { lengthText } from '../../../reports/text/moment.ts';

@@ -1,4 +1,7 @@
-/** The recovery view for other tools, in the order of its schema. */
+/**
+ * This file writes the result of `finality saga --json`, and its JSON Schema. `inOrder` keeps only the fields of the schema, in the
+ * schema's order.
+ */
 import * as z from 'zod';
 import { type Recovery, recoverySchema } from '../../../properties/results/recovery.ts';
 import { inOrder } from '../../../reports/in-order.ts';

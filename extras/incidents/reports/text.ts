@@ -1,4 +1,10 @@
-/** The recovery view on one screen: one saga in full, or a list of those that need a person. */
+/**
+ * This file prints the result of `finality saga` for a terminal. It shows one saga in full if only one is listed or needs a person, and
+ * otherwise a table of those that need a person. The counts and the journal's problems follow.
+ *
+ * `paint` colours a text, and a `brush` is one of its functions. `oneLine` makes a text from the journal safe to print on one line. The
+ * result also serves as the `Clock`, since it has the present time (`at`) and says whether times are dates.
+ */
 import type { Recovery, RecoveryCommand, RecoverySaga } from '../../../properties/results/recovery.ts';
 import { counted, grouped, oneLine } from '../../../reports/characters.ts';
 import type { Paint } from '../../../reports/paint.ts';
@@ -18,6 +24,7 @@ import {
   stateWords,
 } from './words.ts';
 
+/** A command and its reason share a line if they are shorter than this together. */
 const WIDTH = 105;
 const MOST_LISTED = 12;
 const MOST_PROBLEMS = 5;
@@ -144,14 +151,14 @@ function listLines(urgent: readonly RecoverySaga[], clock: Clock, paint: Paint):
 
 function unknownNameLines({ journal: { unknownNames = [] } }: Recovery, paint: Paint): readonly string[] {
   if (unknownNames.length === 0) return [];
-  const graveFirst = unknownNames.toSorted((a, b) => Number(b.mayChangeVerdict) - Number(a.mayChangeVerdict));
+  const seriousFirst = unknownNames.toSorted((a, b) => Number(b.mayChangeVerdict) - Number(a.mayChangeVerdict));
   const more = unknownNames.length - MOST_PROBLEMS;
   return [
     '',
     paint.yellow(
-      graveFirst[0]?.mayChangeVerdict ? 'Unknown names may hide what a saga needs.' : 'Warning: unknown names.',
+      seriousFirst[0]?.mayChangeVerdict ? 'Unknown names may hide what a saga needs.' : 'Warning: unknown names.',
     ),
-    ...graveFirst.slice(0, MOST_PROBLEMS).map(({ file, line, says }) => oneLine(`  ${file}, line ${line}: ${says}`)),
+    ...seriousFirst.slice(0, MOST_PROBLEMS).map(({ file, line, says }) => oneLine(`  ${file}, line ${line}: ${says}`)),
     ...(more > 0 ? [`  and ${grouped(more)} more: --json has them`] : []),
   ];
 }

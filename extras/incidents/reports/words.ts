@@ -1,4 +1,8 @@
-/** What the recovery view says, in the same words on a terminal and on a page. */
+/**
+ * This file has the phrases of `finality saga`, which the terminal's output and the HTML page share. Each function words one part of the
+ * result (`properties/results/recovery.ts`). An effect *stands* if it is applied and not reversed. The `clock` has the present time, and
+ * says whether times are dates.
+ */
 import type {
   RecoveryCommand,
   RecoveryDeadline,
@@ -7,7 +11,7 @@ import type {
 } from '../../../properties/results/recovery.ts';
 import { type Clock, distanceText, timeText } from '../../../reports/text/moment.ts';
 
-/** What is known of the effect of a step. */
+/** Says what is known of a step's effect. `left` is the percentage of one effect that remains at most. */
 export function effectWords({ effect, left, acceptance }: RecoveryStep): string {
   switch (effect) {
     case 'none':
@@ -31,7 +35,7 @@ export function effectWords({ effect, left, acceptance }: RecoveryStep): string 
   }
 }
 
-/** The attempts under each key: `done 02:11:08`, `3 times until 02:14:07: no answer`. */
+/** Describes the tries under each key, such as "done 02:11:08" or "no answer 02:14:07, 3 calls". */
 export function callsWords(calls: RecoveryStep['forward'], clock: Clock): string {
   return calls
     .map(({ times, lastAt, outcome, reason }) => {
@@ -42,13 +46,13 @@ export function callsWords(calls: RecoveryStep['forward'], clock: Clock): string
     .join('; ');
 }
 
-/** What others have shown of an inverse, and what is still open. */
+/** Says which proofs of a reversal other parties have given (`contained` or `discharged`), and which are missing. */
 export const closuresWords = ({ closures = [] }: RecoveryStep, clock: Clock): string =>
   closures.map(({ closure, at }) => (at === null ? `not ${closure}` : `${closure} ${timeText(at, clock)}`)).join('; ');
 
 const STATUS = { committed: 'it stands', absent: 'no effect', unknown: 'cannot say' } as const;
 
-/** What status queries have answered. */
+/** Says what the last status query has returned. */
 export function checksWords(checks: RecoveryStep['checks'], clock: Clock): string {
   const last = checks.at(-1);
   if (last === undefined) return '';
@@ -92,7 +96,7 @@ export const deadlineWords = ({ of, step = '', at, owner }: RecoveryDeadline, cl
   return `${what}: ${timeText(at, clock)}, ${distanceText(at, clock)}${owner === undefined ? '' : `, ${owner}`}`;
 };
 
-/** Its names outside the journal. */
+/** Lists what identifies the saga outside the journal, such as its order number and its workflow. */
 export function identityWords({ businessKey, workflow, workflowVersion, initiator, riskTier }: RecoverySaga): string {
   return [
     businessKey,
@@ -109,10 +113,10 @@ export function stateWords({ state, closedAs }: RecoverySaga): string {
   return state === 'running' ? 'is running' : 'needs a person';
 }
 
-/** These give up on settling the saga by calls. */
+/** These two commands give up on settling the saga by calls. */
 const isLastResort = ({ command }: RecoveryCommand): boolean => command === 'accept' || command === 'hand over';
 
-/** The permitted commands under headings, so that a last resort is not read as the next step. */
+/** Groups the permitted commands under headings, so that a last resort is not read as the next step. */
 export function choicesOf(
   commands: readonly RecoveryCommand[],
 ): readonly (readonly [title: string, commands: readonly RecoveryCommand[]])[] {

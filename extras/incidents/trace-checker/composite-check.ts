@@ -1,6 +1,9 @@
 /**
- * One composite of a trace, judged while its observations arrive. Keeps the two observations that show each first
- * violation.
+ * A `CompositeCheck` checks one composite, task or saga of a trace while its observations arrive. It runs the monitors (`CompositeJudge`),
+ * keeps the two observations that show each first violation, and decides which properties are required under the trace's assumptions.
+ *
+ * Most sagas repeat the lines of an earlier saga that violated nothing. As long as a saga follows such a known history, no monitor runs. At
+ * the first line that differs, the monitors catch up on the lines that were kept.
  */
 
 import { LIMITS, type Parsed, parsed, refused } from '../../../model/input.ts';
@@ -19,19 +22,21 @@ import type { UnknownNames } from './unknown-names.ts';
 import { WitnessesKept } from './witnesses-kept.ts';
 
 export interface Demands {
+  /** These settings tell the monitors who has written the trace, and which reading of the protocol applies. */
   readonly judgement: Judgement;
   /** If the coordinator is not trusted, properties that need an honest one are judged but not required. */
   readonly rogueCoordinator: boolean;
-  /** What a property needs under a draft that states its claims. */
+  /** Returns the assumptions of a property under a draft that lists its claims. */
   readonly assumptionsOf?: (property: Property) => readonly (AssumptionId | 'not claimed')[];
-  /** Always required, whatever the trace shows and assumes. */
+  /** These properties are required, whatever the trace shows and assumes. */
   readonly named: readonly PropertyId[];
-  /** Is told of the names that no property knows. */
+  /** This collects the names in the trace that nothing defines. */
   readonly unknown: UnknownNames;
 }
 
 type CompositeResult = TraceResult['composites'][number];
 
+/** A saga with more lines than this is not compared with known histories. */
 const MAX_HISTORY = 256;
 
 export class CompositeCheck {
@@ -41,21 +46,21 @@ export class CompositeCheck {
   private readonly timelines: TraceTimelines;
   readonly names: LineNames;
   private lines = 0;
-  /** Not made as long as the lines follow a known history. */
+  /** The monitors are not created as long as the lines follow a known history. */
   private judge: CompositeJudge | undefined;
-  private known: SagaHistory | undefined;
-  /** The keys of a saga, in the order of their first use. */
+  private knownHistory: SagaHistory | undefined;
+  /** These are the idempotency keys of a saga, in the order of their first use. */
   private readonly keys: string[] = [];
-  /** All lines of a saga, as long as they are few and violate nothing. After that only the witnesses are kept. */
+  /** This has all lines of a saga, as long as they are few and violate nothing. After that it has only the possible counterparts of a violation. */
   private kept: Observation[] | WitnessesKept;
   private readonly children = new Set<string>();
   private readonly violations: TraceViolation[] = [];
-  /** The assumptions that the end of the run states. */
+  /** These are the assumptions that the end of the run states. */
   private ended: ObservationOf<'run.ended'>['assumptions'] | undefined;
   private readonly promised = new Set<string>();
   private readonly unable = new Set<string>();
 
-  /** `timelines` knows each line before it is observed here. `known`: for a saga, the root of the histories under these demands. */
+  /** The caller must add each line to `timelines` before it calls `observe`. For a saga, `knownHistory` is the root of the histories under these demands. */
   constructor(
     composite: string,
     demands: Demands,
@@ -68,7 +73,7 @@ export class CompositeCheck {
     this.properties = properties;
     this.timelines = timelines;
     this.names = new LineNames(demands.unknown);
-    this.known = known;
+    this.knownHistory = known;
     this.kept = known === undefined ? new WitnessesKept() : [];
   }
 
@@ -82,20 +87,20 @@ export class CompositeCheck {
     this.names.observe(observation);
     this.noteAssumptions(observation, child);
     this.lines++;
-    const from = this.lines < MAX_HISTORY ? this.known : undefined;
+    const from = this.lines < MAX_HISTORY ? this.knownHistory : undefined;
     const key = from === undefined ? -1 : this.keyOf(observation);
-    this.known = from?.after(observation, key);
-    if (this.known === undefined || this.judge !== undefined) {
-      const broken = this.judged().observe(observation);
+    this.knownHistory = from?.after(observation, key);
+    if (this.knownHistory === undefined || this.judge !== undefined) {
+      const broken = this.startedJudge().observe(observation);
       if (broken.length > 0) this.noteViolations(broken, observation);
-      else this.known ??= from?.extend(observation, key);
+      else this.knownHistory ??= from?.extend(observation, key);
     }
     if (Array.isArray(this.kept) && this.kept.length < MAX_HISTORY) this.kept.push(observation);
-    else this.witnesses().add(observation);
+    else this.counterpartCandidates().add(observation);
     return parsed(null);
   }
 
-  /** All lines so far, if they are still known. A new check that observes them is in the same state as this one. */
+  /** Returns all lines so far, if they are still kept. A new check that observes them is in the same state as this one. */
   history(): readonly Observation[] | undefined {
     return Array.isArray(this.kept) ? this.kept : undefined;
   }
@@ -104,38 +109,39 @@ export class CompositeCheck {
     return this.properties.find((each) => each.id === id) as Property;
   }
 
+  /** Returns the index of the observation's idempotency key in `keys`, or -1 if it has none. */
   private keyOf(observation: Observation): number {
     if (!('key' in observation) || typeof observation.key !== 'string') return -1;
     const index = this.keys.indexOf(observation.key);
     return index === -1 ? this.keys.push(observation.key) - 1 : index;
   }
 
-  /** The judge, which has observed all lines that are kept. */
-  private judged(): CompositeJudge {
+  /** Returns the monitors. If they are new, they first observe all lines that were kept. */
+  private startedJudge(): CompositeJudge {
     if (this.judge !== undefined) return this.judge;
     this.judge = new CompositeJudge(this.properties, this.demands.judgement);
     for (const each of this.history() ?? []) this.judge.observe(each);
     return this.judge;
   }
 
-  private witnesses(): WitnessesKept {
+  private counterpartCandidates(): WitnessesKept {
     if (!Array.isArray(this.kept)) return this.kept;
-    const witnesses = new WitnessesKept();
-    for (const each of this.kept) witnesses.add(each);
-    this.kept = witnesses;
-    return witnesses;
+    const candidates = new WitnessesKept();
+    for (const each of this.kept) candidates.add(each);
+    this.kept = candidates;
+    return candidates;
   }
 
   private noteViolations(broken: readonly PropertyId[], observation: Observation): void {
-    const before = this.witnesses().inOrder();
-    const others = broken.map((id) => otherHalfOf(this.propertyOf(id), observation, before));
-    const witnesses = others.map((other) => (other === undefined ? [observation] : [other, observation]));
+    const before = this.counterpartCandidates().inOrder();
+    const counterparts = broken.map((id) => otherHalfOf(this.propertyOf(id), observation, before));
+    const witnesses = counterparts.map((counterpart) => (counterpart === undefined ? [observation] : [counterpart, observation]));
     const { composite, lines, properties, demands } = this;
     const recorded = { composite, lines, properties, judgement: demands.judgement };
     const timelines = this.timelines.of(recorded, witnesses, this.violations.length === 0);
     for (const [index, id] of broken.entries()) {
-      const [other, timeline] = [others[index], timelines[index]];
-      const seen = [...(other === undefined ? [] : [seenAs('first', other)]), seenAs('then', observation)];
+      const [counterpart, timeline] = [counterparts[index], timelines[index]];
+      const seen = [...(counterpart === undefined ? [] : [violationLine('first', counterpart)]), violationLine('then', observation)];
       const { rule, clauses } = this.propertyOf(id);
       const about = { property: id, rule, binds: binds(this.propertyOf(id)), clauses, seq: observation.seq, seen };
       this.violations.push({ ...about, ...(timeline === undefined ? {} : { timeline }) });
@@ -143,13 +149,13 @@ export class CompositeCheck {
   }
 
   result(): CompositeResult {
-    const properties = this.known?.results ?? this.results();
-    if (this.known !== undefined) this.known.results = properties;
+    const properties = this.knownHistory?.results ?? this.results();
+    if (this.knownHistory !== undefined) this.knownHistory.results = properties;
     return { composite: this.composite, properties, violations: this.violations };
   }
 
   private results(): readonly TraceProperty[] {
-    return this.judged()
+    return this.startedJudge()
       .resultsAtEnd()
       .map(({ id, tally, lacks }): TraceProperty => {
         const verdict = propertyVerdict(tally, 1);
@@ -185,11 +191,12 @@ export class CompositeCheck {
     this.ended = observation.assumptions;
   }
 
-  /** Whether a child that has promised cannot post. If the trace shows no promises at all, it may omit them. */
+  /** Returns whether a child that has promised cannot post. If the trace shows no promises at all, it may omit them. */
   private isPromiseBroken(): boolean {
     return [...this.unable].some((child) => this.promised.size === 0 || this.promised.has(child));
   }
 
+  /** Returns whether this trace meets an assumption. A4 to A7 are those of the theorem on closure, and hold unless the trace says otherwise. */
   private isAssumed(assumption: Property['assumptions'][number]): boolean {
     switch (assumption) {
       case 'decision_trust is not relay':
@@ -215,5 +222,5 @@ export class CompositeCheck {
   }
 }
 
-const seenAs = (lead: 'first' | 'then', each: Observation): string =>
+const violationLine = (lead: 'first' | 'then', each: Observation): string =>
   `${lead} at ${each.at} ms (seq ${each.seq}): ${sentence(each)}`;

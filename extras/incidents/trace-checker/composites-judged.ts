@@ -1,7 +1,10 @@
 /**
- * The composites of one trace, each judged separately. If there are few, all results are kept. Otherwise, composites
- * that have ended are only counted per verdict, except for the first ones with a problem, so that memory does not grow
- * with their number. A saga that is closed but has not ended may go on, so its lines are packed and judged again if it does.
+ * This class keeps one `CompositeCheck` for each composite of a trace, and passes each observation to the right one. If there are few
+ * composites, all results are kept. Otherwise, composites that have ended are only counted per verdict, except for the first ones with a
+ * problem, so that memory does not grow with their number.
+ *
+ * A saga that is closed but has not ended may go on. It is *parked*: its check is dropped and its lines are packed, and a new check reads
+ * those lines again if the saga does go on.
  */
 
 import { LIMITS, type Parsed, refused } from '../../../model/input.ts';
@@ -16,38 +19,38 @@ type CompositeResult = TraceResult['composites'][number];
 type Counted = TraceResult['others']['verdicts'][number];
 type Count = { -readonly [K in keyof Counted]: Counted[K] };
 
-/** How many results are always kept, and how many more if they show a problem. */
+/** So many results are always kept, and as many more if they show a problem. */
 export const MOST_KEPT = 1_000;
 
-/** Closed sagas that are not parked yet, because `saga.ended` often follows soon. */
+/** So many closed sagas are not parked yet, because `saga.ended` often follows soon. */
 const MAX_UNPARKED = 64;
 
 const ENDS: readonly ObservationType[] = ['run.ended', 'task.ended', 'saga.ended'];
 
 interface Open {
   readonly check: CompositeCheck;
-  /** Its position in the trace. */
-  readonly place: number;
+  /** This is the composite's index among all composites, in the order of their first lines. */
+  readonly position: number;
 }
 
-/** A closed saga without a violation: its position in the trace, a space, and its packed lines. */
+/** A parked saga is one string: its `position`, a space, and its packed lines. */
 type Parked = string;
 
 export class CompositesJudged {
   private readonly make: (first: Observation) => CompositeCheck;
   private readonly mostOpen: number;
   private readonly open = new Map<string, Open | Parked>();
-  /** Names of sagas in `open` whose last line is `saga.closed` and that are not parked yet, the oldest first. */
+  /** These sagas in `open` have `saga.closed` as their last line, and are not parked yet. The oldest comes first. */
   private readonly closed = new Set<string>();
   private readonly packer = new LinePacker<Observation>();
-  /** Names of composites in `open` that have ended, the oldest first. */
+  /** These composites in `open` have ended. The oldest comes first. */
   private readonly ended = new Set<string>();
-  private readonly over = new NameSet();
-  private readonly wrong: { readonly place: number; readonly result: CompositeResult }[] = [];
+  private readonly finishedNames = new NameSet();
+  private readonly resultsWithProblems: { readonly position: number; readonly result: CompositeResult }[] = [];
   private readonly counts = new Map<string, Count[]>();
-  /** The same counts, in the order in which they began. */
+  /** These are the same counts, in the order in which they began. */
   private readonly verdicts: Count[] = [];
-  private places = 0;
+  private nextPosition = 0;
   private counted = 0;
 
   constructor(make: (first: Observation) => CompositeCheck, mostOpen: number = LIMITS.openComposites) {
@@ -55,20 +58,20 @@ export class CompositesJudged {
     this.mostOpen = mostOpen;
   }
 
-  /** Whether an earlier line is about this composite, as long as it is not over. */
+  /** Returns whether an earlier line is about this composite, as long as the composite has not been finished and dropped. */
   has(name: string): boolean {
     return this.open.has(name);
   }
 
-  /** `line`: the observation with its unknown fields, if it has any. */
+  /** `line` is the observation with its unknown fields, if it has any. */
   observe(observation: Observation, line?: JsonObject): Parsed<null> {
     const { composite: name, type } = observation;
     const known = this.open.get(name);
     if (known === undefined) {
-      if (this.over.has(name)) return goesOn(name);
+      if (this.finishedNames.has(name)) return refuseLineAfterEnd(name);
       if (this.open.size - this.ended.size >= this.mostOpen) return tooManyOpen(this.mostOpen);
     }
-    const open = known === undefined ? this.begin(observation) : this.resumed(name, known);
+    const open = known === undefined ? this.begin(observation) : this.unparked(name, known);
     if (open !== known) this.open.set(name, open);
     const { check } = open;
     const observed = check.observe(observation);
@@ -82,21 +85,21 @@ export class CompositesJudged {
   }
 
   results(): Pick<TraceResult, 'composites' | 'others'> {
-    /** One at a time, because the results of very many need more memory than their judges. */
+    /** These are finished one at a time, because the results of very many composites need more memory than their checks. */
     for (const [name, open] of [...this.open].slice(MOST_KEPT)) {
       this.open.delete(name);
-      this.finish(this.resumed(name, open));
+      this.finish(this.unparked(name, open));
     }
     const open = [...this.open]
-      .map(([name, each]) => this.resumed(name, each))
-      .map(({ place, check }) => ({ place, result: check.result() }));
-    const composites = [...this.wrong, ...open].sort((a, b) => a.place - b.place).map(({ result }) => result);
+      .map(([name, each]) => this.unparked(name, each))
+      .map(({ position, check }) => ({ position, result: check.result() }));
+    const composites = [...this.resultsWithProblems, ...open].sort((a, b) => a.position - b.position).map(({ result }) => result);
     return { composites, others: { composites: this.counted, verdicts: this.verdicts } };
   }
 
   private begin(first: Observation): Open {
-    const made = { check: this.make(first), place: this.places };
-    this.places += 1;
+    const made = { check: this.make(first), position: this.nextPosition };
+    this.nextPosition += 1;
     return made;
   }
 
@@ -105,18 +108,18 @@ export class CompositesJudged {
     this.closed.delete(name);
     const open = this.open.get(name);
     const lines = typeof open === 'object' ? open.check.history() : undefined;
-    /** Joined, because a concatenation would keep its pieces as well. */
+    /** `join` makes one flat string, whereas a concatenation would keep its pieces in memory too. */
     if (typeof open === 'object' && lines !== undefined)
-      this.open.set(name, [open.place, this.packer.pack(name, lines)].join(' '));
+      this.open.set(name, [open.position, this.packer.pack(name, lines)].join(' '));
   }
 
-  private resumed(name: string, open: Open | Parked): Open {
+  private unparked(name: string, open: Open | Parked): Open {
     if (typeof open !== 'string') return open;
     const space = open.indexOf(' ');
     const lines = this.packer.unpack(name, open.slice(space + 1));
     const check = this.make(lines[0] as Observation);
     for (const line of lines) check.observe(line);
-    return { check, place: Number(open.slice(0, space)) };
+    return { check, position: Number(open.slice(0, space)) };
   }
 
   private finishOldest(): void {
@@ -125,14 +128,14 @@ export class CompositesJudged {
     if (name === undefined || oldest === undefined) return;
     this.ended.delete(name);
     this.open.delete(name);
-    this.over.add(name);
-    this.finish(this.resumed(name, oldest));
+    this.finishedNames.add(name);
+    this.finish(this.unparked(name, oldest));
   }
 
-  private finish({ place, check }: Open): void {
+  private finish({ position, check }: Open): void {
     const result = check.result();
-    const isWrong = result.properties.some(({ required, verdict }) => required && verdict !== 'held');
-    if (isWrong && this.wrong.length < MOST_KEPT) this.wrong.push({ place, result });
+    const hasProblem = result.properties.some(({ required, verdict }) => required && verdict !== 'held');
+    if (hasProblem && this.resultsWithProblems.length < MOST_KEPT) this.resultsWithProblems.push({ position, result });
     else this.count(result);
   }
 
@@ -150,7 +153,7 @@ export class CompositesJudged {
   }
 }
 
-function goesOn(name: string): Parsed<null> {
+function refuseLineAfterEnd(name: string): Parsed<null> {
   const reason = `Composite ${JSON.stringify(name)} goes on after its end.`;
   return refused('/composite', reason, 'Write "run.ended", "task.ended" or "saga.ended" as the last line about it.');
 }

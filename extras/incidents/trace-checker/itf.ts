@@ -1,6 +1,7 @@
 /**
- * A trace in the Informal Trace Format of Apalache and Quint: one state per registry step, integers as `{"#bigint":
- * "…"}`. The variables contain the oracle's facts (effects and reservations), not the claims of a party.
+ * This file writes a trace in the Informal Trace Format of Apalache and Quint, for `finality export itf`. The result has one state for each
+ * *registry step*, which is one party's reaction to one event. Its variables hold the real effects and reservations, and not what a party
+ * reports. The format writes an integer as `{"#bigint": "…"}`.
  */
 import { childOf, type Observation } from '../../../model/observation.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
@@ -8,33 +9,31 @@ import { childAfter, FRESH } from '../../../properties/states-in-words.ts';
 
 const TYPES = { step: 'Int', action: 'Str', log: 'Str', receipt: 'Str', children: 'Str -> Str' } as const;
 
-/**
- * `inWords`: adds each step as a sentence. If there are several composites, the one that the trace ends with is used.
- */
+/** `inWords` gives the sentence for a step. If the trace has several composites, the variables show the one that the trace ends with. */
 export function itfOf(
   trace: readonly Observation[],
   description: string,
   inWords: (observation: Observation) => string,
 ): object {
   const composite = trace.at(-1)?.composite;
-  const counted = new Set(registrySteps(trace));
+  const stepStarts = new Set(registrySteps(trace));
   const children = new Map<string, string>();
   const known = { log: 'EMPTY', receipt: 'NONE' };
   const states: object[] = [];
   let action = 'nothing yet';
   let written = 'EMPTY';
   for (const [index, observation] of trace.entries()) {
-    if (counted.has(index)) {
+    if (stepStarts.has(index)) {
       action = inWords(observation);
       known.log = written;
     }
     if (observation.composite === composite) {
-      notes(observation, known, children);
+      applyObservation(observation, known, children);
       /** The log changes before the writer gets its answer, and both are one step. */
       if (observation.type === 'log.effective' && observation.foreign !== true) written = observation.value;
     }
-    /** Consequences of a step belong to it, until the next step. */
-    const at = states.length === 0 || counted.has(index) ? states.length : states.length - 1;
+    /** The consequences of a step overwrite that step's state, until the next step begins. */
+    const at = states.length === 0 || stepStarts.has(index) ? states.length : states.length - 1;
     states[at] = stateOf(at, action, known, children);
   }
   return {
@@ -65,7 +64,7 @@ function stateOf(
   };
 }
 
-function notes(observation: Observation, known: { log: string; receipt: string }, children: Map<string, string>): void {
+function applyObservation(observation: Observation, known: { log: string; receipt: string }, children: Map<string, string>): void {
   const child = childOf(observation);
   switch (observation.type) {
     case 'composite.issued':

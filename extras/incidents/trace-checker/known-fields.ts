@@ -1,6 +1,7 @@
 /**
- * Traces may have fields that this version does not know. They are named and removed at every level, so that no
- * monitor reads them by accident and they need no memory.
+ * A trace may have fields that this version does not know. This file finds and removes them at every level, so that no monitor reads them
+ * by accident and they take no memory. It also reports each such field to `note`, because a misspelt field may change a verdict:
+ * `read_only` in the place of `readOnly` would make a read-only vote look like a promise.
  */
 import * as z from 'zod';
 import type { JsonObject } from '../../../model/json/canonical-json.ts';
@@ -13,74 +14,74 @@ export interface Known<T> {
   readonly ignored: number;
 }
 
-/** What a schema names, and for each member or item what its own schema names. Null: nothing inside is removed. */
-type Named = Members | readonly [items: Named] | null;
+/** This tree has the fields that a schema names, for an object or for the items of an array. Null means that nothing inside is removed. */
+type FieldTree = ObjectFields | readonly [items: FieldTree] | null;
 
-interface Members {
-  readonly inner: ReadonlyMap<string, Named>;
+interface ObjectFields {
+  readonly inner: ReadonlyMap<string, FieldTree>;
   readonly shape: Readonly<Record<string, z.ZodType>>;
-  /** For each unknown name that was seen, the members that it resembles. */
+  /** For each unknown name that was seen, this caches the known fields that the name resembles. */
   readonly alike: Map<string, readonly string[]>;
 }
 
-/** Members that `finality saga` shows, and that no verdict depends on. */
+/** `finality saga` shows these fields. No verdict depends on them, so they are not reported. */
 const DETAILS: ReadonlySet<string> = new Set([...Object.keys(JOURNAL_DETAILS), 'document']);
 const MOST_REMEMBERED = 1_000;
 
-const namedBySchema = new WeakMap<object, Named>();
+const treesBySchema = new WeakMap<object, FieldTree>();
 
-function namedBy(schema: unknown): Named {
-  if (schema instanceof z.ZodOptional) return namedBy(schema.unwrap());
-  if (schema instanceof z.ZodArray) return [namedBy(schema.element)];
+function fieldTreeOf(schema: unknown): FieldTree {
+  if (schema instanceof z.ZodOptional) return fieldTreeOf(schema.unwrap());
+  if (schema instanceof z.ZodArray) return [fieldTreeOf(schema.element)];
   if (!(schema instanceof z.ZodObject)) return null;
-  const inner = new Map(Object.entries(schema.shape).map(([name, member]) => [name, namedBy(member)]));
+  const inner = new Map(Object.entries(schema.shape).map(([name, field]) => [name, fieldTreeOf(field)]));
   return { inner, shape: schema.shape, alike: new Map() };
 }
 
-function namedOnce(schema: z.ZodType): Named {
-  if (!namedBySchema.has(schema)) namedBySchema.set(schema, namedBy(schema));
-  return namedBySchema.get(schema) ?? null;
+function cachedFieldTreeOf(schema: z.ZodType): FieldTree {
+  if (!treesBySchema.has(schema)) treesBySchema.set(schema, fieldTreeOf(schema));
+  return treesBySchema.get(schema) ?? null;
 }
 
-const isList = (named: Named): named is readonly [Named] => Array.isArray(named);
+const isList = (tree: FieldTree): tree is readonly [FieldTree] => Array.isArray(tree);
 
-function unknownIn(named: Named, value: unknown, note: Note): number {
-  if (named === null || typeof value !== 'object' || value === null) return 0;
+function reportUnknownIn(tree: FieldTree, value: unknown, note: Note): number {
+  if (tree === null || typeof value !== 'object' || value === null) return 0;
   let count = 0;
-  if (isList(named)) for (const item of Array.isArray(value) ? value : []) count += unknownIn(named[0], item, note);
+  if (isList(tree)) for (const item of Array.isArray(value) ? value : []) count += reportUnknownIn(tree[0], item, note);
   else
     for (const name in value) {
-      const inner = named.inner.get(name);
+      const inner = tree.inner.get(name);
       if (inner === undefined) {
         count += 1;
-        if (!DETAILS.has(name)) noteField(name, value as JsonObject, named, note);
-      } else if (inner !== null) count += unknownIn(inner, (value as JsonObject)[name], note);
+        if (!DETAILS.has(name)) noteField(name, value as JsonObject, tree, note);
+      } else if (inner !== null) count += reportUnknownIn(inner, (value as JsonObject)[name], note);
     }
   return count;
 }
 
 /**
- * A field may change the verdict if its value would fit one that the line lacks, and its name resembles that one. With
- * another name it is in doubt if the value is telling.
+ * Reports an unknown field. It may change the verdict if its name resembles a field that the line lacks, and its value would fit there. If
+ * only the value fits, and that value is unusual, the report is provisional (`isInDoubt`).
  */
-function noteField(name: string, line: JsonObject, { shape, alike }: Members, note: Note): void {
+function noteField(name: string, line: JsonObject, { shape, alike }: ObjectFields, note: Note): void {
   const known = Object.keys(shape);
   const resembled = alike.get(name) ?? known.filter((each) => resembles(name, each));
   if (alike.size < MOST_REMEMBERED) alike.set(name, resembled);
   const value = line[name];
-  const fits = (member: string): boolean =>
-    !Object.hasOwn(line, member) && shape[member]?.safeParse(value).success === true;
+  const fits = (field: string): boolean =>
+    !Object.hasOwn(line, field) && shape[field]?.safeParse(value).success === true;
   const meant = resembled.filter(fits);
-  const perhaps = meant.length > 0 ? meant : known.filter((member) => isTelling(member, value) && fits(member));
+  const perhaps = meant.length > 0 ? meant : known.filter((field) => isUnusualValue(field, value) && fits(field));
   if (perhaps.length === 0) note({ kind: 'field', name, known, mayChangeVerdict: false });
   else note({ kind: 'field', name, known: perhaps, mayChangeVerdict: true, isInDoubt: meant.length === 0 });
 }
 
-/** Whether such a value says that something is out of the ordinary. Any id or duration would fit some member. */
-function isTelling(member: string, value: unknown): boolean {
-  if (typeof value === 'number') return member === 'percent' || member === 'effects';
-  if (member === 'code') return typeof value === 'string' && /^EF-\d+$/.test(value);
-  return typeof value === 'string' ? member === 'flaw' : value === true || Array.isArray(value);
+/** Returns whether this value of the field would say something unusual. An id or a duration does not count, since it would always fit some field. */
+function isUnusualValue(field: string, value: unknown): boolean {
+  if (typeof value === 'number') return field === 'percent' || field === 'effects';
+  if (field === 'code') return typeof value === 'string' && /^EF-\d+$/.test(value);
+  return typeof value === 'string' ? field === 'flaw' : value === true || Array.isArray(value);
 }
 
 /** `read_only`, `isReadOnly` and `percentage` resemble `readOnly` and `percent`. */
@@ -90,23 +91,23 @@ function resembles(name: string, known: string): boolean {
   return given === meant || isExtended || misspeltName(given, [meant]) !== undefined;
 }
 
-function onlyNamed(named: Named, value: unknown): unknown {
-  if (named === null || typeof value !== 'object' || value === null) return value;
-  if (isList(named)) return Array.isArray(value) ? value.map((item) => onlyNamed(named[0], item)) : value;
+function withKnownFieldsOnly(tree: FieldTree, value: unknown): unknown {
+  if (tree === null || typeof value !== 'object' || value === null) return value;
+  if (isList(tree)) return Array.isArray(value) ? value.map((item) => withKnownFieldsOnly(tree[0], item)) : value;
   const copy: Record<string, unknown> = {};
   for (const name in value) {
-    const inner = named.inner.get(name);
-    if (inner !== undefined) copy[name] = onlyNamed(inner, (value as JsonObject)[name]);
+    const inner = tree.inner.get(name);
+    if (inner !== undefined) copy[name] = withKnownFieldsOnly(inner, (value as JsonObject)[name]);
   }
   return copy;
 }
 
-/** Tells `note` of the members that the schema does not name, and counts them. */
+/** Reports the fields that the schema does not name to `note`, and returns their number. */
 export const unknownFields = (schema: z.ZodType, value: JsonObject, note: Note): number =>
-  unknownIn(namedOnce(schema), value, note);
+  reportUnknownIn(cachedFieldTreeOf(schema), value, note);
 
-/** Removes the members that the schema does not name from a `value` that the schema has accepted as a `T`. */
+/** Removes the fields that the schema does not name from a `value` that the schema has accepted as a `T`. */
 export function knownFields<T>(schema: z.ZodType<T>, value: JsonObject, note: Note): Known<T> {
   const ignored = unknownFields(schema, value, note);
-  return { value: (ignored === 0 ? value : onlyNamed(namedOnce(schema), value)) as T, ignored };
+  return { value: (ignored === 0 ? value : withKnownFieldsOnly(cachedFieldTreeOf(schema), value)) as T, ignored };
 }

@@ -1,6 +1,7 @@
 /**
- * The latest observations of a trace, to show what led to a violation. A stream cannot be read again, so they are kept
- * while it is read: at least `LATEST` of all composites together and at most twice as many, however long the trace is.
+ * `LatestLines` keeps the latest observations of a trace, since a report shows what led to a violation and a stream cannot be read again.
+ * It has two generations. When the current one has `LATEST` lines of all composites together, it replaces the previous one. So the last
+ * `LATEST` lines are always there, and memory never holds more than twice as many.
  */
 import type { Observation } from '../../../model/observation.ts';
 
@@ -9,23 +10,23 @@ export const LATEST = 20_000;
 type ByComposite = ReadonlyMap<string, readonly Observation[]>;
 
 export class LatestLines {
-  private before: ByComposite = new Map();
-  private now = new Map<string, Observation[]>();
+  private previous: ByComposite = new Map();
+  private current = new Map<string, Observation[]>();
   private count = 0;
 
   add(observation: Observation): void {
     if (this.count === LATEST) {
-      this.before = this.now;
-      this.now = new Map();
+      this.previous = this.current;
+      this.current = new Map();
       this.count = 0;
     }
     this.count++;
-    const known = this.now.get(observation.composite);
-    if (known === undefined) this.now.set(observation.composite, [observation]);
+    const known = this.current.get(observation.composite);
+    if (known === undefined) this.current.set(observation.composite, [observation]);
     else known.push(observation);
   }
 
   of(composite: string): readonly Observation[] {
-    return [...(this.before.get(composite) ?? []), ...(this.now.get(composite) ?? [])];
+    return [...(this.previous.get(composite) ?? []), ...(this.current.get(composite) ?? [])];
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Whether the names in the lines of one composite, saga or task are known. The properties look only at listed children
- * and at the words that they know, so a line with any other name would count as if it were not there.
+ * `LineNames` checks the names in the lines of one composite, saga or task, and reports each unknown name to `note`. The monitors read only
+ * listed children and the values that they know. So a line with a misspelt name, such as a `dropped` of "Pay" where "pay" is listed, would
+ * be overlooked, and the trace might pass wrongly. Such a name is reported with `mayChangeVerdict`, and a harmless one only as a warning.
  */
 import type { JsonObject } from '../../../model/json/canonical-json.ts';
 import { CHILD_STATES, REJECTION_CODES, TIMERS } from '../../../model/names.ts';
@@ -17,44 +18,44 @@ import type { Property } from '../../../properties/property.ts';
 import { DELEGATION_PROPERTIES, PROPERTIES, TESTED_PROPERTIES } from '../../../properties/registry.ts';
 import type { Note, Stranger, UnknownNames } from './unknown-names.ts';
 
-type Family = 'composite' | 'saga' | 'task';
+type TransactionKind = 'composite' | 'saga' | 'task';
 
-export const OPENED_BY: Readonly<Partial<Record<ObservationType, Family>>> = {
+export const OPENED_BY: Readonly<Partial<Record<ObservationType, TransactionKind>>> = {
   'composite.issued': 'composite',
   'saga.started': 'saga',
   'task.delegated': 'task',
 };
 
 const observedBy = (properties: readonly Property[]) => properties.flatMap(({ observes }) => observes);
-const TYPES: Readonly<Record<Family, ReadonlySet<string>>> = {
+const TYPES: Readonly<Record<TransactionKind, ReadonlySet<string>>> = {
   composite: new Set(observedBy(PROPERTIES)),
   saga: new Set(SAGA_OBSERVATIONS.map(({ shape }) => shape.type.value)),
   task: new Set(observedBy([DELEGATION_PROPERTIES, ...Object.values(TESTED_PROPERTIES)].flat())),
 };
-/** Lines that any system may have. */
+/** Any kind of system may have these lines. */
 const COMMON = /^(crashed|restarted|alert|fault|timer\.\w+)$/;
-const JUDGED = new Set(Object.values(TYPES).flatMap((types) => [...types].filter((type) => !COMMON.test(type))));
+const CHECKED_TYPES = new Set(Object.values(TYPES).flatMap((types) => [...types].filter((type) => !COMMON.test(type))));
 
-/** Lines that say nothing without a child or step. */
+/** These lines say nothing unless they name a child or a step. */
 const OF_A_CHILD =
   /^(prepared|rejected|reserved|tombstone|posted|dropped|released|cannot\.post|vote\.received|child\.receipt|compensation\.(issued|posted)|step\..*|inverse\..*|journal\.appended|key\.forgotten|target\.changed)$/;
-const NEEDS_CHILD = new Set([...JUDGED].filter((type) => OF_A_CHILD.test(type)));
+const NEEDS_CHILD = new Set([...CHECKED_TYPES].filter((type) => OF_A_CHILD.test(type)));
 export const needsChild = (type: ObservationType): boolean => NEEDS_CHILD.has(type);
 
-export function withoutChild(type: ObservationType, member: string): Stranger {
-  const why = `names no ${member}, so it is about nothing`;
+export function withoutChild(type: ObservationType, field: string): Stranger {
+  const why = `names no ${field}, so it is about nothing`;
   return { kind: 'line of the type', name: type, known: [], mayChangeVerdict: true, why };
 }
 
-/** The steps that the start of a saga refers to. */
+/** Returns the steps that the start of a saga refers to. */
 export const namedSteps = ({ steps, invariants = [] }: ObservationOf<'saga.started'>): readonly string[] => [
   ...steps.flatMap(({ after = [] }) => after),
   ...invariants.flatMap(({ stands, without }) => [...stands, ...without]),
 ];
 
 /**
- * A step that only reads need not be listed. It shows itself by a call with its answer, and by having no effect.
- * `wasCalled`: an earlier line of its saga calls a step of this name.
+ * Describes a step that the start of its saga does not list. A step that only reads need not be listed, so the report is provisional until
+ * the step's call has had its response. `wasCalled` says that an earlier line of the saga calls a step of this name.
  */
 export function unlistedStep(
   name: string,
@@ -63,7 +64,7 @@ export function unlistedStep(
   wasCalled: boolean,
 ): Stranger {
   const mayRead =
-    /^(journal\.appended|step\.(called|answered|timed\.out))$/.test(type) && !known.some((each) => isSlip(name, each));
+    /^(journal\.appended|step\.(called|answered|timed\.out))$/.test(type) && !known.some((each) => isMisspellingOf(name, each));
   const isRead = mayRead && wasCalled && type === 'step.answered';
   const why = 'is not listed at the start of its saga';
   return { kind: 'step', name, known, why, mayChangeVerdict: !isRead, isInDoubt: mayRead && !isRead };
@@ -71,19 +72,19 @@ export function unlistedStep(
 
 const CODES = [...REJECTION_CODES, 'DEADLINE', 'EF-047', 'EF-048'];
 const ACTS = [...OPERATOR_ACTS, 'alert'];
-/** Further parties of one composite are not compared with each other. */
+/** The spelling of further parties of one composite is not checked, so that memory stays bounded. */
 const MOST_PARTIES = 32;
 
-/** The first line decides what the others are about, as it decides by which properties they are judged. */
+/** The first line decides whether the others are about a composite, a saga or a task, as it also decides which properties check them. */
 export class LineNames {
   private readonly unknown: UnknownNames;
   private readonly note: Note;
-  private family: Family | undefined;
+  private family: TransactionKind | undefined;
   private listed: readonly string[] | undefined;
-  /** One bit for each listed child that has neither posted nor dropped its promise. */
+  /** This has one bit for each listed child that has neither posted nor dropped its promise. */
   private unended = 0n;
   private unlistedCalls: readonly string[] = [];
-  /** The parties that no list names, with the line of each. */
+  /** These are the parties that no list names, each with its first line. */
   private parties: (Pick<Observation, 'party' | 'role'> & { readonly line: number })[] = [];
 
   constructor(unknown: UnknownNames) {
@@ -95,7 +96,7 @@ export class LineNames {
     const { type, party, role } = observation;
     this.family ??= OPENED_BY[type] ?? 'composite';
     const { family, note } = this;
-    if (JUDGED.has(type) && !TYPES[family].has(type)) {
+    if (CHECKED_TYPES.has(type) && !TYPES[family].has(type)) {
       note({
         kind: 'type',
         name: type,
@@ -110,7 +111,7 @@ export class LineNames {
       this.list(observation.steps.map(({ step }) => step));
       for (const name of namedSteps(observation)) this.checkStep(name, type);
     }
-    checkWords(observation, note);
+    checkKnownValues(observation, note);
     /** In a saga, a provider has the role `child` too, and it may crash. */
     const child = family === 'composite' || needsChild(type) ? childOf(observation) : observation.child;
     if (child === undefined) {
@@ -129,7 +130,7 @@ export class LineNames {
     if (index >= 0) this.unended &= ~(1n << BigInt(index));
   }
 
-  /** Without a child, some lines are about all of them. `line` still has its unknown fields, of which one may name the child. */
+  /** Without a child, some lines are about all children. `line` still has its unknown fields, of which one may be meant to name a child. */
   checkAboutAll(observation: Observation, line: JsonObject): void {
     if (!/^(residual\.accepted|revoked)$/.test(observation.type) || childOf(observation) !== undefined) return;
     for (const [name, value] of Object.entries(line))
@@ -159,7 +160,7 @@ export class LineNames {
     if (type === 'step.called' && !unlistedCalls.includes(name)) this.unlistedCalls = [...unlistedCalls, name];
   }
 
-  /** Such a party is defined by its first line, so a new name is a new party unless it is a slip of the pen. */
+  /** An unlisted party is defined by its first line, so a new name is a new party unless it looks misspelt. */
   private checkParty(party: string, role: Observation['role']): void {
     const { parties } = this;
     if (parties.length >= MOST_PARTIES || parties.some((each) => each.party === party && each.role === role)) return;
@@ -171,14 +172,14 @@ export class LineNames {
   }
 
   private checkSpelling(name: string, others: readonly string[]): void {
-    const known = others.filter((other) => isSlip(name, other));
+    const known = others.filter((other) => isMisspellingOf(name, other));
     const why = 'is taken for a party of its own; give it a clearly different name if it is one';
     if (known.length > 0) this.note({ kind: 'party', name, known, mayChangeVerdict: true, why });
   }
 }
 
-/** Members that take any text, of which the properties know some words. */
-function checkWords(observation: Observation, note: Note): void {
+/** Checks the fields that take any string, of which the properties know only some values. */
+function checkKnownValues(observation: Observation, note: Note): void {
   const check = (kind: string, name: string, known: readonly string[]): void => {
     if (!known.includes(name)) note({ kind, name, known, mayChangeVerdict: true });
   };
@@ -186,25 +187,25 @@ function checkWords(observation: Observation, note: Note): void {
   if (observation.type === 'operator.act') check('act', observation.value, ACTS);
   if (observation.type === 'timer.fired' && !TIMERS.some((each) => each === observation.timer)) {
     const { timer: name } = observation;
-    const mayChangeVerdict = TIMERS.some((each) => isSlip(name, each));
+    const mayChangeVerdict = TIMERS.some((each) => isMisspellingOf(name, each));
     note({ kind: 'timer', name, known: TIMERS, mayChangeVerdict, why: 'is unknown, and is taken for a timeout' });
   }
   const { code: name, type } = observation;
   if (typeof name !== 'string' || CODES.includes(name) || /^EF-\d{3}$/.test(name)) return;
-  const mayChangeVerdict = misspeltName(name, CODES) !== undefined || CODES.some((each) => bare(each) === bare(name));
+  const mayChangeVerdict = misspeltName(name, CODES) !== undefined || CODES.some((each) => lettersAndDigits(each) === lettersAndDigits(name));
   /** An alert may say anything. */
   if (mayChangeVerdict || type !== 'alert')
     note({ kind: 'code', name, known: CODES, mayChangeVerdict, why: 'is unknown, and is taken for a code of its own' });
 }
 
-const bare = (name: string): string => name.toLowerCase().replace(/[^\p{L}\d]/gu, '');
-/** Without what tells the members of a series apart: `node-a`, `tm2`, `managerB`. */
-const stem = (name: string): string => bare(name.replace(/\d+|[-_. ][A-Za-z]$|(?<=[a-z])[A-Z]$|'+$/g, ''));
+const lettersAndDigits = (name: string): string => name.toLowerCase().replace(/[^\p{L}\d]/gu, '');
+/** Returns the name without the suffix that tells similar parties apart, as in `node-a`, `tm2` or `managerB`. */
+const stem = (name: string): string => lettersAndDigits(name.replace(/\d+|[-_. ][A-Za-z]$|(?<=[a-z])[A-Z]$|'+$/g, ''));
 
-/** `Pay` and `manger` are slips for `pay` and `manager`; `manager-2` is not. */
-function isSlip(name: string, other: string): boolean {
+/** `Pay` and `manger` are misspellings of `pay` and `manager`, but `manager-2` is another party. */
+function isMisspellingOf(name: string, other: string): boolean {
   if (name === other) return false;
-  if (bare(name) === bare(other)) return !name.includes("'") && !other.includes("'");
+  if (lettersAndDigits(name) === lettersAndDigits(other)) return !name.includes("'") && !other.includes("'");
   const [a, b] = [stem(name), stem(other)];
   return a.length + b.length >= 5 && misspeltName(a, [b]) !== undefined;
 }

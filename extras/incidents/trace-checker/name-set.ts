@@ -1,6 +1,7 @@
 /**
- * The names of finished composites, for traces with millions of them: a 64-bit hash of each, in flat arrays. It can
- * only tell whether a name was added. The chance that two of a million names collide is one in thirty million.
+ * `NameSet` remembers the names of finished composites, for traces with millions of them. It stores only a 64-bit hash of each name, in a
+ * hash table with open addressing, so it can only tell whether a name was added. The chance that two of a million names collide is one in
+ * thirty million.
  */
 export class NameSet {
   private high = new Uint32Array(1 << 10);
@@ -24,7 +25,7 @@ export class NameSet {
     return this.high[slot] === 0 && this.low[slot] === 0;
   }
 
-  /** The place of the hash, or the free place for it. */
+  /** Returns the slot that has this hash, or else the free slot in which the hash belongs. */
   private slotOf(high: number, low: number): number {
     const mask = this.high.length - 1;
     let slot = low & mask;
@@ -46,7 +47,7 @@ export class NameSet {
   }
 }
 
-/** Two multiplicative hashes that mix each other. Never both 0, because that marks a free place. */
+/** Returns two multiplicative hashes that are mixed with each other. They are never both 0, because that marks a free slot. */
 function hashed(name: string): readonly [high: number, low: number] {
   let high = 0xdeadbeef;
   let low = 0x41c6ce57;

@@ -1,6 +1,9 @@
 /**
- * A draft's own properties, judged on a recorded trace. They speak of states, and a trace shows only those of the children
- * and of the log; a property that asks for more is not judged, unless one of our engines has written its violation down.
+ * A user's draft may add properties of its own, which are conditions on the states of the parties. `ownProperty` turns one into a monitor
+ * for a recorded trace. Such a condition must hold `always` or `sometimes`, or one condition `leadsTo` another.
+ *
+ * A trace shows only the states of the children and of the log, which this file rebuilds from the observations. A condition that asks for
+ * anything else leaves the property unjudged, unless one of our engines has written the violation into the trace (`stepped`).
  */
 
 import { placeOfKey } from '../../../model/machine/statechart.ts';
@@ -10,7 +13,7 @@ import { evidenceOf } from '../../../properties/composite/evidence.ts';
 import { defineProperty, type Property } from '../../../properties/property.ts';
 import { anyOf } from '../../own-models/system/state-view.ts';
 
-/** The states that a trace shows, each with its tags. */
+/** A trace can show these states of a child. Each has the tags that a condition may ask for. */
 const CHILD_STATES: Readonly<Record<string, readonly string[]>> = {
   NEVER_PREPARED: [],
   PREPARED: ['promised'],
@@ -24,16 +27,16 @@ const CHILD_STATES: Readonly<Record<string, readonly string[]>> = {
 };
 const LOG_STATES: typeof CHILD_STATES = { EMPTY: [], COMMIT: ['committed'], ABORT: [] };
 
-interface Seen {
-  /** In the order of `composite.issued`; null before that line. */
+interface ShownStates {
+  /** The children are in the order of `composite.issued`. The list is null before that line. */
   readonly children: readonly { readonly name: string; readonly state: string; readonly isUp: boolean }[] | null;
-  /** Null as long as a trace that may omit lines has not shown it. */
+  /** The log's value is null as long as a trace that may omit lines has not shown it. */
   readonly log: string | null;
-  /** Of a `leadsTo`: its first condition has held, and its second not since. */
-  readonly isOwed: boolean;
+  /** The first condition of a `leadsTo` has held, and its second condition has not held since. */
+  readonly isPending: boolean;
 }
 
-/** Thrown through a property that asks for what a trace does not show. */
+/** This is thrown through the user's condition when that asks for something that a trace does not show. */
 class NotShown extends Error {}
 
 function stateAfter(state: string, observation: Observation): string {
@@ -67,7 +70,7 @@ function stateAfter(state: string, observation: Observation): string {
   }
 }
 
-function after(seen: Seen, observation: Observation): Seen {
+function statesAfter(seen: ShownStates, observation: Observation): ShownStates {
   const { type, role } = observation;
   if (type === 'composite.issued' && seen.children === null)
     return {
@@ -108,8 +111,11 @@ function viewOf(id: string, name: string, isUp: boolean, states: typeof CHILD_ST
   };
 }
 
-/** The answer of a condition, or what it has asked for in vain. An unseen log is taken for empty. */
-function answerOf(condition: Condition, { children, log }: Seen): boolean | string {
+/**
+ * Returns the condition's result, or a string that names what it needs and the trace does not show. A log that was not shown counts as
+ * empty, but a false result that has read such a log is not trusted.
+ */
+function evaluate(condition: Condition, { children, log }: ShownStates): boolean | string {
   const shown: World = {
     child: (children ?? []).map(({ state, isUp }, place) => viewOf(`child ${place + 1}`, state, isUp, CHILD_STATES)),
     log: [viewOf('log', log ?? 'EMPTY', true, LOG_STATES)],
@@ -132,7 +138,7 @@ function answerOf(condition: Condition, { children, log }: Seen): boolean | stri
 
 export function ownProperty(claim: Claim): Property {
   const { id, rule, kind } = claim;
-  return defineProperty<Seen, null>({
+  return defineProperty<ShownStates, null>({
     id,
     rule,
     clauses: [],
@@ -148,16 +154,16 @@ export function ownProperty(claim: Claim): Property {
       ...(['certificate.accepted', 'run.ended', 'stepped'] as const),
     ],
     monitor: ({ isComplete }) => ({
-      whole: { children: null, log: isComplete ? 'EMPTY' : null, isOwed: false },
+      whole: { children: null, log: isComplete ? 'EMPTY' : null, isPending: false },
       child: null,
       step(before, child, observation) {
-        const whole = after(before, observation);
+        const whole = statesAfter(before, observation);
         if (observation.type === 'stepped') return { whole, child, violated: observation.violates === id };
         if (whole.children === null)
           return { whole, child, unjudged: true, lacks: '"composite.issued": the list of children' };
-        const holds = answerOf(claim.holds, whole);
-        const arises = claim.kind === 'leadsTo' && (before.isOwed || answerOf(claim.from, whole));
-        const lacks = [kind === 'always' || arises !== false ? holds : false, arises].find(
+        const holds = evaluate(claim.holds, whole);
+        const isTriggered = claim.kind === 'leadsTo' && (before.isPending || evaluate(claim.from, whole));
+        const lacks = [kind === 'always' || isTriggered !== false ? holds : false, isTriggered].find(
           (each) => typeof each === 'string',
         );
         const isLogUnseen = lacks === 'what the log held' && kind === 'leadsTo';
@@ -165,13 +171,13 @@ export function ownProperty(claim: Claim): Property {
           return { whole, child, unjudged: true, lacks: `${lacks}, which the trace does not show` };
         if (kind !== 'leadsTo')
           return { whole, child, exercised: holds === true, violated: kind === 'always' && holds === false };
-        const isOwed = arises === true && holds !== true;
+        const isPending = isTriggered === true && holds !== true;
         const hasEnded = observation.type === 'run.ended' && observation.quiet;
         const isExcused = hasEnded && observation.coordinator === 'gone';
-        const violated = isOwed && hasEnded && !isExcused && !isLogUnseen;
-        return { whole: { ...whole, isOwed: isOwed && !isExcused }, child, exercised: arises === true, violated };
+        const violated = isPending && hasEnded && !isExcused && !isLogUnseen;
+        return { whole: { ...whole, isPending: isPending && !isExcused }, child, exercised: isTriggered === true, violated };
       },
-      doubt: ({ isOwed }) => (isOwed ? `the lines after which ${id} is met, or "run.ended"` : undefined),
+      doubt: ({ isPending }) => (isPending ? `the lines after which ${id} is met, or "run.ended"` : undefined),
     }),
     counterpart: (_, earlier) =>
       earlier.type === 'posted' || earlier.type === 'released' || earlier.type === 'log.effective',

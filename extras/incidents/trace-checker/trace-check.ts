@@ -1,6 +1,7 @@
 /**
- * Judges a recorded trace as a stream: bytes in, verdicts out. Composites may be interleaved; each has its own judge,
- * whose memory does not grow with the length of the trace.
+ * `TraceCheck` is the core of `finality check`. The caller passes the bytes of a recorded trace to `write`, and gets the verdicts from
+ * `end`. The trace's header and the options decide which settings the monitors get. Composites may be interleaved. Each has its own
+ * `CompositeCheck`, whose memory does not grow with the length of the trace. The package exports this class, so its public names stay.
  */
 
 import { type Draft, parseDraft, REFERENCE } from '../../../model/composite/draft.ts';
@@ -24,20 +25,23 @@ import { TraceTimelines } from './trace-timelines.ts';
 import { Unopened } from './unopened.ts';
 
 export interface TraceCheckOptions {
-  /** What children act on. If absent, the draft in the trace's header decides, else `reread`. */
+  /**
+   * This says what children act on, such as the log (`reread`) or the coordinator's word (`relay`). By default the trace's draft decides,
+   * or else `reread`.
+   */
   readonly trust?: SwitchValue<'decision_trust'>;
   /** The coordinator is not trusted. */
   readonly rogueCoordinator?: boolean;
-  /** Required even if the trace never exercises them. */
+  /** These properties are required even if the trace never exercises them. */
   readonly named?: readonly PropertyId[];
-  /** Takes the place of the draft in the trace's header: its readings, claims and own properties. */
+  /** This draft, with its readings, claims and properties, replaces the one in the trace's header. */
   readonly draft?: Draft;
-  /** Maximum number of open composites. */
+  /** At most so many composites may be open at once. */
   readonly mostOpen?: number;
 }
 
-/** By the observation that begins the task or the saga. */
-const OF_ANOTHER_KIND: Readonly<Partial<Record<ObservationType, readonly Property[]>>> = {
+/** A task or a saga has other properties than a composite. The key is the observation that begins it. */
+const PROPERTIES_BY_FIRST_LINE: Readonly<Partial<Record<ObservationType, readonly Property[]>>> = {
   'task.delegated': DELEGATION_PROPERTIES,
   'saga.started': SAGA_PROPERTIES,
 };
@@ -49,17 +53,17 @@ export class TraceCheck {
   private readonly histories = new SagaHistory();
   private readonly reader: TraceReader;
   private readonly unopened: Unopened;
-  /** Those of a composite. */
+  /** These are the properties of a composite, with those that the user's draft adds. */
   private readonly properties: readonly Property[];
   private judgement: Judgement = judgementFor(REFERENCE.switches, 'recorder');
 
   constructor(options: TraceCheckOptions = {}) {
     this.options = options;
-    const own = claimsOf(options.draft?.open?.properties ?? {}).map(ownProperty);
-    this.properties = own.length === 0 ? PROPERTIES : [...PROPERTIES, ...own];
+    const userDefined = claimsOf(options.draft?.open?.properties ?? {}).map(ownProperty);
+    this.properties = userDefined.length === 0 ? PROPERTIES : [...PROPERTIES, ...userDefined];
     this.composites = new CompositesJudged((first) => this.checkOf(first), options.mostOpen);
     this.reader = new TraceReader({
-      header: ({ draft, complete }) => this.settle(draft, complete === true),
+      header: ({ draft, complete }) => this.applyHeader(draft, complete === true),
       observation: (observation, line) => {
         this.timelines.add(observation);
         this.unopened.observe(observation, !this.composites.has(observation.composite));
@@ -73,7 +77,7 @@ export class TraceCheck {
     return this.reader.write(chunk);
   }
 
-  /** The unit of the times, if it is not milliseconds. They are converted. */
+  /** This is the unit of the trace's times if that is not milliseconds. The times are converted. */
   get timeUnit(): TimeUnit | undefined {
     return this.reader.clock.unit;
   }
@@ -88,9 +92,12 @@ export class TraceCheck {
     return parsed({ file, ...size.value, ...unknown, ...this.composites.results() });
   }
 
-  private settle(name: string | undefined, isComplete: boolean): Parsed<null> {
+  private applyHeader(name: string | undefined, isComplete: boolean): Parsed<null> {
     const { trust } = this.options;
-    /** Our engines write complete traces and say so. A trace that only names a draft may be written by hand. */
+    /**
+     * The source of the trace is our `model`, our test `harness`, or a real system (`recorder`). Our engines write complete traces, and say
+     * so. A trace that only names a draft may be written by hand.
+     */
     const witness = isComplete ? 'model' : 'recorder';
     /** No property of a delegated task or of a saga depends on its draft. */
     if ([GATE_FAMILY, SAGA_FAMILY].some(({ prefix }) => name?.startsWith(prefix))) {
@@ -101,26 +108,24 @@ export class TraceCheck {
     const draft: Parsed<Draft> | undefined =
       asked !== undefined ? parsed(asked) : name === undefined ? undefined : parseDraft(name);
     if (draft?.ok) this.judgement = { ...judgementFor(draft.value.switches, witness), isComplete };
-    /** Without a draft it is a real system: the facts are complete, and reports of its parties are claims. */
+    /** A complete trace without a draft is of a real system: it shows all real effects, but the parties' reports may be false. */
     if (name === undefined && isComplete) this.judgement = { ...this.judgement, witness: 'harness', isComplete };
     if (trust !== undefined)
       this.judgement = { ...this.judgement, readings: { ...this.judgement.readings, decision_trust: trust } };
-    /**
-     * Branches that act on the manager's message use two-phase commit with presumed abort, which does not record
-     * aborts.
-     */
+    /** Children that act on the coordinator's message use two-phase commit with presumed abort, which does not record aborts. */
     if (trust === 'relay' && draft === undefined) this.judgement = { ...this.judgement, presumedAbort: true };
     if (draft === undefined || draft.ok || trust !== undefined) return parsed(null);
     return { ok: false, problems: draft.problems.map((problem) => ({ ...problem, pointer: '/draft' })) };
   }
 
-  /** The judge of a composite, a delegated task or a saga. The first observation shows which of these it is. */
+  /** Creates the check of a composite, a delegated task or a saga. The first observation shows which of these it is. */
   private checkOf(first: Observation): CompositeCheck {
     const { composite: name, type } = first;
+    /** In a trace of our harness, `tested` names the side of a delegated task that is the real program. */
     const side = first.type === 'task.delegated' ? first.tested : undefined;
     const { draft, named = [] } = this.options;
     const rogueCoordinator = this.options.rogueCoordinator === true || draft?.switches.coordinator === 'rogue';
-    const properties = side === undefined ? (OF_ANOTHER_KIND[type] ?? this.properties) : TESTED_PROPERTIES[side];
+    const properties = side === undefined ? (PROPERTIES_BY_FIRST_LINE[type] ?? this.properties) : TESTED_PROPERTIES[side];
     const demands = {
       judgement: this.judgement,
       rogueCoordinator,

@@ -1,7 +1,7 @@
 /**
- * Reads a trace from chunks of bytes: a header line, then one observation per line, whose `seq` counts 0, 1, 2,
- * … The first error ends the trace, because a trace with a gap proves nothing. Pure, without file or clock; it holds
- * one line at a time.
+ * `TraceReader` parses a trace from chunks of bytes, and passes each line on to its consumer, which is `trace-check.ts`. A trace is a
+ * header line and then one observation per line, whose `seq` counts 0, 1, 2 and so on. The first error ends the trace, because a trace with
+ * a gap proves nothing. The reader holds only one line at a time.
  */
 
 import { excerpt } from '../../../model/excerpt.ts';
@@ -26,7 +26,7 @@ import { knownFields } from './known-fields.ts';
 import { UnknownNames } from './unknown-names.ts';
 
 export interface TraceSize {
-  /** Number of observations, without the header. */
+  /** This is the number of observations, without the header. */
   readonly lines: number;
   readonly ignoredFields: number;
 }
@@ -34,10 +34,11 @@ export interface TraceSize {
 /** The consumer may refuse an observation too. The problem's pointer is then relative to the line. */
 export interface TraceTaker {
   header(header: TraceHeader): Parsed<null>;
-  /** `line`: the observation with its unknown fields, if it has any. */
+  /** `line` is the observation with its unknown fields, if it has any. */
   observation(observation: Observation, line?: JsonObject): Parsed<null>;
 }
 
+/** `accepts` is a fast check of the schema. The schema itself runs only to explain a refusal. */
 const SCHEMA_BY_TYPE = new Map(
   observationSchema.options.map((option) => [
     option.shape.type.value as string,
@@ -49,7 +50,8 @@ export const OBSERVATION_TYPES = [...SCHEMA_BY_TYPE.keys()] as readonly Observat
 const HEADER = JSON.stringify({ format: TRACE_FORMAT, version: TRACE_VERSION });
 
 export class TraceReader {
-  private readonly taker: TraceTaker;
+  private readonly consumer: TraceTaker;
+  /** The line clock guesses the unit of the trace's times, and converts them to ms. */
   readonly clock = new LineClock();
   readonly unknown = new UnknownNames();
   private readonly lines = new JsonLines();
@@ -58,8 +60,8 @@ export class TraceReader {
   private next = 0;
   private ignored = 0;
 
-  constructor(taker: TraceTaker) {
-    this.taker = taker;
+  constructor(consumer: TraceTaker) {
+    this.consumer = consumer;
   }
 
   /** After the first error, every further call is refused. */
@@ -94,11 +96,11 @@ export class TraceReader {
   private readHeader(value: JsonObject): Parsed<null> {
     const { format, version } = value;
     if (format !== TRACE_FORMAT) {
-      const found = format === undefined ? 'no "format"' : `"format": ${shown(format)}`;
+      const found = format === undefined ? 'no "format"' : `"format": ${jsonExcerpt(format)}`;
       return refused('/format', `The first line has ${found}: this is no trace.`, `Start with the line ${HEADER}.`);
     }
     if (version !== TRACE_VERSION) {
-      const found = version === undefined ? 'no "version"' : `"version": ${shown(version)}`;
+      const found = version === undefined ? 'no "version"' : `"version": ${jsonExcerpt(version)}`;
       const remedy = 'Record the trace in that version, or use a release of this harness that reads the other one.';
       return refused('/version', `The trace has ${found}; supported is version ${TRACE_VERSION}.`, remedy);
     }
@@ -107,7 +109,7 @@ export class TraceReader {
     const known = knownFields(traceHeaderSchema, withoutSchemaMember(value), this.unknown.note);
     this.hasHeader = true;
     this.ignored += known.ignored;
-    return this.taker.header(known.value);
+    return this.consumer.header(known.value);
   }
 
   private readObservation(line: JsonObject): Parsed<null> {
@@ -120,7 +122,7 @@ export class TraceReader {
       const found =
         type === undefined
           ? 'The field "type" is missing'
-          : `Unknown observation type ${shown(type)}; ${nearestText(String(type), OBSERVATION_TYPES)}`;
+          : `Unknown observation type ${jsonExcerpt(type)}; ${nearestText(String(type), OBSERVATION_TYPES)}`;
       return refused('/type', `${found}.`, `Known types: ${OBSERVATION_TYPES.join(', ')}.`);
     }
     const { schema, accepts } = kind;
@@ -135,7 +137,7 @@ export class TraceReader {
     }
     this.next += 1;
     this.ignored += known.ignored;
-    return this.taker.observation(known.value, known.ignored === 0 ? undefined : value);
+    return this.consumer.observation(known.value, known.ignored === 0 ? undefined : value);
   }
 }
 
@@ -146,7 +148,7 @@ function outOfOrder(seq: number, expected: number): Parsed<null> {
   return refused('/seq', reason, remedy);
 }
 
-/** A foreign value in a message, shortened. */
-function shown(value: JsonValue): string {
+/** Returns a value of the trace as JSON that is short enough for a message. */
+function jsonExcerpt(value: JsonValue): string {
   return excerpt(JSON.stringify(value));
 }

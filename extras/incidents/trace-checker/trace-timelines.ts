@@ -1,6 +1,7 @@
 /**
- * What led to each violation in a recorded trace, as timelines. Their number and length are limited, because a trace may
- * have any number of violations.
+ * `TraceTimelines` makes the timeline that a report draws for each violation in a recorded trace, from the latest lines of the violating
+ * composite. The timelines' total length is limited, because a trace may have any number of violations. Once that limit is reached, a
+ * violation gets no timeline.
  */
 import type { Observation } from '../../../model/observation.ts';
 import { withCauses } from '../../../properties/derived-causes.ts';
@@ -10,14 +11,14 @@ import type { Timeline } from '../../../properties/results/timeline.ts';
 import { timelineOf } from '../../../properties/timeline.ts';
 import { LATEST, LatestLines } from './latest-lines.ts';
 
-/** Of all timelines of a trace together. */
+/** All timelines of a trace together have at most so many events. */
 const MOST_EVENTS = 3 * LATEST;
-/** Of a further violation in the same composite: its beginning is shown with the first one. */
-const FURTHER = 1_000;
+/** A further violation in the same composite gets only so many events, since the first one's timeline shows the beginning. */
+const EVENTS_OF_FURTHER_VIOLATION = 1_000;
 
 export interface Recorded {
   readonly composite: string;
-  /** How many lines it has so far. */
+  /** The composite has had so many lines so far. */
   readonly lines: number;
   readonly properties: readonly Property[];
   readonly judgement: Judgement;
@@ -25,38 +26,38 @@ export interface Recorded {
 
 export class TraceTimelines {
   private readonly latest = new LatestLines();
-  private left = MOST_EVENTS;
+  private eventsLeft = MOST_EVENTS;
 
   add(observation: Observation): void {
     this.latest.add(observation);
   }
 
   /**
-   * One for each violation that the latest line completes, given its witnesses; `isFirst` if the composite had none
-   * before. Undefined if there is no room left.
+   * Returns one timeline for each violation that the latest line completes, or undefined if no room is left. Each item of `violations` has
+   * the observations that the timeline marks. `isFirst` says that the composite has had no violation before.
    */
   of(
     recorded: Recorded,
     violations: readonly (readonly Observation[])[],
     isFirst: boolean,
   ): readonly (Timeline | undefined)[] {
-    if (this.left === 0) return [];
-    const whole = this.soFar(recorded);
-    const further = lastEvents(whole, FURTHER);
+    if (this.eventsLeft === 0) return [];
+    const complete = this.soFar(recorded);
+    const further = lastEvents(complete, EVENTS_OF_FURTHER_VIOLATION);
     return violations.map((witnesses, index) => {
-      const timeline = isFirst && index === 0 ? whole : further;
-      this.left = Math.max(0, this.left - timeline.events.length);
-      if (this.left === 0) return undefined;
+      const timeline = isFirst && index === 0 ? complete : further;
+      this.eventsLeft = Math.max(0, this.eventsLeft - timeline.events.length);
+      if (this.eventsLeft === 0) return undefined;
       const seqs = witnesses.map(({ seq }) => seq);
       const places = timeline.events.flatMap(({ seq }, place) => (seqs.includes(seq) ? [place] : []));
       return { ...timeline, witnesses: places };
     });
   }
 
-  /** All lines of the composite up to now, or the latest if they are too many. */
+  /** Returns the timeline of all lines of the composite up to now, or of the latest ones if they are too many. */
   private soFar({ composite, lines, properties, judgement }: Recorded): Timeline {
     const trace = this.latest.of(composite);
-    /** A verdict needs the whole history. */
+    /** The timeline shows verdicts only if no line is missing, since a monitor needs the entire history. */
     const judged = trace.length === lines ? properties : [];
     const timeline = timelineOf(withCauses(trace), { properties: judged, judgement, clock: 'ms', witnesses: [] });
     return lastEvents({ ...timeline, omitted: lines - trace.length }, LATEST);

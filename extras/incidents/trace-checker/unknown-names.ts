@@ -1,36 +1,40 @@
-/** The names in a trace or journal that nothing defines, each with the first line that has it. */
+/**
+ * `UnknownNames` collects the names in a trace or journal that nothing defines, each with its first line and the nearest known name. The
+ * checks of fields, children and steps report to `note`. A name that may change the verdict prevents a pass, and any other is only a
+ * warning.
+ */
 import { excerpt } from '../../../model/excerpt.ts';
 import { nearestName } from '../../../model/nearest-name.ts';
 import type { UnknownName } from '../../../properties/results/unknown-name.ts';
 
-/** For those that may change the verdict, and again for the others, so that harmless ones never crowd one out. */
+/** At most so many serious names are kept, and as many harmless ones, so that harmless names never crowd a serious one out. */
 const MOST_KEPT = 100;
 
 export interface Stranger extends Pick<UnknownName, 'kind' | 'name' | 'mayChangeVerdict'> {
-  /** The names that could have stood there. */
+  /** These names could have stood there. */
   readonly known: Iterable<string>;
-  /** What is wrong with it, if it is more than that it is unknown. */
+  /** This says what is wrong with the name, if there is more to say than that it is unknown. */
   readonly why?: string;
-  /** It is harmless after all if another line shows that, as for a field that a recorder writes on lines of many types. */
+  /** The report is provisional, and is withdrawn if another line shows the name to be harmless, as with a field on lines of many types. */
   readonly isInDoubt?: boolean;
-  /** If it is not the line that is being read. */
+  /** This is the name's line, if that is not the line that is being read. */
   readonly line?: number;
 }
 
-export type Note = (stranger: Stranger) => unknown;
+export type Note = (report: Stranger) => unknown;
 
 export class UnknownNames {
-  /** The line that is being read. */
+  /** The reader sets this to the number of the line that is being read. */
   line = 0;
-  private readonly grave = new Map<string, UnknownName>();
+  private readonly serious = new Map<string, UnknownName>();
   private readonly harmless = new Map<string, UnknownName>();
   private readonly inDoubt = new Set<string>();
 
   readonly note: Note = ({ kind, name, mayChangeVerdict, isInDoubt, known, why = 'is unknown', line = this.line }) => {
-    const kept = mayChangeVerdict ? this.grave : this.harmless;
+    const kept = mayChangeVerdict ? this.serious : this.harmless;
     const key = `${kind} ${name}`;
     if (isInDoubt === true && this.harmless.has(key)) return;
-    if (isInDoubt !== true && this.inDoubt.delete(key) && !mayChangeVerdict) this.grave.delete(key);
+    if (isInDoubt !== true && this.inDoubt.delete(key) && !mayChangeVerdict) this.serious.delete(key);
     if (kept.size >= MOST_KEPT || kept.has(key)) return;
     if (isInDoubt === true) this.inDoubt.add(key);
     const nearest = nearestName(name, known) ?? null;
@@ -40,6 +44,6 @@ export class UnknownNames {
   };
 
   all(): readonly UnknownName[] {
-    return [...this.grave.values(), ...this.harmless.values()].sort((a, b) => a.line - b.line);
+    return [...this.serious.values(), ...this.harmless.values()].sort((a, b) => a.line - b.line);
   }
 }

@@ -1,4 +1,8 @@
-/** Lines about a composite that no line opens. Its name may be misspelt, and then they are missing in another one. */
+/**
+ * `Unopened` reports a composite that has lines, but no line that opens it, such as `composite.issued`. Its name may be misspelt, as "C71"
+ * for "C17", and then those lines are missing from the other composite, whose verdict may be wrong. `trace-check.ts` calls `observe` for
+ * each line, and `end` after the last.
+ */
 import type { Observation } from '../../../model/observation.ts';
 import { OPENED_BY } from './line-names.ts';
 import type { UnknownNames } from './unknown-names.ts';
@@ -7,16 +11,16 @@ const MOST_KEPT = 100;
 
 export class Unopened {
   private readonly unknown: UnknownNames;
-  /** The names that were opened last. */
+  /** These composites were opened last. The report suggests the nearest of these names. */
   private readonly opened: string[] = [];
-  /** By name: its first line, and the names that had been opened shortly before. */
+  /** For each composite that is not opened yet, this has its first line, and the names that had been opened shortly before. */
   private readonly waiting = new Map<string, { readonly line: number; readonly before: readonly string[] }>();
 
   constructor(unknown: UnknownNames) {
     this.unknown = unknown;
   }
 
-  /** `isFirst`: no earlier line is about its composite. */
+  /** `isFirst` says that no earlier line is about this composite. */
   observe({ composite, type }: Observation, isFirst: boolean): void {
     const { opened, waiting } = this;
     if (OPENED_BY[type] !== undefined) {
@@ -26,7 +30,7 @@ export class Unopened {
       waiting.set(composite, { line: this.unknown.line, before: [...opened] });
   }
 
-  /** A trace may leave out all such lines. Then every child counts as required, which is worth a warning. */
+  /** A trace may leave out all opening lines. Then every child counts as required, which is worth only a warning. */
   end(): void {
     const why = 'is opened by no composite.issued, saga.started or task.delegated';
     const mayChangeVerdict = this.opened.length > 0;

@@ -1,10 +1,11 @@
 /**
- * Keeps observations that a violation needs besides the one that completed it. A stream cannot be read again, so the
- * first and the last observation of each sort are kept per party, however long the trace is.
+ * A report shows a violation with its *counterpart*, the earlier observation that it contradicts. A stream cannot be read again, so this
+ * class keeps the likely counterparts of one composite: the first and the last observation of each type, party and child. Its memory
+ * therefore does not grow with the length of the trace.
  */
 import { childOf, type Observation, type ObservationType } from '../../../model/observation.ts';
 
-/** Every type that the `counterpart` of a property looks for; `test/extras/incidents/trace-checker` finds missing ones. */
+/** This must have every type that the `counterpart` of a property looks for. A test in `test/extras/incidents/trace-checker` finds missing ones. */
 export const KEPT_TYPES: readonly ObservationType[] = [
   'composite.issued',
   'prepare.received',
@@ -61,24 +62,24 @@ interface Kept {
 }
 
 export class WitnessesKept {
-  private readonly bySort = new Map<string, Kept>();
+  private readonly byGroup = new Map<string, Kept>();
 
   add(observation: Observation): void {
     if (!KEPT_TYPES.includes(observation.type)) return;
-    const sort = sortOf(observation);
-    const kept = this.bySort.get(sort);
-    if (kept === undefined) this.bySort.set(sort, { first: observation, last: observation });
+    const groupKey = groupKeyOf(observation);
+    const kept = this.byGroup.get(groupKey);
+    if (kept === undefined) this.byGroup.set(groupKey, { first: observation, last: observation });
     else kept.last = observation;
   }
 
   inOrder(): readonly Observation[] {
-    const kept = [...this.bySort.values()].flatMap(({ first, last }) => (first === last ? [first] : [first, last]));
+    const kept = [...this.byGroup.values()].flatMap(({ first, last }) => (first === last ? [first] : [first, last]));
     return kept.sort((a, b) => a.seq - b.seq);
   }
 }
 
 /** Different values of the log are kept separately, because the counterpart may be the one answer that differs. */
-function sortOf(observation: Observation): string {
+function groupKeyOf(observation: Observation): string {
   const { type, party } = observation;
   const subject = [type, party, childOf(observation) ?? ''];
   switch (type) {

@@ -1,4 +1,7 @@
-/** What a person may do about a saga. The commands are alternatives and not a sequence, so none has a number. */
+/**
+ * This file renders what a person may do about a saga, for the saga's card in `page.ts`. The commands are alternatives and not a sequence,
+ * so none has a number. The tag `html` escapes its values, and leaves out those that are false or undefined.
+ */
 import type { RecoveryCommand } from '../../../../properties/results/recovery.ts';
 import { html, type Markup, type Part } from '../../../../reports/html/markup.ts';
 import { choicesOf, commandWords } from '../words.ts';
@@ -6,31 +9,31 @@ import { choicesOf, commandWords } from '../words.ts';
 export function choices(commands: readonly RecoveryCommand[]): Part {
   const refused = commands.filter(({ isPermitted }) => !isPermitted);
   return [
-    choicesOf(commands).map(([title, each]) => group(title, each)),
+    choicesOf(commands).map(([title, each]) => commandGroup(title, each)),
     refused.length > 0 &&
       html`<h3>Not yet</h3><ul>${refused.map((each) => html`<li><b>${commandWords(each)}</b>: ${each.because}</li>`)}</ul>`,
   ];
 }
 
-function group(title: string, commands: readonly RecoveryCommand[]): Part {
+function commandGroup(title: string, commands: readonly RecoveryCommand[]): Part {
   if (commands.length === 0) return undefined;
   const items = commands.map((each, index) => {
-    const isOtherWay = commands
+    const isAlternative = commands
       .slice(0, index)
       .some(({ step }) => each.command === 'hand over' || (each.command !== 'ask' && step === each.step));
-    return { each, isOtherWay };
+    return { each, isAlternative };
   });
   /** An alternative stands right after the command that it replaces. */
   const placeOf = ({ step }: RecoveryCommand): number => commands.findIndex((each) => each.step === step);
   return html`<h3>${title}</h3><ul class="choices">${items
     .toSorted((a, b) => placeOf(a.each) - placeOf(b.each))
     .map(
-      ({ each, isOtherWay }) =>
-        html`<li><p>${isOtherWay && html`<em>or</em> `}<b>${commandWords(each)}</b></p>${reason(each)}</li>`,
+      ({ each, isAlternative }) =>
+        html`<li><p>${isAlternative && html`<em>or</em> `}<b>${commandWords(each)}</b></p>${explanationOf(each)}</li>`,
     )}</ul>`;
 }
 
-/** What each answer to a status query means. */
+/** These lines say what to do after each response to a status query. The key says whether the query is about the step or its inverse. */
 const BRANCHES: Readonly<Record<string, readonly (readonly [answer: string, then: string])[]>> = {
   step: [
     ['If it took effect', 'undo it, or let the saga go on'],
@@ -42,7 +45,7 @@ const BRANCHES: Readonly<Record<string, readonly (readonly [answer: string, then
   ],
 };
 
-function reason({ about, because }: RecoveryCommand): Markup {
+function explanationOf({ about, because }: RecoveryCommand): Markup {
   const branches = BRANCHES[about ?? ''];
   return branches === undefined
     ? html`<p>${because}</p>`

@@ -1,4 +1,8 @@
-/** The recovery view as a page: a card for each saga that is not settled, readable on a phone. */
+/**
+ * This file renders the result of `finality saga` as an HTML page that is readable on a phone, with a card for each saga that is not
+ * settled. The tag `html` escapes its values, except an object with `markup`, and leaves out those that are false or undefined. The result
+ * also serves as the `Clock`, since it has the present time (`at`) and says whether times are dates.
+ */
 import type { Recovery, RecoverySaga, RecoveryStep } from '../../../../properties/results/recovery.ts';
 import { counted, grouped } from '../../../../reports/characters.ts';
 import { htmlDocument, type PageAssets } from '../../../../reports/html/document.ts';
@@ -16,16 +20,17 @@ import {
 } from '../words.ts';
 import { choices } from './choices.ts';
 
-/** More sagas are listed by name; `--json` has everything about them. */
+/** Sagas beyond so many get no card, and are only listed by name. `--json` has everything about them. */
 const MOST_CARDS = 50;
 const MOST_LISTED = 1_000;
 
 export function recoveryPage(recovery: Recovery, assets: PageAssets): string {
   const { sagas } = recovery;
   const urgent = sagas.filter(({ state }) => state === 'needs a person').length;
-  const isWhole =
+  const isJournalIntact =
     recovery.journal.unread === 0 && recovery.journal.missing === 0 && recovery.journal.timeUnit === undefined;
-  const tone = urgent > 0 ? 'violated' : isWhole ? 'held' : 'inconclusive';
+  /** The tone is the CSS class that colours the header: red, green or undecided, as for the verdict of that name. */
+  const tone = urgent > 0 ? 'violated' : isJournalIntact ? 'held' : 'inconclusive';
   const title =
     urgent === 0 ? 'No saga needs a person' : `${counted(urgent, 'saga')} ${urgent === 1 ? 'needs' : 'need'} a person`;
   const others = sagas.slice(MOST_CARDS);
