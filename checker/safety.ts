@@ -18,11 +18,11 @@ interface Shared {
   readonly head: Party;
   readonly operator: Party;
   readonly store: Store;
-  /** The views with this shared part, by their child and their leg. */
+  /** These are the views with this shared part, by their child and their leg. */
   readonly views: Map<Party, Map<number, View>>;
-  /** The tags that some required child has in one of these views. */
+  /** Some required child has each of these tags in one of these views. */
   readonly tags: Set<string>;
-  /** The shared parts to which a step of the child in one of these views leads. */
+  /** A step of the child in one of these views leads to each of these shared parts. */
   readonly afterChildSteps: Set<Shared>;
 }
 
@@ -30,16 +30,16 @@ export interface View {
   readonly shared: Shared;
   readonly child: Party;
   readonly leg: number;
-  /** All messages that may have been sent. A message only ever enables steps, so a larger set loses no run. */
+  /** These are all messages that may have been sent. A message only ever enables steps, so a larger set loses no run. */
   sent: Messages;
 }
 
-/** What one step of the composite makes of a view. */
+/** A move is what one step of the composite makes of a view. */
 interface Move {
   readonly to: View;
   readonly sends: Messages;
   readonly isFault: boolean;
-  /** The step itself, if the view's child, the head or the operator takes it. */
+  /** This is the step itself, if the view's child, the head or the operator takes it. */
   readonly step: Step | null;
 }
 
@@ -82,10 +82,10 @@ function mayHold(model: Model, { tags, quantifier, needs, least, optionalTags }:
 export class Invariant {
   readonly model: Model;
   readonly views: View[] = [];
-  /** For each claim that may be violated, a view in which or from which that happens. */
+  /** For each claim that may be violated, this has a view in which or from which that happens. */
   readonly obstacles = new Map<SafetyClaim, View>();
 
-  /** The views whose moves may lead out of the set. When none is left, the set is closed under all moves. */
+  /** The moves of these views may still lead out of the set. When none is left, the set is closed under all moves. */
   private readonly pending = new Set<View>();
   // Equal parties, stores and shared parts are one object each, so that maps can find them by identity.
   private readonly parties = new Map<string, Party>();

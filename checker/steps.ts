@@ -229,7 +229,7 @@ export function partySteps(model: Model, party: Party, store: Store): Step[] {
   return [...ownSteps, ...lateWrites.map(({ step }) => step)];
 }
 
-/** A leg's new state and its messages. A leg affects nothing else, since no claim speaks of its observations. */
+/** This is a leg's new state with its messages. A leg affects nothing else, since no claim speaks of its observations. */
 interface LegReaction {
   readonly leg: number;
   readonly sends: Messages;

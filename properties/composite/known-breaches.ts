@@ -19,21 +19,21 @@ export interface DocumentBreach {
 }
 
 export type KnownBreach =
-  /** A mutation of the registry that violates more clauses than the registry lists for it. */
+  /** The violation is a mutation of the registry that violates more clauses than the registry lists for it. */
   | { readonly kind: 'mutation'; readonly id: `M-${string}`; readonly by: string }
   /**
-   * A transition or an output that is left out of one of the model's state machines. Its name has the form
-   * `MACHINE.STATE.EVENT:GUARD/OUTPUT`, in which the guard and the output are optional. `head` is the coordinator's
-   * main machine. So `head.COLLECTING.TIMER.deadline` is a coordinator that ignores its deadline while it collects
-   * votes, and `child.HOLD.entry/alert` is a child that enters HOLD without an alert.
+   * The violation is a transition or an output that is left out of one of the model's state machines. Its name has the form
+   * `MACHINE.STATE.EVENT:GUARD/OUTPUT`, in which the guard and the output are optional. `head` is the coordinator's main machine. So
+   * `head.COLLECTING.TIMER.deadline` is a coordinator that ignores its deadline while it collects votes, and `child.HOLD.entry/alert` is a
+   * child that enters HOLD without an alert.
    */
   | { readonly kind: 'omission'; readonly omission: string; readonly by: PropertyId }
-  /** A bug (`habit`) that can be switched on in our built-in sink, and the conformance case that then fails. */
+  /** The violation is a bug (`habit`) that can be switched on in our built-in sink, and the conformance case that then fails. */
   | { readonly kind: 'sink'; readonly habit: string; readonly by: string }
   | DocumentBreach
-  /** A recorded trace, by its name in the tests of the properties. */
+  /** The violation is a recorded trace, by its name in the tests of the properties. */
   | { readonly kind: 'trace'; readonly trace: string; readonly by: PropertyId }
-  /** A composite receipt that a verifier must refuse, by the name of its case in `properties/vectors/`. */
+  /** The violation is a composite receipt that a verifier must refuse, by the name of its case in `properties/vectors/`. */
   | { readonly kind: 'receipt'; readonly receipt: string; readonly by: 'settlement' };
 
 const mutation = (id: `M-${string}`, by: string): KnownBreach => ({ kind: 'mutation', id, by });

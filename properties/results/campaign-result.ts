@@ -1,4 +1,4 @@
-/** The result of `finality sim`, which runs a campaign: many seeded runs of one model with random faults. */
+/** This file defines the result of `finality sim`, which runs a campaign: many seeded runs of one model with random faults. */
 
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
@@ -14,9 +14,9 @@ export const propertyResultSchema = z
       .describe("Whether the draft's assumptions hold. If they do, every verdict but *held* counts as a failure."),
     verdict: propertyVerdictSchema,
     violations: z.int().describe('The number of runs (or composites of a trace) with a violation.'),
-    /** The number of runs in which a wrong model would have violated the property. */
+    /** This is the number of runs in which a wrong model would have violated the property. */
     exercised: z.int(),
-    /** The number of runs whose trace allows both verdicts. */
+    /** This is the number of runs whose trace allows both verdicts. */
     unjudged: z.int(),
   })
   .meta({ id: 'PropertyResult' });
@@ -33,7 +33,7 @@ export type WitnessCount = Plain<typeof witnessCountSchema>;
  */
 export const CUT_BY_WITHIN = 'cut-by-within';
 
-/** A schedule that once violated a property. The corpus is replayed before the random runs. */
+/** This is a schedule that once violated a property. The corpus is replayed before the random runs. */
 export const corpusResultSchema = z.object({
   id: z.string(),
   property: propertyIdSchema.describe('The property that it violated when it was saved.'),
@@ -42,7 +42,7 @@ export const corpusResultSchema = z.object({
 export type CorpusResult = Plain<typeof corpusResultSchema>;
 
 export const campaignResultSchema = z.object({
-  /** The name of the version of the rules that was simulated, such as `reference`. */
+  /** This is the name of the version of the rules that was simulated, such as `reference`. */
   draft: z.string(),
   composite: z.string(),
   scenarios: z.array(z.string()),

@@ -1,14 +1,14 @@
 /**
- * The part of a comparison that `--vectors` and `--sink` add. A *vector* is a short script of messages, waits and
- * faults, after which a child that follows the first draft may look different from one that follows the second. A
- * vendor runs the vectors on a real sink, to learn which of the two drafts that sink implements.
+ * This file defines the part of a comparison that `--vectors` and `--sink` add. A *vector* is a short script of messages, waits and faults,
+ * after which a child that follows the first draft may look different from one that follows the second. A vendor runs the vectors on a real
+ * sink, to learn which of the two drafts that sink implements.
  */
 import * as z from 'zod';
 import type { Plain } from './plain.ts';
 
 const decisionSchema = z.enum(['COMMIT', 'ABORT']);
 
-/** What the harness does to a child in a vector. A `fault` waits for the next call of the child that it fits. */
+/** This says what the harness does to a child in a vector. A `fault` waits for the next call of the child that it fits. */
 const vectorStepSchema = z.discriminatedUnion('do', [
   z.object({ do: z.enum(['prepare', 'crash', 'log away', 'log back', 'revoke', 'stage another act']) }),
   z.object({ do: z.enum(['tell', 'decide']), value: decisionSchema }),
@@ -28,7 +28,7 @@ const vectorStepSchema = z.discriminatedUnion('do', [
 ]);
 export type VectorStep = Plain<typeof vectorStepSchema>;
 
-/** How a child looks from outside once it has done all that it owes. */
+/** This says how a child looks from outside once it has done all that it owes. */
 const childOutcomeSchema = z
   .object({
     child: z

@@ -21,7 +21,7 @@ export const CHANGED = 1;
 export type Side = typeof BASELINE | typeof CHANGED;
 export const otherSide = (side: Side): Side => (side === BASELINE ? CHANGED : BASELINE);
 
-/** The verdict on a property in one of two drafts. */
+/** This is the verdict on a property in one of two drafts. */
 export const comparedVerdictSchema = z.object({
   verdict: propertyVerdictSchema,
   claimed: z.boolean().describe('Whether the draft makes the assumptions that the property needs.'),
@@ -56,13 +56,13 @@ export const comparedPropertySchema = z.object({
 });
 export type ComparedProperty = Plain<typeof comparedPropertySchema>;
 
-/** The shortest schedule that separates two drafts by a property. */
+/** This is the shortest schedule that separates two drafts by a property. */
 export const separatingScheduleSchema = z.object({
   property: z.string(),
   rule: z.string(),
   clauses: z.array(z.string()),
   falls: z.literal([BASELINE, CHANGED]).describe('The draft in which the property fails.'),
-  /** The name of the search that has found the schedule. */
+  /** This is the name of the search that has found the schedule. */
   setting: z.string(),
   composite: z.string().optional().describe('If the run has several composites: the one whose steps are shown.'),
   schedule: z.array(scheduleStepSchema).describe('The steps as a report prints them. The last one is the violation.'),
@@ -73,7 +73,7 @@ export const separatingScheduleSchema = z.object({
     .describe(
       'The kinds of events and the codes that either draft has from the step at which they part, as the registry of clauses names them.',
     ),
-  /** The step at which the two drafts diverge. */
+  /** This is the step at which the two drafts diverge. */
   parting: z
     .object({ common: z.int(), instead: z.array(z.string()) })
     .nullable()
@@ -83,7 +83,7 @@ export const separatingScheduleSchema = z.object({
 });
 export type SeparatingSchedule = Plain<typeof separatingScheduleSchema>;
 
-/** Whether the changed draft keeps a claim of the specification. */
+/** This says whether the changed draft keeps a claim of the specification. */
 const claimAnswerSchema = z.object({
   claim: z.string(),
   statement: z.string().optional(),
@@ -118,7 +118,7 @@ export const isUnderHonestCoordinator = ({ coordinator }: Pick<ClaimAnswer, 'coo
 export const isKept = ({ verdict }: Pick<ClaimAnswer, 'verdict'>): boolean =>
   verdict === 'proved' || verdict === 'passed';
 
-/** One transition in which the statecharts of the two drafts differ. */
+/** This is one transition in which the statecharts of the two drafts differ. */
 const transitionChangeSchema = z
   .object({
     machine: z.string(),
@@ -134,7 +134,7 @@ const transitionChangeSchema = z
   .meta({ id: 'TransitionChange' });
 export type TransitionChange = Plain<typeof transitionChangeSchema>;
 
-/** A named option of the model that has another value in the changed draft. */
+/** This is a named option of the model that has another value in the changed draft. */
 const changedRuleSchema = z.object({
   name: z.string().describe('Of a rule or a switch.'),
   about: z.string(),
@@ -144,7 +144,7 @@ const changedRuleSchema = z.object({
 });
 export type ChangedRule = Plain<typeof changedRuleSchema>;
 
-/** A clause of the specification that the author must rewrite, because the change makes it untrue. */
+/** This is a clause of the specification that the author must rewrite, because the change makes it untrue. */
 const affectedClauseSchema = z.object({
   clause: z.string(),
   statement: z.string(),

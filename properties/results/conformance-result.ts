@@ -1,5 +1,5 @@
 /**
- * The results of `finality test` and `finality doctor`, which run a real program, the *target*. `test` runs named cases
+ * This file defines the results of `finality test` and `finality doctor`, which run a real program, the *target*. `test` runs named cases
  * and then searches over schedules of faults. `doctor` only checks that the target can be started and spoken to.
  */
 
@@ -11,11 +11,11 @@ import { REMARK_FIELDS, remarkSchema } from './remarks/index.ts';
 import { timelineSchema } from './timeline.ts';
 import { checkVerdictSchema, faultSchema } from './verdict.ts';
 
-/** How binding a clause of the specification is. */
+/** This says how binding a clause of the specification is. */
 export const conformanceLevelSchema = z.enum(['MUST', 'SHOULD', 'MAY']);
 export type ConformanceLevel = Plain<typeof conformanceLevelSchema>;
 
-/** The result of one named test case. Its `schedule` has one line for each reaction of a party (a registry step). */
+/** This is the result of one named test case. Its `schedule` has one line for each reaction of a party (a registry step). */
 export const caseResultSchema = z.object({
   id: z.string(),
   title: z.string(),
@@ -70,7 +70,7 @@ export const caseResultSchema = z.object({
 });
 export type CaseResult = Plain<typeof caseResultSchema>;
 
-/** The verdict on one clause over all cases. */
+/** This is the verdict on one clause over all cases. */
 export const clauseResultSchema = z.object({
   clause: z.string(),
   level: conformanceLevelSchema,
@@ -80,7 +80,7 @@ export const clauseResultSchema = z.object({
 });
 export type ClauseResult = Plain<typeof clauseResultSchema>;
 
-/** A random schedule in which an implementation breaks a rule, after shrinking. */
+/** This is a random schedule in which an implementation breaks a rule, after shrinking. */
 export const foundScheduleResultSchema = z.object({
   id: z.string().describe('Derived from the content; also the name of the saved file.'),
   label: z.string().describe('Clause or property.'),
@@ -110,7 +110,7 @@ export const foundScheduleResultSchema = z.object({
 });
 export type FoundScheduleResult = Plain<typeof foundScheduleResultSchema>;
 
-/** The search after the named cases. It injects faults into fixed *base* scenarios, and into randomly *drawn* ones. */
+/** This is the search after the named cases. It injects faults into fixed *base* scenarios, and into randomly *drawn* ones. */
 export const randomResultSchema = z.object({
   seed: z.string(),
   kept: z.int().describe('Number of schedules from a corpus, which are replayed before the random ones.'),
@@ -132,14 +132,14 @@ export const randomResultSchema = z.object({
 });
 export type RandomResult = Plain<typeof randomResultSchema>;
 
-/** How much a search over the faults at a program's calls has covered. */
+/** This says how much a search over the faults at a program's calls has covered. */
 export const searchResultSchema = z.object({
   subject: z.string().describe('What kind of program it is: "program", "service" or "MCP server", among others.'),
   /** The program was cut off from the network, so no call of it can have escaped the harness. */
   isContained: z.boolean(),
   /** The search has left out schedules that are unlikely to show anything new. */
   isPruned: z.boolean(),
-  /** Who calls whom. It is reported if the user has described several services, but nothing to check in them. */
+  /** This says who calls whom. It is reported if the user has described several services, but nothing to check in them. */
   edges: z
     .array(
       z.object({
@@ -189,16 +189,14 @@ export type SearchResult = Plain<typeof searchResultSchema>;
 /** The pair has the number that was covered, and the total number. */
 const shareSchema = z.tuple([z.int(), z.int()]);
 
-/**
- * A bound of the user's own model, against which one party is tested. `within` is a predicate that bounds its states.
- */
+/** This is a bound of the user's own model, against which one party is tested. `within` is a predicate that bounds its states. */
 const partyBoundSchema = z.object({
   name: z.string().describe('Such as `within` or `faults.crash.bank`.'),
   unseen: z.string().describe('What lies beyond it, and was not tested.'),
 });
 export type PartyBound = Plain<typeof partyBoundSchema>;
 
-/** What a program or a log was compared with, and how much of that model was covered. */
+/** This says what a program or a log was compared with, and how much of that model was covered. */
 const partyResultSchema = z.object({
   system: z.string(),
   role: z.string().optional().describe('Absent for a log, whose lines say it.'),
@@ -224,7 +222,7 @@ const partyResultSchema = z.object({
     .optional(),
 });
 
-/** How much of the child's machine the cases covered: visited and total numbers. */
+/** This says how much of the child's machine the cases covered: visited and total numbers. */
 export const pathsWalkedSchema = z.object({
   paths: z.tuple([z.int(), z.int()]),
   states: z.tuple([z.int(), z.int()]),
@@ -232,7 +230,7 @@ export const pathsWalkedSchema = z.object({
 });
 export type PathsWalked = Plain<typeof pathsWalkedSchema>;
 
-/** Which clauses for its role an implementation keeps. */
+/** This says which clauses for its role an implementation keeps. */
 export const conformanceResultSchema = z.object({
   target: z.string(),
   options: z
@@ -251,7 +249,7 @@ export const conformanceResultSchema = z.object({
     .optional()
     .describe('A failure is repeated by a test, and not by a command.'),
   role: z.string().describe('What the target was tested as, for example sink.'),
-  /** How the target has introduced itself. The key is `sink` for every role. */
+  /** This says how the target has introduced itself. The key is `sink` for every role. */
   sink: z
     .object({ name: z.string(), version: z.string(), sinkId: z.string().optional() })
     .nullable()
@@ -285,7 +283,7 @@ export const conformanceResultSchema = z.object({
 });
 export type ConformanceResult = Plain<typeof conformanceResultSchema>;
 
-/** One step of a checkup, with a remedy if it failed. */
+/** This is one step of a checkup, with a remedy if it failed. */
 export const checkupStepSchema = z.object({
   step: z.string(),
   ok: z.boolean(),
@@ -298,7 +296,7 @@ export const checkupStepSchema = z.object({
 });
 export type CheckupStep = Plain<typeof checkupStepSchema>;
 
-/** Whether an adapter can be used at all. */
+/** This says whether an adapter can be used at all. */
 export const checkupResultSchema = z.object({
   target: z.string(),
   role: z.string(),

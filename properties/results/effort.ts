@@ -56,7 +56,7 @@ export function boundLimits<Limits extends Readonly<Record<string, number>>>(
   return { atLeast: except(laxer), atMost: except(harder) };
 }
 
-/** The limits of a simulator's scenario for which a lower value allows fewer schedules, and so weakens the test. */
+/** These are the limits of a simulator's scenario for which a lower value allows fewer schedules, and so weakens the test. */
 export const SCENARIO_LIMITS = [
   'composites',
   'coordinators',
@@ -66,5 +66,5 @@ export const SCENARIO_LIMITS = [
   'maximumEvents',
 ];
 
-/** The name, in `atLeast`, of the number of simulated runs that cross-check an exhaustive search or a proof. */
+/** This is the name, in `atLeast`, of the number of simulated runs that cross-check an exhaustive search or a proof. */
 export const SEEDED_RUNS = 'seeded runs';

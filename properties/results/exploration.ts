@@ -5,10 +5,10 @@
 import type { Timeline } from './timeline.ts';
 
 export interface ExploredPlace {
-  /** The name of the model that is explored, and of the version of its rules. */
+  /** This is the name of the model that is explored, and of the version of its rules. */
   readonly subject: string;
   readonly draft: string;
-  /** For each step so far, its index among the steps that were possible then. */
+  /** For each step so far, this has its index among the steps that were possible then. */
   readonly taken: readonly number[];
   readonly timeline: Timeline;
   /** The steps so far have violated these properties. */
@@ -26,11 +26,11 @@ export interface ExploredPlace {
 export type GoodEnd = 'ahead' | 'lost' | 'unknown';
 
 export interface NextStep {
-  /** The event that triggers the step, such as a timer. Steps that are different outcomes of one event share it. */
+  /** This is the event that triggers the step, such as a timer. Steps that are different outcomes of one event share it. */
   readonly step: string;
-  /** What the party does then, as one sentence. */
+  /** This is what the party does then, as one sentence. */
   readonly text: string;
-  /** The party that takes the step, or else the one that it is about. A network partition has none. */
+  /** This is the party that takes the step, or else the one that it is about. A network partition has none. */
   readonly party: string | undefined;
   /** These are the two parts of `text` after the party's name: what triggers the step, and what follows, which may be empty. */
   readonly lead: string;

@@ -3,10 +3,7 @@ import * as z from 'zod';
 import { type Plain, propertyIdSchema } from './plain.ts';
 import { timelineSchema } from './timeline.ts';
 
-/**
- * One step of a schedule, as a line of text and as an arrow of a sequence diagram. `to` is null if no other party is
- * reached.
- */
+/** This is one step of a schedule, as a line of text and as an arrow of a sequence diagram. `to` is null if no other party is reached. */
 export interface ScheduleStep {
   readonly text: string;
   readonly from: string;
@@ -30,14 +27,14 @@ export const numbersOf = (schedule: readonly ScheduleStep[]): readonly (number |
 export const stepCountOf = (schedule: readonly ScheduleStep[]): number =>
   numbersOf(schedule).findLast((number) => number !== undefined) ?? 0;
 
-/** One counterexample, prepared for a reader. */
+/** This is one counterexample, prepared for a reader. */
 export const failureSummarySchema = z
   .object({
     id: z.string().describe('Derived from the content; also the name of the failure file.'),
     property: propertyIdSchema,
     rule: z.string().describe("The property's rule, in one sentence."),
     clauses: z.array(z.string()),
-    /** The name of the version of the rules under which the run fails, such as `reference`. */
+    /** This is the name of the version of the rules under which the run fails, such as `reference`. */
     draft: z.string(),
     scenario: z.string(),
     seen: z

@@ -1,15 +1,15 @@
 /**
- * The result of `finality findings`, which demonstrates the defects of the Internet-Draft. Its text is ambiguous in
- * places, and some readings are unsafe. For each of those, the command finds a violation in a model that follows the
- * reading, and checks that a repaired model has none. A field `draft` has the name of such a model.
+ * This file defines the result of `finality findings`, which demonstrates the defects of the Internet-Draft. Its text is ambiguous in
+ * places, and some readings are unsafe. For each of those, the command finds a violation in a model that follows the reading, and checks
+ * that a repaired model has none. A field `draft` has the name of such a model.
  */
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
 
-/** One unsafe reading: the properties that fail, their shortest schedules, and whether they hold after the repair. */
+/** This is one unsafe reading: the properties that fail, their shortest schedules, and whether they hold after the repair. */
 export const findingResultSchema = z.object({
-  /** The id of the ambiguity, such as AMB-07. */
+  /** This is the id of the ambiguity, such as AMB-07. */
   ambiguity: z.string(),
   clauses: z.array(z.string()),
   says: z.string().describe('What the text leaves open or gets wrong, in our words.'),
@@ -18,7 +18,7 @@ export const findingResultSchema = z.object({
   isPrinted: z.boolean().describe('Whether the text, read literally, has this reading.'),
   /** Most readings are selected by a switch of the model. The others need a mutation, which changes one rule. */
   changed: z.string().nullable().describe('The rule that a mutation changes, if no switch has the reading.'),
-  /** The faults that the search has allowed, and how many of each. */
+  /** These are the faults that the search has allowed, and how many of each. */
   bounds: z.array(z.object({ name: z.string(), value: z.string() })),
   options: z.array(z.string()).describe('The options of `finality verify` that allow this and nothing else.'),
   /** Theorem 2 says that every composite ends. A7 is an assumption that we add to it. */
@@ -35,12 +35,12 @@ export const findingResultSchema = z.object({
 });
 export type FindingResult = Plain<typeof findingResultSchema>;
 
-/** The search over pairs of literal readings, for violations that need both readings together. */
+/** This is the search over pairs of literal readings, for violations that need both readings together. */
 export const neighboursResultSchema = z.object({
   readings: z.array(z.string()),
   searches: z.int(),
   states: z.int(),
-  /** The sets of bounds under which each pair was searched. */
+  /** These are the sets of bounds under which each pair was searched. */
   within: z.array(z.array(z.object({ name: z.string(), value: z.string() }))),
   found: z.array(
     z.object({
@@ -55,7 +55,7 @@ export const neighboursResultSchema = z.object({
 });
 export type NeighboursResult = Plain<typeof neighboursResultSchema>;
 
-/** The run that shows an issue, and the search that confirms its repair. */
+/** This is the run that shows an issue, and the search that confirms its repair. */
 const evidenceSchema = z.object({
   command: z.string().describe('It prints the run.'),
   run: failureSummarySchema.nullable().describe('Null if the search no longer finds the violation.'),
@@ -65,7 +65,7 @@ const evidenceSchema = z.object({
 });
 export type ReviewEvidence = Plain<typeof evidenceSchema>;
 
-/** One issue of our review of the Internet-Draft, with the run that shows it. Its texts are Markdown. */
+/** This is one issue of our review of the Internet-Draft, with the run that shows it. Its texts are Markdown. */
 const reviewIssueSchema = z.object({
   ambiguity: z.string(),
   severity: z.enum(['major', 'minor', 'question']),
@@ -77,7 +77,7 @@ const reviewIssueSchema = z.object({
   proposal: z.string(),
   checked: z.string().describe('What the repaired model has, and what it leaves out.'),
   evidence: evidenceSchema,
-  /** Only for an issue that proposes a time bound, such as the least lifetime of a reservation. */
+  /** Only an issue that proposes a time bound has this, such as one on the least lifetime of a reservation. */
   bound: evidenceSchema.optional().describe('Of a timed model, just below and just above the proposed bound.'),
 });
 export type ReviewIssue = Plain<typeof reviewIssueSchema>;

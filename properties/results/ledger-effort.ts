@@ -15,9 +15,9 @@ export const LEDGER_WITHOUT_FREE = 'a ledger of held and paid';
 /** The note on a missing `free` begins with these words. Stored runs have them, so they must not change. */
 export const FREE_NOT_TESTED = 'the free funds of an account';
 
-/** The default of `ledger.maxFunds`. No account gets more. */
+/** This is the default of `ledger.maxFunds`. No account gets more. */
 export const USUAL_FUNDS = 1_000_000;
-/** The default of `ledger.pastOrders`. Few APIs have pages of more than 100 items. */
+/** This is the default of `ledger.pastOrders`. Few APIs have pages of more than 100 items. */
 export const PAST_ORDERS = 110;
 /** Under this name, a policy demands a number of payments of the case `hooks-many-orders`. */
 export const PAST_ORDERS_AMOUNT = 'ledger.pastOrders';

@@ -1,4 +1,4 @@
-/** The result of `finality main`, which shows in one command that the protocol holds and that the checks can fail. */
+/** This file defines the result of `finality main`, which shows in one command that the protocol holds and that the checks can fail. */
 import * as z from 'zod';
 import { campaignResultSchema } from './campaign-result.ts';
 import { failureSummarySchema } from './failure.ts';
@@ -7,7 +7,7 @@ import { mutantResultSchema } from './mutation-result.ts';
 import type { Plain } from './plain.ts';
 import { proofResultSchema } from './proof-result.ts';
 
-/** One search by fast-check over random lists of faults, in the version of the rules that `draft` names. */
+/** This is one search by fast-check over random lists of faults, in the version of the rules that `draft` names. */
 const planSearchSchema = z.object({
   draft: z.string(),
   properties: z.array(z.string()),
@@ -21,16 +21,16 @@ const planSearchSchema = z.object({
 export type PlanSearch = Plain<typeof planSearchSchema>;
 
 export const mainResultSchema = z.object({
-  /** Two example documents: a correct composite, and one that claims atomicity although a child is a mail. */
+  /** These are two example documents: a correct composite, and one that claims atomicity although a child is a mail. */
   lint: z.array(z.object({ ...lintResultSchema.shape, expected: z.enum(['accepted', 'refused']) })),
-  /** Seeded runs of the correct composite, in which every property must hold. */
+  /** These are seeded runs of the correct composite, in which every property must hold. */
   campaign: campaignResultSchema,
-  /** Models with one rule broken on purpose. A property must catch each of them. */
+  /** These are models with one rule broken on purpose. A property must catch each of them. */
   mutants: z.array(mutantResultSchema),
   fastCheck: z
     .object({
       claims: z.array(z.object({ property: z.string(), name: z.string(), statement: z.string() })),
-      /** The searches in the correct models, and then those in models with a bug. */
+      /** These are the searches in the correct models, and then those in models with a bug. */
       references: z.array(planSearchSchema).describe('These must hold.'),
       plantedBugs: z.array(planSearchSchema).describe('These must be violated.'),
     })

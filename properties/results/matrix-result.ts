@@ -1,21 +1,21 @@
 /**
- * The mutation matrix of a model. A *rule* is one choice in how a party behaves, such as what a child does when its
- * timer fires, and a mutation breaks one rule on purpose. The matrix has a row for each mutation and a column for each
- * property, and so shows which checks notice which bug.
+ * This file defines the mutation matrix of a model. A *rule* is one choice in how a party behaves, such as what a child does when its timer
+ * fires, and a mutation breaks one rule on purpose. The matrix has a row for each mutation and a column for each property, and so shows
+ * which checks notice which bug.
  */
 import * as z from 'zod';
 import { type Plain, propertyIdSchema } from './plain.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
-/** A check that fails ("falls") under a mutation: a property, a set of fixed test vectors, or a lint rule. */
+/** This is a check that fails ("falls") under a mutation: a property, a set of fixed test vectors, or a lint rule. */
 export const fallSchema = z.object({
   by: z.string(),
-  /** The length of the counterexample. One of T2, which says that every composite ends, may be an endless run. */
+  /** This is the length of the counterexample. One of T2, which says that every composite ends, may be an endless run. */
   steps: z.int().nullable().describe('Registry steps; null without a schedule, or if it never ends (T2).'),
 });
 export type Fall = Plain<typeof fallSchema>;
 
-/** One row of the matrix: a mutation, and everything that notices it. */
+/** This is one row of the matrix: a mutation, and everything that notices it. */
 export const matrixRowSchema = z.object({
   mutation: z.string(),
   title: z.string(),
@@ -46,7 +46,7 @@ export const matrixRowSchema = z.object({
 });
 export type MatrixRow = Plain<typeof matrixRowSchema>;
 
-/** What each rule and each property is needed for. */
+/** This says what each rule and each property is needed for. */
 export const necessitySchema = z.object({
   rules: z.array(
     z.object({
@@ -71,7 +71,7 @@ export const necessitySchema = z.object({
 });
 export type Necessity = Plain<typeof necessitySchema>;
 
-/** A correct schedule, which no property may flag. */
+/** This is a correct schedule, which no property may flag. */
 export const controlResultSchema = z.object({
   control: z.string(),
   schedule: z.string(),

@@ -1,12 +1,12 @@
 /**
- * The results of mutation testing. A mutation breaks one rule of the model on purpose, and some check must notice that.
+ * This file defines the results of mutation testing. A mutation breaks one rule of the model on purpose, and some check must notice that.
  * The registry, our table of mutations, lists those checks, and how many steps their shortest counterexample has.
  */
 import * as z from 'zod';
 import { failureSummarySchema } from './failure.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
 
-/** One mutation, searched for with the one property that must catch it. */
+/** This is one mutation, searched for with the one property that must catch it. */
 export const mutantResultSchema = z.object({
   mutation: z.string(),
   title: z.string(),
@@ -24,16 +24,16 @@ export const mutantResultSchema = z.object({
 });
 export type MutantResult = Plain<typeof mutantResultSchema>;
 
-/** One check that must notice a mutation, and whether it did. */
+/** This is one check that must notice a mutation, and whether it did. */
 export const killResultSchema = z.object({
   by: z.string().describe('A property, or the name of a vector check or lint rule.'),
   outcome: z.enum(['killed', 'survived', 'not exercised']),
-  /** The length that the registry expects. */
+  /** This is the length that the registry expects. */
   registrySteps: z
     .int()
     .nullable()
     .describe("Length of the shortest schedule in registry steps, the registry's and ours; null if there is none."),
-  /** The length of the counterexample that this run has found. */
+  /** This is the length of the counterexample that this run has found. */
   steps: z.int().nullable(),
   run: z.int().nullable().describe('The first run of the search in which it failed.'),
   failure: failureSummarySchema.nullable(),
@@ -50,7 +50,7 @@ export const killResultSchema = z.object({
 });
 export type KillResult = Plain<typeof killResultSchema>;
 
-/** One row of the mutation table: a mutation, and everything that must notice it. */
+/** This is one row of the mutation table: a mutation, and everything that must notice it. */
 export const mutationRowResultSchema = z.object({
   mutation: z.string(),
   title: z.string(),

@@ -1,7 +1,7 @@
 /**
- * The result of `finality prove`, which proves properties for any number of children and faults. The prover works with
- * *views*: a view is the state of the coordinator and the log together with that of one child. It collects every view
- * that may be reachable. That set is an inductive invariant, and a property is proved if it holds in each view.
+ * This file defines the result of `finality prove`, which proves properties for any number of children and faults. The prover works with
+ * *views*: a view is the state of the coordinator and the log together with that of one child. It collects every view that may be
+ * reachable. That set is an inductive invariant, and a property is proved if it holds in each view.
  */
 
 import * as z from 'zod';
@@ -28,7 +28,7 @@ export type ProvedProperty = Plain<typeof provedPropertySchema>;
 
 export const proofResultSchema = z.object({
   draft: z.string(),
-  /** The kinds of transactions ("acts") that are covered, such as "any number of required and optional children". */
+  /** These are the kinds of transactions ("acts") that are covered, such as "any number of required and optional children". */
   subject: z.string().describe('The acts that the proof is about.'),
   assumptions: z.array(z.string()),
   settings: z

@@ -1,8 +1,8 @@
 /**
- * The result of `finality saga`, which reads an orchestrator's journal and tells an operator what to do about each
- * saga. A saga is a sequence of *steps*. If one fails, the orchestrator calls the *inverse* of each earlier one, such
- * as a refund. What cannot be reversed must be *accepted* by a person, its *owner*. A *workflow* is the document that
- * defines the steps. Times are those of the journal's clock, in ms.
+ * This file defines the result of `finality saga`, which reads an orchestrator's journal and tells an operator what to do about each saga.
+ * A saga is a sequence of *steps*. If one fails, the orchestrator calls the *inverse* of each earlier one, such as a refund. What cannot be
+ * reversed must be *accepted* by a person, its *owner*. A *workflow* is the document that defines the steps. Times are those of the
+ * journal's clock, in ms.
  */
 import * as z from 'zod';
 import { CLOSURES, SAGA_ENDS } from '../../model/saga/observations.ts';
@@ -13,8 +13,8 @@ const name = z.string();
 const moment = z.int();
 
 /**
- * What the journal proves of a step's effect. It `stands` if it is applied and not reversed. After a call without a
- * response it is `unknown`, and after such an inverse `reversal unknown`. `stepSchema` describes the others.
+ * This says what the journal proves of a step's effect. It `stands` if it is applied and not reversed. After a call without a response it
+ * is `unknown`, and after such an inverse `reversal unknown`. `stepSchema` describes the others.
  */
 export const EFFECTS = [
   'none',
@@ -27,7 +27,7 @@ export const EFFECTS = [
   'accepted',
 ] as const;
 
-/** All calls of a step, or of its inverse, under one idempotency key. `times` counts them. */
+/** These are all calls of a step, or of its inverse, under one idempotency key. `times` counts them. */
 const callSchema = z.object({
   key: name.nullable().describe('Null: the journal has the intention, and no call under a key.'),
   times: z.int().describe('0: the intention is in the journal, and no call.'),
@@ -37,7 +37,7 @@ const callSchema = z.object({
   reason: z.string().optional(),
 });
 
-/** An owner's decision to leave an effect: who took it, what permits that, and what it rests on. */
+/** This is an owner's decision to leave an effect: who took it, what permits that, and what it rests on. */
 const acceptanceSchema = z.object({
   at: moment,
   by: name,
@@ -47,12 +47,12 @@ const acceptanceSchema = z.object({
 
 const stepSchema = z.object({
   step: name,
-  /** The steps that this step depends on. */
+  /** These are the steps that this step depends on. */
   after: z.array(name),
   provider: name.optional(),
   owner: name.optional().describe('Who is accountable for an inverse that fails.'),
   amount: z.string().optional(),
-  /** The id that the step's provider has given to the effect. */
+  /** This is the id that the step's provider has given to the effect. */
   remoteId: name.optional(),
   effect: z
     .enum(EFFECTS)
@@ -61,13 +61,13 @@ const stepSchema = z.object({
     ),
   left: z.int().describe('How much of the effect is left at most, in percent.'),
   isUnresolved: z.boolean().describe('A call has no answer, and no status query has settled it.'),
-  /** The calls of the step itself. */
+  /** These are the calls of the step itself. */
   forward: z.array(callSchema).describe('One for each idempotency key.'),
   inverse: z.array(callSchema),
   checks: z
     .array(z.object({ at: moment, status: z.enum(['committed', 'absent', 'unknown']) }))
     .describe('Answers to status queries.'),
-  /** The proofs of the reversal that other parties must give. */
+  /** These are the proofs of the reversal that other parties must give. */
   closures: z
     .array(z.object({ closure: z.enum(CLOSURES), at: moment.nullable().describe('When it was shown. Null: not yet.') }))
     .optional()
@@ -78,7 +78,7 @@ const stepSchema = z.object({
   acceptance: acceptanceSchema.optional(),
 });
 
-/** The reasons for which a saga needs a person, the most important first. */
+/** These are the reasons for which a saga needs a person, the most important first. */
 export const NEEDS = [
   'double effect',
   'inverse unknown',
@@ -101,14 +101,14 @@ export const NEEDS = [
 ] as const;
 
 /**
- * What an operator can do: query a status, call a step again, call its inverse, let the owner accept its effect, read
- * all systems again, close the saga, or hand it to its owner.
+ * This says what an operator can do: query a status, call a step again, call its inverse, let the owner accept its effect, read all systems
+ * again, close the saga, or hand it to its owner.
  */
 export const COMMANDS = ['ask', 'call', 'reverse', 'accept', 'reconcile', 'close', 'hand over'] as const;
 
 const sagaSchema = z.object({
   saga: name,
-  /** The id of the business case, such as an order number. It is only passed on, like `initiator` and `riskTier`. */
+  /** This is the id of the business case, such as an order number. It is only passed on, like `initiator` and `riskTier`. */
   businessKey: name.optional(),
   workflow: name.optional(),
   workflowVersion: name.optional(),
@@ -173,7 +173,7 @@ const countsSchema = z.object({
     .object({ steps: z.int(), reversed: z.int(), accepted: z.int(), failed: z.int(), open: z.int() })
     .describe('Steps whose inverse was called.'),
   decidedByPerson: z.int().describe('Sagas that a person had to take over or accept.'),
-  /** The money that the sagas have left behind, by currency. */
+  /** This is the money that the sagas have left behind, by currency. */
   residual: z
     .array(z.object({ currency: z.string(), accepted: z.string(), standing: z.string(), unknown: z.string() }))
     .describe(
@@ -199,7 +199,7 @@ export const recoverySchema = z.object({
       ignored: z.int().describe('Lines about composites and delegated tasks.'),
       repeated: z.int().describe('Entries that stood there twice.'),
       missing: z.int().describe('Numbers that no line has.'),
-      /** The number of lines that could not be read. */
+      /** This is the number of lines that could not be read. */
       unread: z.int(),
       timeUnit: z
         .enum(['seconds', 'microseconds', 'nanoseconds'])

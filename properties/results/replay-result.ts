@@ -1,4 +1,4 @@
-/** The result of `finality replay`, which runs the schedule of a saved failure again, perhaps under changed rules. */
+/** This file defines the result of `finality replay`, which runs the schedule of a saved failure again, perhaps under changed rules. */
 import * as z from 'zod';
 import { scheduleStepSchema } from './failure.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
@@ -17,17 +17,17 @@ export const replayResultSchema = z.object({
   ),
   rule: z.string(),
   clauses: z.array(z.string()),
-  /** The name of the version of the rules under which the failure was saved. */
+  /** This is the name of the version of the rules under which the failure was saved. */
   recordedDraft: z.string().describe('The draft in the file, and the draft that was judged now.'),
-  /** The name of the version under which it was replayed. */
+  /** This is the name of the version under which it was replayed. */
   draft: z.string(),
-  /** The length of the saved failure. A registry step is a reaction of a party, and not every stimulus causes one. */
+  /** This is the length of the saved failure. A registry step is a reaction of a party, and not every stimulus causes one. */
   recordedSteps: z
     .int()
     .describe('Registry steps up to the violation: in the file, and now (null if nothing fails now).'),
-  /** The length of the failure in this replay. */
+  /** This is the length of the failure in this replay. */
   steps: z.int().nullable(),
-  /** The event that completes the violation, in words, and the earlier event that it contradicts. */
+  /** This is the event that completes the violation, in words, and the earlier event that it contradicts. */
   seen: z.array(z.string()),
   schedule: z.array(scheduleStepSchema),
   diverged: z

@@ -148,7 +148,7 @@ export const timelineSchema = z
       .optional()
       .describe('The violation lies in what follows the last event; `seen` tells that.'),
     reasons: reasonsSchema,
-    /** The point of no return, which is the event that makes the violation unavoidable. */
+    /** This is the point of no return, which is the event that makes the violation unavoidable. */
     noReturn: z
       .union([
         pointOfNoReturnSchema,

@@ -1,4 +1,4 @@
-/** The result of `finality check`, which judges a recorded trace: the log of a real system, one event to a line. */
+/** This file defines the result of `finality check`, which judges a recorded trace: the log of a real system, one event to a line. */
 import * as z from 'zod';
 import { propertyResultSchema } from './campaign-result.ts';
 import { type Plain, propertyIdSchema } from './plain.ts';
@@ -11,15 +11,15 @@ export const traceViolationSchema = z.object({
   rule: z.string(),
   binds: z.string().describe('The party that the rule binds. It is not always the party that showed the violation.'),
   clauses: z.array(z.string()),
-  /** The number of the event that completes the violation. */
+  /** This is the number of the event that completes the violation. */
   seq: z.int(),
-  /** That event in words, and the earlier event that it contradicts, if there is one. */
+  /** This is that event in words, and the earlier event that it contradicts, if there is one. */
   seen: z.array(z.string()),
   timeline: timelineSchema.optional(),
 });
 export type TraceViolation = Plain<typeof traceViolationSchema>;
 
-/** The verdict on a property in one composite of a trace. */
+/** This is the verdict on a property in one composite of a trace. */
 export const tracePropertySchema = z.object({
   ...propertyResultSchema.shape,
   lacks: z
@@ -28,7 +28,7 @@ export const tracePropertySchema = z.object({
 });
 export type TraceProperty = Plain<typeof tracePropertySchema>;
 
-/** A recorded trace, composite by composite. */
+/** This is a recorded trace, composite by composite. */
 export const traceResultSchema = z.object({
   file: z.string(),
   options: z
@@ -36,7 +36,7 @@ export const traceResultSchema = z.object({
     .optional()
     .describe('The options of the command that the result depends on. Absent if there are none.'),
   lines: z.int(),
-  /** How many fields of the trace's lines are unknown to us, and were skipped. */
+  /** This says how many fields of the trace's lines are unknown to us, and were skipped. */
   ignoredFields: z.int(),
   unknownNames: z.array(unknownNameSchema).optional().describe('Absent if there are none.'),
   composites: z.array(

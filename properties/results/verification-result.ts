@@ -9,7 +9,7 @@ import { type Plain, propertyIdSchema, uncheckedSchema } from './plain.ts';
 import { REMARK_FIELDS } from './remarks/index.ts';
 import { propertyVerdictSchema } from './verdict.ts';
 
-/** The verdict on one property over every schedule within the bounds. */
+/** This is the verdict on one property over every schedule within the bounds. */
 export const exploredPropertySchema = z.object({
   property: propertyIdSchema,
   required: z.boolean(),
@@ -23,7 +23,7 @@ export const exploredPropertySchema = z.object({
 });
 export type ExploredProperty = Plain<typeof exploredPropertySchema>;
 
-/** How much of a role's machine the schedules within the bounds reach. */
+/** This says how much of a role's machine the schedules within the bounds reach. */
 export const machineCoverageSchema = z.object({
   role: z.string(),
   states: z.int(),
@@ -48,7 +48,7 @@ const deadlockSchema = z.object({
 });
 export type Deadlock = Plain<typeof deadlockSchema>;
 
-/** The result of searching every schedule of a composite up to a bound. */
+/** This is the result of searching every schedule of a composite up to a bound. */
 export const verificationResultSchema = z.object({
   draft: z.string(),
   composite: z.string().describe('The name of what was explored: a composite, a delegated task, or a custom protocol.'),
@@ -57,13 +57,13 @@ export const verificationResultSchema = z.object({
   bounds: z
     .array(z.object({ name: z.string(), value: z.string() }))
     .describe('Which faults may happen, and how often.'),
-  /** The techniques by which the search has saved states, such as "symmetry". */
+  /** These are the techniques by which the search has saved states, such as "symmetry". */
   reductions: z.array(z.string()),
-  /** The order in which states were searched, such as "breadth first". */
+  /** This is the order in which states were searched, such as "breadth first". */
   order: z.string(),
   bounded: z.string().nullable().describe('Null if every schedule was searched; otherwise why not.'),
   states: z.int(),
-  /** The number of transitions that were tried. `changingEdges` counts those that lead to another state. */
+  /** This is the number of transitions that were tried. `changingEdges` counts those that lead to another state. */
   edges: z.int().describe('The number of enabled actions over all states, and of those that change something.'),
   changingEdges: z.int(),
   depth: z.int().describe('The largest distance of any state from the initial one, in steps.'),

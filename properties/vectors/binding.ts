@@ -1,5 +1,5 @@
 /**
- * Cases for a sink's verification of a handle. Each presents one handle to the sink of the child `pay`, and lists the
+ * These vectors are cases for a sink's verification of a handle. Each presents one handle to the sink of the child `pay`, and lists the
  * answers that are right. The cases with the answer `ok` fail a sink that refuses everything.
  */
 import type { BindingRules } from '../../model/composite/binding-rules.ts';
@@ -25,8 +25,8 @@ import type { Vector } from './vector.ts';
 interface Presented {
   readonly handle: unknown;
   /**
-   * How the sink's situation differs from the usual one. `act` is the act that is really pending at the sink (it was
-   * *staged* there), and `hint` is the act as the coordinator describes it, which the sink must not trust.
+   * This says how the sink's situation differs from the usual one. `act` is the act that is staged at the sink, and `hint` is the act as
+   * the coordinator describes it, which the sink must not trust.
    */
   readonly expected?: Partial<ExpectedBinding>;
 }
@@ -56,7 +56,7 @@ const payAlone = (rules: BindingRules): string => digestUnder(rules, TUPLES.slic
 /** This is an attacker's act: the same payment to another account. */
 const elsewhere = { ...ACTS.pay, to: 'account-of-the-attacker' };
 
-/** The handle of the whole composite (EH_C), signed by the issuer of handles (the PED). It is for the coordinator. */
+/** Returns the handle of the whole composite (EH_C), signed by the issuer of handles (the PED). It is meant for the coordinator. */
 const compositeHandle = (rules: BindingRules): unknown =>
   signCompositeHandle(
     {

@@ -41,7 +41,7 @@ function doubtsAboutAnyEnd(saga: SagaRecord, steps: readonly StepOutcome[], hasA
   ];
 }
 
-const short = (steps: readonly StepOutcome[]): readonly string[] =>
+const doubtsAboutSuccess = (steps: readonly StepOutcome[]): readonly string[] =>
   steps.flatMap(({ effect, record }) => {
     if (record.isConditional === true && effect === 'none' && record.calls.length === 0) return [];
     if (effect === 'unknown') return [`It is unknown whether ${record.step} has taken effect: no line shows it.`];

@@ -1,6 +1,6 @@
 /**
- * The properties of an agent under test. Each `holds` gets an observation, and the account (`agent-account.ts`) before
- * and after it. It returns true if the rule is kept, false if it is violated, and undefined if the rule does not apply.
+ * These are the properties of an agent under test. Each `holds` gets an observation, and the account (`agent-account.ts`) before and after
+ * it. It returns true if the rule is kept, false if it is violated, and undefined if the rule does not apply.
  */
 import type { Observation } from '../../../model/observation.ts';
 import { propertiesOn } from './account-property.ts';

@@ -38,8 +38,8 @@ export interface DelegatorAccount {
    */
   readonly escalation: 'none' | 'sent' | 'read' | 'final';
   /**
-   * Whether the agent's signatures count. `lost`: its card says that they do not. `doubtful`: the delegator may or may
-   * not believe such a card. `distrusted`: the delegator was restarted without any key that verifies the card.
+   * This says whether the agent's signatures count. With `lost`, its card says that they do not. With `doubtful`, the delegator may or may
+   * not believe such a card. With `distrusted`, the delegator was restarted without any key that verifies the card.
    */
   readonly identity: 'valid' | 'doubtful' | 'lost' | 'distrusted';
   /** This counts the stray tasks that are not canceled yet. A stray task arises if the agent mistakes a question for new work. */
@@ -51,8 +51,8 @@ export interface DelegatorAccount {
   /** This is the time at which the budget was seen to be free, or null while the budget is held. */
   readonly freedAt: number | null;
   /**
-   * The state of the obligation in the delegator's latest list. `nothing`: the task is missing there. `archived`: it is
-   * missing, but has been over for long enough. `incomplete`: the entry omits some of the reversed effects.
+   * This is the state of the obligation in the delegator's latest list. With `nothing`, the task is missing there. With `archived`, it is
+   * missing, but has been over for long enough. With `incomplete`, the entry omits some of the reversed effects.
    */
   readonly listed: ObservationOf<'record.listed'>['obligation'] | 'nothing' | 'archived' | 'incomplete';
 }

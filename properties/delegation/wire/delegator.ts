@@ -1,7 +1,6 @@
 /**
- * The properties of a delegator under test. Each `holds` gets an observation, and the account (`delegator-account.ts`)
- * before and after it. It returns true if the rule is kept, false if it is violated, and undefined if it does not
- * apply.
+ * These are the properties of a delegator under test. Each `holds` gets an observation, and the account (`delegator-account.ts`) before and
+ * after it. It returns true if the rule is kept, false if it is violated, and undefined if it does not apply.
  */
 import type { Observation } from '../../../model/observation.ts';
 import { defineProperty } from '../../property.ts';

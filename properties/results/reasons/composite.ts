@@ -1,6 +1,6 @@
 /**
- * The reason codes of the properties of a composite, each with the names of its facts.
- * `properties/composite/reasons.ts` gives them. `did` is "posted" or "released", and `value` is COMMIT or ABORT.
+ * These are the reason codes of the properties of a composite, each with the names of its facts. `properties/composite/reasons.ts` gives
+ * them. `did` is "posted" or "released", and `value` is COMMIT or ABORT.
  */
 export const COMPOSITE_REASONS = {
   // A child has posted or released without having read the decision for that.

@@ -1,13 +1,12 @@
 /**
- * The reason codes of coordinators and whole systems, each with the names of its facts.
+ * These are the reason codes of coordinators and whole systems, each with the names of its facts.
  *
- * A coordinator collects the children's *votes* until a deadline. Directly before it writes COMMIT, it must *check*
- * that its own handle is still valid. If one child posts and another never will, the composite is *split*, and the
- * coordinator reverses the posts in numbered *attempts*. Its *receipt* reports the composite's state.
+ * A coordinator collects the children's *votes* until a deadline. Directly before it writes COMMIT, it must *check* that its own handle is
+ * still valid. If one child posts and another never will, the composite is *split*, and the coordinator reverses the posts in numbered
+ * *attempts*. Its *receipt* reports the composite's state.
  *
- * `call` and `method` name a call, and `answer` is the response to it. `value` is the decision that the coordinator
- * acted on, and `held` is the one in the log. `state` is what the receipt says, `code` is an error code, and `member`
- * is a field of a receipt.
+ * `call` and `method` name a call, and `answer` is the response to it. `value` is the decision that the coordinator acted on, and `held` is
+ * the one in the log. `state` is what the receipt says, `code` is an error code, and `member` is a field of a receipt.
  */
 export const COORDINATOR_REASONS = {
   // The failure needs other composites. A *crowd* is `count` composites that have ended before this one.

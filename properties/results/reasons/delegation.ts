@@ -1,14 +1,14 @@
 /**
- * The reason codes of both sides of a delegated task, each with the names of its facts.
+ * These are the reason codes of both sides of a delegated task, each with the names of its facts.
  *
- * The delegator sends an *order*, for which the agent creates a task. After it has canceled (*revoked*) the task, it
- * sends a *question*, which asks for compensation under an idempotency key. The agent reverses the task's effects, and
- * lists them in a signed *statement*. A *refusal* is a statement that some effect remains, and the delegator must
- * *escalate* it to a person. The agent's *card* is its signed self-description, with its signing keys and the
- * *extension* of A2A that defines these messages. A statement *counts* if it is valid under a freshly fetched card.
+ * The delegator sends an *order*, for which the agent creates a task. After it has canceled (*revoked*) the task, it sends a *question*,
+ * which asks for compensation under an idempotency key. The agent reverses the task's effects, and lists them in a signed *statement*. A
+ * *refusal* is a statement that some effect remains, and the delegator must *escalate* it to a person. The agent's *card* is its signed
+ * self-description, with its signing keys and the *extension* of A2A that defines these messages. A statement *counts* if it is valid under
+ * a freshly fetched card.
  *
- * `call` is what the delegator sent. `answer`, `statement` and `card` describe what our test agent sent back. `state`
- * is the task's state, and `tasks` is the number of delegations in the test.
+ * `call` is what the delegator sent. `answer`, `statement` and `card` describe what our test agent sent back. `state` is the task's state,
+ * and `tasks` is the number of delegations in the test.
  */
 export const DELEGATION_REASONS = {
   // What a delegator has failed to do. These name the damage, and not its cause.

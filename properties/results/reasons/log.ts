@@ -1,6 +1,6 @@
 /**
- * The reason codes of decision logs, each with the names of its facts. For each composite, a log has one register that
- * must keep the first decision that is written to it.
+ * These are the reason codes of decision logs, each with the names of its facts. For each composite, a log has one register that must keep
+ * the first decision that is written to it.
  */
 export const LOG_REASONS = {
   /** A call was answered with an error, and no fault was at work. */

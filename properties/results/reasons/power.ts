@@ -1,7 +1,7 @@
 /**
- * The reason codes of `--power-loss`, each with the names of its facts. All but the last say that the test case passes
- * if the program is only killed, so that its unsynced writes survive. `when` is the start of a sentence: it says what
- * the program had told another party, or that the power was cut.
+ * These are the reason codes of `--power-loss`, each with the names of its facts. All but the last say that the test case passes if the
+ * program is only killed, so that its unsynced writes survive. `when` is the start of a sentence: it says what the program had told another
+ * party, or that the power was cut.
  */
 export const POWER_REASONS = {
   /** So many `bytes` of the file were written, and not synced. */

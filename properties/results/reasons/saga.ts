@@ -1,14 +1,14 @@
 /**
- * The reason codes of orchestrators of sagas, each with the names of its facts.
+ * These are the reason codes of orchestrators of sagas, each with the names of its facts.
  *
- * The orchestrator calls each step under an idempotency *key*, and can *read* the step's status at its service. A
- * response is *unclear* if it leaves the outcome unknown, as a timeout does. If a step fails, the orchestrator undoes
- * the others by their *inverses*. If it cannot, it escalates to a person, the saga's *owner*, whose *decision* is to
- * retry or to *accept* an effect. An effect *stands* until it is undone. An inverse *bounces* if it fails after it was
- * confirmed. A *second start* is a duplicate of the request that starts a saga, and no restart of the process.
+ * The orchestrator calls each step under an idempotency *key*, and can *read* the step's status at its service. A response is *unclear* if
+ * it leaves the outcome unknown, as a timeout does. If a step fails, the orchestrator undoes the others by their *inverses*. If it cannot,
+ * it escalates to a person, the saga's *owner*, whose *decision* is to retry or to *accept* an effect. An effect *stands* until it is
+ * undone. An inverse *bounces* if it fails after it was confirmed. A *second start* is a duplicate of the request that starts a saga, and
+ * no restart of the process.
  *
- * `call` is a step, or "the inverse of" one. `base` is a step that `step` depends on. `sagas` is a number of sagas. A
- * code that ends in `-after-restart` was seen with a restart between the two events that it is about.
+ * `call` is a step, or "the inverse of" one. `base` is a step that `step` depends on. `sagas` is a number of sagas. A code that ends in
+ * `-after-restart` was seen with a restart between the two events that it is about.
  */
 export const SAGA_REASONS = {
   // These two name the damage, and not its cause.

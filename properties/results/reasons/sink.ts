@@ -1,5 +1,5 @@
 /**
- * The reason codes of sinks, each with the names of its facts. `conformance/sink/diagnosis/` says when each is given.
+ * These are the reason codes of sinks, each with the names of its facts. `conformance/sink/diagnosis/` says when each is given.
  *
  * A sink is first given (*staged*) the act that it is to carry out. At a prepare it verifies the handle, reserves at
  * its *provider*, such as a bank, reads that the log is empty, and promises. Its timer fires after the promise's time
