@@ -1,10 +1,10 @@
 /**
- * The interface between a simulated model and the code that records, shrinks, replays and saves its runs (`run/`).
- * That code works for any `System`, and `systems/` has the built-in ones.
+ * This file is the interface between a simulated model and the code that records, shrinks, replays and saves its runs (`run/`). That code
+ * works for any `System`, and `systems/` has the built-in ones.
  *
- * A `System` is one *draft*, which is one version of a model's rules. Given an *act* (the transaction to simulate) and
- * a *scenario* (the faults that may happen), it makes a `Simulation`. A simulation has no randomness of its own, and
- * asks `Choices` wherever something may go wrong. So the same choices always give the same run.
+ * A `System` is one *draft*, which is one version of a model's rules. Given an *act* (the transaction to simulate) and a *scenario* (the
+ * faults that may happen), it makes a `Simulation`. A simulation has no randomness of its own, and asks `Choices` wherever something may go
+ * wrong. So the same choices always give the same run.
  */
 
 import type { Tables } from '../model/composite/changed-transitions.ts';
@@ -23,6 +23,7 @@ import type { PartyState } from './run/timeline/party-states.ts';
 export interface RunOutcome {
   /** The properties that the run has violated. `Simulation.violatedAt` says at which observations. */
   readonly violated: PropertySet;
+  /** The number of events that the parties have handled. */
   readonly events: number;
   /** Whether the run has ended because nothing was left to happen, and not at a limit. */
   readonly quiet: boolean;
@@ -41,16 +42,17 @@ export interface CampaignFault {
 }
 
 /**
- * A user who names a single scenario asks for its faults, unless the act gives them no occasion (`canStrike`). The
- * default list of scenarios must suit all acts and any number of runs, so its faults are optional.
+ * A user who names a single scenario asks for its faults, unless the act gives them no occasion (`canHappen`). The default list of scenarios
+ * must suit all acts and any number of runs, so its faults are optional. `weightIn` gives the fault's weight in a scenario, which is 0 if the
+ * scenario lacks the fault.
  */
 export function faultUse<Scenario>(
   scenarios: readonly Scenario[],
   weightIn: (scenario: Scenario) => number,
-  canStrike = true,
+  canHappen = true,
 ): CampaignFault['use'] {
   if (!scenarios.some((each) => weightIn(each) > 0)) return 'off';
-  return scenarios.length === 1 && canStrike ? 'required' : 'optional';
+  return scenarios.length === 1 && canHappen ? 'required' : 'optional';
 }
 
 /** One act in one scenario, ready to run as often as asked. A run is a function of the choices. */
@@ -59,7 +61,9 @@ export interface Simulation {
   readonly sites: readonly string[];
   /** For each property, the index of the observation that completed its first violation in the last run, or -1. */
   readonly violatedAt: ArrayLike<number>;
+  /** Each run adds its statistics to these counters. */
   counters: Counters;
+  /** If a recorder is set, it keeps the observations of the next run. */
   recorder: Recorder | undefined;
   /**
    * A *stimulus* is the event that starts a step, such as a message that arrives. The narrator is told each one in
@@ -87,6 +91,7 @@ export type SentDraft =
 export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
   /** The name of the draft. */
   readonly name: string;
+  /** The data from which a worker thread builds this system again. */
   readonly sent: SentDraft;
   /** The draft to pass to `finality replay`, or null if the failure file is enough to find the draft. */
   readonly replayedUnder: string | null;
@@ -97,9 +102,10 @@ export interface System<Act = unknown, Scenario extends AnyScenario = AnyScenari
    * draft has changed, and not the simulator.
    */
   readonly ownsStimuli?: true;
+  /** The names that reports show for the parties, if the model has names of its own. */
   readonly names?: PartyNames | undefined;
   readonly properties: readonly Property[];
-  /** How its properties are judged in a recorded trace. */
+  /** The settings with which the monitors check a recorded trace, such as the draft's switches. */
   readonly judgement: Judgement;
   /** Whether a violation counts against the draft. */
   isRequired(property: Property): boolean;

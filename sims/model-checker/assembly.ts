@@ -16,6 +16,7 @@ import type { Observer } from './observer.ts';
 export type MachineRole = 'head' | 'leg' | 'child' | 'log' | 'operator';
 
 export interface Assembly {
+  /** Each role is given as an XState machine, or as its finished table of transitions. */
   readonly head: RoleSource;
   readonly leg: RoleSource;
   readonly child: RoleSource;
@@ -110,18 +111,20 @@ export interface Sending {
 }
 
 /**
- * A child *rests* directly after any order, wherever a usual course that follows changes what the head sees of the child, and at the
- * end of such a course. Otherwise the child is *busy*.
+ * This bound limits how many children may be in the middle of some work at once. A child *rests* directly after any order, wherever a
+ * fault-free execution (one of the `usualCourses`) then changes what the head sees of the child, and at the end of that execution. Otherwise
+ * the child is *busy*.
  */
 export interface BusyChildrenBound {
   /** No state is expanded in which more children are busy. */
   readonly most: number;
-  /** Each course gives every action a delay, by its name. The course always takes the action that is due first. */
+  /** Each function describes one fault-free execution. It gives every action a delay, by the action's name, and the earliest action is taken. */
   readonly usualCourses: readonly ((action: string) => number)[];
 }
 
 /** The properties of a child that never change. Children of the same kind are interchangeable. */
 export interface ChildKind {
+  /** The child is `preparing` (required, and able to prepare), `unprepared` (required, but post-only) or `optional`. */
   readonly group: Group;
   /** The result of verifying the child's handle. */
   readonly verification: Verification;
@@ -231,7 +234,7 @@ export const isEdited = ({ edited }: Pick<Assembly, 'edited'>, role: MachineRole
 export const crashesAnywhere = (assembly: Pick<Assembly, 'edited'>): boolean =>
   isEdited(assembly, 'head') || isEdited(assembly, 'leg');
 
-/** The members of an assembly that has one head and no log. */
+/** Returns the fields of an assembly that has one head and no log. The log is then an empty machine. */
 export const withoutLog = (): Pick<
   Assembly,
   'heads' | 'log' | 'logAccess' | 'eventsAtLog' | 'timeoutReply' | 'outcomes'

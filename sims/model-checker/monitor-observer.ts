@@ -25,16 +25,18 @@ interface SystemObservations extends Pick<Observer, 'prologue' | 'fired'> {
 }
 
 /**
- * `alphabet` numbers the observations of the system, which it calls letters. Its `judge` is all monitors joined into one.
- * After a step, the judge's `whole` is the new global memory, and its `child` is the new local memory.
+ * `alphabet` gives each observation of the system an integer id, and has the joint monitor, which steps all monitors at once. A step of the
+ * joint monitor returns nothing: it leaves the next global state, the next local state and the verdicts (`effect`) in its fields. Those two
+ * states are what an `Observer` calls the global and the local memory.
  */
 export function monitorObserver(alphabet: Alphabet, { prologue, end, roleOf, fired }: SystemObservations): Observer {
-  const { judge, letters } = alphabet;
+  const jointMonitor = alphabet.judge;
+  const observationIds = alphabet.letters;
 
   const step = (globalMemory: number, localMemory: number, id: ObservationId): MonitorResult => {
-    judge.step(globalMemory, localMemory, id, letters.all[id] as Letter);
-    const { exercised, violated, unjudged } = judge.effect.sets;
-    return { globalMemory: judge.whole, localMemory: judge.child, exercised, violated, unjudged };
+    jointMonitor.step(globalMemory, localMemory, id, observationIds.all[id] as Letter);
+    const { exercised, violated, unjudged } = jointMonitor.effect.sets;
+    return { globalMemory: jointMonitor.whole, localMemory: jointMonitor.child, exercised, violated, unjudged };
   };
 
   /** The model checker has no clock, so the position of an observation is also its time. */
@@ -58,11 +60,12 @@ export function monitorObserver(alphabet: Alphabet, { prologue, end, roleOf, fir
   };
 
   return {
-    properties: judge.monitors.map(({ property }) => property.id),
+    properties: jointMonitor.monitors.map(({ property }) => property.id),
+    // The memory 0 is the state of the monitors before any observation.
     initialMemory: step(0, 0, prologue).globalMemory,
     prologue,
     step,
-    memories: judge,
+    memories: jointMonitor,
     emitted,
     forGroup: (id) => id,
     asForeignWrite: (id) => id,

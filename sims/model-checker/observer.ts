@@ -62,7 +62,9 @@ export interface MonitorResult {
 
 /** Looks at the single monitors within a joint memory. Each result has one bit for each monitor. */
 export interface MonitorMemories {
+  /** Returns the monitors whose states differ in two memories. `isLocal` says that both are memories of a child. */
   differingIn(memory: number, other: number, isLocal: boolean): number;
+  /** Returns the monitors that have not found a violation yet. */
   unviolatedIn(globalMemory: number): number;
 }
 
@@ -86,13 +88,14 @@ export interface Observer {
   emitted(source: ObservationSource, head: number, body: ObservationBody, isAboutChild: boolean): ObservationId;
   /** Returns the id of the same observation about a child of this group. */
   forGroup(id: ObservationId, group: Group): ObservationId;
-  /** Returns the id under which a composite observes this write of the other composite to their shared register. */
+  /** Two composites may wrongly share one register of the log. This returns the id under which one observes this write of the other. */
   asForeignWrite(id: ObservationId): ObservationId;
   /**
    * Returns what is observed when a message reaches a child as this event. The first id is that of a received decision,
    * and is `NOT_OBSERVED` for any other message.
    */
   delivered(childEvent: number): readonly ObservationId[];
+  /** The next five methods return the id of an observation that the engine makes itself. `timer` is an index in `Assembly.timers`. */
   fired(party: Party, timer: number): ObservationId;
   crashed(party: Party): ObservationId;
   restarted(party: Party): ObservationId;

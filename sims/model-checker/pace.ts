@@ -1,6 +1,7 @@
 /**
- * A long pass over a graph must pause now and then, so that the command can react to Ctrl-C. Unlike work in `Slices`, such
- * a pass has no partial result. `Pace` offers loops that pause, and `unlessDropped` runs a pass as `Slices`.
+ * A long pass over a graph must pause now and then, so that the command can react to Ctrl-C. Unlike work in `Slices` (a generator that reports
+ * progress, and stops early if it is sent `true`), such a pass has no partial result. `Pace` offers loops that pause, and `unlessDropped` runs
+ * a pass as `Slices`.
  */
 import type { Progress, Slices } from './slices.ts';
 

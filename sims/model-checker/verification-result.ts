@@ -44,7 +44,7 @@ export function verdictOf(id: string, { violated, exercised, ended }: SearchResu
   return exercised.includes(id) ? 'held' : 'not exercised';
 }
 
-/** Returns the members of a report that describe the search itself. */
+/** Returns the fields of a report that describe the search itself. */
 export function searchFigures(
   searched: SearchResult,
   options: Limits & Reductions & Pick<SearchOptions, 'order' | 'skipsSpentFaults'>,
@@ -83,6 +83,7 @@ export function boundedBecause(
 export const whyClosureIsNotJudged = ({ verdict }: Closure): string | null =>
   verdict === 'not judged' ? 'the graph of all ways has too many states to be judged' : null;
 
+/** Turns the counterexample of a liveness check, if it has one, into a failure for the report. */
 export const failuresOfClosure = (
   system: NamedDraft & CheckedSystem,
   property: Property,
@@ -92,7 +93,7 @@ export const failuresOfClosure = (
     failureOf(system, closure.searchable, property, path, withNames(afterwards, system.names)),
   );
 
-/** Returns the failures in the three forms that a verification or a proof has them in. */
+/** Splits failures into their summaries for the report, their files for `finality replay`, and their traces. */
 export const formsOf = (failures: readonly ReportedFailure[]) => ({
   summaries: failures.map(({ summary }) => summary),
   files: failures.map(({ file }) => file),

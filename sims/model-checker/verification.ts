@@ -45,19 +45,20 @@ export interface Verifiable {
   readonly safety: readonly Property[];
   /** Each of these is checked in a graph of its own, because one that never closes would hide the others. */
   readonly liveness: readonly Property[];
-  /** The settings in which liveness is checked, the same in words, and the limit for each graph. */
+  /** Liveness is checked in each of the `settings`. `where` describes those settings for the report, and `mostStates` limits each graph. */
   readonly closure: { readonly settings: readonly Searchable[]; readonly where: string; readonly mostStates: number };
   readonly fairness?: Fairness;
-  /** A safety property that must also close when the other side falls silent, so that only the child's timers fire. */
+  /** This safety property is also checked for liveness in these settings, with the other side silent, so that only the child's timers fire. */
   readonly closesByTimers?: { readonly property: Property; readonly settings: readonly Searchable[] };
   /** Says why a property need not be exercised, or returns null if it must be. */
   readonly excuse: (property: Property) => string | null;
-  /** What is verified instead, if the main search finds no violation in so many states and has not ended. */
+  /** If the main search reaches `afterStates` states without a violation, this smaller model is verified instead. */
   readonly instead?: { readonly afterStates: number; readonly verifiable: Verifiable } | undefined;
-  /** What the bounds leave untested. */
+  /** These notes for the report say what the bounds leave untested. */
   readonly remarks?: readonly Remark[];
 }
 
+/** Yields the progress of its searches. A caller that sends `true` back interrupts the work, and gets what is known so far. */
 export function* verifyingAssembly(
   verifiable: Verifiable,
   limits: Limits & Partial<Reductions & Pick<SearchOptions, 'symmetry' | 'skipsSpentFaults'>>,

@@ -64,7 +64,7 @@ export function* attempting(
     for (const [index, problem] of problems.entries())
       for (let open = restricted(problem, isOpen); propertyIdsOf(open).length > 0; open = restricted(problem, isOpen)) {
         const moves = new Moves(open);
-        const outcome: Outcome = isInterrupted ? 'interrupted' : yield* counting(name, solving(moves, maxViews));
+        const outcome: Solution = isInterrupted ? 'interrupted' : yield* counting(name, solving(moves, maxViews));
         if (outcome instanceof Fixpoint) {
           attempt.viewCounts.set(name, (attempt.viewCounts.get(name) ?? 0) + outcome.views.length);
           attempt.tables.push(moves.states.machines);
@@ -85,6 +85,7 @@ export function* attempting(
   return attempt;
 }
 
+/** Returns the problem with only the properties that pass `isKept`. */
 function restricted(problem: Problem, isKept: (property: { readonly id: string }) => boolean): Problem {
   const { monitors, claims, exclusions = [], goal, ...model } = problem;
   return {
@@ -96,10 +97,13 @@ function restricted(problem: Problem, isKept: (property: { readonly id: string }
   };
 }
 
-type Outcome = Fixpoint | Obstacle | 'interrupted';
+type Solution = Fixpoint | Obstacle | 'interrupted';
 
-/** Solves one problem. It returns an invariant only after the checker has confirmed it. */
-function* solving(moves: Moves, maxViews: number): Slices<Outcome, number> {
+/**
+ * Solves one problem. It returns an invariant (`Fixpoint`) only after the checker has confirmed it. An `Obstacle` says which properties have
+ * failed, why, and in which view. The generator yields a count of views.
+ */
+function* solving(moves: Moves, maxViews: number): Slices<Solution, number> {
   const ids = propertyIdsOf(moves.problem);
   const { exclusions = [], goal } = moves.problem;
   if ((yield 0) === true) return 'interrupted';
@@ -128,6 +132,7 @@ function viewWhereArising(situation: Situation, moves: Moves, { viewsByGlobalSta
   return viewsByGlobalState.map((views) => viewInSituation(moves, views, situation)).find((view) => view !== undefined);
 }
 
+/** Returns the ids of the properties whose proof is not vacuous. An exclusion is exercised if its situation `occasion` may arise. */
 function exercisedIn(moves: Moves, fixpoint: Fixpoint): readonly string[] {
   const { monitors, claims, exclusions = [], goal } = moves.problem;
   const isExercised = (claim: Claim): boolean =>

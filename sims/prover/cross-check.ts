@@ -23,7 +23,7 @@ export type CrossCheck = (runs: number) => Slices<CrossChecked>;
 type CrossCheckPlan<Act, Scenario extends AnyScenario> = Omit<CampaignPlan<Act, Scenario>, 'seed'> &
   Pick<SamplePart<Act, Scenario>, 'unclaimed'>;
 
-/** With `traced`, the draft that a trace names, each failure also gets a trace. */
+/** Returns the cross-check of a system, whose runs have a fixed seed. If `traced` is given, each failure also gets a trace that names this draft. */
 export function crossCheckOf<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   plans: readonly CrossCheckPlan<Act, Scenario>[],

@@ -34,6 +34,7 @@ export interface Problem {
 
 /** A child matches if it is in one of the groups, and if its state or its leg's state has one of the tags. */
 export interface ChildPattern {
+  /** A child's group is `preparing` (required, and able to prepare), `unprepared` (required, but post-only) or `optional`. */
   readonly groups: readonly Group[];
   readonly tags: readonly string[];
   /** The child must have none of the tags instead. */

@@ -21,7 +21,7 @@ export interface BoundedSearch {
   readonly fairness?: Fairness;
 }
 
-/** The limit of one search for a counterexample. */
+/** One search for a counterexample stops at so many states. */
 export const REFUTATION_STATES = { safety: 60_000, liveness: 20_000 } as const;
 
 /**

@@ -42,6 +42,7 @@ export function divergenceOf(space: StateSpace, { steps }: Path, nameOf: Searcha
   return null;
 }
 
+/** `expected` has the result of `contentOf` for each expected observation. */
 function commonPrefixLength(actual: readonly Observation[], expected: readonly string[]): number {
   const firstDifference = expected.findIndex(
     (content, index) => actual[index] === undefined || contentOf(actual[index]) !== content,

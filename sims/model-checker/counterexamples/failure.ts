@@ -27,7 +27,10 @@ export interface ReportedFailure {
   readonly trace?: FoundTrace;
 }
 
-/** `afterwards` says what follows an endless path. Without it, the property explains the violation from the trace. */
+/**
+ * Makes the summary, the file and the trace for a path that violates the property. For a liveness property, `afterwards` says what happens
+ * after the path's last step, such as a loop that never ends. Without it, the violation is explained from the trace.
+ */
 export function failureOf(
   system: NamedDraft & CheckedSystem,
   searchable: Searchable,
@@ -39,6 +42,7 @@ export function failureOf(
   return { ...describePath(system, file.id, property, path, afterwards), file };
 }
 
+/** Makes the summary and the trace of a failure whose `id` is known. `afterwards` is the same as for `failureOf`. */
 export function describePath(
   system: NamedDraft & CheckedSystem,
   id: string,
@@ -56,18 +60,24 @@ export function describePath(
       clauses: property.clauses,
       draft: system.name,
       scenario: 'every schedule within the bounds',
+      // `seen` has the sentences that name the violating observation, and the earlier one that it conflicts with.
       seen: afterwards === undefined ? seenIn(property, trace) : [afterwards],
       schedule: scheduleWithOutcomes(trace),
       steps: path.length,
       replay: replayCommand(id, system),
+      // Only a failure of a campaign has the index of a run.
       run: null,
+      // `goesOn` tells the report that the run continues after the last event that is shown.
       ...(timeline !== undefined && { timeline: { ...timeline, ...(afterwards !== undefined && { goesOn: true }) } }),
     },
     trace: { id, lines: traceLines(system, trace) },
   };
 }
 
-/** A failure file never loads a user's file by itself, so the command names that file. */
+/**
+ * Returns the command that replays a failure. A failure file never loads a user's draft file by itself, so the command names that file. A
+ * draft comes from a file if it has `written`, which holds the file's edits, or a string in `replayedUnder`.
+ */
 export function replayCommand(id: string, draft: NamedDraft & { readonly replayedUnder?: string | null }): string {
   const isFromFile = draft.written !== undefined || typeof draft.replayedUnder === 'string';
   return `finality replay ${id}${isFromFile ? ` --draft ${draftWord(draft.name)}` : ''}`;

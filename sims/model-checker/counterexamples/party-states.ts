@@ -31,6 +31,7 @@ function partyStatesIn({ space, nameOf }: PathStates, state: StateVector, compos
       table: machines.head,
       state: head.state,
     }));
+  // Two composites that wrongly share one register of the log keep it in the state of the first.
   const register = global.composites[sharedRegister === true ? 0 : composite];
   const log = { party: 'log', table: machines.log, state: register?.log ?? 0 };
   const operator =

@@ -1,4 +1,7 @@
-/** A path is a sequence of steps from the initial state, in the form that reports need: with names, and with its trace. */
+/**
+ * A path is a sequence of steps from the initial state, in the form that reports need: with names, and with its trace. The search knows an
+ * observation only by an id, and `pathOfSteps` has the observer turn those ids into full observations.
+ */
 import type { Observation } from '../../../model/observation.ts';
 import { registrySteps } from '../../../properties/registry-steps.ts';
 import type { Searchable } from '../assembly.ts';
@@ -37,6 +40,7 @@ export function pathOfSteps(
   violationIndex?: number,
 ): Path {
   const { observer } = space.assembly;
+  // An assembly without monitors makes no observations, so its trace is empty.
   if (observer === undefined) {
     const steps = successors.map(({ name, child }) => ({ name, child, observations: [] }));
     return { steps, trace: [], lastIndex: -1, length: 0 };

@@ -92,6 +92,7 @@ function violationIndexes(
   });
 }
 
+/** Returns the number of registry steps that these observations count as. `isEndOfTrace` says that no observation follows them. */
 function lengthOf(
   observer: Observer | undefined,
   observations: readonly StepObservation[],

@@ -1,4 +1,7 @@
-/** Seeded runs go with a search or a proof. This file reports a violation that only such a run has found, in the form of a search's counterexample. */
+/**
+ * `finality verify` and `finality prove` cross-check their results with seeded runs of the simulator. This file reports a violation that only
+ * such a run has found, in the form of a search's counterexample: a summary, a failure file and a trace.
+ */
 
 import { replayableFailure } from '../../run/failures/replayable-failure.ts';
 import { type NamedDraft, traceLines } from '../../run/observations/trace-lines.ts';
@@ -7,7 +10,7 @@ import type { Counterexample } from '../../run/shrinking/shrink.ts';
 import type { AnyScenario, System } from '../../system.ts';
 import type { ReportedFailure } from './failure.ts';
 
-/** `draft` is what the first line of the trace names. Without it, the failure gets no trace. */
+/** `draft` is named in the first line of the trace, which ends at the violation. Without a draft, the failure gets no trace. */
 export function sampledFailure<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   counterexample: Counterexample<Act, Scenario>,

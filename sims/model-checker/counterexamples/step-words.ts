@@ -1,6 +1,7 @@
 /**
- * This file describes one step for people. A step is described by what its observations show a party doing. If it has no
- * observations, or begins with a fault, it is described by the name of its action.
+ * This file describes one step for people. A step is described by what its observations show a party doing. If it has no observations, or
+ * begins with a fault, it is described by the name of its action. The role `engine` marks an observation that the model checker makes itself,
+ * such as that of a fault.
  */
 import { isAddedMessage, type Observation } from '../../../model/observation.ts';
 import type { NextStep } from '../../../properties/results/exploration.ts';
@@ -37,6 +38,8 @@ export function stepWords(naming: Naming, step: Successor, traceSoFar?: readonly
 
 /** Returns the description that a failure file stores. A replay compares it, so unlike `stepWords` it must never change. */
 export function storedWordsOf(step: PathStep, nameOf: Naming['nameOf']): string {
+  // Only the observations that matter to a reader are kept, and all of those belong to one party. Messages that a draft file adds are left
+  // out.
   const reported = toldOf(step.observations.filter((observation) => !isAddedMessage(observation)));
   const [first] = reported;
   if (first === undefined || first.role === 'engine') return stepName(step, nameOf);
@@ -46,7 +49,7 @@ export function storedWordsOf(step: PathStep, nameOf: Naming['nameOf']): string 
 export const storedStepWords = (naming: Naming, step: Successor): string =>
   storedWordsOf({ name: step.name, child: step.child, observations: observationsOf(naming, step) }, naming.nameOf);
 
-/** Returns the sentence of `stepWords` in parts, for the explorer's page: the party, its first phrase, and the other phrases. */
+/** Returns the sentence of `stepWords` in parts, for the explorer's page: the party, its first phrase (`lead`), and the other phrases (`follows`). */
 export function stepParts(
   naming: Naming,
   step: Successor,

@@ -14,7 +14,7 @@ import { traceWithCauses } from './causes.ts';
 import { partyStatesAlong } from './party-states.ts';
 import type { Path, PathStates } from './path.ts';
 
-/** What a timeline needs to know of a system: its properties, how a trace is checked for them, and its parties' names. */
+/** A timeline needs a system's properties, the settings of its monitors (`judgement`), and the names that its parties have in reports. */
 export interface CheckedSystem {
   readonly properties: readonly Property[];
   readonly judgement: Judgement;

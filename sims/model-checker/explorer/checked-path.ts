@@ -14,7 +14,10 @@ export interface CheckedPath {
   readonly violations: readonly { readonly property: PropertyId; readonly traceIndex: number }[];
 }
 
-/** `recorded` is a property whose violation counts even if the draft does not claim it. */
+/**
+ * Runs fresh monitors, one set for each composite, over the trace of these steps. `recorded` is the id of a property whose violation counts
+ * even if the draft does not claim it. A replay passes the property that its failure file was saved for.
+ */
 export function checkPath(
   { context, system }: Explorable,
   steps: readonly Successor[],

@@ -16,6 +16,7 @@ export interface Choice {
 
 export class StepChoices {
   readonly successors: Successors;
+  /** The context has the state space, and the names of its children. */
   private readonly context: Naming;
 
   constructor(context: Naming) {

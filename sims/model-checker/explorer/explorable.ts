@@ -8,7 +8,7 @@ import { FAIR, type Fairness } from '../liveness/fairness.ts';
 import type { ExplorationContext } from '../no-return/context.ts';
 import { StateSpace } from '../successors/state-space.ts';
 
-/** The members of a `System` that the explorer reads. */
+/** The explorer reads these fields of a `System`. */
 interface ExploredSystem extends CheckedSystem {
   /** The name of the draft. */
   readonly name: string;
@@ -25,11 +25,14 @@ export interface Explorable {
   /** The act and the allowed faults. A failure file stores them, so that a replay can build the same state space. */
   readonly setting: object;
   readonly context: ExplorationContext;
-  /** Where and under which assumptions a search has checked that no run violates this property by never ending. */
+  /** Returns the model and the assumptions of fairness with which a replay checks that no run violates this property by never ending. */
   closureOf(property: Property): { readonly searchable: Searchable; readonly fairness: Fairness };
 }
 
-/** For a model that claims all its properties, and whose faults all have a budget. `monitors` are those that a step can violate. */
+/**
+ * Builds the explorable of a model that claims all its properties, and whose faults all have a budget. `monitors` are the safety properties,
+ * which a single step can violate. By default, liveness is checked under all assumptions of fairness (`FAIR`).
+ */
 export function explorableOf(
   system: ExploredSystem,
   subject: string,
@@ -38,6 +41,7 @@ export function explorableOf(
   fairnessOf: (property: Property) => Fairness = () => FAIR,
 ): Explorable {
   const { setting, nameOf } = searchable;
+  // The reduction `deadMessages` drops the messages to which no machine can react any more.
   const space = new StateSpace(searchable.assembly(monitors), { deadMessages: true });
   const context = { space, nameOf, required: propertySet([...monitors.keys()]), isUnbudgetedFault: () => false };
   return { system, subject, setting, context, closureOf: (each) => ({ searchable, fairness: fairnessOf(each) }) };

@@ -1,7 +1,9 @@
 /**
- * This file computes one page of `finality explore`. Given the steps that the user has chosen, the page shows their timeline,
- * what they violate, what each party is waiting for, and the possible next steps. For the current state and for each next
- * step, it says whether a good end can still be reached.
+ * This file computes one page of `finality explore`. Given the steps that the user has chosen, the page shows their timeline, what they
+ * violate, what each party is waiting for, and the possible next steps. For the current state and for each next step, it says whether a good
+ * end can still be reached.
+ *
+ * The answer is `ahead` if one can, `lost` if none can, and `unknown` if the search has used up its budget.
  */
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { Message } from '../../../model/outputs.ts';
@@ -62,6 +64,7 @@ export class Explorer {
         follows: named(follows),
         accessesLog,
         isDelivery: step.delivers !== NO_MESSAGE_TYPES,
+        // The page marks the steps that are faults.
         isMishap: isAnyFault(context, step),
         violates: propertyIdsIn(context, step.violated & ~violated),
         goodEnd: hasFailed ? 'lost' : goodEndOf(goodEnds.isReachableAfter(step)),
@@ -78,6 +81,7 @@ export class Explorer {
       hasEnded: steps.length > 0 && context.space.isClosed(state),
       isLogDown: context.space.globalStateIn(state).logDown,
       next: choices.after(steps).map(({ step }) => describe(step)),
+      // This lists what has still to reach each party.
       underway: pendingIn(context, state, steps).map(({ party, what }) => ({
         party: named(party),
         what: what.map(named),
@@ -94,6 +98,7 @@ export class Explorer {
     const [first] = violations;
     const property = system.properties.find(({ id }) => id === first?.property);
     const upToViolation = first === undefined ? [] : trace.slice(0, first.traceIndex + 1);
+    // The witnesses are the observation that completes the violation, and the earlier one that it conflicts with, if there is one.
     const witnesses = halvesOf(property, upToViolation).map((observation) => trace.indexOf(observation));
     const timeline = withMessageNames(pathTimeline(path, states, system), path);
     const searches = { context, successors: this.choices.successors, goodEnds: this.goodEnds };
@@ -106,6 +111,7 @@ export class Explorer {
   }
 }
 
+/** Adds to each step the state before it, and the index of its first observation in the trace. */
 function asMatchedSteps({ space }: ExplorationContext, steps: readonly Successor[]): readonly MatchedStep[] {
   // Index 0 of the trace is the prologue.
   let traceIndex = 1;

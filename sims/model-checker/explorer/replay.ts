@@ -37,50 +37,51 @@ export interface RetakenSteps {
 }
 
 /**
- * Returns each way to take the saved steps. Two outcomes of a step may show the same, as a write without a reply does whether it
- * has taken effect or not. So all of them are followed, and those that fit the later steps best remain.
+ * Returns each path that takes the saved steps. Two outcomes of a step may show the same, as a write without a reply does whether it has taken
+ * effect or not. So all outcomes are followed, and those that fit the later steps best remain. A saved step has the name of its action in
+ * `step`, and the description of what was observed in `shows`.
  */
-function waysToRetake(naming: Naming, schedule: readonly SavedStep[]): readonly RetakenSteps[] {
+function pathsOfSavedSteps(naming: Naming, schedule: readonly SavedStep[]): readonly RetakenSteps[] {
   const choices = new StepChoices(naming);
   const childNameOf = ({ child }: Successor) => (child === null ? null : naming.nameOf(child));
-  let ways: readonly RetakenSteps[] = [{ steps: [], diverged: undefined }];
+  let paths: readonly RetakenSteps[] = [{ steps: [], diverged: undefined }];
   for (const [index, saved] of schedule.entries()) {
-    const outcomes = ways.flatMap((way) =>
+    const outcomes = paths.flatMap((path) =>
       choices
-        .after(way.steps)
+        .after(path.steps)
         .filter(({ step }) => step.name === saved.step && childNameOf(step) === saved.child)
-        .map((choice) => ({ way, ...choice })),
+        .map((choice) => ({ path, ...choice })),
     );
     const same = outcomes.filter(({ words }) => words === saved.shows);
     const difference = same.length > 0 ? undefined : { step: index + 1, isImpossible: outcomes.length === 0 };
     const taken = same.length > 0 ? same : outcomes.slice(0, 1);
     const byEffect = new Map(taken.map((each) => [`${keyOfVector(each.step.next)} ${each.step.violated}`, each]));
-    const longer = [...byEffect.values()].map(({ way, step }) => ({ ...way, steps: [...way.steps, step] }));
-    ways = (longer.length > 0 ? longer : ways).map((way) => ({ ...way, diverged: way.diverged ?? difference }));
+    const longer = [...byEffect.values()].map(({ path, step }) => ({ ...path, steps: [...path.steps, step] }));
+    paths = (longer.length > 0 ? longer : paths).map((path) => ({ ...path, diverged: path.diverged ?? difference }));
   }
-  return ways;
+  return paths;
 }
 
-/** Of several ways, one that ends in a violation is preferred. */
+/** Takes the saved steps again. Of several paths that fit them, one that ends in a violation is preferred. */
 export function retakeSteps({ context }: Explorable, schedule: readonly SavedStep[]): RetakenSteps {
-  const ways = waysToRetake(context, schedule);
+  const paths = pathsOfSavedSteps(context, schedule);
   const violates = ({ steps }: RetakenSteps): boolean =>
     steps.slice(-1).some(({ violated }) => violated !== NO_PROPERTIES);
-  return ways.find(violates) ?? (ways[0] as RetakenSteps);
+  return paths.find(violates) ?? (paths[0] as RetakenSteps);
 }
 
-/** Checks whether a fair run that begins with the saved steps can still go on for ever. */
+/** Checks whether a fair run that begins with the saved steps can still go on for ever. Each path that fits the steps is checked in turn. */
 function closureAfter(explorable: Explorable, property: Property, schedule: readonly SavedStep[]): Closure {
   const { searchable, fairness } = explorable.closureOf(property);
-  let countOfWays = 1;
+  let pathCount = 1;
   for (let index = 0; ; index++) {
     const beginning = (space: StateSpace): readonly Successor[] => {
-      const ways = waysToRetake({ space, nameOf: searchable.nameOf }, schedule);
-      countOfWays = Math.max(countOfWays, ways.length);
-      return (ways[index] ?? ways[0])?.steps ?? [];
+      const paths = pathsOfSavedSteps({ space, nameOf: searchable.nameOf }, schedule);
+      pathCount = Math.max(pathCount, paths.length);
+      return (paths[index] ?? paths[0])?.steps ?? [];
     };
     const closure = finished(checkingClosure([searchable], property, MAX_STATES_AFTERWARDS, fairness, beginning));
-    if (closure.verdict !== 'held' || index + 1 >= countOfWays) return closure;
+    if (closure.verdict !== 'held' || index + 1 >= pathCount) return closure;
   }
 }
 
@@ -107,11 +108,11 @@ interface Replayed {
   readonly path: Path;
   readonly violations: CheckedPath['violations'];
   readonly afterwards?: string;
-  /** Why the replay says nothing about the draft. */
-  readonly misfit?: ReplayResult['diverged'];
+  /** This is set if the replay says nothing about the draft. It names the step, what was expected there, and what was found. */
+  readonly mismatch?: ReplayResult['diverged'];
 }
 
-function replayed(explorable: Explorable, saved: SavedPath, recorded: Property): Replayed {
+function runSavedPath(explorable: Explorable, saved: SavedPath, recorded: Property): Replayed {
   const closure = saved.endless === true ? closureAfter(explorable, recorded, saved.schedule) : undefined;
   const [endless] = closure === undefined ? [] : closureCounterexamples(closure);
   if (endless !== undefined)
@@ -123,23 +124,24 @@ function replayed(explorable: Explorable, saved: SavedPath, recorded: Property):
   const isSameDraft = saved.draft === explorable.system.name && explorable.system.replayedUnder === null;
   if (isSameDraft && diverged?.isImpossible === true) {
     const expected = saved.schedule[diverged.step - 1]?.shows ?? '';
-    return { ...checked, misfit: { step: diverged.step, expected, got: 'a place where this is impossible' } };
+    return { ...checked, mismatch: { step: diverged.step, expected, got: 'a place where this is impossible' } };
   }
   if (closure?.verdict !== 'not judged' || checked.violations.length > 0) return checked;
   const got = `more than ${MAX_STATES_AFTERWARDS} states after the schedule, which only verify can judge`;
-  return { ...checked, misfit: { step: saved.schedule.length, expected: 'an end', got } };
+  return { ...checked, mismatch: { step: saved.schedule.length, expected: 'an end', got } };
 }
 
+/** Returns the verdict of `finality replay` with all that its report shows, and the trace of the replayed run. */
 export function replaySavedPath(
   explorable: Explorable,
   saved: SavedPath,
 ): { readonly result: ReplayResult; readonly trace: readonly Observation[] } {
   const { system } = explorable;
   const recorded = propertyOf(system, saved.property as PropertyId);
-  const { path, violations, afterwards, misfit = null } = replayed(explorable, saved, recorded);
+  const { path, violations, afterwards, mismatch = null } = runSavedPath(explorable, saved, recorded);
   const violation = violations.find(({ property }) => property === saved.property) ?? violations[0];
   const property = violation === undefined ? recorded : propertyOf(system, violation.property);
-  const failing = violation === undefined || misfit !== null ? [] : path.trace.slice(0, violation.traceIndex + 1);
+  const failing = violation === undefined || mismatch !== null ? [] : path.trace.slice(0, violation.traceIndex + 1);
   const timeline =
     failing.length > 0 && path.states !== undefined
       ? counterexampleTimeline({ ...path, lastIndex: failing.length - 1 }, path.states, system, property)
@@ -148,7 +150,7 @@ export function replaySavedPath(
   return {
     trace: path.trace,
     result: {
-      verdict: misfit === null ? verdictIfFitting : 'DIVERGED',
+      verdict: mismatch === null ? verdictIfFitting : 'DIVERGED',
       id: saved.id,
       property: property.id,
       rule: property.rule,
@@ -159,7 +161,7 @@ export function replaySavedPath(
       steps: failing.length === 0 ? null : registrySteps(failing).length,
       seen: afterwards === undefined ? seenIn(property, failing) : [afterwards],
       schedule: scheduleOf(failing),
-      diverged: misfit,
+      diverged: mismatch,
       alsoViolated: violations.filter((other) => other !== violation).map((other) => other.property),
       full: path.steps.map(({ name, observations }, index) => ({
         at: index + 1,

@@ -43,7 +43,7 @@ export function savedPathOf(explorable: Explorable, steps: readonly Successor[])
   const { path, violations } = checkPath(explorable, steps);
   const lastStep = Math.max(...violations.map(({ traceIndex }) => stepIndexOf(path, traceIndex)));
   const ofLastStep = violations.filter(({ traceIndex }) => stepIndexOf(path, traceIndex) === lastStep);
-  /** A system lists its main properties first. */
+  /** If that step violates several properties, the file is saved for the one that the system lists first, which is the most important. */
   const [main] = system.properties.flatMap(({ id }) => ofLastStep.filter(({ property }) => property === id));
   if (main === undefined) return undefined;
   const { property, traceIndex } = main;
@@ -59,7 +59,10 @@ export function savedPathOf(explorable: Explorable, steps: readonly Successor[])
   };
 }
 
-/** The failure file for a counterexample of a search. */
+/**
+ * Returns the failure file for a counterexample of a search. `setting` has the act and the bounds, which go into the id, and `stored` is their
+ * form in the file. `isEndless` says that the path leads to a run that never ends.
+ */
 export function savedPathOfSearch(
   draft: string,
   { setting, stored = setting, nameOf }: Searchable,

@@ -46,10 +46,13 @@ export interface Closure {
 /** The verdict on several settings is the first of these that any of them has. */
 const VERDICTS_BY_WEIGHT: readonly PropertyVerdict[] = ['violated', 'not judged', 'held', 'not exercised'];
 
-/** The steps with which every checked run begins. */
+/** Returns the steps with which every checked run begins. A replay passes its saved steps, and other callers pass none. */
 type Beginning = (space: StateSpace) => readonly Successor[];
 
-/** Checks a property in one setting after the other, and stops at the first violation. `mostStates` limits each graph. */
+/**
+ * Checks a property in one setting after the other, and stops at the first violation. `mostStates` limits each graph. The generator yields its
+ * progress, and a caller that sends `true` back interrupts it.
+ */
 export function* checkingClosure(
   settings: readonly Searchable[],
   property: Property,
@@ -154,10 +157,12 @@ function* checkingGraph(
           },
     states: graph.states.length,
   };
+  // The machines rely on messages if some run stays open for ever once fairness does not require any delivery.
   const reliesOnMessages = () => findFairLasso(graph, isClosed, { ...fairness, owesNoMessage: true }) !== undefined;
   return { closure, reliesOnMessages };
 }
 
+/** Returns a test of whether a child other than the one with the index `acting` has left its initial state, or is down. */
 function hasAnotherChildActed(space: StateSpace, acting: number | undefined): (state: StateVector) => boolean {
   if (acting === undefined) return () => false;
   const atStart = space.localStatesIn(space.initial);

@@ -44,6 +44,7 @@ const NOT_VISITED = 0;
 /** The index of a node whose component is complete. It lowers no other node's link. */
 const COMPLETE = 2 ** 31 - 1;
 
+/** Yields whenever `pace` says that a pause is due, so that the caller can react to Ctrl-C. */
 export function* componentsIn(graph: Digraph, pace: Pace): Pausing<Components> {
   const { size } = graph;
   /** For each node, its position in the order of visits, from 1. */

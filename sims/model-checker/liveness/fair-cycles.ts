@@ -1,7 +1,7 @@
 /**
- * This file looks for a fair path that never closes. In a finite graph such a path ends up circling within one strongly
- * connected component of open states. It can be fair there unless some owed action is enabled in every state of the
- * component and always leads out of it. The counterexample is a lasso: a path to the component, and a loop through it.
+ * This file looks for a fair path that never closes. In a finite graph such a path ends up circling within one strongly connected component of
+ * open states. It can be fair there unless some owed action is enabled in every state of the component and always leads out of it. The
+ * counterexample is a lasso: a path to the component (the *stem*), and a loop through it.
  */
 import { cached } from '../state/interner.ts';
 import type { StateVector } from '../state/state-vector.ts';
@@ -95,6 +95,7 @@ function nodesAfterPromiseOrDecision(graph: Graph): Uint8Array {
     if (child !== null && kinds?.[child]?.group === 'optional') return false;
     return cached(knownAnswers, id, () => {
       const observation = observer?.observation(id, 0, undefined, 0);
+      // A `readOnly` child has nothing to post, so its vote is no promise.
       if (observation?.type === 'prepared') return observation.readOnly !== true;
       return observation?.type === 'log.effective' && observation.value !== 'EMPTY';
     });

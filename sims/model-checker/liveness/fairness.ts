@@ -31,7 +31,10 @@ export const FAIR: Fairness = { A5: true, A6: true, A7: true };
 export const COORDINATOR_STARTS = 'the coordinator starts';
 const LOG_RETURNS = 'the log is reachable again';
 
-/** The names of the actions that only A7 makes owed, as long as a log keeps the decision. */
+/**
+ * These actions are owed only under A7, as long as a log keeps the decision. The names must equal those of the assembly's spontaneous events.
+ * The suffix `, second` marks the same event at a second coordinator.
+ */
 export const OWED_BY_A7: ReadonlySet<string> = new Set([
   COORDINATOR_STARTS,
   'the coordinator starts, second',

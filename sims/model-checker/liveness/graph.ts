@@ -30,8 +30,8 @@ interface Parent {
 const NODES_BETWEEN_REPORTS = 1024;
 
 /**
- * Yields the number of states so far. Returns undefined if the graph has more than `mostStates`. A state that
- * `isBeyondSearch` gets a node without edges.
+ * Builds the graph of the states that are reachable from `start`, and yields the number of states so far. Returns undefined if the graph has
+ * more than `mostStates`. A state for which `isBeyondSearch` is true gets a node without edges.
  */
 export function* buildingGraph(
   space: StateSpace,
@@ -42,6 +42,7 @@ export function* buildingGraph(
   const states: StateVector[] = [];
   const edges: Edge[][] = [];
   const parents: (Parent | undefined)[] = [];
+  // `IntLists` numbers distinct lists of integers from 0. `add` appends an item, and `number` ends the list and returns its number.
   const nodes = new IntLists();
   const nodeOf = (state: StateVector, parent: Parent | undefined): number => {
     for (const id of state) nodes.add(id);

@@ -1,4 +1,7 @@
-/** The context of an exploration is a state space, together with what counts as a good end in it. */
+/**
+ * The explorer and the search for the point of no return share this context: a state space, and what counts as a good end in it. A
+ * `PropertySet` has one bit for each property.
+ */
 import { NO_PROPERTIES, type PropertySet } from '../../../properties/property-set.ts';
 import type { Searchable } from '../assembly.ts';
 import type { StateSpace } from '../successors/state-space.ts';
@@ -6,6 +9,7 @@ import type { Successor } from '../successors/successors.ts';
 
 export interface ExplorationContext {
   readonly space: StateSpace;
+  /** Returns the name of the child with an index. */
   readonly nameOf: Searchable['nameOf'];
   /** The properties that the draft claims. A good end violates none of them. */
   readonly required: PropertySet;

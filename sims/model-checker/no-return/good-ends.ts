@@ -27,11 +27,12 @@ export class GoodEnds {
     return this.stepsLeft > 0;
   }
 
-  /** The cached answers stay, and cost no steps. */
+  /** Gives the searches a new budget. The cached answers stay, and cost no steps. */
   resetBudget(stepBudget: number): void {
     this.stepsLeft = stepBudget;
   }
 
+  /** Whether a good end can be reached from this state. The result is undefined if the budget runs out first. */
   isReachableFrom(start: StateVector): boolean | undefined {
     const { context, knownReachable } = this;
     const known = knownReachable.get(keyOfVector(start));

@@ -27,7 +27,10 @@ interface Searches {
 
 const OVER_BUDGET: NoReturn = { unknown: 'it would take too long to find it' };
 
-/** `trace` is that of a simulated run up to its violation, without the observations that the model checker cannot make. */
+/**
+ * Finds the point for a simulated run. `trace` goes up to the run's violation, and lacks the observations that the model checker cannot make.
+ * The result has the `seq` of the observation at that point and the steps to take `instead`, or it says in `unknown` why there is no point.
+ */
 export function noReturnOfTrace(
   context: ExplorationContext,
   trace: readonly Observation[],
@@ -45,7 +48,7 @@ export function noReturnOfTrace(
   return noReturnOfSteps(match.steps, trace, { context, successors, goodEnds });
 }
 
-/** `trace` has the observations of these steps. */
+/** Finds the point on a path of the model checker. `trace` has the observations of these steps. */
 export function noReturnOfSteps(
   steps: readonly MatchedStep[],
   trace: readonly Observation[],

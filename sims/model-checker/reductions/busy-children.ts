@@ -1,7 +1,10 @@
 /**
- * Children that are not interchangeable multiply the number of states: each may be in the middle of something, or be left
- * in one of many ways. This bound lets only a few children be like that at the same time. Unlike a reduction it can hide
- * a violation, one that needs more of them at once. Every violation that the search finds is a run of the whole system.
+ * Children that are not interchangeable multiply the number of states, since each may be in the middle of some work. This bound lets only a
+ * few children be *busy* at the same time. Unlike a reduction it can hide a violation that needs more busy children. Every violation that the
+ * search finds is still a run of the whole system.
+ *
+ * A child is busy unless its local state is a *resting* one. It rests at its start, directly after any order, and wherever a fault-free
+ * execution from a resting state first changes what the head sees of it, or ends. The assembly gives these executions as `usualCourses`.
  */
 import type { BusyChildrenBound } from '../assembly.ts';
 import { FIRST_CHILD_FIELD, globalIdIn, localIdsIn, type StateVector } from '../state/state-vector.ts';
@@ -13,22 +16,22 @@ import { StateSpace } from '../successors/state-space.ts';
 export function hasTooManyBusyChildren(space: StateSpace): (state: StateVector) => boolean {
   const { busyChildren: bound, observer: _, ...withoutMonitors } = space.assembly;
   if (bound === undefined) return () => false;
-  // A space of its own, since the tables of a space record which transitions its search has taken.
+  // The resting states are computed in a separate state space, since the tables of a space record which transitions its search has taken.
   const resting = restingStates(new StateSpace(withoutMonitors, space.reductions), bound);
   const isBusyById: boolean[] = [];
   return (state) => {
     let busy = 0;
     for (let field = FIRST_CHILD_FIELD; field < state.length; field++) {
       const localId = state[field] as number;
-      isBusyById[localId] ??= !resting.has(describedLocal(space, localId));
+      isBusyById[localId] ??= !resting.has(portableKeyOfLocal(space, localId));
       if (isBusyById[localId]) busy++;
     }
     return busy > bound.most;
   };
 }
 
-/** The same text for the same local state in every space of one system. */
-function describedLocal({ locals, machines }: StateSpace, localId: number): string {
+/** Returns a key for a local state. Unlike an id, the key is the same in every state space of one system. The monitors' memory is left out. */
+function portableKeyOfLocal({ locals, machines }: StateSpace, localId: number): string {
   const { kind, legs, child, toChild, toLeg, timers } = locals.get(localId);
   const messages = [machines.toChild.messagesOf(toChild), machines.toLeg.messagesOf(toLeg)].map((list) =>
     list.map((message) => JSON.stringify(message)).sort(),
@@ -54,18 +57,22 @@ function restingStates(space: StateSpace, { usualCourses }: BusyChildrenBound): 
     }
     for (const delayOf of usualCourses) resting.add(nextRest(space, localId, delayOf));
   }
-  return new Set([...resting].map((localId) => describedLocal(space, localId)));
+  return new Set([...resting].map((localId) => portableKeyOfLocal(space, localId)));
 }
 
-/** All orders that the head or the operator can give. One order may reach every child, and must not make all of them busy. */
+/** Returns all orders that the head or the operator can give. One order may reach every child, and must not make all of them busy. */
 function ordersOf({ head, operator, leg, followUps }: Machines): readonly FollowUp[] {
+  // `closed` computes every row of a table. The third element of a row has its outputs, and the output `tell` gives an order.
   const rows = [head, operator].flatMap((table) => table?.closed().rows ?? []);
   const outputs = rows.flatMap(([, , outputsOfRow]) => outputsOfRow);
   const orders = new Set(outputs.flatMap((output) => (output.type === 'tell' ? [output.order] : [])));
   return [...orders].map((order) => followUps.order(0, leg.event({ type: order })));
 }
 
-/** Follows a course without faults, until the head can see a change or no action leads to a state that is new to the course. */
+/**
+ * Follows one fault-free execution of a child, which always takes the action with the least `delayOf`. It stops once the head can see a
+ * change, or no action leads to a new state. `start` and the result are ids of local states.
+ */
 function nextRest(space: StateSpace, start: number, delayOf: (action: string) => number): number {
   const passed = new Set([start]);
   let localId = start;

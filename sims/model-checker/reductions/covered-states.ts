@@ -41,6 +41,7 @@ export class CoveredStates {
   private readonly machineVectorIds = new IntLists();
   /** For each value of `machines`, the values of `memories` with which it has been expanded. */
   private readonly expanded = new VectorLists();
+  /** This caches `differingIn`. An `IntMap` has a key of three integers. */
   private readonly knownDifferences = new IntMap();
 
   constructor(space: StateSpace, monitors: MonitorMemories, symmetry: boolean) {
@@ -103,16 +104,19 @@ export class CoveredStates {
     return this.knownDifferences.set(memory, other, Number(isLocal), this.monitors.differingIn(memory, other, isLocal));
   }
 
-  /** The copies list every member. A spread would give them another shape, and slow down the key functions for the search too. */
+  /**
+   * Splits the global and local states that the space has interned since the last call. The copies list every field, because a spread would
+   * give them another shape, and slow down the key functions for the search too.
+   */
   private splitNewGlobalsAndLocals(): void {
     const { space, globalHalves, localHalves, machineHalfIds } = this;
     for (let id = globalHalves.machines.length; id < space.globals.size; id++) {
       const { heads, composites, operator, orphanedWrites, budgetsUsed, logDown, roles, history } =
         space.globals.get(id);
-      const forgetful = composites.map(({ log, revoked }) => ({ log, revoked, memory: 0 }));
+      const compositesWithoutMemory = composites.map(({ log, revoked }) => ({ log, revoked, memory: 0 }));
       const withoutMemory = {
         heads,
-        composites: forgetful,
+        composites: compositesWithoutMemory,
         operator,
         orphanedWrites,
         budgetsUsed,

@@ -14,7 +14,7 @@ import type { GlobalState, LocalState } from '../state/state.ts';
 import type { Machines } from '../successors/machines.ts';
 import { FutureReactions, NO_REACTION, type Signature } from './future-reactions.ts';
 
-/** The built-in child has these events, but only a fault or an operator causes them. */
+/** The built-in child has these events, but only a fault, an attacker or an operator causes them. So most assemblies can rule them out. */
 const FAULT_EVENTS = ['STOP', 'REVOKED', 'IMPATIENT', 'UNDO', 'COMPENSATE.unverified', 'EFFECT.changed', 'OPERATOR'];
 
 /** These are the values of an argument `isRevoked`. A child's handle is its permission to prepare. */
@@ -72,6 +72,7 @@ export class DeadMessages {
       return signatures.every((signature) => signature === NO_REACTION) ? NO_REACTION : signatures.join('|');
     };
     const live = this.liveMessages(machines.toLeg, toLeg, (message) => eventsOf(message).map(signatureAtAllLegs));
+    // The table is told of each dropped event, so that a report does not claim that the search never tried it.
     for (const dead of machines.toLeg.messagesOf(withoutMessages(toLeg, live)))
       for (const leg of receivers) future.noteDropped(leg, eventsOf(dead));
     return this.knownLiveToLegs.set(kindKey, legsKey, toLeg, live);
@@ -95,7 +96,10 @@ export class DeadMessages {
     return this.knownLiveToChild.set(kind, child, toChild, live);
   }
 
-  /** Keeps each message that can cause something that no earlier message can. `signaturesOf` gives one signature per event. */
+  /**
+   * Keeps each message that can cause something that no earlier message can. `signaturesOf` gives one signature for each event that the
+   * message may arrive as. A signature is a string that describes all future reactions to an event (`future-reactions.ts`).
+   */
   private liveMessages(
     channel: Channel,
     messages: MessageSet,

@@ -1,6 +1,8 @@
 /**
- * This file looks ahead in the table of one machine, for the removal of dead messages. It answers one question: what can
- * an event still cause, in the current state or in any state that the machine may reach later?
+ * This file looks ahead in the table of one machine, for the removal of dead messages. It answers one question: what can an event still cause,
+ * in the current state or in any state that the machine may reach later?
+ *
+ * States and events are given by their numbers in the table.
  */
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { MachineTable } from '../../../model/machine/table.ts';

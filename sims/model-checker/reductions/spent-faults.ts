@@ -13,7 +13,7 @@ import type { StateSpace } from '../successors/state-space.ts';
 
 export class SpentFaults {
   private readonly space: StateSpace;
-  /** These number the global states, and the whole states, without their budgets. */
+  /** These number the global states, and the full states, without their budgets. `IntLists` gives equal lists of integers the same number. */
   private readonly globalsWithoutBudgets = new IntLists();
   private readonly statesWithoutBudgets = new IntLists();
   private readonly withoutBudgetsByGlobalId: number[] = [];

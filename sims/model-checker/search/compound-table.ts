@@ -1,6 +1,7 @@
 /**
- * The step table caches how each step begins. This table caches the later parts of compound steps: what a follow-up does
- * to one child, and how a head reacts to a trigger. Each part is computed once for the global and local state that it reads.
+ * A step is *compound* if its action has follow-ups or may make a trigger due. The step table caches how each step begins. This table caches
+ * the later parts: what a follow-up does to one child, and how a head reacts to a trigger. Each part is computed once for the global and local
+ * state that it reads.
  */
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
 import { grown } from '../state/int-arrays.ts';
@@ -61,6 +62,7 @@ export class CompoundTable {
     return this.results[result + SUMMARY] as SummaryId;
   }
 
+  /** Returns each possible result of the head's reaction to a trigger that is due. */
   reactionsTo(due: DueTrigger, globalId: number): readonly TriggerReaction[] {
     let index = this.reactionIndexes.get(globalId, due.event, due.head);
     if (index === ABSENT) {

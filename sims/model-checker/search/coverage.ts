@@ -4,21 +4,23 @@ import type { MachineCoverage } from '../../../properties/results/result.ts';
 import type { Machines } from '../successors/machines.ts';
 import { MACHINE_ROLES, roleOfTransition, rowOfTransition, type TransitionId } from '../successors/transition-id.ts';
 
-/** `taken` has the transitions that the search has taken in these machines. */
+/** `taken` has the transitions that the search has taken. A `TransitionId` packs a machine's role and a row of its table into one integer. */
 export function coverageOf(machines: Machines, taken: ReadonlySet<TransitionId>): readonly MachineCoverage[] {
   return MACHINE_ROLES.flatMap((role) => {
     const [searched, source] = [machines[role], machines.assembly[role]];
     if (searched === undefined || source === undefined) return [];
     const takenRows = [...taken].filter((id) => roleOfTransition(id) === role).map(rowOfTransition);
     const complete = new MachineTable(source);
+    // `close` computes every row of the table, including those that the search has never needed.
     complete.close();
     return [compareTables(searched, takenRows, complete)];
   });
 }
 
 /**
- * `searched` has only the rows that the search has needed, and `complete` has all rows of the same machine. The two tables
- * number their states differently, so states and rows are compared by name.
+ * `searched` has only the rows that the search has needed, and `complete` has all rows of the same machine. The two tables number their states
+ * differently, so states and rows are compared by name. `keys` has the name of each state, and the index of a row is `state * eventCount +
+ * event`.
  */
 function compareTables(searched: MachineTable, takenRows: readonly number[], complete: MachineTable): MachineCoverage {
   const eventCount = searched.events.length;

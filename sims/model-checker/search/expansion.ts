@@ -113,7 +113,10 @@ export class Expansion {
     if (isLastRowNew) steps.dropRedundantEntries(row, globalId, localId);
   }
 
-  /** Applies follow-ups to `next`. Then the step ends, or a trigger is due and the step goes on with each result of the reaction. */
+  /**
+   * Applies follow-ups to `next`. Then the step ends, or a trigger is due and the step goes on with each result of the reaction. A `Tally` has
+   * the length and the violations of the step's parts so far.
+   */
   private continueCompound(
     next: StateVector,
     followUps: readonly FollowUp[],

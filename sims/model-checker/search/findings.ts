@@ -18,6 +18,7 @@ export interface Tally {
 export const EMPTY_TALLY: Tally = { length: 0, violations: new Map() };
 
 export class Findings {
+  /** These two sets have one bit for each property. A property is `unjudged` if some step allows both verdicts. */
   exercised = NO_PROPERTIES;
   unjudged = NO_PROPERTIES;
   readonly transitions = new Set<TransitionId>();

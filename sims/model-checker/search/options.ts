@@ -19,7 +19,7 @@ export interface SearchOptions {
   readonly skipsCovered?: boolean;
   /** The search skips a state that an expanded one equals, but for having used fewer faults (`reductions/spent-faults.ts`). */
   readonly skipsSpentFaults?: boolean;
-  /** If this is false, each field of a stored state gets a word of its own. Tests use that to check the packing. */
+  /** With this, the ids of a stored state share 32-bit words. Otherwise each id gets a word of its own, by which tests check the packing. */
   readonly packed: boolean;
   /** The search stops once it has found more states than this. */
   readonly mostStates: number;
@@ -41,7 +41,7 @@ export interface SearchOptions {
    * which is faster. That changes only the choice among equally short paths, and which states an incomplete search sees.
    */
   readonly groupedFrom?: number | undefined;
-  /** Is called once for each state. The vector is reused after the call. */
+  /** The search calls this once for each state. The vector is reused after the call. */
   readonly visit?: (state: StateVector) => void;
 }
 

@@ -24,6 +24,7 @@ const STATES_BETWEEN_REPORTS = 1 << 14;
 /** Searches to the end, without reports of progress. */
 export const explore = (space: StateSpace, options: SearchOptions): SearchResult => finished(exploring(space, options));
 
+/** Yields its progress now and then. A caller that sends `true` back interrupts the search, and gets what was found so far. */
 export function* exploring(space: StateSpace, asked: SearchOptions): Slices<SearchResult> {
   const options = { ...asked, symmetry: usesSymmetry(space.assembly, asked.symmetry) };
   const { symmetry, until, stopIfViolated, statesIfViolatedElsewhere = Infinity } = options;
@@ -65,6 +66,7 @@ export function* exploring(space: StateSpace, asked: SearchOptions): Slices<Sear
       continue;
     }
     visited.read(number, state);
+    // Each `admit` belongs to a reduction, and returns false if an expanded state makes this one redundant.
     const isSkipped = isBeyondBound(state) || spent?.admit(state) === false || covered?.admit(state) === false;
     if (!isSkipped) expansion.expand(number, state, frontier.currentDistance);
     expanded++;

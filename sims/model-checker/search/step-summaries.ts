@@ -19,6 +19,7 @@ export type SummaryId = number;
 export class StepSummaries {
   private readonly observer: Observer | undefined;
   private readonly idsOfSets = new Map<PropertySet, number>([[NO_PROPERTIES, 0]]);
+  /** An `Interner` gives equal values the same id. Its function adds the integers that identify a summary to the key `ints`. */
   private readonly summaries = new Interner<StepSummary>((summary, ints) => {
     const { exercised, violated, unjudged, length, lengthToViolation, transitions } = summary;
     ints.add(this.idOfSet(exercised)).add(this.idOfSet(violated)).add(this.idOfSet(unjudged));

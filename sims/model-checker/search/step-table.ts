@@ -68,6 +68,7 @@ export class StepTable {
     this.findings = findings;
   }
 
+  /** Returns the offset of the row for this pair, and computes the row if it is new. The map takes three integers, so the third is 0. */
   rowOf(globalId: number, localId: number): number {
     const row = this.rows.get(globalId, localId, 0);
     this.isLastRowNew = row === ABSENT;

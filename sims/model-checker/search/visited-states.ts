@@ -18,6 +18,7 @@ export type StateNumber = number;
 type OnNewState = (state: StateVector, number: StateNumber) => void;
 
 const BATCH_SIZE = 1024;
+/** A packed state begins with so many bits for the id of the global state, and for the id of each local state. */
 const INITIAL_WIDTHS: Widths = { global: 6, local: 8 };
 
 export class VisitedStates {

@@ -14,6 +14,7 @@ export const NO_MESSAGES: MessageSet = 0;
 
 export const withoutMessages = (set: MessageSet, removed: MessageSet): MessageSet => set & ~removed;
 
+/** A set must stay a positive 32-bit integer. */
 const MAX_MESSAGES = 31;
 
 /** A channel numbers the messages of one direction, for all children, in the order in which they are first sent. */

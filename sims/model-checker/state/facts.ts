@@ -49,7 +49,7 @@ export class Facts {
   private readonly tests: ChildTest[] = [];
   private readonly compiled: readonly CompiledFact[];
   private readonly factsWithRanges: FactSet;
-  /** Caches `holdingExceptForRanges`. */
+  /** This caches `holdingExceptForRanges`. An `IntMap` has a key of three integers, so the third is 0. */
   private readonly knownResults = new IntMap();
 
   /** `groups` has the group of each child of one composite. */
@@ -106,6 +106,7 @@ export class Facts {
     return this.compiled.reduce((facts, fact, index) => (isIncluded(fact) ? facts | (1 << index) : facts), 0);
   }
 
+  /** A count holds if between `from` and `to` children of the groups `over` have one of the `tags`. */
   private compile(counts: readonly Count[], groups: readonly Group[]): CompiledFact {
     let [passedByAll, passedBySome, passedByNone] = [0, 0, 0];
     const ranges: Range[] = [];

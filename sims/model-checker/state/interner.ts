@@ -2,8 +2,9 @@
 import { IntLists } from '../../../properties/int-tables.ts';
 
 /**
- * Says when two values are equal. It returns either a string, or `ints` after adding the value's integers to it, which is
- * faster. One interner must always get the same kind of key.
+ * Says when two values are equal. It returns either a string, or `ints` after adding the value's integers to it, which is faster. One interner
+ * must always get the same kind of key. `ints.number()` then gives equal lists of integers the same number, counting from 0, and begins a new
+ * list.
  */
 export type KeyOf<Value> = (value: Value, ints: IntLists) => string | IntLists;
 

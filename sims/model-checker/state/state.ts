@@ -23,9 +23,9 @@ export interface GlobalState {
   readonly budgetsUsed: readonly number[];
   /** No party can reach the log. */
   readonly logDown: boolean;
-  /** The states of `Assembly.calledRoles`. */
+  /** This number stands for the states of the further parties that a draft file adds (`Assembly.calledRoles`). Only a proof has them. */
   readonly roles: number;
-  /** This set has one bit for each of `Assembly.remembered` that has happened. */
+  /** A proof may remember that certain messages were ever sent. This set has one bit for each of `Assembly.remembered` that was. */
   readonly history: number;
 }
 
@@ -96,6 +96,7 @@ export interface PendingAccess {
 export type PendingAccessId = number;
 export const NO_ACCESS: PendingAccessId = 0;
 
+/** A key is a list of integers, which is collected in `ints`. A new field of a state must be added to its key, or distinct states are merged. */
 export function keyOfHeads(heads: readonly HeadState[], ints: IntLists): IntLists {
   for (const { state, timers, pending, down, started } of heads) {
     const stateWithFlags = state * 4 + Number(down) * 2 + Number(started);

@@ -28,7 +28,10 @@ export class Budgets {
     this.names = Object.keys(machines.assembly.budgets);
   }
 
-  /** Gives the step the event's guard, and charges the event's budget. Returns undefined if that budget is used up. */
+  /**
+   * Charges the event's budget, and returns undefined if that budget is used up. If the event needs a fact (`when`), the step gets a guard, so
+   * that it is enabled only in the states where the fact holds.
+   */
   admit(step: PartialStep, { budget, when }: Spontaneous): PartialStep | undefined {
     const guard = when === undefined ? undefined : guardThat(this.machines.facts.indexOf(when), step.composite);
     const guarded = guard === undefined ? step : changed(step, { guard });

@@ -20,7 +20,7 @@ export type FollowUp = Readonly<
   | { id: number; kind: 'message'; message: Message }
 >;
 
-/** Creates each distinct follow-up once. */
+/** This class creates each distinct follow-up once. A `Memo` caches a value under three integers, so a key of two has 0 as its third. */
 export class FollowUps {
   private readonly orders = new Memo<FollowUp>();
   private readonly observations = new Memo<FollowUp>();

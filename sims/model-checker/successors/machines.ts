@@ -15,6 +15,7 @@ import { FollowUps } from './follow-ups.ts';
 import { MessageTypes } from './message-types.ts';
 import { beginStep, type PartialStep } from './partial-step.ts';
 
+/** A child is of this kind unless the assembly says otherwise: it is required, can prepare, and has a valid handle. */
 const DEFAULT_KIND: ChildKind = { group: 'preparing', verification: 'ok' };
 /** No real access is in the stage `reply` without a reply. This one is interned first, to reserve the id `NO_ACCESS`. */
 const PLACEHOLDER_ACCESS: PendingAccess = { access: { operation: 'read' }, stage: 'reply', composite: 0 };
@@ -32,6 +33,7 @@ export class Machines {
   /** For each child, the index of its kind. */
   readonly kindOfChild: readonly number[];
   readonly facts: Facts;
+  /** A channel numbers the messages of one direction, so that a set of them fits into one integer. */
   readonly toChild: Channel;
   readonly toLeg: Channel;
   readonly messageTypes = new MessageTypes();

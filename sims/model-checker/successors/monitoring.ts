@@ -48,6 +48,7 @@ export class Monitoring {
     if (step.followUps.some(({ kind }) => kind !== 'message'))
       return withFollowUp(step, machines.followUps.observation(id, composite));
 
+    // An observation has another id for each group of children, since monitors treat optional children differently.
     const observed = isAboutChild ? observer.forGroup(id, machines.groupOf(local)) : id;
     const result = observer.step(compositeStateOf(step).memory, isAboutChild ? local.memory : 0, observed);
     let advanced = withCompositeState(step, { memory: result.globalMemory });

@@ -2,7 +2,7 @@
  * A partial step is a step while it is being computed: the global state and the one local state that it works on, and
  * all that it has recorded so far. It is immutable, since a step can branch. Each function here returns a changed copy.
  *
- * The copies list every member instead of using a spread. That gives them all one shape, which is several times faster.
+ * The copies list every field instead of using a spread. That gives them all one shape, which is several times faster.
  */
 import type { RoleStep } from '../../../model/composite/called-roles.ts';
 import type { MachineTable } from '../../../model/machine/table.ts';
@@ -125,7 +125,7 @@ export function withHead(step: PartialStep, head: number, change: Partial<HeadSt
   return withGlobal(step, { heads: step.global.heads.with(head, { state, timers, pending, down, started }) });
 }
 
-/** Changes a member that both a head and a child have. The operator has none of them. */
+/** Changes a field that both a head and a child have. The operator has none of these fields. */
 export function withParty(
   step: PartialStep,
   party: Party,
@@ -154,7 +154,10 @@ export function withCompositeState(step: PartialStep, change: Partial<CompositeS
   return withGlobal(step, { composites: step.global.composites.with(step.composite, { log, revoked, memory }) });
 }
 
-/** A call that a role has missed is a fault, like an access that the log has not answered. */
+/**
+ * Applies a step of the further parties that a draft file adds, whose joint state is `roles`. A call that such a party has missed is a fault,
+ * like an access that the log has not answered.
+ */
 export const withRoleStep = (step: PartialStep, { roles, missesCall }: RoleStep): PartialStep =>
   changed(withGlobal(step, { roles }), { isUnanswered: step.isUnanswered || missesCall });
 

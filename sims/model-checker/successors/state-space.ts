@@ -104,6 +104,7 @@ export class StateSpace {
   /** A state is closed if a run could end in it, and each of these properties would then hold. */
   isClosed(state: StateVector, properties = ALL_PROPERTIES): boolean {
     return this.globalStateIn(state).composites.every(({ memory }) => {
+      // The monitors are asked for their verdicts as if the run ended now, with a coordinator that is up.
       const end = this.assembly.observer?.ended(memory, END_WITH_COORDINATOR);
       return end === undefined || ((end.violated | end.unjudged) & properties) === NO_PROPERTIES;
     });

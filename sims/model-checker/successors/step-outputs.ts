@@ -47,6 +47,7 @@ export class StepOutputs {
     if (role === 'log' || role === 'operator') return NO_NAMES;
     // A transition does not say which of the two heads has taken it, so the timer is listed for both.
     const owners = role === 'head' ? [0, 1].map((head) => headName(this.machines, head)) : [role];
+    // `arm` sets a timer. In the mode `resume` the timer keeps its old deadline, so only `start` postpones it.
     return this.outputsOf(transition).flatMap((output) =>
       output.type === 'arm' && output.mode === 'start'
         ? owners.map((owner) => timerFiresName(output.timer, owner))

@@ -39,6 +39,7 @@ interface StepResult {
   readonly violated: PropertySet;
   /** For each timer that the step starts, the action in which that timer would fire. */
   readonly startedTimers: readonly ActionLabel[];
+  /** The types of the messages that the step sends. */
   readonly sent: MessageTypeSet;
   /** A fault has kept the log's answer from the caller. */
   readonly isUnanswered: boolean;
@@ -72,6 +73,7 @@ export const successorsOf = (space: StateSpace, state: StateVector): readonly Su
 export class Successors {
   private readonly space: StateSpace;
   private readonly outputs: StepOutputs;
+  /** A `Memo` caches a value under a key of three integers. */
   private readonly firstParts = new Memo<readonly FirstPart[]>();
   private readonly followUpParts = new Memo<Part | undefined>();
   private readonly triggerParts = new Memo<readonly Part[]>();

@@ -40,7 +40,10 @@ export class Triggers {
   /** For each head, by global state: whether the head's machine handles the event of any trigger. */
   private readonly isListening: readonly boolean[][];
 
-  /** For each head, by local state: the tests of the facts that the child passes, together with its leg at that head. */
+  /**
+   * For each head, by local state: the tests that the child passes, together with its leg at that head. A *test* is the part of a fact that is
+   * about one child, such as "has the tag voted", and a `TestSet` has one bit for each.
+   */
   private readonly passedTests: readonly TestSet[][];
   /** Local states that pass the same tests at all heads have one id. */
   private readonly testResults = new Interner<readonly TestSet[]>((sets, ints) => ints.addAll(sets));

@@ -17,6 +17,7 @@ export interface FoldMove {
 export function possibleFoldMoves(moves: Moves, views: readonly View[]): readonly FoldMove[] {
   const { states, problem } = moves;
   const found: FoldMove[] = [];
+  // If the shared state remembers a child's message, its sender must exist too. Each element tests a local state for one such sender.
   const senders = states.sendersIn((views[0] as View).shared);
   for (let head = 0; head < states.machines.assembly.heads; head++) {
     /** A head takes the first fold that holds. These are the views whose child does not make an earlier fold hold. */
@@ -25,6 +26,7 @@ export function possibleFoldMoves(moves: Moves, views: readonly View[]): readonl
       const reactions = moves.ofFold(views[0] as View, head, fold);
       if (reactions.length === 0) continue;
       const possible = remaining.filter(({ local }) => !states.refutes(local, fact, head));
+      // Each pattern in `some` describes a child that must exist for the fact to hold.
       const hasAllNeededChildren = (problem.conditions[fact] as Condition).some.every((pattern) =>
         possible.some(({ local }) => states.matches(local, pattern, head)),
       );

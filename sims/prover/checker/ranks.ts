@@ -1,8 +1,10 @@
 /**
  * This file checks the ranks that prove a liveness goal. No fault-free move may raise a rank, so once faults have ended, a child's view
- * stays in one rank for ever in the end. That rank cannot have a helpful action, which is fair in all its views and always leaves it.
- * Every rank with a view that lacks the goal must have such an action. So each child reaches the goal for good, and since a composite has
+ * eventually stays in one rank for ever. That rank cannot have a *helpful action*, which is fair in all its views and always leaves it. Every
+ * rank with a view that lacks the goal must have such an action. So each child reaches the goal permanently, and since a composite has
  * finitely many children, all of them do.
+ *
+ * There are two rankings. `started` covers the executions in which the transaction starts, and `unstarted` shows that it does start.
  */
 import type { Move, Ranking, Rankings, View } from '../views/view.ts';
 import type { ViewStates } from '../views/view-states.ts';

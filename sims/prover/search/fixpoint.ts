@@ -64,7 +64,7 @@ type Visitor = (
 
 const VIEWS_BETWEEN_YIELDS = 20_000;
 
-/** A guard lies between -64 and 63. */
+/** A guard lies between -64 and 63: its magnitude has five bits for a fact, and its sign says whether the fact must hold. */
 const LOWEST_GUARD = -64;
 const GUARD_VALUES = 128;
 
@@ -170,6 +170,7 @@ export class Fixpoint {
         if (!interferes || this.moves.problem.hasOneChild) continue;
         const { states } = this.moves;
         const kind = states.singleKindOf(local);
+        // The key also has the child's kind. `MANY` is -1, so `kind - MANY` counts from 0.
         const key = interferenceKeyOf(move) * (states.machines.kinds.length + 1) + kind - MANY;
         if (this.knownInterferences.get(bucket.firstIndex, move.shared, key) !== ABSENT) continue;
         this.knownInterferences.set(bucket.firstIndex, move.shared, key, 1);

@@ -34,7 +34,7 @@ export class KnownFacts {
     this.moves = moves;
   }
 
-  /** A move cannot happen beside a child that refutes the fact which the move requires. */
+  /** Whether a move can happen beside a child with this local state. It cannot if the child refutes the fact which the move requires. */
   allows({ requiredFact }: Move, local: number): boolean {
     return requiredFact === undefined || (this.evidenceOf(local, FIRST_HEAD).refuted & setOf(requiredFact)) === 0;
   }
@@ -43,6 +43,7 @@ export class KnownFacts {
   handledFoldsIn(view: View): readonly HandledFold[] {
     const { moves } = this;
     const { states, problem } = moves;
+    // If the shared state remembers a child's message, its sender must exist. Each element tests a local state for one such sender.
     const senders = states.sendersIn(view.shared);
     return states.heads.get(view.heads).flatMap((_, head) => {
       let handledFacts: FactSet = 0;

@@ -12,7 +12,10 @@ import type { Fixpoint } from './fixpoint.ts';
 /** A view that a ranking does not cover keeps this value, which is below every rank. */
 const NO_RANK = -1;
 
-/** Views are given by their indexes in the fixpoint throughout. */
+/**
+ * Returns both rankings, or the view for which there is no helpful action. `started` covers the executions in which the transaction starts,
+ * and `unstarted` shows that it does start. Views are given by their indexes in the fixpoint throughout.
+ */
 export function rankingsOf({ states }: Moves, fixpoint: Fixpoint, goal: Claim): Rankings | Obstacle {
   const viewAt = (index: number): View => fixpoint.views[index] as View;
   const isStarted = (index: number): boolean => states.isStarted(viewAt(index));
@@ -56,7 +59,7 @@ export function rankingsOf({ states }: Moves, fixpoint: Fixpoint, goal: Claim): 
         return {
           ids: [goal.id],
           view: viewAt(withoutGoal),
-          why: 'no step that is owed leads out of this view for good',
+          why: 'no step that is owed leads out of this view permanently',
         };
       helpfulActions.set(rank, action);
     }

@@ -55,7 +55,7 @@ export function ignoredCrashes(
   });
 }
 
-/** What happens to a called role without a message. A proof never counts on any of it. */
+/** Returns the events that happen without a message to the further parties that a draft file adds (`calledRoles`), such as their crashes. */
 export function eventsAtRoles({ machines }: StateSpace, step: PartialStep): readonly Action[] {
   const events = machines.assembly.calledRoles?.eventsIn(step.global.roles) ?? [];
   return events.map(({ name, isFault, results }) =>

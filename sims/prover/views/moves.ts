@@ -212,5 +212,6 @@ function fairnessOf({ name, results, isFault }: Action): Move['fairness'] {
   const isEnabledUnderAllFacts = results.some(({ guard }) => results.some((other) => other.guard === negated(guard)));
   /** A leg's timer may never fire, since a broadcast can start it anew. */
   if (!isEnabledUnderAllFacts || isFault || isTimerActionOf(name, 'leg')) return 'none';
+  // These are the start and the restart of a coordinator.
   return OWED_BY_A7.has(name) ? 'until started' : 'weak';
 }

@@ -14,7 +14,10 @@ interface Moment {
   readonly children: readonly { readonly local: number; readonly view: View }[];
 }
 
-/** `views` are all views of one global state. The result is a view that may take part in the situation, or undefined if none does. */
+/**
+ * `views` are all views of one global state. The result is a view that may take part in the situation, or undefined if none does. In the
+ * situation, the head has all the tags in `head`, no child matches a pattern in `none`, and each pattern in `some` is matched by a child.
+ */
 export function viewInSituation(
   moves: Moves,
   views: readonly View[],

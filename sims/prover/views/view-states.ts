@@ -27,6 +27,7 @@ export class ViewStates {
   readonly problem: Problem;
   /** These are the transition tables of the model's state machines. */
   readonly machines: Machines;
+  /** An `Interner` gives equal values the same id. `idOf` returns the id of a value, and `get` the value of an id. */
   readonly heads = new Interner<GlobalState['heads']>(keyOfHeads);
   readonly shared = new Interner<GlobalState>(keyOfGlobalState);
   readonly locals = new Interner<LocalState>(keyOfLocalState);
@@ -115,6 +116,7 @@ export class ViewStates {
     return condition.some.every((pattern) => this.matches(local, pattern, head));
   }
 
+  /** Returns the ghost's global state, its local state for the view's child, and that child's group. */
   ghostStateOf({ shared, local }: View): GhostState {
     /** The ghost comes after all other monitors. The field `memory` has the state of all monitors together. */
     const ghostIndex = this.problem.monitors.length;

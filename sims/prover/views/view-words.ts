@@ -38,6 +38,7 @@ export function viewText(states: ViewStates, view: View): string {
   const { machines, problem } = states;
   const { child: childName = 'child', leg: legName = 'its leg' } = machines.assembly.partyNames ?? {};
   const { child, legs, down } = states.locals.get(view.local);
+  // A model without a log has an empty machine in its place.
   const hasLog = machines.log.events.length > 0;
   const globalTexts = [
     ...(hasLog ? states.shared.get(view.shared).composites : []).map(({ log }) => partyText('log', machines.log, log)),
