@@ -28,14 +28,17 @@ export function profileOf(document: CompositeDocument): SwitchValue<'profile'> {
   return parties.every((party) => log.access.includes(party)) ? 'mitigation_cdl' : 'mitigation_nocdl';
 }
 
-/** The children in R: under QUORUM(k) and BEST_EFFORT all of them, because any child may be missing (AMB-11). */
+/** Returns the required children. Under QUORUM(k) and BEST_EFFORT all children count as required, because any child may be missing (AMB-11). */
 function requiredChildrenOf(document: CompositeDocument): readonly Child[] {
   const { kind } = joinRuleOf(document);
   const areAllRequired = kind === 'QUORUM' || kind === 'BEST_EFFORT';
   return document.children.filter(({ required }) => areAllRequired || required);
 }
 
-/** The act of a composite. Handles are verified at the document's `issued_at`, when virtual time begins. */
+/**
+ * Returns the act of a composite. Handles are verified at the document's `issued_at`, when virtual time begins. The children are sorted as
+ * `actSchema` demands: the required ones that can prepare, then those that cannot, and then the optional ones.
+ */
 export function actOfDocument(document: CompositeDocument): Parsed<Act> {
   const { kind } = joinRuleOf(document);
   const required = requiredChildrenOf(document);
@@ -61,7 +64,7 @@ export function actOfDocument(document: CompositeDocument): Parsed<Act> {
     const remedy = 'simulate a composite in which at least one required sink can';
     return refused('/children', 'no required sink can prepare, so nothing is decided before it happens', remedy);
   }
-  /** AMB-10: optional children are driven under ALL_THEN_OPTIONAL only. */
+  /** The coordinator runs optional children only under ALL_THEN_OPTIONAL (AMB-10). */
   const optional = kind === 'ALL_THEN_OPTIONAL' ? document.children.filter((child) => !child.required) : [];
   const verdicts = new Map(
     verificationOfChildren(document, document.issued_at).map((each) => [each.childId, each.verification]),

@@ -14,18 +14,15 @@ const id = z.string().min(1).max(128);
 const childSchema = z.strictObject({
   child: id,
   handle: id.optional(),
-  /** Reservation TTL in ms. */
+  /** The TTL of the child's reservation, in ms. */
   ttlMs: z.int().min(1).max(1_000_000_000),
   /** The provider voids a reservation by itself after so many ms, if the draft has such providers (AMB-25). */
   providerExpiryMs: z.int().min(1).max(1_000_000_000).optional(),
-  /** Whether the child is in R. Optional children come after the required ones. */
+  /** Whether the composite needs this child to take effect. Optional children come after the required ones. */
   required: z.boolean().default(true),
-  /**
-   * The child cannot reserve without posting, so it is attempted last. It comes after the other children of R
-   * (CEF-PRE-12, 14).
-   */
+  /** The child cannot reserve without posting, so it is attempted last. It comes after the other required children (CEF-PRE-12, 14). */
   noPrepare: z.boolean().optional(),
-  /** Verdict of the handle verification at the sink (CEF-PRE-05). */
+  /** The result of verifying the child's handle at its sink: `ok`, or an error code of the specification (CEF-PRE-05). */
   verification: z.enum(VERIFICATIONS),
 });
 type ActChild = z.infer<typeof childSchema>;
@@ -53,7 +50,7 @@ export const actSchema = z.strictObject({
       },
     ),
   deadlineMs: z.int().min(1).max(1_000_000_000),
-  /** Verdict on EH_C (CEF-COO-06, 07). */
+  /** Whether the composite's handle is valid. `EF-041` is the error code for one that is expired or revoked (CEF-COO-06, 07). */
   compositeHandle: z.enum(['current', 'EF-041']),
 });
 export type Act = z.infer<typeof actSchema>;
@@ -76,10 +73,7 @@ export function misfitOf(act: Act, profile: SwitchValue<'profile'>): InputProble
   };
 }
 
-/**
- * The same act with `preparing` copies of the first required child in place of those that can prepare. The other
- * children stay.
- */
+/** Returns the same act with `preparing` copies of the first required child in place of those that can prepare. The other children stay. */
 export function resized(act: Act, preparing: number): Act {
   const [first] = act.children;
   if (first === undefined) return act;
@@ -93,7 +87,7 @@ export function resized(act: Act, preparing: number): Act {
   return { ...act, children: [...copies, ...act.children.filter((child) => groupOf(child) !== 'preparing')] };
 }
 
-/** The same act with fewer children, for smaller counterexamples. A quorum is reduced if necessary. */
+/** Returns the act with only the children whose index passes `keep`, for smaller counterexamples. A quorum is reduced if necessary. */
 export function withChildren(act: Act, keep: (index: number) => boolean): Act {
   const children = act.children.filter((_, index) => keep(index));
   const rule = parseJoinRule(act.joinRule);
@@ -101,12 +95,12 @@ export function withChildren(act: Act, keep: (index: number) => boolean): Act {
   return { ...act, joinRule, children };
 }
 
-/** The first composite has the act's own id; further ones at the same sinks get a number. */
+/** Returns the name of the composite with this index. The first has the act's own id, and further ones at the same sinks get a number. */
 export function compositeName(act: Act, composite: number): string {
   return composite === 0 ? act.compositeId : `${act.compositeId}#${composite + 1}`;
 }
 
 /** Returns the name of the child with this index in the model checker, which lists the children of a second composite after those of the first. */
-export function childAt({ children }: Act, place: number): string {
-  return children[place % children.length]?.child ?? '';
+export function childAt({ children }: Act, index: number): string {
+  return children[index % children.length]?.child ?? '';
 }

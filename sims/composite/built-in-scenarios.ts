@@ -28,7 +28,7 @@ export const BASE: Scenario = {
   maximumEvents: 20_000,
 };
 
-/** The option `--faults` accepts these names. */
+/** The option `--faults` accepts these names, and failure files store them. `calm` has no faults, and `hands` has those that people cause. */
 export const SCENARIOS: readonly Scenario[] = [
   BASE,
   { ...BASE, name: 'calm', about: 'no fault at all', faults: NO_FAULTS, swarm: false },

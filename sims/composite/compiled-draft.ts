@@ -1,6 +1,6 @@
 /**
  * This class compiles a draft for the engines, so that a step needs only integers. It has a transition table for each of the five state
- * machines, translates the outputs of their transitions into operations, numbers observations as letters, and owns the compiled monitors.
+ * machines, translates the outputs of their transitions into operations, gives observations their ids, and owns the compiled monitors.
  */
 
 import type { EventObject } from 'xstate';
@@ -49,16 +49,16 @@ export class CompiledDraft {
   /** This joint monitor steps all `monitors` at once. */
   readonly judge: JointMonitor;
 
-  private readonly alphabet = new Letters();
-  /** These are the letters that were met so far, and a hash of each, both at the index of the letter's number. */
-  readonly letters = this.alphabet.all;
-  readonly letterHashes = this.alphabet.hashes;
+  private readonly templateTable = new Letters();
+  /** These are the templates of the observations that were met so far, and a hash of each, both at the index of the observation's id. */
+  readonly letters = this.templateTable.all;
+  readonly letterHashes = this.templateTable.hashes;
 
-  /** These four lists cache the variants of a letter, by the number of the plain letter. */
-  private readonly lettersBySecond: (number | undefined)[] = [];
-  private readonly lettersAboutOptional: (number | undefined)[] = [];
-  private readonly lettersAboutUnprepared: (number | undefined)[] = [];
-  private readonly foreignLetters: (number | undefined)[] = [];
+  /** These four lists cache the ids of an observation's variants, by the id of the plain observation. */
+  private readonly idsBySecond: (number | undefined)[] = [];
+  private readonly idsAboutOptional: (number | undefined)[] = [];
+  private readonly idsAboutUnprepared: (number | undefined)[] = [];
+  private readonly foreignIds: (number | undefined)[] = [];
 
   readonly programs: Readonly<Record<MachineKind, MachineProgram>>;
 
@@ -84,44 +84,44 @@ export class CompiledDraft {
     this.judge = new JointMonitor(this.monitors);
   }
 
-  /** Returns the number of the plain letter for an observation, which is about a required child or about the whole composite. */
+  /** Returns the id of a plain observation, which is about a required child or about the whole composite. */
   letter(role: Role, body: ObservationBody, aboutChild: boolean): number {
     return this.intern({ role, body, about: aboutChild ? 'required' : 'composite' });
   }
 
-  /** Returns the letter of the same observation by the second coordinator. */
-  bySecond(letter: number, party: string): number {
-    return this.variant(this.lettersBySecond, letter, (source) => ({ ...source, party }));
+  /** Returns the id of the same observation by the second coordinator. */
+  bySecond(id: number, party: string): number {
+    return this.variant(this.idsBySecond, id, (source) => ({ ...source, party }));
   }
 
-  /** Returns the letter of the same observation about an optional child. */
-  aboutOptional(letter: number): number {
-    return this.variant(this.lettersAboutOptional, letter, (source) => ({ ...source, about: 'optional' }));
+  /** Returns the id of the same observation about an optional child. */
+  aboutOptional(id: number): number {
+    return this.variant(this.idsAboutOptional, id, (source) => ({ ...source, about: 'optional' }));
   }
 
-  /** Returns the letter of the same observation about a child that cannot prepare. */
-  aboutUnprepared(letter: number): number {
-    return this.variant(this.lettersAboutUnprepared, letter, (source) => ({ ...source, about: 'unprepared' }));
+  /** Returns the id of the same observation about a child that cannot prepare. */
+  aboutUnprepared(id: number): number {
+    return this.variant(this.idsAboutUnprepared, id, (source) => ({ ...source, about: 'unprepared' }));
   }
 
-  /** Two composites may wrongly share one register of the log. This returns the letter of a write as the other composite sees it. */
-  foreign(letter: number): number {
-    return this.variant(this.foreignLetters, letter, (source) => ({
+  /** Two composites may wrongly share one register of the log. This returns the id of a write as the other composite observes it. */
+  foreign(id: number): number {
+    return this.variant(this.foreignIds, id, (source) => ({
       ...source,
       body: { ...source.body, foreign: true } as ObservationBody,
     }));
   }
 
-  private variant(known: (number | undefined)[], letter: number, change: (source: Letter) => Letter): number {
-    const found = known[letter];
+  private variant(known: (number | undefined)[], id: number, change: (source: Letter) => Letter): number {
+    const found = known[id];
     if (found !== undefined) return found;
-    const made = this.intern(change(this.letters[letter] as Letter));
-    known[letter] = made;
+    const made = this.intern(change(this.letters[id] as Letter));
+    known[id] = made;
     return made;
   }
 
-  private intern(letter: Letter): number {
-    return this.alphabet.number(letter);
+  private intern(template: Letter): number {
+    return this.templateTable.number(template);
   }
 
   /** Translates the outputs of a transition that the machine's table has already computed. */
@@ -170,6 +170,7 @@ export class CompiledDraft {
     return number;
   }
 
+  /** `act` is what the provider does, and `presented` says which handle the sender has shown, which is `bound` for the right one. */
   prepareEvent(verification: Verification, act: 'accepted' | 'refused' | 'at_once', presented: Presentation): number {
     return this.child.event({ type: 'PREPARE', verification, act, presented } as EventObject);
   }

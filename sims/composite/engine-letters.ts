@@ -1,6 +1,7 @@
 /**
- * An engine makes some observations itself: accesses to the log, timers, crashes and faults. This class numbers their letters before any run,
- * so that the hot loops use only integers. A letter names the kind of party that it is of, its *side*, so most have one number for each side.
+ * An engine makes some observations itself: accesses to the log, timers, crashes and faults. This class gives them their ids before any run,
+ * so that the hot loops use only integers. An observation names the kind of party that it belongs to, its *side*, so most have one id for each
+ * side.
  */
 import { BOUNDS, type Role } from '../../model/names.ts';
 import type { ObservationBody, ObservationOf } from '../../model/observation.ts';
@@ -12,7 +13,7 @@ import { ACCESSES, answerBody, invokedBody, READ } from './log-accesses.ts';
 export const SECOND = 'coordinator-2';
 
 export const SIDE = { coordinator: 0, child: 1, secondCoordinator: 2, operator: 3 } as const;
-const NO_LETTER = -1;
+const NO_ID = -1;
 export const SIDES = 4;
 export type Side = (typeof SIDE)[keyof typeof SIDE];
 /** Each side has its role at its index. */
@@ -26,9 +27,9 @@ const known = new WeakMap<CompiledDraft, EngineLetters>();
 
 /** All simulations of a draft share one instance. */
 export function engineLettersOf(compiled: CompiledDraft): EngineLetters {
-  const letters = known.get(compiled) ?? new EngineLetters(compiled);
-  known.set(compiled, letters);
-  return letters;
+  const ids = known.get(compiled) ?? new EngineLetters(compiled);
+  known.set(compiled, ids);
+  return ids;
 }
 
 export class EngineLetters {
@@ -47,7 +48,7 @@ export class EngineLetters {
   readonly handleRevoked: number;
   readonly childRevoked: number;
   readonly stopped: number;
-  /** These letters say that a time bound has passed, in the order of `BOUNDS`. */
+  /** These observations say that a time bound has passed, in the order of `BOUNDS`. */
   readonly bounds: Int32Array;
   private readonly compiled: CompiledDraft;
   /** These are tables with several dimensions, which the methods below index. */
@@ -62,8 +63,8 @@ export class EngineLetters {
     this.compiled = compiled;
     const forEachSide = (body: ObservationBody) =>
       Int32Array.from(ROLES, (role, side) => {
-        const letter = compiled.letter(role, body, role === 'child');
-        return side === SIDE.secondCoordinator ? compiled.bySecond(letter, SECOND) : letter;
+        const id = compiled.letter(role, body, role === 'child');
+        return side === SIDE.secondCoordinator ? compiled.bySecond(id, SECOND) : id;
       });
     const fault = (name: string) => forEachSide({ type: 'fault', fault: name });
     this.crashed = forEachSide({ type: 'crashed' });
@@ -86,25 +87,25 @@ export class EngineLetters {
     );
     this.fired = Int32Array.from(compiled.timers.flatMap((timer) => [...forEachSide({ type: 'timer.fired', timer })]));
     this.invoked = Int32Array.from(ACCESSES.flatMap((access) => [...forEachSide(invokedBody(access))]));
-    /** A read has no reply of a write, and a write none of a read, so those combinations have no letter. */
+    /** A read has no reply of a write, and a write none of a read, so those combinations have no id. */
     this.answered = Int32Array.from(
       ACCESSES.flatMap((access) =>
         LOG_REPLIES.flatMap((reply) =>
           reply.startsWith('READ') === (access === READ)
             ? [...forEachSide(answerBody(reply, access))]
-            : Array<number>(SIDES).fill(NO_LETTER),
+            : Array<number>(SIDES).fill(NO_ID),
         ),
       ),
     );
     const arrivals = (type: string) =>
       Int32Array.from(compiled.child.events.map(receivedBody), (body) =>
-        body?.type === type ? compiled.letter('child', body, ABOUT_CHILD) : NO_LETTER,
+        body?.type === type ? compiled.letter('child', body, ABOUT_CHILD) : NO_ID,
       );
     this.received = arrivals('decision.received');
     this.presented = arrivals('prepare.received');
   }
 
-  /** Returns the letter of a composite's first observation. */
+  /** Returns the id of a composite's first observation. */
   issued(children: ObservationOf<'composite.issued'>['children'], joinRule: string): number {
     const body: ObservationBody = { type: 'composite.issued', children: [...children], joinRule };
     return this.compiled.letter('engine', body, ABOUT_COMPOSITE);
@@ -122,19 +123,20 @@ export class EngineLetters {
     return this.answered[(access * LOG_REPLIES.length + reply) * SIDES + side] as number;
   }
 
-  /** Returns the letter of a decision that reaches a child as this event, or -1 for any other event. */
+  /** Returns the id of the observation that a decision reaches a child as this event, or -1 for any other event. */
   decisionReceived(childEvent: number): number {
     return this.received[childEvent] as number;
   }
 
-  /** Returns the letter of a prepare that reaches a child as this event, or -1 for any other event. */
+  /** Returns the id of the observation that a prepare reaches a child as this event, or -1 for any other event. */
   prepareReceived(childEvent: number): number {
     return this.presented[childEvent] as number;
   }
 
   /**
-   * Returns the letter of a run's last observation, which says whether the run came to rest, which assumptions have held, and whether a
-   * coordinator is up. The assumption A5, that children restart and timers fire, always holds here.
+   * Returns the id of a run's last observation. It says whether the run ended by itself (`quiet`), whether a coordinator is `up`, and which
+   * assumptions have held: no promise was broken by force (A4), the log stayed reachable (A6), and somebody could decide (A7). The assumption
+   * A5, that children restart and timers fire, always holds here.
    */
   runEnded(end: {
     readonly quiet: boolean;
@@ -149,8 +151,8 @@ export class EngineLetters {
     if (known !== undefined) return known;
     const { quiet, A4, A6, A7, up } = end;
     const body = { quiet, assumptions: { A4, A5: true, A6, A7 }, coordinator: up ? 'up' : 'gone' } as const;
-    const letter = this.compiled.letter('engine', { type: 'run.ended', ...body }, ABOUT_COMPOSITE);
-    this.ended.set(bits, letter);
-    return letter;
+    const id = this.compiled.letter('engine', { type: 'run.ended', ...body }, ABOUT_COMPOSITE);
+    this.ended.set(bits, id);
+    return id;
   }
 }

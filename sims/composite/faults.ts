@@ -30,7 +30,7 @@ interface ModelChecked<Limit = string> {
   };
 }
 
-/** A row that only one engine has says why the other lacks it, or of which simulated fault it is a part. */
+/** A row that only one engine has says why the other lacks it (`notExplored`, `notSimulated`), or of which simulated fault it is a part. */
 export type FaultRow = Named &
   (
     | (Simulated & ModelChecked)

@@ -12,6 +12,7 @@ export const CAS_ABORT = 2;
 export const CAS_COMMIT_GUARDED = 3;
 export const ACCESSES = [READ, CAS_COMMIT, CAS_ABORT, CAS_COMMIT_GUARDED] as const;
 
+/** Returns the number of an access: one of the four constants above. */
 export function accessIndex(access: LogAccess): number {
   if (access.operation === 'read') return READ;
   if (access.value === 'ABORT') return CAS_ABORT;

@@ -5,10 +5,9 @@
 import type { MachineTable } from '../../model/machine/table.ts';
 
 /**
- * An output of a machine, whose argument is a number. That is the receiver's event for `send` and `tell`, the access to the log for
- * `call` and `later`, the log's reply for `answer`, the observation's letter for `observe`, and otherwise the timer.
- * With `tell`, a head gives an order to its legs. With `later`, a faulty log postpones a write. A timer that is
- * started by `resume` keeps its earlier deadline.
+ * An operation is an output of a machine, whose argument is a number. That is the receiver's event for `send` and `tell`, the access to the
+ * log for `call` and `later`, the log's reply for `answer`, the observation's id for `observe`, and otherwise the timer. With `tell`, a head
+ * gives an order to its legs. With `later`, a faulty log postpones a write. A timer that is started by `resume` keeps its earlier deadline.
  */
 export interface Operation {
   readonly type: 'send' | 'tell' | 'call' | 'later' | 'answer' | 'observe' | 'start' | 'resume' | 'disarm';
@@ -43,10 +42,10 @@ export class MachineProgram {
   }
 
   private compile(state: number, event: number): Reaction {
-    /** `heard` has the table compute the transition, notes that a run has taken it, and returns its row. */
+    /** The table computes the transition, notes that a run has taken it, and returns its row. */
     const row = this.table.heard(state, event);
     const reaction = { operations: this.operationsOf(row), next: this.table.next[row] as number };
-    /** An array with large gaps would become a hash table. */
+    /** The gap is filled, because an array with large gaps would become a hash table. */
     while (this.reactions.length < row) this.reactions.push(undefined);
     this.reactions[row] = reaction;
     return reaction;

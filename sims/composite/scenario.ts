@@ -33,7 +33,7 @@ export const scenarioSchema = z.strictObject({
   composites: z.int().min(1).max(4),
   /** Whether the composites share one id, with different lists of children (AMB-22). */
   sameId: z.boolean(),
-  /** How many coordinators work on the composite (N-02). */
+  /** How many coordinators work on the composite. */
   coordinators: z.int().min(1).max(2),
   /** Whether the last child is optional here, under ALL_THEN_OPTIONAL. */
   optional: z.boolean(),
@@ -51,9 +51,9 @@ export const scenarioSchema = z.strictObject({
   deadline: z.int().min(1).max(20_000).nullable(),
   /** Maximum number of crashes per party and run. */
   crashesPerParty: z.int().min(0).max(8),
-  /** Faults begin only before this moment, and all are over by then. Thousandths of the smallest TTL. */
+  /** Faults begin only before this moment, and all are over by then. */
   faultWindow: z.int().min(0).max(20_000),
-  /** Latencies of the `delay` class, added to the base latency of one thousandth. */
+  /** A delayed message or access to the log takes one of these times, in place of the usual latency of one thousandth. */
   delays: z.array(z.int().min(1).max(10_000)).min(1).max(16),
   /** How long a party stays down, disconnected, or without the log. */
   outages: z.array(z.int().min(1).max(20_000)).min(1).max(8),

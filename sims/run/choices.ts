@@ -7,8 +7,8 @@ import * as z from 'zod';
 
 export interface Choices {
   /**
-   * Returns an integer from 0 to `count - 1`. The choice 0 never injects a fault. `point` is the index of a choice point among the
-   * names in `Simulation.sites`.
+   * Returns an integer from 0 to `count - 1`. The choice 0 never injects a fault. `point` is the index of a choice point among the names in
+   * `Simulation.choicePoints`.
    */
   pick(point: number, count: number): number;
 }

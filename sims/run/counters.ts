@@ -1,14 +1,14 @@
-/** Statistics that a simulation adds up over many runs, so that a report can say what those runs have covered. */
+/** A simulation adds these statistics up over many runs, so that a report can say what those runs have covered. */
 
 import type { Effect } from '../../properties/compiled/effects.ts';
 
-/** `forLetters` makes more room when a system needs it. */
-const INITIAL_LETTERS = 512;
+/** At first there is room for so many observation ids. `forObservations` makes more room when a system needs it. */
+const INITIAL_OBSERVATION_IDS = 512;
 
 /** The caller owns the counters, and gives the same ones to every simulation whose runs it wants to add up. */
 export class Counters {
-  /** How often each letter was observed, by the letter's number. */
-  letters = new Float64Array(INITIAL_LETTERS);
+  /** How often each observation was made, by its id. Observations that differ only in their time, act and child share an id. */
+  letters = new Float64Array(INITIAL_OBSERVATION_IDS);
   /** How often a coordinator has restarted while the log already held COMMIT. */
   restartsOnCommit = 0;
   /**
@@ -22,50 +22,51 @@ export class Counters {
   /**
    * The monitors of all properties are compiled into one automaton. An *effect* of its transitions lists the properties
    * that the transition exercises or leaves unjudged. A run counts only effects, which is cheaper than counting each
-   * property. `times` has the counts that are not yet added to `sums`.
+   * property. `effectCounts` has the counts that are not yet added to `sums`.
    */
   private effects: readonly Effect[] = [];
-  private times = new Float64Array(0);
-  private hasTimes = false;
+  private effectCounts = new Float64Array(0);
+  private hasEffectCounts = false;
 
+  /** `properties` is the number of the system's properties. */
   constructor(properties: number) {
     this.sums = { exercised: new Float64Array(properties), unjudged: new Float64Array(properties) };
   }
 
   /** How often each property was exercised. Further runs do not update the array until this getter is read again. */
   get exercised(): Float64Array {
-    if (this.hasTimes) this.addTimes();
+    if (this.hasEffectCounts) this.addEffectCounts();
     return this.sums.exercised;
   }
 
   get unjudged(): Float64Array {
-    if (this.hasTimes) this.addTimes();
+    if (this.hasEffectCounts) this.addEffectCounts();
     return this.sums.unjudged;
   }
 
   /** Returns the array in which a run counts these effects, each at its index. */
   forEffects(effects: readonly Effect[]): Float64Array {
-    if (effects !== this.effects || effects.length > this.times.length) {
-      this.addTimes();
+    if (effects !== this.effects || effects.length > this.effectCounts.length) {
+      this.addEffectCounts();
       this.effects = effects;
-      this.times = new Float64Array(effects.length * 2);
+      this.effectCounts = new Float64Array(effects.length * 2);
     }
-    this.hasTimes = true;
-    return this.times;
+    this.hasEffectCounts = true;
+    return this.effectCounts;
   }
 
-  private addTimes(): void {
-    const { sums, times } = this;
+  private addEffectCounts(): void {
+    const { sums, effectCounts } = this;
     for (const [number, { exercised, unjudged }] of this.effects.entries()) {
-      const count = times[number] ?? 0;
+      const count = effectCounts[number] ?? 0;
       for (const property of exercised) (sums.exercised[property] as number) += count;
       for (const property of unjudged) (sums.unjudged[property] as number) += count;
     }
-    times.fill(0);
-    this.hasTimes = false;
+    effectCounts.fill(0);
+    this.hasEffectCounts = false;
   }
 
-  /** Returns `letters`, grown so that it has room for `count` different letters. */
+  /** Returns the counts of observations, grown so that they have room for `count` different ids. */
   forLetters(count: number): Float64Array {
     if (count > this.letters.length) {
       const grown = new Float64Array(count * 2);

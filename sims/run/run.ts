@@ -13,6 +13,7 @@ import { Recorder, type RunStep } from './observations/recorder.ts';
 export interface RunInput<Act = unknown, Scenario extends AnyScenario = AnyScenario> {
   readonly act: Act;
   readonly scenario: Scenario;
+  /** The run's choice sequence. Failure files store it under this name. */
   readonly tape: ChoiceSequence;
 }
 
@@ -44,7 +45,7 @@ export function runWithChoices<Act, Scenario extends AnyScenario>(
   return recordedRun(system, { act, scenario, tape }, system.simulation(act, scenario));
 }
 
-/** Makes a run on a simulation that the caller has already built. The result keeps only the choices that the run has read. */
+/** Makes a run on a simulation that the caller has already built. The `tape` of the result has only the choices that the run has read. */
 export function recordedRun<Act, Scenario extends AnyScenario>(
   system: System<Act, Scenario>,
   { act, scenario, tape }: RunInput<Act, Scenario>,

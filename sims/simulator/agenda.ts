@@ -1,9 +1,9 @@
-/** The events that are still to come, by their time, and within one moment in the order in which they were added. */
+/** The agenda holds the future events of a simulated run. They come out by their time, and within one moment in the order in which they were added. */
 import { EventQueue } from '../run/clock/event-queue.ts';
 
 /**
- * Fault plans keep one world, with its agenda, for each combination of settings. That makes hundreds of agendas, so
- * none keeps the room that its longest run has needed.
+ * An event takes one *slot*, which is its index in the queue's arrays. Fault plans keep one world, with its agenda, for each combination of
+ * settings. That makes hundreds of agendas, so none keeps more than so many slots after a run.
  */
 const MOST_KEPT_SLOTS = 1_024;
 

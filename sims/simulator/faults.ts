@@ -1,4 +1,7 @@
-/** The one question that a simulated run asks: which fault is due here? */
+/**
+ * This file defines the one question that a simulated run asks: which fault is due here? The run asks it at each *fault point*. The answer
+ * comes either from a written plan (`PlannedFaults`), or from a seed or a saved choice sequence (`DrawnFaults`).
+ */
 
 /** A place that a run may pass many times, such as the messages on one link. `Fault` is what may happen there. */
 export interface FaultPoint<Fault> {
@@ -11,7 +14,7 @@ export interface FaultPoint<Fault> {
 }
 
 export interface Faults {
-  /** It is asked each time that the run passes the point. Without a fault, the answer is undefined. */
+  /** The run calls this each time that it passes the point. Without a fault, the result is undefined. */
   dueAt<Fault>(point: FaultPoint<Fault>): Fault | undefined;
 }
 
@@ -29,14 +32,15 @@ export type Crash = Readonly<{ fault: 'crash'; forMs: number }>;
 /** The answer where the only thing that can happen is a wait. */
 export type Delay = Readonly<{ delayMs: number }>;
 
+/** These two return the names of the points for the messages on a link, and for the end of a party's reaction, where the party may crash. */
 export const messageOn = (link: string): string => `message ${link}`;
 export const stepOf = (party: string): string => `step of ${party}`;
 
-/** Answers by a lookup: the fault that a plan has for the `nth` time that the run passes a point. */
+/** This class answers by a lookup. It returns the fault that a plan has for the `nth` time that the run passes a point, counted from 1. */
 export class PlannedFaults implements Faults {
   private readonly points = new Map<string, { passes: number; readonly faults: object[] }>();
 
-  /** Of two faults for one occasion, the first counts. One for a point that the run does not have is never due. */
+  /** Of two faults for the same pass, the first counts. A fault for a point that the run does not have is never due. */
   add(pointName: string, nth: number, fault: object): void {
     const point = this.points.get(pointName) ?? { passes: 0, faults: [] };
     point.faults[nth] ??= fault;
@@ -51,10 +55,11 @@ export class PlannedFaults implements Faults {
   }
 }
 
-/** Answers by a function for each point, which draws from a seed or reads a saved choice sequence. */
+/** This class answers by a function for each point, which draws from a seed or reads a saved choice sequence. */
 export abstract class DrawnFaults implements Faults {
   private readonly draws: (() => unknown)[] = [];
 
+  /** Sets the function for a point. A subclass must do so for every point at which its runs ask. */
   protected answer<Fault, const Drawn extends Fault>(point: FaultPoint<Fault>, draw: () => Drawn | undefined): void {
     this.draws[point.index] = draw;
   }

@@ -43,7 +43,7 @@ export interface Verdicts {
 }
 
 export interface FinishedRun {
-  /** The run has come to rest, with nothing but retries under way. It was not cut short. */
+  /** The run has ended because nothing but retries was left, and not at its limit of steps. */
   readonly quiet: boolean;
   verdictsOn(properties: readonly Property[]): Verdicts;
 }
@@ -54,11 +54,11 @@ export interface PlannableSimulation extends Simulation {
   readonly act: unknown;
   readonly scenario: AnyScenario;
   runUnder(faults: Faults): RunOutcome;
-  /** The same run, of which the caller may later ask for the verdicts that it needs. */
+  /** Makes the same run as `runUnder`, and lets the caller ask later for the verdicts that it needs. */
   finishUnder(faults: Faults): FinishedRun;
 }
 
-/** A plan, ready to run once. Plans with the same settings share their simulation. */
+/** A script is a plan that is ready to run once. Plans with the same settings share their simulation. */
 export interface Script {
   readonly simulation: PlannableSimulation;
   readonly faults: Faults;
@@ -71,6 +71,7 @@ export interface PlanLanguage<Entry> {
 
 const listed = (values: readonly Value[]): string => values.map((value) => JSON.stringify(value)).join(', ');
 
+/** Returns a field that allows these values. Random plans draw from `drawn`. */
 export const oneOf = (allowed: readonly Value[], drawn: readonly Value[] = allowed): Field => ({
   drawn,
   allows: (value) => allowed.includes(value as Value),
@@ -85,19 +86,19 @@ export const wholeNumber = (least: number, most: number, drawn: readonly number[
 
 export const oneTo = (last: number): readonly number[] => Array.from({ length: last }, (_, index) => index + 1);
 
-/** The number of an occasion, such as the second message on a link. */
+/** Returns a field that counts passes of a fault point, as in "the second message on a link". It is drawn from 1 to `lastDrawn`. */
 export const ordinal = (lastDrawn: number): Field => wholeNumber(1, 1_000, oneTo(lastDrawn));
 
 export function readFaultPlan<Entry>({ kinds }: PlanLanguage<Entry>, plan: unknown): Parsed<readonly Entry[]> {
   if (!Array.isArray(plan))
     return refused('', 'a fault plan is a list of entries', 'Write it as [{ "fault": "crash", … }, …].');
-  if (plan.every((entry) => isPlainlyRight(kinds, Object(entry)))) return parsed(plan);
+  if (plan.every((entry) => isValidEntry(kinds, Object(entry)))) return parsed(plan);
   const problems = plan.flatMap((entry, index) => problemsOfEntry(kinds, entry, index));
   return problems.length === 0 ? parsed(plan) : { ok: false, problems };
 }
 
-/** fast-check hands over thousands of right plans in a second, so this check prepares no message. */
-function isPlainlyRight(kinds: readonly EntryKind[], entry: Readonly<Record<string, unknown>>): boolean {
+/** fast-check hands over thousands of valid plans in a second, so this check builds no error message. */
+function isValidEntry(kinds: readonly EntryKind[], entry: Readonly<Record<string, unknown>>): boolean {
   const key = 'with' in entry ? 'with' : 'fault';
   const name = entry[key] as string;
   const fields = kinds.find((kind) => kind.key === key && kind.names.includes(name))?.fields;

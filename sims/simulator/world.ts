@@ -1,6 +1,7 @@
 /**
- * A deterministic world: a virtual clock, one agenda of events, a network, timers and crashes. It knows no protocol, and has no
- * randomness of its own. Wherever something may go wrong, it asks `Faults` what is due. The README beside this file has a picture.
+ * A world is the deterministic core of a simulation: a virtual clock, one agenda of future events, a network, timers and crashes. It knows no
+ * protocol, and calls a `Protocol` for each event. It has no randomness of its own: wherever something may go wrong, it asks `Faults` what is
+ * due.
  */
 import { Agenda } from './agenda.ts';
 import { type FaultPoint, type Faults, type NetworkFault, PlannedFaults } from './faults.ts';
@@ -28,10 +29,11 @@ export interface Protocol<Machine extends Actor, OwnEvent> {
   onEvent(event: OwnEvent): void;
   /** The network has lost or duplicated this message, or a partition has begun with it. */
   onNetworkFault(fault: VisibleFault, link: Link<Machine>, message: MachineEvent): void;
-  /** Nothing but retries is left. The run ends, unless this changes something and returns true. */
+  /** The world calls this when nothing but retries is left. The run ends, unless this changes something and returns true. */
   goesOnAtStandstill?(): boolean;
 }
 
+/** The protocol is told of these faults, so that it can record them. A delay is not recorded. */
 export type VisibleFault = Exclude<NetworkFault['fault'], 'message delayed'>;
 
 /** Times are in ms. */
@@ -42,7 +44,7 @@ export interface WorldRules {
   readonly faultsEndAt: number;
   /** An outage that would last longer is cut short at this moment. */
   readonly outagesEndAt: number;
-  /** After the faults, a run stands still once it has made no progress for so long. */
+  /** Once the faults have ended, a run is *quiet*, and ends, if it makes no progress for so long. */
   readonly quietAfter: number;
   readonly maximumSteps: number;
 }
@@ -55,7 +57,7 @@ export class World<Machine extends Actor, OwnEvent> {
   /** The protocol counts the events to which it has reacted, and says when one was more than a retry. */
   steps = 0;
   lastProgressAt = 0;
-  /** The number of observations so far, and the one of them that has led to the next. */
+  /** These are the number of observations so far, and the index of the one that has led to whatever happens next. */
   observations = 0;
   cause = NO_CAUSE;
   private readonly rules: WorldRules;
@@ -160,7 +162,7 @@ export class World<Machine extends Actor, OwnEvent> {
     return this.now < this.rules.faultsEndAt ? this.faults.dueAt(point) : undefined;
   }
 
-  /** When an outage ends that begins now. */
+  /** Returns the time at which an outage ends that begins now. */
   endOfOutage(forMs: number): number {
     return Math.min(this.now + forMs, this.rules.outagesEndAt);
   }

@@ -42,6 +42,7 @@ export function blockValue({ hashes, ...block }: BlockResult): unknown {
 }
 
 const countsByProperty = z.array(z.int().min(0)).max(1024);
+/** Journals of earlier releases are read with this schema, so its keys must not change. `BlockResult` says what each field holds. */
 const blockSchema = z.strictObject({
   from: z.int().min(0),
   runs: z.int().min(0),

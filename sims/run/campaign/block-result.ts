@@ -7,6 +7,7 @@ export interface FailingRun {
   /** This is the index of the run in its campaign. */
   readonly run: number;
   readonly property: PropertyId;
+  /** The run's choice sequence. Journals store it under this name. */
   readonly tape: ChoiceSequence;
 }
 
@@ -14,6 +15,7 @@ export interface BlockResult {
   /** This is the index of the block's first run. */
   readonly from: number;
   readonly runs: number;
+  /** The number of events in all these runs together. */
   readonly events: number;
   /** These three lists have a count for each property of the system. `violations` counts runs, and the other two count observations. */
   readonly violations: readonly number[];

@@ -1,4 +1,4 @@
-/** This file divides work: the runs of a campaign into blocks for threads, and any list into parts (shards) for several machines. */
+/** This file divides work: the runs of a campaign into blocks for threads, and any list into shards for several machines. */
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 
 /** A block has so many `runs`, beginning with the index `from`. */
@@ -21,12 +21,12 @@ export interface Part {
   readonly of: number;
 }
 
-/** Returns the items of one part. Every item is in exactly one part, and the sizes of the parts differ by at most one. */
+/** Returns the items of one shard. Every item is in exactly one shard, and the sizes of the shards differ by at most one. */
 export function partOf<Item>(items: readonly Item[], { index, of }: Part): readonly Item[] {
   return items.slice(Math.floor(((index - 1) * items.length) / of), Math.floor((index * items.length) / of));
 }
 
-/** Reads a part as the command line writes it, such as `2/8`. */
+/** Reads a shard as the command line writes it, such as `2/8`. `refused` takes the place of the mistake, a reason and a remedy. */
 export function partFrom(text: string): Parsed<Part> {
   const [, index, of] = /^(\d{1,5})\/(\d{1,5})$/.exec(text) ?? [];
   const part = { index: Number(index), of: Number(of) };

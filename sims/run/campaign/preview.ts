@@ -40,6 +40,7 @@ export class CampaignPreview<Act, Scenario extends AnyScenario> {
     const required = system.properties.filter((property) => system.isRequired(property)).map(({ id }) => id);
     const first = failing.find(({ property }) => required.includes(property));
     if (first === undefined) return undefined;
+    // The polish is a costly last pass of shrinking, which a preview can do without.
     const shrunk = shrink(system, inputOf(plan, first), first.property, WITHOUT_POLISH, QUICK_SHRINK_BUDGET);
     return shrunk && summaryOf(system as System, shrunk, first.run, failureOf(system, shrunk));
   }
@@ -47,7 +48,7 @@ export class CampaignPreview<Act, Scenario extends AnyScenario> {
   /** Makes the first runs of the plan, until `isReached` says that they have done enough, or at most `mostRuns` of them. */
   runUntil(isReached: () => boolean, mostRuns: number): void {
     for (let done = 0; !isReached() && done < mostRuns;) {
-      // The question costs as much as many runs, so it is asked ever more rarely.
+      // A call of `isReached` costs as much as many runs, so it is made ever more rarely.
       const runs = Math.min(Math.max(BLOCK_RUNS, done), mostRuns - done);
       this.campaign.block(done, runs, WITHOUT_HASHES);
       done += runs;

@@ -47,6 +47,7 @@ export interface BlockTotals {
   readonly end: 'done' | 'enough' | 'stopped';
 }
 
+/** Does all `blocks`, or fewer if the options stop it. Each job carries `system.sent`, from which a thread builds the system again. */
 export async function runBlocks<Act, Scenario extends AnyScenario>(
   runner: RunJobs,
   system: System<Act, Scenario>,

@@ -32,7 +32,7 @@ export interface CampaignOptions<Act, Scenario extends AnyScenario> extends Bloc
 
 const DEFAULT_BLOCK_RUNS = 5_000;
 
-/** A property passes only if the runs have exercised it at least `minimum` times. */
+/** Makes `runs` runs of the plan as jobs of the runner. A property passes only if the runs have exercised it at least `minimum` times. */
 export async function searchCampaign<Act, Scenario extends AnyScenario>(
   runner: RunJobs,
   system: System<Act, Scenario>,
@@ -73,6 +73,7 @@ function propertyResult<Act>(
   total: BlockResult,
   minimum: number,
 ): PropertyResult {
+  // A draft file may say that it does not claim a property, which then gets no verdict.
   if (system.isLeftOut(property))
     return { property: property.id, required: false, verdict: 'not judged', violations: 0, exercised: 0, unjudged: 0 };
   const index = system.properties.indexOf(property);

@@ -82,6 +82,7 @@ export function readPlan<Act, Scenario extends AnyScenario>(
   if (draftDigestOf(system.value) !== plan.written)
     return refused('/plan/draft', `${system.value.name} has changed since`, 'run it again, or restore the file');
   for (const scenario of plan.scenarios) {
+    // `misfit` says why the draft cannot run this act or this scenario.
     const problem = kind.misfit?.(system.value, plan.act, scenario);
     if (problem !== undefined) return { ok: false, problems: [problem] };
   }

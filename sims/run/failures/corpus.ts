@@ -11,6 +11,7 @@ import { failureTimeline } from '../timeline/failure-timeline.ts';
 import { type Failure, failureOf } from './failure.ts';
 import { summaryOf } from './summary.ts';
 
+/** A saved failure is known by its id and its property, and its run is determined by the act, the scenario and the choices (`tape`). */
 export type CorpusSchedule<Act = unknown, Scenario extends AnyScenario = AnyScenario> = Pick<
   Failure<Act, Scenario>,
   'id' | 'property' | 'act' | 'scenario' | 'tape'

@@ -80,8 +80,10 @@ export function readFailure<Act, Scenario extends AnyScenario>(
   const { name, properties } = system.value;
   if (!properties.some(({ id }) => id === failure.property))
     return refused('/property', `${name} has no property ${failure.property}`, 'name the draft that it was found in');
+  // `misfit` says why the draft cannot run this act or this scenario.
   const problem = kind.misfit?.(system.value, failure.act, failure.scenario);
   if (problem !== undefined) return { ok: false, problems: [problem] };
+  // The keys of `tape` are the names of choice points, which the message below calls sites.
   const choicePoints = system.value.simulation(failure.act, failure.scenario).sites;
   const unknownPoint = Object.keys(failure.tape).find((point) => !choicePoints.includes(point));
   if (unknownPoint !== undefined)

@@ -42,6 +42,7 @@ export interface Failure<Act = unknown, Scenario extends AnyScenario = AnyScenar
   readonly steps: number;
   readonly act: Act;
   readonly scenario: Scenario;
+  /** The run's choice sequence. */
   readonly tape: z.infer<typeof choiceSequenceSchema>;
   /** The recorded steps end with the observation that completed the violation. */
   readonly recorded: readonly RecordedStep[];

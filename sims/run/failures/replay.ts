@@ -23,13 +23,14 @@ export type Replayed =
 
 export type ReplayRules = Pick<System, 'name' | 'replayedUnder' | 'properties' | 'isRequired' | 'ownsStimuli'>;
 
+/** Returns the verdict on `run`, which the caller has made from the failure's choices under `system`. */
 export function checkReplay(
   failure: Pick<Failure, 'draft' | 'property' | 'recorded'>,
   system: ReplayRules,
   run: Pick<Run, 'trace' | 'steps' | 'violations'>,
 ): Replayed {
   const difference = firstDifference(failure.recorded, recordedSteps(run, run.trace.length));
-  /** A draft file may have been edited since it has failed. */
+  /** The draft may have been repaired if it is another one, or if it comes from a file (`replayedUnder`), which may have been edited since. */
   const mayBeRepaired = system.name !== failure.draft || system.replayedUnder !== null;
   if (difference !== undefined && isOfSimulator(difference, system) && !(mayBeRepaired && isOfTimer(difference))) {
     const { step, expected, got } = difference;

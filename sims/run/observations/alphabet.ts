@@ -1,6 +1,7 @@
 /**
- * An alphabet translates between the observations of one act and the numbers of their letters, and owns the monitors that read those
- * letters. A letter lacks the names of its act, party and child, so each system has a subclass that supplies these names.
+ * An alphabet translates between the observations of one act and their integer ids, and owns the monitors that read those ids. An id stands
+ * for a *template*, which is an observation without its time and the names of its act, party and child. Each system has a subclass that
+ * supplies these names.
  */
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
 import type { Role } from '../../../model/names.ts';
@@ -28,39 +29,39 @@ export abstract class Alphabet {
   readonly letters = new Letters();
 
   constructor(properties: readonly Property[]) {
-    /** Only the monitors of composites read the switches of a draft, and composites do not use this class. So any switches do. */
+    /** A judgement has the monitors' settings. Only the monitors of composites read the switches in it, and composites do not use this class. */
     const judgement = judgementFor(REFERENCE_SWITCHES);
     this.judge = new JointMonitor(properties.map((property) => new CompiledMonitor(property, judgement)));
   }
 
-  /** Returns the number of the letter for an observation by this role, about a required child or else about the whole act. */
+  /** Returns the id of an observation by this role, about a required child or else about the whole act. */
   letter(role: Role, body: ObservationBody, isAboutChild = false): number {
     return this.letters.number({ role, body, about: isAboutChild ? 'required' : 'composite' });
   }
 
-  /** Turns the number of a letter back into a full observation, with the index `seq` and the time `at`. */
+  /** Turns an id back into a full observation, with the index `seq` and the time `at`. `cause` is the `seq` of the observation that has led to it. */
   observation(
-    number: number,
+    id: number,
     seq: number,
     at: number,
     { cause = NO_CAUSE, ...subject }: Subject & { readonly cause?: number },
   ): Observation {
-    const letter = this.letters.all[number];
-    if (letter === undefined) throw new RangeError(`no letter ${number}`);
-    const { composite, party, child } = this.namesIn(letter, subject);
+    const template = this.letters.all[id];
+    if (template === undefined) throw new RangeError(`no observation has the id ${id}`);
+    const { composite, party, child } = this.namesIn(template, subject);
     const optionalFields = { ...(child !== undefined && { child }), ...(cause >= 0 && { cause }) };
-    return { seq, at, composite, role: letter.role, party, ...optionalFields, ...letter.body } as Observation;
+    return { seq, at, composite, role: template.role, party, ...optionalFields, ...template.body } as Observation;
   }
 
   /** Returns the recorded observations whose `seq` is below `end`. */
-  trace({ letters, times, composites, causes }: Recorder, end?: number): readonly Observation[] {
-    return letters.slice(0, end).map((letter, seq) =>
-      this.observation(letter, seq, times[seq] as number, {
+  trace({ letters: ids, times, composites, causes }: Recorder, end?: number): readonly Observation[] {
+    return ids.slice(0, end).map((id, seq) =>
+      this.observation(id, seq, times[seq] as number, {
         act: composites[seq] as number,
         cause: causes[seq] as number,
       }),
     );
   }
 
-  protected abstract namesIn(letter: Letter, subject: Subject): SubjectNames;
+  protected abstract namesIn(template: Letter, subject: Subject): SubjectNames;
 }

@@ -1,24 +1,26 @@
 /**
- * This file numbers letters in the order in which runs first meet them. A letter is an observation without its time and the names of
- * its act and child. A system has few different letters, so a run can record and check each observation as one small integer.
+ * This file gives observations their ids, in the order in which runs first meet them. An id stands for a *template*, which is an observation
+ * without its time and the names of its act and child. A system has few different templates, so a run can record and check each observation as
+ * one small integer.
  */
 import type { Letter } from '../../../properties/compiled/letter.ts';
 
 export class Letters {
-  /** The index of a letter in this list is its number. */
+  /** The index of a template in this list is its id. */
   readonly all: Letter[] = [];
-  /** Numbers depend on the order in which a thread has met the letters, so the hash of a run uses these hashes of their contents. */
+  /** Ids depend on the order in which a thread has met the templates, so the hash of a run uses these hashes of their contents. */
   readonly hashes: number[] = [];
-  private readonly numbersByKey = new Map<string, number>();
+  private readonly idsByKey = new Map<string, number>();
 
-  number(letter: Letter): number {
-    const child = letter.child === undefined ? '' : ` ${letter.child}`;
-    const key = `${letter.role} ${letter.party ?? ''} ${letter.about} ${JSON.stringify(letter.body)}${child}`;
-    const known = this.numbersByKey.get(key);
+  /** Returns the id of a template, and adds the template if it is new. The hashes of runs depend on the form of the key. */
+  number(template: Letter): number {
+    const child = template.child === undefined ? '' : ` ${template.child}`;
+    const key = `${template.role} ${template.party ?? ''} ${template.about} ${JSON.stringify(template.body)}${child}`;
+    const known = this.idsByKey.get(key);
     if (known !== undefined) return known;
     const number = this.all.length;
-    this.all.push(letter);
-    this.numbersByKey.set(key, number);
+    this.all.push(template);
+    this.idsByKey.set(key, number);
     this.hashes.push(hashOf(key));
     return number;
   }

@@ -12,21 +12,21 @@ import { NO_CHILD, type Recorder } from './recorder.ts';
 import { RunVerdicts } from './run-verdicts.ts';
 
 const INITIAL_STATE = 0;
-/** This prime keeps the same letter at different children from getting the same hash. */
+/** This prime keeps the same observation at different children from getting the same hash. */
 const CHILD_HASH_FACTOR = 7919;
 
 export class OnlineMonitors extends RunVerdicts {
   private readonly monitor: JointMonitor;
-  private readonly letters: Letters;
+  private readonly templates: Letters;
   private readonly childrenPerAct: number;
   private readonly globalStates: Int32Array;
   /** The children of the first act come first, then those of the second act, and so on. */
   private readonly localStates: Int32Array;
 
-  constructor(monitor: JointMonitor, letters: Letters, actCount: number, childrenPerAct = 0) {
+  constructor(monitor: JointMonitor, templates: Letters, actCount: number, childrenPerAct = 0) {
     super(monitor.monitors.length);
     this.monitor = monitor;
-    this.letters = letters;
+    this.templates = templates;
     this.childrenPerAct = childrenPerAct;
     this.globalStates = new Int32Array(actCount);
     this.localStates = new Int32Array(actCount * childrenPerAct);
@@ -34,30 +34,34 @@ export class OnlineMonitors extends RunVerdicts {
 
   override reset(recorder: Recorder | undefined, counters: Counters): void {
     super.reset(recorder, counters);
+    // The monitor frees its table if that has grown too large, which it may do only between runs.
     this.monitor.trim();
     this.globalStates.fill(INITIAL_STATE);
     this.localStates.fill(INITIAL_STATE);
   }
 
-  /** `act` and `child` are indexes, and `child` may be `NO_CHILD`. The time `at` and the `cause` matter only to the recorder. */
-  observe(letter: number, act: number, child: number, at: number, cause: number): void {
-    const { monitor, letters } = this;
-    this.recorder?.add(letter, act, child, at, cause);
+  /**
+   * Checks the observation with this id. `act` and `child` are indexes, and `child` may be `NO_CHILD`. The time `at` and the `cause` matter
+   * only to the recorder.
+   */
+  observe(id: number, act: number, child: number, at: number, cause: number): void {
+    const { monitor, templates } = this;
+    this.recorder?.add(id, act, child, at, cause);
     const childIndex = act * this.childrenPerAct + child;
     const localState = child === NO_CHILD ? INITIAL_STATE : (this.localStates[childIndex] as number);
-    monitor.step(this.globalStates[act] as number, localState, letter, letters.all[letter] as Letter);
-    /** A step leaves the next global state in `whole`, and the next local state in `child`. */
+    monitor.step(this.globalStates[act] as number, localState, id, templates.all[id] as Letter);
+    /** A step of the joint monitor returns nothing, and leaves the next states and its verdicts (`effect`) in the monitor's fields. */
     this.globalStates[act] = monitor.whole;
     if (child !== NO_CHILD) this.localStates[childIndex] = monitor.child;
-    const hash = (letters.hashes[letter] as number) + act + (child + 1) * CHILD_HASH_FACTOR;
+    const hash = (templates.hashes[id] as number) + act + (child + 1) * CHILD_HASH_FACTOR;
     this.add(hash, monitor.effect);
   }
 
-  /** Returns, for each act, what the monitors would say if this letter were observed of that act now. No state changes. */
-  effectsIfObserved(letter: number): readonly Effect[] {
-    const { monitor, letters } = this;
+  /** Returns, for each act, what the monitors would say if that act had the observation with this id now. No state changes. */
+  effectsIfObserved(id: number): readonly Effect[] {
+    const { monitor, templates } = this;
     return [...this.globalStates].map((globalState) => {
-      monitor.step(globalState, INITIAL_STATE, letter, letters.all[letter] as Letter);
+      monitor.step(globalState, INITIAL_STATE, id, templates.all[id] as Letter);
       return monitor.effect;
     });
   }

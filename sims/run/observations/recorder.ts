@@ -21,7 +21,7 @@ export interface RunStep {
 
 /** Each of the five public lists has one element for each observation, at the index of its `seq`. */
 export class Recorder {
-  /** These are the numbers of the observations' letters. */
+  /** These are the ids of the observations. An id stands for an observation without its time, act and child. */
   readonly letters: number[] = [];
   /** Each element is the index of an act among those that run side by side. */
   readonly composites: number[] = [];
@@ -37,8 +37,8 @@ export class Recorder {
       list.length = 0;
   }
 
-  add(letter: number, act: number, child: number, at: number, cause: number): void {
-    this.letters.push(letter);
+  add(id: number, act: number, child: number, at: number, cause: number): void {
+    this.letters.push(id);
     this.composites.push(act);
     this.children.push(child);
     this.times.push(at);
@@ -51,7 +51,8 @@ export class Recorder {
   }
 
   steps(): readonly RunStep[] {
-    const { stepStarts, letters } = this;
-    return stepStarts.map((start, index) => ({ ...start, to: stepStarts[index + 1]?.from ?? letters.length }));
+    const { stepStarts } = this;
+    const observationCount = this.letters.length;
+    return stepStarts.map((start, index) => ({ ...start, to: stepStarts[index + 1]?.from ?? observationCount }));
   }
 }

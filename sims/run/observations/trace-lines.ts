@@ -10,6 +10,7 @@ export interface NamedDraft {
 export function traceLines(draft: NamedDraft, trace: readonly Observation[]): readonly string[] {
   /** A reader of the trace may not have the draft's file, so the header names the built-in draft, whose switches the monitors need. */
   const origin = draft.written === undefined ? { draft: draft.name } : { draft: draft.written.from, file: draft.name };
+  // `complete` promises that the trace leaves out no message, answer or alert.
   const header = { format: TRACE_FORMAT, version: TRACE_VERSION, ...origin, complete: true };
   return [header, ...trace].map((line) => JSON.stringify(line));
 }

@@ -20,7 +20,10 @@ export interface Candidate<Act, Scenario extends AnyScenario> extends RunInput<A
   readonly choices: ReplayedChoices;
 }
 
-/** `traces` gives each distinct trace a number, and `lengths` has the trace's length at that index. */
+/**
+ * `traces` gives each distinct trace a number, and `lengths` has the trace's length at that index. `IntLists.add` appends an integer to the
+ * current list, and `number` ends the list and returns its number.
+ */
 interface KnownLengths {
   readonly traces: IntLists;
   readonly lengths: Length[];
@@ -70,12 +73,12 @@ export class CandidateRunner<Act, Scenario extends AnyScenario> {
 
   /** Many choice sequences give the same observations at other times. A length does not depend on times, so the key omits them. */
   private lengthOfLatestRun(simulation: Simulation, act: Act, childCount: number): Length {
-    const { letters, composites, children } = this.recorder;
+    const { letters: ids, composites, children } = this.recorder;
     const end = (simulation.violatedAt[this.propertyIndex] as number) + 1;
     const { traces, lengths } = this.knownLengths.get(simulation) ?? { traces: new IntLists(), lengths: [] };
     this.knownLengths.set(simulation, { traces, lengths });
     for (let seq = 0; seq < end; seq++)
-      traces.add(letters[seq] as number).add(subjectKey(composites[seq] as number, children[seq] as number));
+      traces.add(ids[seq] as number).add(subjectKey(composites[seq] as number, children[seq] as number));
     const trace = traces.number();
     lengths[trace] ??= lengthOf(this.system.trace(this.recorder, act, end), childCount);
     return lengths[trace];

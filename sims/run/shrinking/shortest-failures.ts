@@ -99,7 +99,7 @@ function toShrinkAgain<Act, Scenario extends AnyScenario>(shrunk: Shrunk<Act, Sc
   return { runIndex: shrunk.runIndex, input: { act, scenario, tape } };
 }
 
-/** The shortest result comes first. Of two results with the same length, that of the earlier run does. */
+/** Shrinks each run as a job. The shortest result comes first, and of two with the same length, that of the earlier run. */
 async function shrinkEach<Act, Scenario extends AnyScenario>(
   runner: RunJobs,
   system: System<Act, Scenario>,

@@ -33,12 +33,13 @@ export abstract class FamilySystem<
     this.reloadDraftFor = reloadDraftFor;
   }
 
-  /** Returns the draft with machines for this act. */
+  /** Returns the draft with machines for this act. `family.needs` says which machines the act requires of a draft file. */
   draftFor(act: Act): Draft {
     const hasMachinesForAct = findOwnMachines(this.draft, this.family.needs(act)) !== undefined;
     return hasMachinesForAct ? this.draft : this.reloadDraftFor(act);
   }
 
+  /** Returns what the subclass compiles for this act, such as the machines' tables. The result is cached. */
   compiled(act: Act): Compiled {
     const key = JSON.stringify(act);
     const compiled = this.compiledByAct.get(key) ?? this.compile(this.draftFor(act), act);

@@ -6,6 +6,7 @@ import type { SentDraft, System } from '../../system.ts';
 
 const systemsBySentDraft = new WeakMap<object, System>();
 
+/** Registers a system, so that its jobs stay in this thread. A built-in draft is sent as a name, and needs no entry. */
 export function keepInThread(system: Pick<System, 'sent'>): void {
   if (typeof system.sent === 'object') systemsBySentDraft.set(system.sent, system as System);
 }

@@ -34,6 +34,7 @@ export abstract class PlainSystem<Act, Scenario extends AnyScenario> {
     return 1;
   }
 
+  /** The system counts no notable situations for the report of a campaign. */
   witnesses(_counters: Counters): readonly WitnessCount[] {
     return [];
   }

@@ -49,10 +49,12 @@ function divergenceFrom<Act, Scenario extends AnyScenario>(
   if (event < 0) return undefined;
 
   const restOfReaction = correctRun.trace.slice(seq, correctRun.steps[correctStep]?.to);
+  // This names the party that goes on reacting in the correct run, and says in words what the party does.
   const action = correctDoesLess ? undefined : stepInWords(restOfReaction, correctRun.trace.slice(0, seq));
   return {
     draft: original.name,
     event,
+    // `isMissing` tells the report that the failing draft omits something after this event.
     ...(failingDoesLess ? { isMissing: true } : {}),
     instead:
       action === undefined

@@ -15,6 +15,6 @@ export function failureTimeline<Act, Scenario extends AnyScenario>(
 ): Timeline {
   const timeline = runTimeline(system, run, violation);
   const divergence = divergenceOf(system, run, timeline.events);
-  /** The released name of this field is `parting`. */
+  /** Stored results have the divergence under the key `parting`, so that name must stay. */
   return divergence === undefined ? timeline : { ...timeline, parting: divergence };
 }

@@ -20,9 +20,10 @@ export interface StatesAfterStep {
   readonly parties: readonly PartyState[];
 }
 
-/** A table has each state as a JSON key, from which `placeOfKey` reads a name such as `PREPARED.HOLD`. */
+/** Returns a name such as `PREPARED.HOLD`. A table has each state as a JSON key, from which that name is read. */
 export const nameOfState = ({ table, state }: PartyState): string => placeOfKey(table.keys[state] ?? '[]');
 
+/** Returns the name of each party's state after each step, and a function that gives the chart of a party's machine. */
 export function machinesOf(steps: readonly StatesAfterStep[]): Machines {
   const tablesByParty = new Map<string, MachineTable>();
   const visitedStates = new Map<MachineTable, Set<number>>();

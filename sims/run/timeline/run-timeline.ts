@@ -27,6 +27,7 @@ export function runTimeline<Act, Scenario extends AnyScenario>(
     judgement: system.judgement,
     clock: 'ms',
     ...(states.some(({ parties }) => parties.length > 0) && { machines: machinesOf(states) }),
+    // The first observation of each step gets the step's stimulus as its reason.
     reasons: new Map(run.steps.map(({ from, stimulus }) => [from, stimulus])),
   });
   const noReturn = system.noReturn?.(run, traceOfAct);

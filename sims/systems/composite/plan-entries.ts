@@ -53,7 +53,7 @@ const SECOND_COMPOSITES = ['second composite', 'second composite with the same i
 type Of<Names extends readonly string[]> = Names[number];
 type Link = `${string} -> ${string}`;
 
-/** A fault at the `nth` message, call or timer of its kind, or after a step. */
+/** A counted fault hits the `nth` message, call or timer of its kind, or comes after a party's step. */
 export type CountedFault = Readonly<
   | { fault: 'crash'; party: string; afterStep: number; forMs: number }
   | { fault: 'message lost'; link: Link; nth: number }
@@ -66,7 +66,7 @@ export type CountedFault = Readonly<
   | { fault: Of<typeof AT_SINK> | 'post refused'; child: string; nth: number }
 >;
 
-/** A fault that comes from outside, whatever the parties are doing. */
+/** A timed fault comes from outside at `atMs`, whatever the parties are doing. */
 export type TimedFault = Readonly<
   | {
       fault: Of<typeof AT_CHILD | typeof BY_OPERATOR | typeof ROGUE_MESSAGES> | 'legal stop';
@@ -102,7 +102,7 @@ export const longestDuration = (act: Act): number => MOST_TTLS * Math.max(...ttl
 const preparingIn = (act: Act): Act['children'] => act.children.filter((child) => groupOf(child) === 'preparing');
 const namesOf = (children: Act['children']): readonly string[] => children.map(({ child }) => child);
 
-/** The act with so many required children that prepare: the first ones of the document, and then copies of its first. */
+/** Returns the act with `count` required children that prepare: the first ones of the document, and then copies of its first. */
 export function withPreparing(act: Act, count: number): Act {
   const declared = preparingIn(act).length;
   if (count <= declared) return withChildren(act, (index) => index < count || index >= declared);
@@ -110,7 +110,7 @@ export function withPreparing(act: Act, count: number): Act {
   return { ...act, children: act.children.toSpliced(declared, 0, ...copies) };
 }
 
-/** `timers` are the names of all timers of the draft. Acts of a rogue are drawn only if the draft has one. */
+/** `timers` are the names of all timers of the draft. The acts of a rogue coordinator, which follows no rule, are drawn only if `hasRogue`. */
 export function compositeEntryKinds(act: Act, timers: readonly string[], hasRogue: boolean): readonly EntryKind[] {
   const declared = preparingIn(act).length;
   const largest = withPreparing(act, declared + MOST_ADDED_CHILDREN);

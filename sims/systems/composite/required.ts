@@ -8,6 +8,7 @@ import { assumptionsUnder, claimOf } from '../../../properties/claims.ts';
 import type { AssumptionId, Property } from '../../../properties/property.ts';
 import type { Act } from '../../composite/act.ts';
 
+/** `assumptionsUnder` lists the assumptions that a property needs. The list has `not claimed` if a draft file does not claim the property. */
 export const isRequired = (property: Property, draft: ClaimingDraft): boolean =>
   assumptionsUnder(property, draft).every((each) => each !== 'not claimed' && isAssumptionMet(each, draft.switches));
 
@@ -18,7 +19,7 @@ type ClaimingDraft = Pick<Draft, 'switches' | 'written'>;
 export const isLeftOut = (property: Property, draft: ClaimingDraft): boolean =>
   assumptionsUnder(property, draft).includes('not claimed');
 
-/** The reason begins so if the draft's switches drop an assumption of the property. */
+/** The result of `whyNotClaimed` begins with this text if the draft's switches drop an assumption of the property. */
 export const LACKS_ASSUMPTION = 'not claimed by this draft: it needs the assumption';
 
 /** Says why a property is not required of a draft. */
@@ -37,7 +38,7 @@ export function canComeUp({ occasion }: Property, act: Act): boolean {
   switch (occasion) {
     case 'two promises':
       return requiredChildren.filter(({ noPrepare }) => noPrepare !== true).length > 1;
-    // If one effect is enough, there is no split to contain.
+    // The join rule says how many children must post. If one is enough, there is no split to contain.
     case 'two effects':
       return leastOf(parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' }, requiredChildren.length) > 1;
   }
@@ -59,7 +60,8 @@ function isAssumptionMet(assumption: AssumptionId, switches: Draft['switches']):
     // With `in_cas`, the log checks the composite's handle as a part of the write of COMMIT.
     case 'ehc_check is in_cas':
       return switches.ehc_check === 'in_cas';
-    // These depend on the faults of a run and not on the draft, so the monitors check them for each run.
+    // These assumptions (no legal stop, parties recover, the log answers, a coordinator runs) depend on the faults of a run and not on the
+    // draft, so the monitors check them for each run.
     case 'A4':
     case 'A5':
     case 'A6':

@@ -33,7 +33,7 @@ import { countWitnesses } from './witnesses.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/failure', version: 1 } as const;
 
-/** A built-in draft is sent to a thread by its name. A draft from a file is sent as data, without its part `open`. */
+/** A built-in draft is sent to a thread by its name. A draft from a file is sent as data, without its functions (`open`). */
 export const sent = ({ open: _, ...draft }: Draft): string | Draft =>
   draft.written === undefined ? draft.name : draft;
 
@@ -56,11 +56,11 @@ export class CompositeSystem implements System<Act, Scenario> {
     this.name = draft.name;
     this.sent = sent(draft);
     this.judgement = judgementFor(draft.switches);
-    /** Null for draft files, because replaying a failure file must never execute a draft file by itself. */
+    /** A failure file must never execute a draft file by itself, so the user has to name that file to `finality replay`. */
     this.replayedUnder = draft.written === undefined ? null : draft.name;
   }
 
-  /** The machines as tables, compiled on first use. */
+  /** Returns the machines as tables, which are compiled on first use. */
   get compiled(): CompiledDraft {
     this.compiledDraft ??= new CompiledDraft(this.draft, PROPERTIES);
     return this.compiledDraft;
@@ -86,7 +86,7 @@ export class CompositeSystem implements System<Act, Scenario> {
     return traceOf(recorder, this.compiled, act, end);
   }
 
-  /** Tries one composite, an atomic log, and one child less. */
+  /** Lists what shrinking may try: a single composite, atomic accesses to the log, and one child less. */
   simpler(act: Act, scenario: Scenario): readonly (readonly [Act, Scenario])[] {
     const simpler: (readonly [Act, Scenario])[] = [];
     if (scenario.composites > 1) simpler.push([act, { ...scenario, composites: 1 }]);
@@ -119,6 +119,7 @@ export class CompositeSystem implements System<Act, Scenario> {
     return compositeNoReturn(this.draft, act, scenario, trace);
   }
 
+  /** Returns the drafts that this one changes. A report shows what they do in a failing run. */
   originals(): readonly CompositeSystem[] {
     this.knownOriginals ??= originalsOf(this.draft).map((draft) => new CompositeSystem(draft));
     return this.knownOriginals;
@@ -156,30 +157,30 @@ export class CompositeSystem implements System<Act, Scenario> {
   }
 }
 
-/** Turns the recorded letters before the index `end` back into observations, with their times and names. */
+/** Turns the recorded ids before the index `end` back into observations, with their times and names. */
 export function traceOf(
   recorder: Recorder,
   compiled: CompiledDraft,
   act: Act,
   end: number = recorder.letters.length,
 ): readonly Observation[] {
-  return recorder.letters.slice(0, end).map((letter, seq) => {
-    const source = compiled.letters[letter];
+  return recorder.letters.slice(0, end).map((id, seq) => {
+    const template = compiled.letters[id];
     const child = act.children[recorder.children[seq] as number];
-    if (source === undefined) throw new RangeError(`no letter ${letter}`);
+    if (template === undefined) throw new RangeError(`no observation has the id ${id}`);
     const cause = recorder.causes[seq] as number;
-    /** Assigned one by one, because spreading optional members takes most of the time of a shrinking. */
+    /** The fields are assigned one by one, because spreading optional ones would take most of the time of a shrinking. */
     const observation: Record<string, unknown> = {
       seq,
       at: recorder.times[seq],
       composite: compositeName(act, recorder.composites[seq] as number),
-      role: source.role,
-      party: source.role === 'child' && child !== undefined ? child.child : (source.party ?? source.role),
+      role: template.role,
+      party: template.role === 'child' && child !== undefined ? child.child : (template.party ?? template.role),
     };
     if (child !== undefined) observation.child = child.child;
-    if (child?.handle !== undefined && source.role === 'child') observation.handle = child.handle;
+    if (child?.handle !== undefined && template.role === 'child') observation.handle = child.handle;
     if (cause >= 0) observation.cause = cause;
-    return Object.assign(observation, source.body) as Observation;
+    return Object.assign(observation, template.body) as Observation;
   });
 }
 

@@ -14,6 +14,7 @@ const WITH_EFFECTS: readonly PropertyId[] = ['GATE-LEAK', 'GATE-DOUBLE', 'GATE-O
 
 /** Says why a property cannot come up for this task, or returns null if it can. */
 export function canComeUpIn(id: PropertyId, delegation: Delegation): string | null {
+  // These count the effects that the organization makes itself, that need approval, and that it hands to its delegates.
   const { own, approved, byDelegates } = delegation.effects;
   if (id === 'GATE-APPROVAL' && approved === 0) return 'no call of the task needs approval';
   if (isProvenInapplicable(delegation) && !ALWAYS.includes(id)) return 'the gate does not apply to this task (GATE-14)';

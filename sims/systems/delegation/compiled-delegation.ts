@@ -1,6 +1,6 @@
 /**
- * This file compiles a draft of the gate for the engines, which work on integers. The machines of the delegator and of the
- * organization become tables. The base class `Alphabet` numbers the observations, and joins the monitors into one.
+ * This file compiles a draft of the gate for the engines, which work on integers. The machines of the delegator and of the organization become
+ * tables. The base class `Alphabet` gives each observation an id, and joins the monitors into one.
  */
 import type { DelegationDraft } from '../../../model/delegation/draft.ts';
 import { delegationMachineOf } from '../../../model/delegation/machines.ts';
@@ -19,9 +19,9 @@ export class CompiledDelegation extends Alphabet {
   readonly delegation: Delegation;
   readonly delegator: MachineTable;
   readonly organization: MachineTable;
-  /** `fired` is the number of the observation that the timer has fired. */
+  /** `fired` is the id of the observation that the timer has fired. */
   readonly timers: readonly (TaskTimer & { readonly fired: number })[];
-  /** Caches `heardAs` for each receiver. */
+  /** This caches `eventOfMessage` for each receiver. */
   private readonly eventsByMessage = { delegator: new Map<string, number>(), organization: new Map<string, number>() };
 
   /** A caller may pass a subclass as `Table`, to watch which rows of the tables are used. */
@@ -51,18 +51,18 @@ export class CompiledDelegation extends Alphabet {
     if (known !== undefined) return known;
     const asksToCompensate =
       to === 'organization' && (message.type === 'COMPENSATE' || message.type === 'CANCEL_AND_COMPENSATE');
-    const heard: EventObject = asksToCompensate ? Object.assign({ act: 'possible' }, message) : message;
-    const number = this[to].event(heard);
+    const event: EventObject = asksToCompensate ? Object.assign({ act: 'possible' }, message) : message;
+    const number = this[to].event(event);
     this.eventsByMessage[to].set(key, number);
     return number;
   }
 
-  /** Numbers an observation. A task has no children, so no observation is marked as being about one. */
+  /** Returns the id of an observation. A task has no children, so no observation is marked as being about one. */
   override letter(role: Role, body: ObservationBody): number {
     return super.letter(role, body);
   }
 
-  /** Returns the number of the observation that begins every trace of this task. */
+  /** Returns the id of the observation that begins every trace of this task. */
   delegated(): number {
     const { taskClass, organization, hasSharedCoordinator, effects } = this.delegation;
     const { own, byDelegates } = effects;

@@ -3,6 +3,7 @@ import type { Effects } from '../../../model/delegation/calls.ts';
 import type { TaskDocument } from '../../../model/delegation/task-document.ts';
 import type { Applicability, Offer } from '../../../model/delegation/words.ts';
 
+/** The inherited fields say whether the gate applies (`taskClass`, `hasSharedCoordinator`), and whether one call both cancels and compensates. */
 export interface Delegation extends Applicability, Offer {
   readonly taskId: string;
   readonly organization: string;

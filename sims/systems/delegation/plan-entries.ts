@@ -13,8 +13,9 @@ const REFUSALS = ['undo refused', 'undo refused in part'] as const;
 const FAILURES = ['task fails', 'task rejected'] as const;
 /** In a visit, a person or a job asks the delegator to release the budget, to archive the task or to reconcile it. */
 const VISITS = ['release requested', 'archive job', 'reconciliation'] as const;
-/** The identity is the organization's. A write-off is `unasked` if the delegator has not escalated to a person. */
-const ACCIDENTS = ['identity revoked', 'unasked write-off', 'late answer', 'run repeats'] as const;
+/** The revoked identity is the organization's. A write-off is `unasked` if the delegator has not escalated to a person. */
+const RARE_EVENTS = ['identity revoked', 'unasked write-off', 'late answer', 'run repeats'] as const;
+/** An acknowledgement says that all effects are reversed, and a declaration that there were none. The `flaw` says what is wrong with a forged one. */
 const FORGERIES = ['forged acknowledgement', 'forged declaration'] as const;
 
 type Of<Names extends readonly string[]> = Names[number];
@@ -32,7 +33,7 @@ export type CountedTaskFault = Readonly<
 
 /** These faults happen at a time, whatever the two parties are doing then. */
 export type TimedTaskFault = Readonly<
-  | { fault: 'cancel' | Of<typeof FAILURES | typeof VISITS | typeof ACCIDENTS>; atMs: number }
+  | { fault: 'cancel' | Of<typeof FAILURES | typeof VISITS | typeof RARE_EVENTS>; atMs: number }
   | { fault: Of<typeof FORGERIES>; flaw: Flaw; atMs: number }
   | { fault: 'wrong approval'; flaw: ApprovalFlaw; atMs: number }
 >;
@@ -73,8 +74,9 @@ export const TASK_ENTRY_KINDS: readonly EntryKind[] = [
   faults(2, REFUSALS, { nth: ordinal(3) }),
   faults(1, FAILURES, { atMs: afterStart(WHILE_IT_RUNS) }),
   faults(2, VISITS, { atMs }),
-  ...ACCIDENTS.map((name) => faults(1, [name], { atMs })),
+  ...RARE_EVENTS.map((name) => faults(1, [name], { atMs })),
   faults(2, FORGERIES, { flaw: oneOf(FLAWS), atMs }),
   faults(2, ['wrong approval'], { flaw: oneOf(APPROVAL_FLAWS), atMs }),
+  // `CALL` is the time that one call of the organization takes.
   faults(1, ['organization gone'], { atMs: oneOf(oneTo(7).map((calls) => calls * CALL)) }),
 ];

@@ -17,7 +17,7 @@ import { DelegationSystem } from './system.ts';
 /** Only these properties, which say when the budget may be released, are proved. */
 const RELEASE = SAFETY.filter(({ id }) => ['GATE-RELEASE', 'GATE-TIMEOUT', 'GATE-LEAK'].includes(id));
 
-/** The report lists the states that the obligation can have for each state of the budget. */
+/** The report lists the states that the obligation can have for each state of the budget. Both are parallel regions of the delegator's machine. */
 const summarize: Summary = (states, view) => {
   const paths = childStatePaths(states, view).map((path) => path.split('.'));
   const stateOf = (region: string): string => paths.find(([name]) => name === region)?.at(-1) ?? 'absent';
@@ -39,6 +39,7 @@ export function provableGate(draft: DelegationDraft, tasks: readonly Delegation[
       'The delegator and the organization follow their machines, and crash only between two steps.',
       'A timer may fire at any moment. A message may be late, repeated or lost. Forged evidence has a flaw that can be seen.',
     ],
+    // Each task is one problem, in which only monitors are proved. With one child, there are no conditions on all children.
     settings: searches.map(({ name, searched: { assembly } }) => ({
       name,
       problems: [{ assembly, conditions: [], hasOneChild: true, monitors: RELEASE, claims: [] }],

@@ -27,15 +27,12 @@ const delegationFaultsSchema = z.strictObject({
   refusal: weight,
   /** The result of a canceled task is sent after all (AG-05). */
   lateAnswer: weight,
-  /**
-   * Evidence that is not bound to this delegation arrives, with several tasks also that of a neighbour; or an approval that is
-   * none of the call that waits.
-   */
+  /** Forged evidence arrives, or the evidence of another task, or an approval that is not for the call that waits. */
   forgery: weight,
   identityRevocation: weight,
   /** The compensation is written off although no escalation asked for it. */
   writeOff: weight,
-  /** The archive job, reconciliation, or the owner of the budget comes by. */
+  /** The archive job or reconciliation runs, or the owner of the budget asks for its release. */
   visit: weight,
   /** The organization goes through its run again: from a checkpoint, or because the answer to a call is missing. */
   repeatedRun: weight,
@@ -53,7 +50,7 @@ export const delegationScenarioSchema = z.strictObject({
   faults: delegationFaultsSchema,
   /** Each run first draws which classes of faults are on (swarm testing), so that runs with only a few of them are common. */
   swarm: z.boolean(),
-  /** From some moment until the run goes quiet, nothing reaches the organization and nothing comes from it (GATE-19). */
+  /** From some moment until only retries are left, nothing reaches the organization and nothing comes from it (GATE-19). */
   organizationLeaves: z.boolean(),
   /** Faults begin only before this moment. */
   faultWindow: z.int().min(0).max(1_000_000),

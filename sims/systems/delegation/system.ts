@@ -76,7 +76,7 @@ export class DelegationSystem
     return this.compiled(delegation).trace(recorder, end);
   }
 
-  /** The model checker gives the two parties the same places. */
+  /** Returns the tables of the two machines, under the keys that `Tables` has for a coordinator and a child. */
   tables(delegation: Delegation): Tables {
     const { delegator, organization } = this.compiled(delegation);
     return { head: delegator, child: organization };

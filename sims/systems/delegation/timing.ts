@@ -71,8 +71,8 @@ export interface TaskTimer {
 /** Returns the delegator's two built-in timers, and then those that a draft file adds. */
 export function timersOf(draft: DelegationDraft, task: Task): readonly TaskTimer[] {
   const durations = new Map(Object.entries({ ...DURATIONS, ...draft.written?.durations }));
-  const given = Object.keys(DURATIONS).map((name) => ({ name, of: 'delegator' }));
-  return [...given, ...ownMachinesOf(draft, needsOfTask(task)).timers].map(({ name, of }) => ({
+  const builtIn = Object.keys(DURATIONS).map((name) => ({ name, of: 'delegator' }));
+  return [...builtIn, ...ownMachinesOf(draft, needsOfTask(task)).timers].map(({ name, of }) => ({
     name,
     side: of === 'delegator' ? DELEGATOR : ORGANIZATION,
     duration: durations.get(name),

@@ -96,6 +96,7 @@ export function eventsAtLog(
   ];
 }
 
+/** Returns each way in which an access to the log may end within these bounds. */
 export function outcomesOfAccess({ operation }: LogAccess, bounds: CompositeBounds): readonly Outcome[] {
   const outcomes: Outcome[] = ['answered'];
   if (bounds.unreachable) outcomes.push('unreachable');

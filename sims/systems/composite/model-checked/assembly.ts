@@ -62,7 +62,8 @@ export function compositeRules(
   const { rules } = draft;
   const groups = act.children.map(groupOf);
   const joinRule = parseJoinRule(act.joinRule) ?? { kind: 'ALL_REQUIRED' };
-  // A fold is the coordinator's name for a trigger together with its fact.
+  // A fold is a condition on all children, such as "every child has voted yes", with the event that the head then gets. Each becomes a fact
+  // and a trigger.
   const folds = foldsIn(draft, joinRule);
   const promisesNeeded = leastOf(joinRule, groups.filter((group) => group === 'preparing').length);
   const enoughHavePromised: Fact = {
@@ -108,7 +109,10 @@ export function compositeRules(
   };
 }
 
-/** Whether some child reacts to a retry differently than to the first message, like one that takes it for a new act (PY-04a). */
+/**
+ * Whether some child reacts to a retry differently than to the first message, like one that takes it for a new act. A draft file has its
+ * machines as tables (`written`), or as XState configs (`open`).
+ */
 export function tellsRetriesApart({ rules, written, open }: Draft): boolean {
   if (rules.repeats === 'taken_for_new') return true;
   const table = written?.machines.child;

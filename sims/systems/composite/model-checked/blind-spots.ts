@@ -27,14 +27,15 @@ export function blindSpots(
   const { mutation, rules } = draft;
   if (bounds.composites === 1) {
     if (rules.cdlKey === 'id')
-      note(found, ['EXTRA', 'BIND'], 'a log keyed by the id alone shows only with --composites 2');
+      addReason(found, ['EXTRA', 'BIND'], 'a log keyed by the id alone shows only with --composites 2');
     if (rules.decisionFor === 'whatever_is_pending')
-      note(found, ['T1', 'I2w'], 'a decision for whatever is pending shows only with --composites 2');
+      addReason(found, ['T1', 'I2w'], 'a decision for whatever is pending shows only with --composites 2');
   }
   if (rules.locks === 'per_sink')
-    note(found, ['TB'], 'a lock that another composite holds needs a clock: finality sim judges it');
+    // TB is the property of time bounds.
+    addReason(found, ['TB'], 'a lock that another composite holds needs a clock: finality sim judges it');
   if (rules.compensationHandle === 'unchecked' && bounds.attacks === 0)
-    note(found, ['BIND'], `an unchecked compensation shows only with ${boundOptions({ attacks: 1 }).join(' ')}`);
+    addReason(found, ['BIND'], `an unchecked compensation shows only with ${boundOptions({ attacks: 1 }).join(' ')}`);
   if (mutation === undefined) return found;
   const { id } = mutation;
   // The registry says which properties catch each mutation.
@@ -43,9 +44,10 @@ export function blindSpots(
   ]) as readonly PropertyId[];
   const mutant = EXPLORED_MUTANTS.find((each) => each.id === id);
   const missing = mutant === undefined ? undefined : missingOptions(mutant, draft, act, bounds);
-  if (missing !== undefined) note(found, catching, `${id} shows only with ${missing}`);
+  if (missing !== undefined) addReason(found, catching, `${id} shows only with ${missing}`);
+  // The search checks the properties that a single step can violate, and T2 if it checks closure.
   const notSearched = catching.filter((each) => !isStepProperty(property(each)) && !(each === 'T2' && checksClosure));
-  note(
+  addReason(
     found,
     notSearched,
     `${id} is noticed by it: finality sim judges it${notSearched.includes('T2') ? ', and so does this command without --no-closure' : ''}`,
@@ -54,7 +56,7 @@ export function blindSpots(
 }
 
 /** A property keeps the first reason that it gets. */
-function note(found: Map<PropertyId, string>, ids: readonly PropertyId[], reason: string): void {
+function addReason(found: Map<PropertyId, string>, ids: readonly PropertyId[], reason: string): void {
   for (const id of ids) if (!found.has(id)) found.set(id, reason);
 }
 
@@ -81,9 +83,9 @@ function isAllowed(
   wanted: CompositeBounds[keyof CompositeBounds],
   bounds: CompositeBounds,
 ): boolean {
-  const given = bounds[name];
+  const allowed = bounds[name];
   if (typeof wanted === 'number')
-    return typeof given === 'number' && given >= 1 && (name !== 'composites' || given >= wanted);
-  if (name === 'lostReplies') return given !== FAULT_FREE.lostReplies;
-  return given === wanted;
+    return typeof allowed === 'number' && allowed >= 1 && (name !== 'composites' || allowed >= wanted);
+  if (name === 'lostReplies') return allowed !== FAULT_FREE.lostReplies;
+  return allowed === wanted;
 }

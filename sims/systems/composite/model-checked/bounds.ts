@@ -2,7 +2,7 @@
 import { MODEL_CHECKED_FAULTS, type ModelCheckedRow } from '../../../composite/faults.ts';
 import type { Assembly } from '../../../model-checker/assembly.ts';
 
-/** The three kinds of limits on a fault. */
+/** A limit on a fault is of one of these three kinds. */
 interface Limits {
   /** The fault may happen so often on one path, at all parties together. */
   readonly number: number;
@@ -12,7 +12,7 @@ interface Limits {
   readonly replies: 'none' | 'of writes' | 'all';
 }
 
-/** Has one member for each fault in the table `MODEL_CHECKED_FAULTS`, such as `childCrashes: number` or `replica: boolean`. */
+/** This type has one field for each fault in the table `MODEL_CHECKED_FAULTS`, such as `childCrashes: number` or `replica: boolean`. */
 type FaultLimits = { readonly [Row in ModelCheckedRow as Row['bound']['limits']]: Limits[Row['bound']['kind']] };
 
 export interface CompositeBounds extends FaultLimits {

@@ -25,7 +25,7 @@ export interface Estimate {
   readonly bytes: number;
 }
 
-/** Returns an estimate only if the search is far too large for `mostBytes`. */
+/** Returns an estimate only if the search is far too large for `mostBytes`. It yields the progress of its small searches. */
 export function* tooLarge(
   draft: Draft,
   act: Act,

@@ -21,6 +21,7 @@ export const compositeSettingSchema = z.strictObject({
   allow: z.string().max(1_024).describe('As `finality verify --allow` takes it.'),
   logAccess: z.enum(['atomic', 'late', 'split']),
   composites: z.literal([1, 2]).optional(),
+  // A check of liveness may follow only the runs in which no other child than this one acts.
   onlyActingChild: z.int().min(0).optional(),
   dishonest: z.literal(true).optional().describe('The coordinator may lie, although the draft does not say so.'),
   assumed: z
@@ -53,7 +54,7 @@ export function compositeExplorable(
   };
 }
 
-/** The draft as the search of a failure file has seen it. */
+/** Returns the draft as the search of a failure file has seen it. `finality compare` may have let its coordinator lie. */
 export const draftInSetting = (draft: Draft, { dishonest }: Pick<StoredSetting, 'dishonest'>): Draft =>
   dishonest === true ? withDishonestCoordinator(draft) : draft;
 

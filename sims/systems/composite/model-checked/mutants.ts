@@ -19,6 +19,7 @@ export interface ExploredMutant {
   readonly liveness?: true;
 }
 
+/** Replies to writes may be lost, so that a party does not know whether its write has won. */
 const LOST_REPLIES = { lostReplies: 'of writes' } as const;
 
 export const EXPLORED_MUTANTS: readonly ExploredMutant[] = [
@@ -72,6 +73,7 @@ export const EXPLORED_MUTANTS: readonly ExploredMutant[] = [
   { id: 'M-60', bounds: { stops: 1 } },
 ];
 
+/** Returns full bounds, in which only the mutant's faults may happen. */
 export function boundsOf({ bounds }: ExploredMutant): CompositeBounds {
   return { ...FAULT_FREE, ...bounds };
 }

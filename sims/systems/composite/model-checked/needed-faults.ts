@@ -20,6 +20,7 @@ const mayMissTheLog = ({ logOutages, unreachable, lostReplies }: CompositeBounds
 /** Without a log there is only the coordinator's own journal, which no other party can ask. */
 const hasLog = ({ rules }: Draft): boolean => rules.profile !== 'mitigation_nocdl';
 
+/** The keys are ids of properties, which `finality explain ID` describes. Without a log, A2, A3 and LIN are about the coordinator's journal. */
 const NEEDS: Partial<Readonly<Record<PropertyId, Need>>> = {
   A2: {
     option: '--allow coordinator-crash',

@@ -53,12 +53,13 @@ function indexOfAccess(access: LogAccess): number {
 export function compositeObserver(draft: Draft, act: Act, properties: readonly Property[]): Observer {
   const compiled = new CompiledDraft(draft, properties);
   const ofEngine = new EngineLetters(compiled);
-  // The judge is the joint monitor. After a step, its `whole` is the new global memory, and its `child` the new local one.
-  const { judge } = compiled;
+  // A step of the joint monitor returns nothing, and leaves the next global state, the next local state and its verdicts in the monitor's
+  // fields.
+  const monitor = compiled.judge;
   const step = (globalMemory: number, localMemory: number, id: ObservationId): MonitorResult => {
-    judge.step(globalMemory, localMemory, id, compiled.letters[id] as (typeof compiled.letters)[number]);
-    const { exercised, violated, unjudged } = judge.effect.sets;
-    return { globalMemory: judge.whole, localMemory: judge.child, exercised, violated, unjudged };
+    monitor.step(globalMemory, localMemory, id, compiled.letters[id] as (typeof compiled.letters)[number]);
+    const { exercised, violated, unjudged } = monitor.effect.sets;
+    return { globalMemory: monitor.whole, localMemory: monitor.child, exercised, violated, unjudged };
   };
   // The prologue is the observation that begins every trace.
   const prologue = ofEngine.issued(
@@ -80,8 +81,8 @@ export function compositeObserver(draft: Draft, act: Act, properties: readonly P
     ended: (globalMemory, { A7, up }) =>
       step(globalMemory, EMPTY_MEMORY, ofEngine.runEnded({ quiet: true, A4: true, A6: true, A7, up })),
     // The reduction of covered states asks the joint monitor in which single monitors two memories differ.
-    memories: judge,
-    statesOf: (monitor, globalMemory, localMemory) => judge.statesOf(monitor, globalMemory, localMemory),
+    memories: monitor,
+    statesOf: (index, globalMemory, localMemory) => monitor.statesOf(index, globalMemory, localMemory),
     emitted: observationEncoder(compiled),
     forGroup: (id, group) => {
       if (group === 'preparing') return id;

@@ -8,6 +8,7 @@ import { compositeAssembly } from './assembly.ts';
 import { type CompositeBounds, FAULT_FREE } from './bounds.ts';
 import type { Setting } from './settings.ts';
 
+/** Returns full bounds, in which only the faults of the setting may happen. */
 export const boundsOfSetting = ({ bounds }: Setting): CompositeBounds => ({ ...FAULT_FREE, ...bounds });
 
 /** Returns a composite whose children all prepare and have valid handles. */
@@ -30,6 +31,10 @@ export function plainAct(required: number, optional = 0): Act {
 export const storedDishonesty = ({ lies }: Draft): { readonly dishonest?: true } =>
   lies === undefined ? {} : { dishonest: true };
 
+/**
+ * Returns the input of a search. `setting` goes into the id of a failure, and `stored` into its file, so neither may change its form. With
+ * `onlyActingChild`, a check of liveness follows only the runs in which no other child acts.
+ */
 export function searchableComposite(
   draft: Draft,
   act: Act,

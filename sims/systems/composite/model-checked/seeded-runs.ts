@@ -10,10 +10,10 @@ import type { AnyScenario } from '../../../system.ts';
 import type { CompositeSystem } from '../system.ts';
 import type { CompositeBounds } from './bounds.ts';
 
-/** The properties that the runs have exercised and violated. */
+/** A sample says which properties the runs have exercised and violated. */
 export type SeenInRuns = Sample<Act, AnyScenario>;
 
-/** The consequences of a broken promise are rare in random runs, so a third of the runs begins with one. */
+/** In this scenario a child that has promised is stopped by law. What follows is rare in random runs, so a third of the runs has this scenario. */
 const AFTER_A_SPLIT = MAIN_SCENARIOS.filter(({ name }) => name === 'promises-broken');
 
 /** Makes the runs with a fixed seed, and yields their number so far. */

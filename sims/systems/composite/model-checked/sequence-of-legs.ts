@@ -1,4 +1,7 @@
-/** The legs carry out an order one after the other. Symmetry sorts them, so it is sound only if no monitor notices their sequence. */
+/**
+ * The legs carry out an order of their head one after the other. The symmetry reduction sorts the children, so it is sound only if no monitor
+ * notices which leg was first. This file decides that for a draft, from the observations that its legs make on each order.
+ */
 import type { Draft } from '../../../../model/composite/draft.ts';
 import { editedMachines, type MachineKind, machineOf } from '../../../../model/composite/machines.ts';
 import { type ClosedMachine, eventOfRow, isClosed } from '../../../../model/machine/closed-machine.ts';
@@ -11,19 +14,21 @@ const COMMUTING: readonly ObservationBody['type'][] = ['prepare.sent', 'decision
 /** On the order RESEND, each built-in leg repeats its last message, so their reports differ. The monitors judge each one alone. */
 const REPEATED: readonly ObservationBody['type'][] = ['prepare.sent', 'decision.sent'];
 
+/** Returns the machine's table with every row computed. A row is a tuple of its index, the next state and the outputs. */
 function tableOf(draft: Draft, kind: MachineKind): ClosedMachine {
   const source = machineOf(draft, kind);
   return isClosed(source) ? source : new MachineTable(source).closed();
 }
 
-/** The engine itself tells the legs of their coordinator's crash. */
+/** Returns all orders that a leg can get: those that the head or the operator can `tell`, and CRASH, which the engine itself sends. */
 function ordersOf(draft: Draft): ReadonlySet<string> {
   const outputs = (['head', 'operator'] as const).flatMap((kind) =>
-    tableOf(draft, kind).rows.flatMap(([, , own]) => own),
+    tableOf(draft, kind).rows.flatMap(([, , ofRow]) => ofRow),
   );
   return new Set(['CRASH', ...outputs.flatMap((output) => (output.type === 'tell' ? [output.order] : []))]);
 }
 
+/** Whether two legs may make observations on this order whose sequence a monitor could notice. */
 function reportsDiffer(leg: ClosedMachine, order: string): boolean {
   const reported = leg.rows
     .filter(([row]) => leg.alphabet[eventOfRow(leg, row)]?.type === order)
@@ -33,6 +38,7 @@ function reportsDiffer(leg: ClosedMachine, order: string): boolean {
   return kinds.size > 1 || reported.some(({ type }) => !COMMUTING.includes(type));
 }
 
+/** Only a leg that a draft file has edited needs the check. */
 export function sequenceOfLegsMatters(draft: Draft): boolean {
   if (!editedMachines(draft).includes('leg')) return false;
   const leg = tableOf(draft, 'leg');

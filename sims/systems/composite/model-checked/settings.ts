@@ -19,6 +19,7 @@ export interface Setting {
 export const mixesComposites = ({ rules }: Draft): boolean =>
   rules.cdlKey === 'id' || rules.decisionFor === 'whatever_is_pending';
 
+/** Replies to writes may be lost, so that a party does not know whether its write has won. */
 const LOST_REPLIES = { lostReplies: 'of writes' } as const;
 
 export const SETTINGS: readonly Setting[] = [

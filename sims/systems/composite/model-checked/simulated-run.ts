@@ -26,7 +26,7 @@ const NOT_EXPLORED: ReadonlySet<Observation['type']> = new Set([
 const REFUSALS: ReadonlySet<Observation['type']> = new Set(['rejected', 'prepare.failed', 'compensation.answered']);
 const ATTACKS: ReadonlySet<Observation['type']> = new Set(['effect.changed', 'undo.refused', 'compensation.posted']);
 
-/** With these outcomes, the caller has not learnt what the log holds. */
+/** With these outcomes, the caller does not know what the log holds. */
 const LOST_ANSWERS: ReadonlySet<string> = new Set(['unknown', 'refused_no_value']);
 
 interface SimulatedRun {

@@ -23,7 +23,7 @@ const BASE_SETTINGS: readonly { readonly children: number; readonly bounds: Part
   { children: 1, bounds: { ...COMMON, coordinatorCrashes: 1, childCrashes: 1, logOutages: 1, losses: 1 } },
 ];
 
-/** In this setting a party may fail to reach the log while others can. It matters only if A6 lets that go on for ever. */
+/** In this setting a party may fail to reach the log while others can. It matters only if the draft lets that go on for ever (`owesNoAnswer`). */
 export const CUT_OFF = { children: 1, bounds: { unreachable: true } } as const;
 
 const MOST_STATES = 60_000;
@@ -43,7 +43,10 @@ export function smaller(act: Act, preparing: number): Act {
   return withChildren(act, (index) => isKept[index] === true);
 }
 
-/** A draft may give the first and the last child a machine of their own. Returns how many of the two have one. */
+/**
+ * A draft file may give the first and the last child a machine of their own, as a config (`open`) or as a start in the children's table
+ * (`written`). Returns how many of the two have one.
+ */
 export function countSpecialChildren({ written, open }: Draft): number {
   const ownMachines = { ...open?.charts, ...written?.starts };
   return [ownMachines.firstChild, ownMachines.lastChild].filter((machine) => machine !== undefined).length;
@@ -85,7 +88,7 @@ export function checkingSmallSettings(draft: Draft, act: Act, mostStates = MOST_
 /**
  * This is the check after a proof of Theorem 2 has failed. The proof would have combined a lost message with every other
  * fault, and the settings do so only for a single child. So each such pair of faults is also searched with two children. If
- * one of those searches is too large, the verdict of the settings stands.
+ * one of those searches is too large, the verdict of the small settings remains.
  */
 export function* checkingClosureWithoutProof(draft: Draft, act: Act, mostStates: number): Slices<Closure> {
   const small = yield* checkingSmallSettings(draft, act, mostStates);

@@ -36,21 +36,27 @@ export function withFaults(bounds: CompositeBounds, names: readonly string[]): C
   return Object.assign({ ...bounds }, ...added.map((row) => boundFrom(row, undefined)));
 }
 
-/** A proof under an outage also covers a single access that finds no log. Whether the coordinator may lie is up to the draft. */
+/**
+ * Returns those of these faults that a proof under the usual faults does not cover. An outage also covers a single access that finds no log,
+ * and whether the coordinator may lie is up to the draft.
+ */
 export const beyondTheUsual = (names: readonly string[]): readonly string[] =>
   names.filter((name) => ![...allowedNames(USUAL), 'unreachable', 'rogue'].includes(name));
 
-/** Pairs each of these faults, which may happen twice, with each other of them, and with each common fault. */
+/**
+ * Returns one set of bounds for each pair of faults. Each named fault may happen twice, and is paired with each other named fault, and with
+ * each common one.
+ */
 export function pairsAround(names: readonly string[]): readonly CompositeBounds[] {
-  const partners = ['unreachable', 'reply-loss', 'coordinator-crash', 'child-crash', 'refusal'];
+  const commonFaults = ['unreachable', 'reply-loss', 'coordinator-crash', 'child-crash', 'refusal'];
   return names.flatMap((name, index) => {
     const repeated = eachUpTo(withFaults(FAULT_FREE, [name]), 2);
-    const others = new Set([...partners, ...names.slice(index + 1)].filter((other) => other !== name));
+    const others = new Set([...commonFaults, ...names.slice(index + 1)].filter((other) => other !== name));
     return [...others].map((other) => withFaults(repeated, [other]));
   });
 }
 
-/** These two sets have every fault between them. */
+/** Returns the two default sets with atomic accesses, which have every fault between them. */
 export const everyFaultOf = (draft: Draft): readonly CompositeBounds[] =>
   defaultFaults(draft).filter(({ logAccess }) => logAccess === 'atomic');
 
@@ -63,7 +69,10 @@ export function defaultFaults({ rules }: Draft, logAccess?: CompositeBounds['log
   return all.map((bounds) => ({ ...bounds, rogueActs: Number(rules.coordinator === 'rogue') }));
 }
 
-/** An edited machine may go wrong only if a request outlives its caller, or if a message overtakes a reply, so it also gets split accesses. So does a draft with roles. */
+/**
+ * Returns the bounds, and for some drafts also the same bounds with split accesses to the log. An edited machine may go wrong only if a
+ * request outlives its caller, or if a message overtakes a reply. A draft that adds roles (`isOpen`) gets split accesses too.
+ */
 export const withBothAccesses = (bounds: CompositeBounds, draft: Draft): readonly CompositeBounds[] =>
   editedMachines(draft).length > 0 || draft.written?.isOpen === true
     ? [bounds, { ...bounds, logAccess: 'split' }]

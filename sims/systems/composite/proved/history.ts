@@ -11,10 +11,13 @@ import { PROMISED } from '../../../../model/composite/promise-status.ts';
 import { type ClosedMachine, stateOfRow } from '../../../../model/machine/closed-machine.ts';
 import type { Sending } from '../../../model-checker/assembly.ts';
 
-/** The history is the bits of one integer. */
+/** The history is the bits of one integer, so only so many messages and so many orders are remembered. */
 const MOST_OF_EACH_KIND = 15;
 
-/** For each type of message to all children, the states that its sender can have from then on. */
+/**
+ * Returns, for each type of message to all children, the states that its sender can have from then on. A row of the table is a tuple of its
+ * index, the next state and the outputs.
+ */
 function statesAfterSending(child: ClosedMachine): ReadonlyMap<string, ReadonlySet<number>> {
   const byType = new Map<string, Set<number>>();
   for (const [, next, outputs] of child.rows)
@@ -26,12 +29,17 @@ function statesAfterSending(child: ClosedMachine): ReadonlyMap<string, ReadonlyS
   return byType;
 }
 
+/** Returns the orders that the head can give to its legs (`tell`), and that the built-in legs do not know. */
 function addedOrders(head: ClosedMachine | undefined): readonly string[] {
   const outputs = head?.rows.flatMap(([, , ofRow]) => ofRow) ?? [];
   const orders = new Set<string>(outputs.flatMap((output) => (output.type === 'tell' ? output.order : [])));
   return [...orders].filter((order) => !LEG_ALPHABET.some(({ type }) => type === order));
 }
 
+/**
+ * `written` has the machines of a draft file, and has `starts` if the first or the last child has a machine of its own. A built-in draft
+ * remembers nothing.
+ */
 export function historyOf({ written }: Draft): {
   readonly remembered: readonly Sending[];
   readonly statesOfSenders: readonly ReadonlySet<number>[];

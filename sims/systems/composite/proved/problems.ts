@@ -18,7 +18,7 @@ import { conditionsOf } from './conditions.ts';
 import { forViews } from './faults.ts';
 import { historyOf } from './history.ts';
 
-/** A claim states a property of one child and the ghost, without counting children. */
+/** A claim states a property of one child, without counting children. It reads the *ghost*, a monitor that only remembers history. */
 const claim = (id: keyof typeof OF_EVERY_CHILD): Claim => ({ id, holds: OF_EVERY_CHILD[id] as Claim['holds'] });
 
 /** Atomicity holds vacuously until some child has posted. */
@@ -61,11 +61,14 @@ export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): rea
   const isProvable = (each: Property): boolean =>
     isRequired(each, draft) && !(each.id === 'A3' && bounds.logAccess === 'split');
   const atomicity = { ...modelWith(bounds), ghost: GHOST, claims: [claimAboutPosts('T1'), claimAboutPosts('NoSplit')] };
+  // Each list in `UNCOUNTED` has the ids of properties whose monitors count no children, and which are proved together.
   const ofMonitors = UNCOUNTED.map((ids) => ({ ...modelWith(bounds), monitors: ids.map(property).filter(isProvable) }));
 
   /** Under mitigation, closure counts the children that have posted, which views cannot do. */
   if (!isRequired(property('T2'), draft) || draft.switches.profile !== 'strict') return [atomicity, ...ofMonitors];
   const fairness = fairnessOf(draft);
+  // The goal is closure. It may assume that the log answers, and under A7 that a coordinator runs until a child has promised or the log has
+  // decided.
   const goal = {
     ...claim('T2'),
     owesAnswers: fairness.owesNoAnswer !== true,

@@ -30,6 +30,7 @@ const CHILDREN = {
 
 /** The report lists the states that each kind of child can have for each content of the log, without their substates. */
 const summarize: Summary = (states, view) => {
+  // The ghost is a monitor that only remembers history, such as the log's value.
   const [global, , group] = states.ghostStateOf(view);
   // `byHand` says that there is no log, and that an operator has intervened in its place.
   const { log, byHand } = global as GhostWhole;

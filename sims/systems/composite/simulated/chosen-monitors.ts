@@ -32,6 +32,8 @@ export function verdictsOn(
 ): Verdicts {
   const monitor = jointMonitorOf(compiled, properties);
   const count = records.length / RECORD_SIZE;
+  // The monitor frees its table if that has grown too large. It then steps over all records, and writes the number of an *effect* into each.
+  // An effect lists the properties that the observation has violated or left unjudged.
   monitor.trim();
   monitor.hearAll(records, count, monitorStates.fill(0), compiled.letters);
   const violatedAt: number[] = [];

@@ -10,15 +10,15 @@ import { observe, observeAt } from './observations.ts';
 import type { Composite, Instance, LogCall, Process } from './parties.ts';
 import type { Run } from './run.ts';
 
-/** A reply of the log, by its place in `LOG_REPLIES`. A write is a compare-and-swap (CAS). */
+/** A reply of the log is given by its index in `LOG_REPLIES`. A write is a compare-and-swap (CAS). */
 export type Reply = number;
 const READ_UNKNOWN: Reply = LOG_REPLIES.indexOf('READ.unknown');
 const WRITE_UNKNOWN: Reply = LOG_REPLIES.indexOf('CAS.unknown');
 const WRITE_WON: Reply = LOG_REPLIES.indexOf('CAS.won');
 const WRITE_REFUSED_WITHOUT_VALUE: Reply = LOG_REPLIES.indexOf('CAS.refused_no_value');
 
-/** What the log's machine does about an event. Only a faulty log reads first and `writes later`. */
-type Outcome = Reply | 'writes later' | 'no reply';
+/** This is what the log's machine does about an event. Only a faulty log reads first and `writes later`. */
+type LogOutcome = Reply | 'writes later' | 'no reply';
 
 // ---- the request ----------------------------------------------------------------------------------------------------
 
@@ -30,7 +30,7 @@ export function callLog(run: Run, caller: Instance, access: number): void {
   const due = world.faultAt(party.logCallPoint);
   if (due?.fault === 'log unreachable') beginOutage(run, party, due.forMs);
   if (due?.fault === 'log down') beginOutageForAll(run, due.forMs);
-  if (due?.fault === 'log gone') cutOffForGood(run, party);
+  if (due?.fault === 'log gone') cutOffPermanently(run, party);
   const latency = due?.fault === 'log request delayed' ? due.delayMs : run.timing.latency;
   const call: LogCall = { caller, access, fault: due?.fault, isLie: false };
   caller.awaitedCall = call;
@@ -99,11 +99,12 @@ const sharesRegister = ({ scenario, rules }: Run): boolean => scenario.sameId &&
 export const ownerOfRegister = (run: Run, composite: Composite): Composite =>
   sharesRegister(run) ? (run.composites[0] as Composite) : composite;
 
-export function stepLog(run: Run, composite: Composite, event: MachineEvent): Outcome {
+/** Gives an event to the log's machine for this composite, and records the observations of its reaction. */
+export function stepLog(run: Run, composite: Composite, event: MachineEvent): LogOutcome {
   const owner = ownerOfRegister(run, composite);
   const { next, operations } = run.compiled.programs.log.step(owner.register, event);
   owner.register = next;
-  let outcome: Outcome = 'no reply';
+  let outcome: LogOutcome = 'no reply';
   for (const { type, argument } of operations) {
     if (type === 'answer') outcome = argument;
     else if (type === 'later') outcome = 'writes later';
@@ -112,17 +113,18 @@ export function stepLog(run: Run, composite: Composite, event: MachineEvent): Ou
   return outcome;
 }
 
-function observeRegister(run: Run, letter: number, composite: Composite): void {
-  observe(run, letter, composite);
+/** If composites share a register, the others observe the same change as a foreign one. */
+function observeRegister(run: Run, id: number, composite: Composite): void {
+  observe(run, id, composite);
   if (!sharesRegister(run)) return;
   for (const other of run.composites) {
-    if (other !== composite) observe(run, run.compiled.foreign(letter), other);
+    if (other !== composite) observe(run, run.compiled.foreign(id), other);
   }
 }
 
 // ---- the reply ------------------------------------------------------------------------------------------------------
 
-function sendReply(run: Run, call: LogCall, outcome: Outcome): Reply | undefined {
+function sendReply(run: Run, call: LogCall, outcome: LogOutcome): Reply | undefined {
   if (call.fault === 'log reply lost' && outcome === WRITE_WON) observeAt(run, call.caller, run.letters.replyLost);
   const reply = replyAsReceived(call, outcome);
   if (run.scenario.logAccess === 'atomic') return isAwaited(call) ? reply : undefined;
@@ -131,14 +133,14 @@ function sendReply(run: Run, call: LogCall, outcome: Outcome): Reply | undefined
 }
 
 /** A lost reply does not undo what the log has done. The caller only fails to learn of it. */
-function replyAsReceived({ access, fault }: LogCall, outcome: Outcome): Reply {
+function replyAsReceived({ access, fault }: LogCall, outcome: LogOutcome): Reply {
   const hasReplied = typeof outcome === 'number';
   if (!hasReplied || fault === 'log reply lost') return access === READ ? READ_UNKNOWN : WRITE_UNKNOWN;
   const isRefusedWrite = access !== READ && outcome !== WRITE_WON;
   return isRefusedWrite && fault === 'log refuses without value' ? WRITE_REFUSED_WITHOUT_VALUE : outcome;
 }
 
-/** The reply that the caller's machine gets, which differs from the observed one only after a lie. */
+/** Returns the reply that the caller's machine gets. It differs from the observed one only if a dishonest coordinator has made the write (`isLie`). */
 export function replyToMachine({ access, isLie }: LogCall, reply: Reply): Reply {
   if (!isLie) return reply;
   const write = { operation: 'cas', value: access === CAS_ABORT ? 'ABORT' : 'COMMIT', isLie } as const;
@@ -176,7 +178,7 @@ export function endOutage(run: Run, party: Process): void {
 }
 
 /** This happens to at most one party. Another one must still reach the log, or no reading of the assumption A6 holds. */
-function cutOffForGood(run: Run, party: Process): void {
+function cutOffPermanently(run: Run, party: Process): void {
   if (run.isLogGone) return;
   run.isLogGone = true;
   party.noLogUntil = Number.POSITIVE_INFINITY;

@@ -60,7 +60,7 @@ export class DrawnCompositeFaults extends DrawnFaults {
     this.answer(run.laterStartPoint, () => ({ delayMs: this.drawDelay(start) }));
   }
 
-  /** In a swarm, the first choice of a run says which classes of faults it has. */
+  /** Begins a run. In swarm testing, the first choice of a run says which classes of faults it has, with one bit for each. */
   begin(choices: Choices): void {
     const subsets = 1 << FAULT_CLASSES.length;
     this.choices = choices;
@@ -129,7 +129,7 @@ export class DrawnCompositeFaults extends DrawnFaults {
     return faultAt(distribution, this.choices.pick(choicePoint, TOTAL_WEIGHT), this.classesOn);
   }
 
-  /** Counts the fault as injected, for the report of a campaign. */
+  /** Counts the fault as injected, for the report of a campaign, and returns it. */
   private counted<Fault>(drawn: DrawnFault<Fault> | undefined): Fault | undefined {
     if (drawn !== undefined) this.run.listeners.counters.strike(drawn.faultClass);
     return drawn?.fault;

@@ -11,9 +11,9 @@ export const POINT = {
   timer: (party: string, timer: string): string => `timer ${timer} of ${party}`,
   prepare: (child: string): string => `prepare at ${child}`,
   post: (child: string): string => `post at ${child}`,
-  /** A coordinator begins a composite, and one of the two is not the first. */
+  /** The run asks here how much later a second composite or a second coordinator starts. */
   laterStart: 'later start',
-  /** A fault from outside takes two questions: how long until the next one of its class, and then what it is. */
+  /** A fault from outside, such as a revocation, takes two questions: how long until the next one of its class, and then what it is. */
   waitFor: (faultClass: OutsideFaultClass): string => `wait for ${faultClass}`,
   outside: (faultClass: OutsideFaultClass): string => `outside ${faultClass}`,
 } as const;
@@ -28,5 +28,5 @@ export type ClockSkew = Readonly<{ fault: 'clock skew'; factor: number }>;
 export type PrepareFault = Readonly<{ fault: (typeof AT_SINK)[number] }>;
 export type PostFault = Readonly<{ fault: 'post refused' }>;
 
-/** Without `composite`, it concerns the first one. */
+/** `child` is a name, and `composite` an index. Without `composite`, the fault hits the first one. */
 export type OutsideFault = Readonly<{ fault: TimedFault['fault']; child?: string | undefined; composite?: number }>;

@@ -1,6 +1,8 @@
 /**
  * A *fold* is a condition on all legs of a coordinator, such as "every child has voted yes". `foldHolds` in the model defines it on sets of
  * tags. Folds are checked after nearly every step of a coordinator, so here a set of tags is the bits of one integer.
+ *
+ * A *tag* is a label on a state of a leg, such as `voted`.
  */
 import { boundsOf, type Fold } from '../../../../model/composite/coordinator.ts';
 import { MachineRefused } from '../../../../model/machine/table.ts';

@@ -1,6 +1,6 @@
 /**
- * Some observations matter to the simulator itself. One that shows progress keeps the run from ending, and some start a time bound. This
- * file computes those two facts once for each letter, so that a run need not inspect its observations.
+ * Some observations matter to the simulator itself. One that shows progress keeps the run from ending, and some start a time bound. This file
+ * computes those two facts once for each observation id, so that a run need not inspect its observations.
  */
 import type { ObservationBody } from '../../../../model/observation.ts';
 import type { CompiledDraft } from '../../../composite/compiled-draft.ts';
@@ -54,22 +54,22 @@ function boundStartedBy(body: ObservationBody): Bound | undefined {
   return body.type === 'held' ? 'T_hold' : undefined;
 }
 
-/** A draft gets new letters while runs are made, so this class computes their meanings when they are first needed. */
+/** A draft gives out new observation ids while runs are made, so this class computes their meanings when they are first needed. */
 export class Meanings {
-  private readonly letters: CompiledDraft['letters'];
+  private readonly templates: CompiledDraft['letters'];
   private readonly known: Meaning[] = [];
 
-  constructor({ letters }: CompiledDraft) {
-    this.letters = letters;
+  constructor(compiled: CompiledDraft) {
+    this.templates = compiled.letters;
   }
 
-  of(letter: number): Meaning {
-    if (letter >= this.known.length) this.learnNewLetters();
-    return this.known[letter] as Meaning;
+  of(id: number): Meaning {
+    if (id >= this.known.length) this.addNewMeanings();
+    return this.known[id] as Meaning;
   }
 
-  private learnNewLetters(): void {
-    for (const { body } of this.letters.slice(this.known.length))
+  private addNewMeanings(): void {
+    for (const { body } of this.templates.slice(this.known.length))
       this.known.push({ isProgress: isProgress(body), startsBound: boundStartedBy(body) });
   }
 }

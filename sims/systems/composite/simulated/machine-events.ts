@@ -51,7 +51,7 @@ function lookUp(compiled: CompiledDraft) {
       attempt: eventOf(child, 'ATTEMPT', { act: 'accepted' }),
       attemptAgain: eventOf(child, 'ATTEMPT', { act: 'accepted', retry: true }),
       attemptRefused: eventOf(child, 'ATTEMPT', { act: 'refused' }),
-      /** By the event of an act that the provider may refuse: the event of that refusal. */
+      /** At the index of an event that the provider may refuse, this has the event of that refusal. */
       refusals: child.events.map((event) => {
         const isAct = event.type === 'ATTEMPT' || event.type === 'COMPENSATE';
         return isAct && 'act' in event && event.act === 'accepted' ? child.event(refusalOf(event)) : undefined;
@@ -75,12 +75,13 @@ function lookUp(compiled: CompiledDraft) {
       // The log collects an old decision as garbage.
       collect: eventOf(log, 'COLLECT'),
     },
-    /** By the role of the caller, and the place of the reply in `LOG_REPLIES`. */
+    /** These are the events of the log's replies, by the role of the caller, and by the index of the reply in `LOG_REPLIES`. */
     logReplies: {
       coordinator: eventsOf(head, LOG_REPLIES),
       sink: eventsOf(child, LOG_REPLIES),
       operator: eventsOf(operator, LOG_REPLIES),
     },
+    // A rogue coordinator follows no rule. The keys are the names of its acts in a fault plan.
     rogue: {
       'rogue sends prepare': eventOf(leg, 'ROGUE.ask'),
       'rogue sends COMMIT': eventOf(leg, 'ROGUE.commit'),

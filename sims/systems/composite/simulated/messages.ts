@@ -35,7 +35,7 @@ export function deliverToChild(run: Run, child: Instance, message: MachineEvent)
     return;
   }
   takeDecision(run, child, event);
-  /** A faulty sink (PY-01a) applies a decision to whatever is pending. */
+  /** A faulty sink applies a decision to its children of all composites. */
   if (run.rules.decisionFor === 'whatever_is_pending') {
     for (const other of othersAtSink(child)) takeDecision(run, other, event);
   }
@@ -55,10 +55,11 @@ const waitsForLock = (run: Run, child: Instance): boolean =>
 const verificationOf = ({ act }: Run, { child }: Instance): Verification =>
   act.children[child]?.verification as Verification;
 
-/** The event that a prepare becomes, once the sink has checked the handle and asked its provider. */
+/** Returns the event that a prepare becomes, once the sink has checked the handle and asked its provider. */
 function verdictOnPrepare(run: Run, child: Instance, message: MachineEvent): MachineEvent {
   const { verdicts, presented, refused, atOnce, again } = run.events.child.prepare;
   const fault = run.world.faultAt(child.party.preparePoint)?.fault;
+  // `EF-081` is the specification's error code for a consume store that is down.
   if (fault === 'store down') return verdicts['EF-081'];
   if (fault === 'other effect presented') return presented['other effect'];
   if (fault === 'other list presented') return presented['other list'];
@@ -85,6 +86,7 @@ function verdictOfProvider(run: Run, child: Instance, message: MachineEvent): Ma
   return isRefused ? refusal : message;
 }
 
+/** Describes an event for the name of a step. Failure files store these words, and a replay compares them. */
 function inWords(event: EventObject | undefined): string {
   const { type, ...rest } = (event ?? { type: 'nothing' }) as Readonly<Record<string, unknown>>;
   const values = Object.entries(rest)

@@ -24,7 +24,7 @@ import { NO_CHILD } from './parties.ts';
 /** Fault plans use hundreds of simulators, so none keeps the room that its longest run has needed. */
 const MAX_KEPT_SIZE = RECORD_SIZE * 1_024;
 
-/** These primes give the same letter another hash in each composite and at each child. */
+/** These primes give the same observation another hash in each composite and at each child. */
 const COMPOSITE_HASH_FACTOR = 8191;
 const CHILD_HASH_FACTOR = 31;
 
@@ -64,40 +64,41 @@ export class ObservationBuffer {
     });
   }
 
-  /** Stores the observation with the index `seq`. `composite` and `child` are indexes, and `child` may be `NO_CHILD`. */
-  add(seq: number, letter: number, composite: number, child: number): void {
+  /** Stores the observation with the index `seq`, by its id. `composite` and `child` are indexes, and `child` may be `NO_CHILD`. */
+  add(seq: number, id: number, composite: number, child: number): void {
     const at = RECORD_SIZE * seq;
     if (at === this.records.length) this.grow();
     const { records } = this;
     const globalSlot = 1 + composite * this.slotsPerComposite;
-    records[at + LETTER] = letter;
+    records[at + LETTER] = id;
     records[at + GLOBAL_SLOT] = globalSlot;
     records[at + LOCAL_SLOT] = child === NO_CHILD ? NO_CHILD_SLOT : globalSlot + 1 + child;
   }
 
   /** Checks the first `count` observations, and returns the violated properties. It also hashes them, and adds them to the campaign's counters. */
   check(count: number, counters: Counters): PropertySet {
-    const { judge: monitor, letters, letterHashes } = this.compiled;
+    const { judge: monitor, letters: allTemplates, letterHashes: hashesById } = this.compiled;
     const { records, monitorStates, hashOffsets } = this;
+    // The monitor frees its table if that has grown too large. It then steps over all records, and writes an effect into each.
     monitor.trim();
     for (let slot = 0; slot < monitorStates.length; slot++) monitorStates[slot] = 0;
-    monitor.hearAll(records, count, monitorStates, letters);
+    monitor.hearAll(records, count, monitorStates, allTemplates);
     const { violating } = monitor;
-    const letterCounts = counters.forLetters(letters.length);
+    const countsById = counters.forLetters(allTemplates.length);
     const effectCounts = counters.forEffects(monitor.effects);
     let highHash = HIGH_HASH_SEED;
     let lowHash = LOW_HASH_SEED;
     let violations = 0;
     for (let at = 0; at < RECORD_SIZE * count; at += RECORD_SIZE) {
-      const letter = records[at + LETTER] as number;
+      const id = records[at + LETTER] as number;
       const effect = records[at + EFFECT] as number;
       const offset =
         (hashOffsets[records[at + GLOBAL_SLOT] as number] as number) +
         (hashOffsets[records[at + LOCAL_SLOT] as number] as number);
-      const hash = ((letterHashes[letter] as number) + offset) | 0;
+      const hash = ((hashesById[id] as number) + offset) | 0;
       highHash = Math.imul(highHash ^ hash, HIGH_HASH_FACTOR);
       lowHash = (Math.imul(lowHash ^ hash, LOW_HASH_FACTOR) + 1) | 0;
-      (letterCounts[letter] as number)++;
+      (countsById[id] as number)++;
       (effectCounts[effect] as number)++;
       violations += violating[effect] as number;
     }

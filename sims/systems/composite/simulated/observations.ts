@@ -7,25 +7,25 @@ import { type Composite, type Instance, NO_CHILD } from './parties.ts';
 import type { Run } from './run.ts';
 import { startBound } from './time-bounds.ts';
 
-/** A *letter* is the number of an observation, without its composite, child and time. */
-export function observe(run: Run, plainLetter: number, composite: Composite, child: number = NO_CHILD): void {
+/** Records the observation with this id, which stands for an observation without its composite, child and time. */
+export function observe(run: Run, plainId: number, composite: Composite, child: number = NO_CHILD): void {
   const { world } = run;
-  const letter = child === NO_CHILD ? plainLetter : withGroupOfChild(run, plainLetter, child);
-  run.observed.add(world.observations, letter, composite.index, child);
-  run.listeners.recorder?.add(letter, composite.index, child, world.now, world.cause);
+  const id = child === NO_CHILD ? plainId : withGroupOfChild(run, plainId, child);
+  run.observed.add(world.observations, id, composite.index, child);
+  run.listeners.recorder?.add(id, composite.index, child, world.now, world.cause);
   world.countObservation();
-  const { isProgress, startsBound } = run.meanings.of(letter);
+  const { isProgress, startsBound } = run.meanings.of(id);
   if (isProgress) world.lastProgressAt = world.now;
   if (startsBound !== undefined) startBound(run, startsBound, composite, child);
 }
 
-/** Observes something that happens to a party. `lettersBySide` has the letter for each kind of party. */
-export function observeAt(run: Run, { party, composite, child }: Instance, lettersBySide: Int32Array): void {
-  observe(run, lettersBySide[party.side] as number, composite, child);
+/** Observes something that happens to a party. `idsBySide` has the observation's id for each kind of party. */
+export function observeAt(run: Run, { party, composite, child }: Instance, idsBySide: Int32Array): void {
+  observe(run, idsBySide[party.side] as number, composite, child);
 }
 
-/** A plain letter is about a required child that prepares. Children of the other two groups have letters of their own. */
-function withGroupOfChild({ groups, compiled }: Run, letter: number, child: number): number {
-  if (groups[child] === 'preparing') return letter;
-  return groups[child] === 'optional' ? compiled.aboutOptional(letter) : compiled.aboutUnprepared(letter);
+/** A plain id is about a required child that prepares. Children of the other two groups have ids of their own. */
+function withGroupOfChild({ groups, compiled }: Run, id: number, child: number): number {
+  if (groups[child] === 'preparing') return id;
+  return groups[child] === 'optional' ? compiled.aboutOptional(id) : compiled.aboutUnprepared(id);
 }

@@ -30,9 +30,9 @@ export function injectOutsideFault(run: Run, source: OutsideSource): void {
 
 /** Returns false if the fault has no effect, because its target is down or the draft has no such act. */
 function carryOut(run: Run, due: OutsideFault): boolean {
-  const { events, letters } = run;
+  const { events } = run;
   const composite = run.composites[due.composite ?? 0] as Composite;
-  /** Only the faults that name a child use it. */
+  /** This is undefined unless the fault names a child, and only those faults use it. */
   const child = composite.children.find(({ party }) => party.name === due.child) as Instance;
   switch (due.fault) {
     /** An attacker tries to reverse the effect twice: with the handle that has posted it, and with one that fails verification. */
@@ -47,12 +47,12 @@ function carryOut(run: Run, due: OutsideFault): boolean {
     case 'legal stop':
       return stopByLaw(run, child);
     case 'child handle revoked':
-      observe(run, letters.childRevoked, composite, child.child);
+      observe(run, run.letters.childRevoked, composite, child.child);
       child.isRevoked = true;
       stepIfUp(run, child, events.child.revoked);
       return true;
     case 'composite handle revoked':
-      observe(run, letters.handleRevoked, composite);
+      observe(run, run.letters.handleRevoked, composite);
       composite.isHandleRevoked = true;
       for (const coordinator of run.coordinators.filter(({ isDown }) => !isDown))
         react(run, composite.at(coordinator), events.head.handleRevoked);
@@ -67,7 +67,7 @@ function carryOut(run: Run, due: OutsideFault): boolean {
     }
     case 'log restarts':
       for (const each of run.composites) {
-        observe(run, letters.logCrashed, each);
+        observe(run, run.letters.logCrashed, each);
         stepLog(run, each, events.log.crash);
       }
       return true;
@@ -83,7 +83,7 @@ function carryOut(run: Run, due: OutsideFault): boolean {
   }
 }
 
-/** Takes the step of a lie, and marks the call to the log that the step has opened, if any. */
+/** Lets a rogue coordinator take a step against its rules, and marks the call to the log that the step has opened, if any. */
 function lie(run: Run, liar: Instance, event: MachineEvent): boolean {
   const earlierCall = liar.awaitedCall;
   const hasLied = stepIfUp(run, liar, event);

@@ -14,7 +14,7 @@ import { type ClockSkew, type LogFault, POINT, type PostFault, type PrepareFault
 export const NO_CHILD = -1;
 
 export type Bound = (typeof BOUNDS)[number];
-/** A set of bounds, with one bit for each. */
+/** A set of time bounds (`time-bounds.ts`) has one bit for each. */
 export type BoundBits = number;
 
 interface ProcessOptions extends Pick<Process, 'name' | 'role' | 'side' | 'restarts' | 'durations'> {
@@ -27,7 +27,7 @@ export class Process implements Party {
   readonly role: 'coordinator' | 'sink' | 'operator';
   readonly side: Side;
   readonly restarts: boolean;
-  /** How long each timer of the draft lasts here, in ms. */
+  /** This says how long each timer of the draft lasts at this process, in ms. */
   readonly durations: readonly number[];
   /** A process has one instance for each composite. Those of a coordinator are its heads. */
   readonly instances: Instance[] = [];
@@ -91,7 +91,7 @@ export class Instance implements Actor {
   readonly program: MachineProgram;
   readonly party: Process;
   readonly composite: Composite;
-  /** For a child and its legs, the child's place in the act. Otherwise `NO_CHILD`. */
+  /** For a child and its legs, this is the child's index in the act. Otherwise it is `NO_CHILD`. */
   readonly child: number;
   readonly firstState: number;
   readonly timers: readonly Timer<Instance>[];
@@ -121,7 +121,7 @@ export class Instance implements Actor {
     this.timers = hasTimers ? party.durations.map((_, index) => new Timer(this, index)) : [];
   }
 
-  /** The first composite is not named. */
+  /** Returns the party's name, with that of the composite unless it is the first. */
   get name(): string {
     return this.composite.index === 0 ? this.party.name : `${this.party.name} in ${this.composite.name}`;
   }
@@ -140,14 +140,14 @@ export class Composite {
   readonly index: number;
   readonly name: string;
   readonly children: Instance[] = [];
-  /** The required children that can prepare. */
+  /** These are the required children that can prepare. */
   readonly preparing: Instance[] = [];
 
   /** This is the state of the log's machine for this composite. */
   register = 0;
   hasCoordinatorWritten = false;
   isHandleRevoked = false;
-  /** A promise was broken by force, so the assumption A4 does not hold. */
+  /** A legal stop has broken a child's promise, so the assumption A4 does not hold. */
   wasStopped = false;
 
   constructor(index: number, name: string) {

@@ -62,6 +62,7 @@ export function compositePlanLanguage(compiled: CompiledDraft, declared: Act): P
 
 /** `longestMs` is the longest duration that any plan may have. It decides when the faults end, and when a run is at rest. */
 function scenarioOf(act: Act, settings: ReadonlySet<CompositeSetting['with']>, longestMs: number): Scenario {
+  // A scenario gives its durations in thousandths of the shortest TTL.
   const longest = (1000 * longestMs) / shortestTtl(act);
   const sameId = settings.has('second composite with the same id');
   return {
@@ -103,7 +104,10 @@ function addLaterStarts(faults: PlannedFaults, settings: readonly CompositeSetti
   for (const [index, delayMs] of starts.entries()) faults.add(POINT.laterStart, index + 1, { delayMs });
 }
 
-/** Two faults of one class at the same moment come 1 ms apart. One at a child that this run does not have is left out. */
+/**
+ * Puts the faults that have a time at the two points of their class. Two faults of one class at the same moment come 1 ms apart. A fault at a
+ * child that this run does not have is left out.
+ */
 function addOutsideFaults(faults: PlannedFaults, { children }: Act, entries: readonly TimedFault[]): void {
   const latestByClass = new Map<OutsideFaultClass, { readonly nth: number; readonly atMs: number }>();
   for (const entry of entries.toSorted((one, other) => one.atMs - other.atMs)) {

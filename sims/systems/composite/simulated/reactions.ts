@@ -1,6 +1,6 @@
 /**
- * A machine reacts to an event, and its outputs are carried out: observations go to the monitors, messages to the network, calls to the
- * log, and timers to the clock.
+ * This file lets a machine react to an event, and carries out its outputs: observations go to the monitors, messages to the network, calls to
+ * the log, timers to the clock, and a head's orders (`tell`) to its legs.
  */
 import { MachineRefused } from '../../../../model/machine/table.ts';
 import { SECOND } from '../../../composite/engine-letters.ts';
@@ -16,7 +16,7 @@ import type { Run } from './run.ts';
 /** A head that takes more steps than this without a new event is in a loop. */
 const MOST_STEPS_TO_REST = 64;
 
-/** One step, after which a coordinator also reacts to what now holds of its legs. An event is undefined if the machine has none such. */
+/** Takes one step, after which a coordinator also reacts to what now holds of its legs. `event` is undefined if the machine has no such event. */
 export function react(run: Run, instance: Instance, event: MachineEvent | undefined): void {
   if (event === undefined) return;
   step(run, instance, event);
@@ -28,11 +28,11 @@ export function step(run: Run, instance: Instance, event: MachineEvent): void {
   if (next !== instance.state && instance.party.role === 'coordinator') headOf(instance).isAtRest = false;
   instance.state = next;
   /** This is the hottest loop of a run, and an index is faster than an iterator. */
-  for (let place = 0; place < operations.length; place++) {
-    const { type, argument } = operations[place] as Operation;
+  for (let index = 0; index < operations.length; index++) {
+    const { type, argument } = operations[index] as Operation;
     switch (type) {
       case 'observe':
-        report(run, instance, argument);
+        observeOutput(run, instance, argument);
         break;
       case 'send':
         send(run, instance, argument);
@@ -56,7 +56,7 @@ export function step(run: Run, instance: Instance, event: MachineEvent): void {
 
 const headOf = ({ composite, party }: Instance): Instance => composite.at(party);
 
-/** Tells a head each condition on its legs that holds and that it handles, until none is left. */
+/** Gives a head the event of each fold that holds and that the head handles, until none is left. */
 function bringToRest(run: Run, head: Instance): void {
   for (let steps = 0; !head.isAtRest; steps++) {
     if (steps === MOST_STEPS_TO_REST) throw new MachineRefused('coordinator-head: it never comes to rest');
@@ -66,9 +66,9 @@ function bringToRest(run: Run, head: Instance): void {
   }
 }
 
-function report(run: Run, { party, composite, child }: Instance, letter: number): void {
-  const ownLetter = party === run.secondCoordinator ? run.compiled.bySecond(letter, SECOND) : letter;
-  observe(run, ownLetter, composite, party === run.operator ? run.operatorTarget : child);
+function observeOutput(run: Run, { party, composite, child }: Instance, id: number): void {
+  const idOfParty = party === run.secondCoordinator ? run.compiled.bySecond(id, SECOND) : id;
+  observe(run, idOfParty, composite, party === run.operator ? run.operatorTarget : child);
 }
 
 function send({ world, operatorTarget }: Run, sender: Instance, message: MachineEvent): void {

@@ -53,13 +53,15 @@ export class Run {
   readonly listeners: Listeners;
   /** These are the numbers of the events that the simulator gives to the machines. */
   readonly events: MachineEvents;
-  /** These are the numbers of the observations that the simulator makes itself. */
+  /** These are the ids of the observations that the simulator makes itself. */
   readonly letters: EngineLetters;
+  /** This says which observations count as progress, and which start a time bound. */
   readonly meanings: Meanings;
   readonly folds: Folds;
+  /** This keeps the run's observations, until the monitors check them at its end. */
   readonly observed: ObservationBuffer;
 
-  /** Whether the scenario has made the last child optional. It does so only if no child is dispensable by rule. */
+  /** Whether the scenario has made the last child optional. It does so only under the join rule ALL_REQUIRED. */
   readonly isLastOptional: boolean;
   /** Each child has its group at its index. */
   readonly groups: readonly Group[];
@@ -169,7 +171,7 @@ export class Run {
   }
 
   private childrenIn(groups: readonly Group[]): readonly number[] {
-    return [...this.groups.keys()].filter((place) => groups.includes(this.groups[place] as Group));
+    return [...this.groups.keys()].filter((childIndex) => groups.includes(this.groups[childIndex] as Group));
   }
 
   private get preparingCount(): number {
@@ -198,12 +200,12 @@ export class Run {
 
     for (const party of [this.coordinator, this.secondCoordinator]) party.instances.push(instanceOf('head', party));
     this.operator.instances.push(instanceOf('operator', this.operator));
-    for (const [place, sink] of this.sinks.entries()) {
-      const child = instanceOf('child', sink, place, startOfChild(draft, place, this.preparingCount));
+    for (const [childIndex, sink] of this.sinks.entries()) {
+      const child = instanceOf('child', sink, childIndex, startOfChild(draft, childIndex, this.preparingCount));
       sink.instances.push(child);
-      composite.add(child, this.groups[place] as Group);
+      composite.add(child, this.groups[childIndex] as Group);
       for (const coordinator of this.coordinators) {
-        const leg = instanceOf('leg', coordinator, place);
+        const leg = instanceOf('leg', coordinator, childIndex);
         composite.at(coordinator).legs.push(leg);
         this.connect(leg, child);
         this.connect(child, leg);

@@ -33,7 +33,7 @@ import { type CompositeEvent, Run } from './run.ts';
 import { beginRun, endRun, issuedLetterOf } from './start-and-end.ts';
 import { hasBoundPassed, startBound } from './time-bounds.ts';
 
-const LETTERS_OF_FAULTS = { partition: 'cutOff', 'message lost': 'lost', 'message duplicated': 'repeated' } as const;
+const OBSERVATIONS_OF_FAULTS = { partition: 'cutOff', 'message lost': 'lost', 'message duplicated': 'repeated' } as const;
 
 export class Simulator implements PlannableSimulation, Protocol<Instance, CompositeEvent> {
   readonly compiled: CompiledDraft;
@@ -43,8 +43,10 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   counters: Counters;
   recorder: Simulation['recorder'];
   narrator: Simulation['narrator'];
+  /** This object has the state of the run, and is reused for the next one. */
   private readonly current: Run;
-  private readonly issuedLetter: number;
+  /** This is the id of each composite's first observation. */
+  private readonly issuedId: number;
   private knownDrawnFaults: DrawnCompositeFaults | undefined;
 
   constructor(compiled: CompiledDraft, act: Act, scenario: Scenario) {
@@ -55,15 +57,15 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     this.scenario = scenario;
     this.counters = new Counters(compiled.monitors.length);
     this.current = new Run(compiled, act, scenario, this);
-    this.issuedLetter = issuedLetterOf(this.current);
+    this.issuedId = issuedLetterOf(this.current);
     this.violatedAt = this.current.observed.violatedAt;
   }
 
-  /** Runs until only retries are left, or until the limit of steps, and returns true if it has come to rest. */
+  /** Runs until only retries are left, or until the limit of steps. Returns true in the first case. */
   private runToEnd(faults: Faults): boolean {
     const run = this.current;
     run.reset(faults);
-    beginRun(run, this.issuedLetter);
+    beginRun(run, this.issuedId);
     const quiet = run.world.run() === 'quiet';
     endRun(run, quiet);
     return quiet;
@@ -138,7 +140,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
   }
 
   onNetworkFault(fault: VisibleFault, { from }: Link<Instance>): void {
-    observeAt(this.current, from.composite.at(from.party), this.current.letters[LETTERS_OF_FAULTS[fault]]);
+    observeAt(this.current, from.composite.at(from.party), this.current.letters[OBSERVATIONS_OF_FAULTS[fault]]);
   }
 
   /** A coordinator that is down begins the composite once it is back. */
@@ -166,6 +168,7 @@ export class Simulator implements PlannableSimulation, Protocol<Instance, Compos
     const run = this.current;
     const { party } = caller;
     caller.awaitedCall = undefined;
+    // A time bound does not count the time for which the party has waited.
     party.lastExcuseAt = run.world.now;
     observe(run, run.letters.logAnswered(party.side, access, reply), caller.composite, caller.child);
     react(run, caller, run.events.logReplies[party.role][replyToMachine(call, reply)]);

@@ -8,26 +8,27 @@ import { scheduleOutsideFault } from './outside-faults.ts';
 import type { Run } from './run.ts';
 import { hasEverPromised } from './time-bounds.ts';
 
-/** Returns the letter of each composite's first observation, which names its children and its join rule. */
-export function issuedLetterOf({ act, groups, letters, isLastOptional }: Run): number {
-  const children = act.children.map(({ child }, place) => ({
+/** Returns the id of each composite's first observation, which names its children and its join rule. */
+export function issuedLetterOf({ act, groups, letters: ids, isLastOptional }: Run): number {
+  const children = act.children.map(({ child }, index) => ({
     child,
-    required: groups[place] !== 'optional',
-    ...(groups[place] === 'unprepared' ? { unprepared: true } : {}),
+    required: groups[index] !== 'optional',
+    ...(groups[index] === 'unprepared' ? { unprepared: true } : {}),
   }));
-  return letters.issued(children, isLastOptional ? 'ALL_THEN_OPTIONAL' : act.joinRule);
+  return ids.issued(children, isLastOptional ? 'ALL_THEN_OPTIONAL' : act.joinRule);
 }
 
-export function beginRun(run: Run, issuedLetter: number): void {
+export function beginRun(run: Run, issuedId: number): void {
   const { world, timing } = run;
   run.narrate?.('composites issued');
   for (const composite of run.composites) {
-    observe(run, issuedLetter, composite);
+    observe(run, issuedId, composite);
     for (const coordinator of run.coordinators) {
       const isFirst = composite.index === 0 && coordinator === run.coordinator;
       const wait = isFirst ? undefined : world.faultAt(run.laterStartPoint);
       world.schedule(wait?.delayMs ?? 0, { kind: 'start', head: composite.at(coordinator) }, NO_CAUSE);
     }
+    // Some drafts have a sweeper, which is an operator that tries to abort every composite long after its start.
     if (run.rules.abortWriters === 'and_sweeper')
       world.schedule(timing.faultsEndAt + timing.longestTtl, { kind: 'sweep', composite }, NO_CAUSE);
   }
@@ -51,7 +52,7 @@ export function endRun(run: Run, quiet: boolean): void {
   const mustDecide = !run.coordinator.isDown && rules.restartPolicy !== 'wait';
   for (const composite of run.composites) {
     const A4 = !composite.wasStopped;
-    /** AMB-07: a coordinator decides, or a child was PREPARED. */
+    /** A7 holds if a coordinator must decide or has written, or if a child has promised (AMB-07). */
     const A7 = mustDecide || composite.hasCoordinatorWritten || composite.children.some(hasEverPromised);
     observe(run, run.letters.runEnded({ quiet, A4, A6, A7, up }), composite);
   }

@@ -70,7 +70,7 @@ function endOf({ world: { now }, timing }: Run, bound: Bound, { party }: Instanc
  */
 export function hasBoundPassed(run: Run, instance: Instance, bound: Bound): boolean {
   if (run.hasSlowClock) return false;
-  /** AMB-28 decides what a restarted coordinator does about an empty log. */
+  /** What a restarted coordinator does about an empty log depends on the draft (AMB-28), so its deadline is not checked after a crash. */
   if (bound === 'T_collect' && instance.party.crashes > 0) return false;
   if (isExcused(run, instance, bound)) {
     run.world.schedule(run.world.now + run.timing.retry, { kind: 'bound is due', instance, bound });

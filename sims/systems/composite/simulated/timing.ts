@@ -73,6 +73,7 @@ export function timingOf(act: Act, scenario: Scenario, added: Readonly<Record<st
     faultsEndAt: inMs(scenario.faultWindow),
     quietWindow: 2 * (Math.max(longestTtl, deadline, ...scenario.delays.map(inMs)) + retry) + allAddedTimers,
     durations: [
+      // The parties other than the children have no TTL of their own.
       durationsOf(shortestTtl),
       ...act.children.map(({ ttlMs, providerExpiryMs }) => durationsOf(ttlMs, providerExpiryMs)),
       durationsOf(shortestTtl),

@@ -1,6 +1,6 @@
 /**
- * The bounds say which faults may happen in a search of a delegated task. A number is a budget for one path. A fault whose
- * member is true may happen any number of times.
+ * The bounds say which faults may happen in a search of a delegated task. A number is a budget for one path. A fault whose field is true may
+ * happen any number of times.
  */
 
 export interface DelegationBounds {
@@ -18,7 +18,7 @@ export interface DelegationBounds {
   readonly writeOffs: number;
   /** How often a result may be sent although the task was canceled (AG-05). */
   readonly lateAnswers: number;
-  /** Whether an effect may resist its reversal. */
+  /** Whether the organization may be unable to cancel the task, or to reverse an effect. */
   readonly refusals: boolean;
   /** Whether evidence arrives that is not bound to this delegation. */
   readonly forgeries: boolean;

@@ -7,6 +7,7 @@ import { SAFETY, searchableTask } from './verification.ts';
 
 const budget = z.int().min(0).max(15);
 
+/** A failure file stores the task and the bounds of its search in this form, so that a replay can build the same state space. */
 export const taskSettingSchema = z.strictObject({
   delegation: delegationSchema,
   bounds: z.strictObject({
@@ -23,7 +24,10 @@ export const taskSettingSchema = z.strictObject({
   }),
 });
 
-/** The only safety property that an endless run can violate is GATE-ALERT, which must hold by the delegator's timers alone. */
+/**
+ * Builds the state space of a saved setting. The only safety property that an endless run can violate is GATE-ALERT. It must hold by the
+ * delegator's timers alone, so it is checked with the organization silent (`onlyChildTimersFire`).
+ */
 export const taskExplorable = (
   system: DelegationSystem,
   { delegation, bounds }: z.infer<typeof taskSettingSchema>,

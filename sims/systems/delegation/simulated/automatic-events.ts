@@ -31,7 +31,9 @@ export const automaticEventsOf = (tables: Tables): readonly AutomaticEvent[] =>
 export interface EventTraits {
   /** This is the event's index in `AUTOMATIC_EVENTS`, or -1 if it is no automatic event. */
   readonly automaticIndex: number;
+  /** The event happens even while its party is down, as the end of a call does. */
   readonly happensOutsideParty: boolean;
+  /** The event is a message between the organization and its own delegates. */
   readonly canGetLost: boolean;
   /** An outside event counts as an injected fault of this class. */
   readonly fault: OutsideEvent['fault'] | undefined;

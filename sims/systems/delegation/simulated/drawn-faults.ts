@@ -61,7 +61,7 @@ export class DrawnTaskFaults extends DrawnFaults {
     });
   }
 
-  /** In a swarm, the first choice of a run says which classes of faults it has. A cancel is always among them. */
+  /** Begins a run. In swarm testing, the first choice of a run says which classes of faults it has. A cancel is always among them. */
   begin(choices: Choices): void {
     const subsets = 1 << DELEGATION_FAULT_CLASSES.length;
     this.choices = choices;

@@ -10,7 +10,10 @@ export const happensOutsideParty = (type: string): boolean => /^(CALL|DELEGATES)
 /** These two events are messages between the organization and its own delegates. */
 export const canGetLost = (type: string): boolean => type === 'DELEGATES.reverse' || type === 'DELEGATES.report';
 
-/** For an event in which a call takes effect (`lands`), this returns the event in which the call ends without one. */
+/**
+ * For an event in which a call takes effect (`lands`), this returns the event in which the call ends without one. A call is `unseen` if the
+ * organization has no record of it.
+ */
 export function withoutEffect({ type }: OrganizationEvent): OrganizationEvent | undefined {
   switch (type) {
     case 'CALL.lands':

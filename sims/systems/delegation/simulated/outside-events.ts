@@ -25,6 +25,7 @@ const LATER = 400;
 
 /** A person or a job asks the delegator to release the budget, to archive the task or to reconcile it. */
 const VISITS: readonly DelegatorEvent[] = [{ type: 'RELEASE' }, { type: 'ARCHIVE' }, { type: 'RECONCILE' }];
+/** This evidence would free the budget, but has a `flaw`, such as a missing signature. */
 const FORGERIES: readonly DelegatorEvent[] = FLAWS.flatMap((flaw): readonly DelegatorEvent[] => [
   { type: 'EVIDENCE', evidence: 'acknowledgement', says: 'reversed', flaw },
   { type: 'EVIDENCE', evidence: 'declaration', says: 'nothing', flaw },
@@ -43,7 +44,7 @@ const at = (
   timeStepMs,
 });
 
-/** Some events are listed twice, so that they can happen twice. A task that needs approvals may also get a wrong one. */
+/** Some events are listed twice, so that they can happen twice. A task with effects that need approval (`approved`) may also get a wrong approval. */
 export const outsideEventsFor = ({ approved }: Effects): readonly OutsideEvent[] => [
   at(DELEGATOR, 'revocation', [{ type: 'REVOKE' }]),
   at(ORGANIZATION, 'failure', [{ type: 'FAIL' }, { type: 'REJECT' }]),

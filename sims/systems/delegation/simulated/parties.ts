@@ -46,10 +46,10 @@ interface TaskPoints {
   readonly delegateMessage: FaultPoint<{ readonly fault: 'message to a delegate lost' }>;
   readonly undo: FaultPoint<{ readonly fault: 'undo refused' | 'undo refused in part' }>;
   readonly end: FaultPoint<{ readonly fault: 'answer follows the end' }>;
-  /** Evidence of this task may also reach the record of its neighbour, after this delay. */
+  /** Evidence of this task may also reach the delegator's machine for the next task, after this delay. */
   readonly evidence: FaultPoint<Delay>;
   readonly timer: FaultPoint<Delay>;
-  /** One for each entry of `outsideEventsFor`. */
+  /** There is one point for each entry of `outsideEventsFor`, whose index is called its slot. */
   readonly outside: readonly FaultPoint<{ readonly atMs: number; readonly event: OutsideEvent['events'][number] }>[];
 }
 
@@ -80,7 +80,7 @@ export class TaskMachine implements Actor {
 export class Task {
   readonly index: number;
   readonly name: string;
-  /** Both are indexed by the side: its machine, and the link on which that sends. */
+  /** These two have, at the index of each side, its machine and the link on which that machine sends. */
   readonly machines: readonly [TaskMachine, TaskMachine];
   readonly links: readonly [Link<TaskMachine>, Link<TaskMachine>];
   readonly timers: readonly Timer<TaskMachine>[];
@@ -109,7 +109,7 @@ export class Task {
     this.name = taskName(compiled.delegation, index);
     this.machines = [delegator, organization];
     this.links = [link(delegator, organization), link(organization, delegator)];
-    this.timers = compiled.timers.map(({ side }, place) => new Timer(this.machines[side], place));
+    this.timers = compiled.timers.map(({ side }, timerIndex) => new Timer(this.machines[side], timerIndex));
     this.points = {
       work: point(POINT.work),
       call: point(POINT.call),

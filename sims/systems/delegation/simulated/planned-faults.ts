@@ -70,7 +70,7 @@ function faultsOf(plan: readonly TaskPlanEntry[], slots: readonly ReadonlySet<st
   function addOutside(entry: TimedTaskFault): void {
     const event = eventOf(entry);
     const key = eventKey(event);
-    const slot = slots.findIndex((keys, place) => keys.has(key) && !usedSlots.has(place));
+    const slot = slots.findIndex((keys, index) => keys.has(key) && !usedSlots.has(index));
     if (slot < 0) return;
     usedSlots.add(slot);
     faults.add(pointOfTask(POINT.outside(slot), ONLY_TASK), FIRST_TIME, { atMs: entry.atMs, event });

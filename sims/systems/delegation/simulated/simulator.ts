@@ -57,7 +57,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
   private readonly drawnFaults: DrawnTaskFaults;
   private readonly automaticEvents: readonly AutomaticEvent[];
   private readonly eventTraits: TraitsBySide;
-  private readonly letters = new Map<ObservationBody, number>();
+  private readonly idsOfBodies = new Map<ObservationBody, number>();
   /** From this moment on, no message passes between the two sides, until the organization returns. */
   private goneFrom = NEVER;
 
@@ -115,7 +115,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
 
     world.cause = NO_CAUSE;
     this.narrator?.stimulus(world.now, 'end of run');
-    for (const task of this.tasks) this.observe(this.letterOfEnd(quiet), task);
+    for (const task of this.tasks) this.observe(this.idOfEnd(quiet), task);
     return { violated: monitors.violated, events: world.steps, quiet, hash: monitors.hash };
   }
 
@@ -127,7 +127,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     const outcome = this.runUnder(faults);
     const all = this.compiled.judge.monitors.map(({ property }) => property);
     const violations = violationsOf({ properties: all }, this, outcome);
-    const unjudged = this.monitors.unjudged.map((place) => all[place]?.id);
+    const unjudged = this.monitors.unjudged.map((index) => all[index]?.id);
     return {
       quiet: outcome.quiet,
       verdictsOn: (properties) => ({
@@ -228,7 +228,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
    */
   goesOnAtStandstill(): boolean {
     if (!this.isOrganizationGone) return false;
-    const verdicts = this.monitors.effectsIfObserved(this.letterOfEnd(true));
+    const verdicts = this.monitors.effectsIfObserved(this.idOfEnd(true));
     const isViolated = verdicts.some(({ violated }) => violated.length > 0);
     const isDecided = verdicts.every(({ unjudged }) => unjudged.length === 0);
     if (isViolated || isDecided) return false;
@@ -278,12 +278,12 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     this.scheduleAutomaticEvents(machine);
   }
 
-  /** Records an observation that a machine has made. Repeated questions and the like (`STANDING_STILL`) are no progress of the run. */
+  /** Records an observation that a machine has made. Repeated requests and the like (`TYPES_WITHOUT_PROGRESS`) are no progress of the run. */
   private report({ party, task }: TaskMachine, body: ObservationBody): void {
     const { world } = this;
-    if (!this.letters.has(body)) this.letters.set(body, this.compiled.letter(ROLES[party.side], body));
+    if (!this.idsOfBodies.has(body)) this.idsOfBodies.set(body, this.compiled.letter(ROLES[party.side], body));
     if (!STANDING_STILL.has(body.type)) world.lastProgressAt = world.now;
-    this.observe(this.letters.get(body) as number, task);
+    this.observe(this.idsOfBodies.get(body) as number, task);
     /**
      * A late answer matters most while the delegator still waits for evidence. If one call both cancels and compensates, that wait ends
      * milliseconds after the task, and an outside event would hardly ever hit it. So the run asks for a late answer as soon as the status
@@ -306,8 +306,8 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
 
   /** A timer whose duration the draft leaves open may have any, also after the faults have ended. */
   private durationOf({ index, owner }: Timer<TaskMachine>): number {
-    const given = this.compiled.timers[index]?.duration;
-    return given ?? this.world.faults.dueAt(owner.task.points.timer)?.delayMs ?? USUAL_DURATION;
+    const inDraft = this.compiled.timers[index]?.duration;
+    return inDraft ?? this.world.faults.dueAt(owner.task.points.timer)?.delayMs ?? USUAL_DURATION;
   }
 
   /** The end of a call or an approval is on its way as soon as the machine would take it. */
@@ -344,8 +344,8 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
 
   // ---- observations -------------------------------------------------------------------------------------------------
 
-  private observe(letter: number, task: Task): void {
-    this.monitors.observe(letter, task.index, NO_CHILD, this.world.now, this.world.cause);
+  private observe(id: number, task: Task): void {
+    this.monitors.observe(id, task.index, NO_CHILD, this.world.now, this.world.cause);
     this.world.countObservation();
   }
 
@@ -354,7 +354,7 @@ export class DelegationSimulator implements PlannableSimulation, Protocol<TaskMa
     this.observe(this.compiled.letter('engine', { type: 'fault', fault }), task);
   }
 
-  private letterOfEnd(quiet: boolean): number {
+  private idOfEnd(quiet: boolean): number {
     return this.compiled.letter('engine', {
       type: 'task.ended',
       quiet,
