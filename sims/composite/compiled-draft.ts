@@ -49,10 +49,10 @@ export class CompiledDraft {
   /** This joint monitor steps all `monitors` at once. */
   readonly judge: JointMonitor;
 
-  private readonly templateTable = new Letters();
-  /** These are the templates of the observations that were met so far, and a hash of each, both at the index of the observation's id. */
-  readonly letters = this.templateTable.all;
-  readonly letterHashes = this.templateTable.hashes;
+  private readonly observationIds = new Letters();
+  /** These are the abstract observations that were met so far, and a hash of each, both at the index of the observation's id. */
+  readonly letters = this.observationIds.all;
+  readonly letterHashes = this.observationIds.hashes;
 
   /** These four lists cache the ids of an observation's variants, by the id of the plain observation. */
   private readonly idsBySecond: (number | undefined)[] = [];
@@ -120,8 +120,8 @@ export class CompiledDraft {
     return made;
   }
 
-  private intern(template: Letter): number {
-    return this.templateTable.number(template);
+  private intern(abstractObservation: Letter): number {
+    return this.observationIds.number(abstractObservation);
   }
 
   /** Translates the outputs of a transition that the machine's table has already computed. */

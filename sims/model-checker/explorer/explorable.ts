@@ -12,7 +12,7 @@ import { StateSpace } from '../successors/state-space.ts';
 interface ExploredSystem extends CheckedSystem {
   /** The name of the draft. */
   readonly name: string;
-  /** How `finality replay` must be told the draft, or null if the name alone identifies the draft. */
+  /** The value of `--draft` that `finality replay` needs, or null if the draft is a built-in one. */
   readonly replayedUnder: string | null;
   /** Whether the draft claims the property, so that a violation counts. */
   isRequired(property: Property): boolean;

@@ -147,7 +147,7 @@ function withWordAdded(states: Int32Array, words: number): Int32Array<ArrayBuffe
   return wider;
 }
 
-/** The hash begins at the last word, so words of zeros at the end do not change it. */
+/** Mixes the words with constants of MurmurHash3. The hash begins at the last word, so words of zeros at the end do not change it. */
 function hash(states: Int32Array, from: number, words: number): number {
   let mixed = 0;
   for (let word = from + words - 1; word >= from; word--) {

@@ -1,7 +1,7 @@
 /** This file maps an asynchronous function over a list, a few items at a time, so that an interruption leaves little work to wait for. */
 
 export interface Concurrency {
-  /** So many items are worked on at the same time. */
+  /** So many items are worked on at the same time. Each lane is one loop that takes the next waiting item. */
   readonly lanes: number;
   /** Once this returns true, no further item is begun. */
   readonly stop: () => boolean;

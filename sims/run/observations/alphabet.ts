@@ -1,6 +1,6 @@
 /**
  * An alphabet translates between the observations of one act and their integer ids, and owns the monitors that read those ids. An id stands
- * for a *template*, which is an observation without its time and the names of its act, party and child. Each system has a subclass that
+ * for an *abstract observation*, which lacks its time and the names of its act, party and child. Each system has a subclass that
  * supplies these names.
  */
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
@@ -46,11 +46,11 @@ export abstract class Alphabet {
     at: number,
     { cause = NO_CAUSE, ...subject }: Subject & { readonly cause?: number },
   ): Observation {
-    const template = this.letters.all[id];
-    if (template === undefined) throw new RangeError(`no observation has the id ${id}`);
-    const { composite, party, child } = this.namesIn(template, subject);
+    const abstractObservation = this.letters.all[id];
+    if (abstractObservation === undefined) throw new RangeError(`no observation has the id ${id}`);
+    const { composite, party, child } = this.namesIn(abstractObservation, subject);
     const optionalFields = { ...(child !== undefined && { child }), ...(cause >= 0 && { cause }) };
-    return { seq, at, composite, role: template.role, party, ...optionalFields, ...template.body } as Observation;
+    return { seq, at, composite, role: abstractObservation.role, party, ...optionalFields, ...abstractObservation.body } as Observation;
   }
 
   /** Returns the recorded observations whose `seq` is below `end`. */
@@ -63,5 +63,5 @@ export abstract class Alphabet {
     );
   }
 
-  protected abstract namesIn(template: Letter, subject: Subject): SubjectNames;
+  protected abstract namesIn(abstractObservation: Letter, subject: Subject): SubjectNames;
 }

@@ -17,16 +17,16 @@ const CHILD_HASH_FACTOR = 7919;
 
 export class OnlineMonitors extends RunVerdicts {
   private readonly monitor: JointMonitor;
-  private readonly templates: Letters;
+  private readonly observationIds: Letters;
   private readonly childrenPerAct: number;
   private readonly globalStates: Int32Array;
   /** The children of the first act come first, then those of the second act, and so on. */
   private readonly localStates: Int32Array;
 
-  constructor(monitor: JointMonitor, templates: Letters, actCount: number, childrenPerAct = 0) {
+  constructor(monitor: JointMonitor, observationIds: Letters, actCount: number, childrenPerAct = 0) {
     super(monitor.monitors.length);
     this.monitor = monitor;
-    this.templates = templates;
+    this.observationIds = observationIds;
     this.childrenPerAct = childrenPerAct;
     this.globalStates = new Int32Array(actCount);
     this.localStates = new Int32Array(actCount * childrenPerAct);
@@ -45,23 +45,23 @@ export class OnlineMonitors extends RunVerdicts {
    * only to the recorder.
    */
   observe(id: number, act: number, child: number, at: number, cause: number): void {
-    const { monitor, templates } = this;
+    const { monitor, observationIds } = this;
     this.recorder?.add(id, act, child, at, cause);
     const childIndex = act * this.childrenPerAct + child;
     const localState = child === NO_CHILD ? INITIAL_STATE : (this.localStates[childIndex] as number);
-    monitor.step(this.globalStates[act] as number, localState, id, templates.all[id] as Letter);
+    monitor.step(this.globalStates[act] as number, localState, id, observationIds.all[id] as Letter);
     /** A step of the joint monitor returns nothing, and leaves the next states and its verdicts (`effect`) in the monitor's fields. */
     this.globalStates[act] = monitor.whole;
     if (child !== NO_CHILD) this.localStates[childIndex] = monitor.child;
-    const hash = (templates.hashes[id] as number) + act + (child + 1) * CHILD_HASH_FACTOR;
+    const hash = (observationIds.hashes[id] as number) + act + (child + 1) * CHILD_HASH_FACTOR;
     this.add(hash, monitor.effect);
   }
 
   /** Returns, for each act, what the monitors would say if that act had the observation with this id now. No state changes. */
   effectsIfObserved(id: number): readonly Effect[] {
-    const { monitor, templates } = this;
+    const { monitor, observationIds } = this;
     return [...this.globalStates].map((globalState) => {
-      monitor.step(globalState, INITIAL_STATE, id, templates.all[id] as Letter);
+      monitor.step(globalState, INITIAL_STATE, id, observationIds.all[id] as Letter);
       return monitor.effect;
     });
   }

@@ -165,22 +165,22 @@ export function traceOf(
   end: number = recorder.letters.length,
 ): readonly Observation[] {
   return recorder.letters.slice(0, end).map((id, seq) => {
-    const template = compiled.letters[id];
+    const abstractObservation = compiled.letters[id];
     const child = act.children[recorder.children[seq] as number];
-    if (template === undefined) throw new RangeError(`no observation has the id ${id}`);
+    if (abstractObservation === undefined) throw new RangeError(`no observation has the id ${id}`);
     const cause = recorder.causes[seq] as number;
     /** The fields are assigned one by one, because spreading optional ones would take most of the time of a shrinking. */
     const observation: Record<string, unknown> = {
       seq,
       at: recorder.times[seq],
       composite: compositeName(act, recorder.composites[seq] as number),
-      role: template.role,
-      party: template.role === 'child' && child !== undefined ? child.child : (template.party ?? template.role),
+      role: abstractObservation.role,
+      party: abstractObservation.role === 'child' && child !== undefined ? child.child : (abstractObservation.party ?? abstractObservation.role),
     };
     if (child !== undefined) observation.child = child.child;
-    if (child?.handle !== undefined && template.role === 'child') observation.handle = child.handle;
+    if (child?.handle !== undefined && abstractObservation.role === 'child') observation.handle = child.handle;
     if (cause >= 0) observation.cause = cause;
-    return Object.assign(observation, template.body) as Observation;
+    return Object.assign(observation, abstractObservation.body) as Observation;
   });
 }
 

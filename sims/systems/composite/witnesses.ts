@@ -1,7 +1,7 @@
 /**
  * A *witness* is a notable situation, such as a child that loses the race at the log. A campaign that meets none proves little. This file
- * lists the witnesses, and counts them from the campaign's total for each observation id, at no cost per run. An id stands for a *template*,
- * which is an observation without its time and names.
+ * lists the witnesses, and counts them from the campaign's total for each observation id, at no cost per run. An id stands for an *abstract
+ * observation*, which lacks its time and names.
  */
 import type { CompositeState } from '../../../model/names.ts';
 import type { Letter } from '../../../properties/compiled/letter.ts';
@@ -12,11 +12,11 @@ import type { Counters } from '../../run/counters.ts';
 interface Witness {
   readonly id: string;
   readonly about: string;
-  /** Selects the templates that show the situation. No observation shows a restart on COMMIT, so the simulator counts that itself. */
-  readonly counts: ((template: Letter) => boolean) | 'restarts on COMMIT';
+  /** Selects the abstract observations that show the situation. No observation shows a restart on COMMIT, so the simulator counts that itself. */
+  readonly counts: ((observation: Letter) => boolean) | 'restarts on COMMIT';
 }
 
-/** These three build a test of templates. This one selects a reply to a compare-and-swap by this role. */
+/** These three build a test of abstract observations. This one selects a reply to a compare-and-swap by this role. */
 const casAnswered =
   (role: Letter['role'], outcome: string, value?: string) =>
   ({ role: from, body }: Letter) =>
@@ -128,7 +128,7 @@ export function countWitnesses(compiled: CompiledDraft, counters: Counters): rea
   return WITNESSES.map(({ id, about, counts }) => {
     if (counts === 'restarts on COMMIT') return { id, about, count: counters.restartsOnCommit };
     const count = compiled.letters.reduce(
-      (sum, template, index) => (counts(template) ? sum + (counters.letters[index] ?? 0) : sum),
+      (sum, observation, index) => (counts(observation) ? sum + (counters.letters[index] ?? 0) : sum),
       0,
     );
     return { id, about, count };

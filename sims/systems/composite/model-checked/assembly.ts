@@ -32,7 +32,10 @@ export const REQUIRED: readonly Group[] = ['preparing', 'unprepared'];
 export const promiseTags = ({ written }: Draft): readonly string[] =>
   written === undefined ? [PROMISED] : [PROMISED, NOTHING_TO_POST];
 
-/** The assembly's observer checks these properties. */
+/**
+ * Returns the model checker's input for this act. Its monitors check `properties`. A *narrated* machine also observes the messages that a
+ * draft file adds.
+ */
 export function compositeAssembly(
   draft: Draft,
   act: Act,

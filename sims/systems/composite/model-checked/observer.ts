@@ -124,9 +124,9 @@ function observationEncoder(compiled: CompiledDraft): Observer['emitted'] {
 function observationDecoder(compiled: CompiledDraft, act: Act): Observer['observation'] {
   const handles = new Map(act.children.map(({ child, handle }) => [child, handle]));
   return (id, seq, child, composite) => {
-    const template = compiled.letters[id];
-    if (template === undefined) throw new RangeError(`no observation has the id ${id}`);
-    const { role, body } = template;
+    const abstractObservation = compiled.letters[id];
+    if (abstractObservation === undefined) throw new RangeError(`no observation has the id ${id}`);
+    const { role, body } = abstractObservation;
     const isByChild = role === 'child' && child !== undefined;
     const handle = isByChild ? handles.get(child) : undefined;
     return {
@@ -134,7 +134,7 @@ function observationDecoder(compiled: CompiledDraft, act: Act): Observer['observ
       at: seq,
       composite: compositeName(act, composite),
       role,
-      party: isByChild ? child : (template.party ?? role),
+      party: isByChild ? child : (abstractObservation.party ?? role),
       ...(child === undefined ? {} : { child }),
       ...(handle === undefined ? {} : { handle }),
       ...body,

@@ -23,7 +23,10 @@ import type { OutsideSource, Run } from './run.ts';
 
 const choicePointOfLink = (from: Process, to: Process): string => `message ${from.name}>${to.name}`;
 
-/** The stored name of the choice point for a class of faults from outside begins with `poke`. */
+/**
+ * Returns the names of all choice points, which saved failures store. `swarm` chooses the classes of faults of a run, and `poke …` draws a
+ * class of faults from outside.
+ */
 function choicePointsOf({ coordinator, secondCoordinator, sinks, parties, outsideSources }: Run): readonly string[] {
   return [
     'swarm',

@@ -56,11 +56,11 @@ function boundStartedBy(body: ObservationBody): Bound | undefined {
 
 /** A draft gives out new observation ids while runs are made, so this class computes their meanings when they are first needed. */
 export class Meanings {
-  private readonly templates: CompiledDraft['letters'];
+  private readonly abstractObservations: CompiledDraft['letters'];
   private readonly known: Meaning[] = [];
 
   constructor(compiled: CompiledDraft) {
-    this.templates = compiled.letters;
+    this.abstractObservations = compiled.letters;
   }
 
   of(id: number): Meaning {
@@ -69,7 +69,7 @@ export class Meanings {
   }
 
   private addNewMeanings(): void {
-    for (const { body } of this.templates.slice(this.known.length))
+    for (const { body } of this.abstractObservations.slice(this.known.length))
       this.known.push({ isProgress: isProgress(body), startsBound: boundStartedBy(body) });
   }
 }

@@ -77,14 +77,14 @@ export class ObservationBuffer {
 
   /** Checks the first `count` observations, and returns the violated properties. It also hashes them, and adds them to the campaign's counters. */
   check(count: number, counters: Counters): PropertySet {
-    const { judge: monitor, letters: allTemplates, letterHashes: hashesById } = this.compiled;
+    const { judge: monitor, letters: observationsById, letterHashes: hashesById } = this.compiled;
     const { records, monitorStates, hashOffsets } = this;
     // The monitor frees its table if that has grown too large. It then steps over all records, and writes an effect into each.
     monitor.trim();
     for (let slot = 0; slot < monitorStates.length; slot++) monitorStates[slot] = 0;
-    monitor.hearAll(records, count, monitorStates, allTemplates);
+    monitor.hearAll(records, count, monitorStates, observationsById);
     const { violating } = monitor;
-    const countsById = counters.forLetters(allTemplates.length);
+    const countsById = counters.forLetters(observationsById.length);
     const effectCounts = counters.forEffects(monitor.effects);
     let highHash = HIGH_HASH_SEED;
     let lowHash = LOW_HASH_SEED;

@@ -1,5 +1,5 @@
 /**
- * A `Run` sets the parties of an act up in a world, and holds all that the steps of a run share. The other files of this folder are functions
+ * A `CompositeRun` sets the parties of an act up in a world, and holds all that the steps of a run share. The other files of this folder are functions
  * that take it. It is built once for an act and a scenario, and `reset` prepares it for the next run.
  */
 import { foldsIn, NOTHING_TO_POST } from '../../../../model/composite/coordinator.ts';
