@@ -57,7 +57,10 @@ export function problemsOf(draft: Draft, act: Act, bounds: CompositeBounds): rea
     monitors: [],
     claims: [],
   });
-  /** With split accesses, the property A3 (only one write to the log wins) says that no two replies in flight both say "won". That is about two children, so views cannot show it. */
+  /**
+   * With split accesses, the property A3 (only one write to the log wins) says that no two replies in flight both say "won". That is about two
+   * children, so views cannot show it.
+   */
   const isProvable = (each: Property): boolean =>
     isRequired(each, draft) && !(each.id === 'A3' && bounds.logAccess === 'split');
   const atomicity = { ...modelWith(bounds), ghost: GHOST, claims: [claimAboutPosts('T1'), claimAboutPosts('NoSplit')] };
