@@ -1,4 +1,7 @@
-/** A state that `within` cuts has been reached all the same. Since `within` may be an assumption, a violation there only warns. */
+/**
+ * Reports invariants that are violated only in states outside `within`, the author's condition that bounds a search. The search does not expand such
+ * a state, but a real step has reached it. Since `within` may be an assumption of the author, `verify` only warns of these violations.
+ */
 
 import { SystemRefused } from '../../../model/system/model.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -11,6 +14,7 @@ import { Walk } from './walk.ts';
 
 type Beyond = NonNullable<VerificationResult['beyondWithin']>[number];
 
+/** Returns the schedule to `state` and one step on, to a state outside `within` that violates the claim. The list is empty if there is no such step. */
 function runTo(search: Search, claim: CachedClaim, state: number): readonly Beyond[] {
   const { space } = search;
   const walk = new Walk(space);
@@ -19,18 +23,18 @@ function runTo(search: Search, claim: CachedClaim, state: number): readonly Beyo
   space.expand(walk.state);
   const violates = (_: Step, successor: number): boolean => space.violatedOutside(successor).includes(claim);
   const step = space.steps.slice(0, space.count).find(violates);
-  /** Symmetry is not tested outside the bounds, so the real state may differ from the sorted one in this. */
+  /** Symmetry is not tested outside the bounds, so the real state may lack the violating step that its sorted form has. */
   if (step === undefined) return [];
   try {
     walk.take(step);
   } catch (error) {
-    /** Another property need not work outside the bounds. The step is in the trace by then. */
+    /** Another property may throw outside the bounds. The step is already in the trace by then. */
     if (!(error instanceof SystemRefused)) throw error;
   }
   return [{ property: claim.id, schedule: scheduleOf(walk.traceTo(walk.trace.length - 1)).map(({ text }) => text) }];
 }
 
-/** For each property that is violated only there, a shortest run. */
+/** Returns a shortest schedule for each property that is violated only outside `within`. */
 export const runsBeyondWithin = (search: Search): readonly Beyond[] =>
   [...search.foundOutside].flatMap(([claim, state]) =>
     search.found.has(claim.place) ? [] : runTo(search, claim, state),

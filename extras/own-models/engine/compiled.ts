@@ -1,4 +1,7 @@
-/** A model with its judges, compiled for both engines. */
+/**
+ * Bundles a model with what the simulator and the search both need to run it: its tables, its conditions, its monitors and the wording of its trace.
+ * A `GenericSystem` makes one, and all its runs and searches share it.
+ */
 import type { Model, Said } from '../../../model/system/model.ts';
 import { defineProperty, type Property } from '../../../properties/property.ts';
 import { CachedCondition, Conditions, type Standings } from './conditions.ts';
@@ -12,10 +15,10 @@ export class CompiledModel {
   readonly judging: Judging;
   readonly tables: Tables;
   readonly narration: Narration;
-  /** Those of the simulator. A search has its own, since it tests symmetry and keeps every memory. */
+  /** The conditions and monitors that the simulator uses. A search makes its own, since it tests symmetry and needs every monitor state to stay valid. */
   readonly conditions: Conditions;
   readonly monitors: Monitors;
-  /** The monitors, then the claims. */
+  /** The properties of the monitors, followed by the model's claims. Verdicts refer to a property by its index in this list. */
   readonly properties: readonly Property[];
   private readonly endings: readonly { readonly when: CachedCondition; readonly said: Said }[];
 
@@ -34,13 +37,13 @@ export class CompiledModel {
     this.properties = [...judging.properties, ...model.claims.map(claimProperty)];
   }
 
-  /** The line that ends a run in these standings, if the monitors need one. */
-  ending(standings: Standings): number | undefined {
-    const said = this.endings.find(({ when }) => when.holds(standings))?.said ?? this.judging.ending;
+  /** Returns the trace line that tells the monitors that a run has ended in these party states, or undefined if they need none. */
+  ending(partyStates: Standings): number | undefined {
+    const said = this.endings.find(({ when }) => when.holds(partyStates))?.said ?? this.judging.ending;
     return said && this.tables.saying(said);
   }
 
-  /** The ways to split the parties in two, each as the bits of those that are cut off from the first. */
+  /** Lists the network partitions. Each is a bit mask of the parties that are cut off from party 0. A party with a `host` stays on that host's side. */
   partitions(): readonly number[] {
     const parties = this.tables.actors;
     const hosts = parties.flatMap(({ id, host }) => (host === undefined ? [id] : []));
@@ -55,10 +58,13 @@ export class CompiledModel {
   }
 }
 
-/** With more parties, a partition cuts off one of them. */
+/** With more hosts than this, only the partitions that cut off a single host are tried. */
 export const MAX_HOSTS_FOR_ALL_SPLITS = 8;
 
-/** The engines judge a claim on the states, and say so in a line of the trace. This monitor reads that line for reports. */
+/**
+ * Wraps a claim as a `Property`, for reports. The engines check the claim on states and write a violation into the trace. This monitor only reads
+ * that line.
+ */
 export function claimProperty({ id, rule, kind }: Model['claims'][number]): Property {
   return defineProperty<null, null>({
     id,

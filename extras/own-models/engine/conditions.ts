@@ -1,4 +1,8 @@
-/** The conditions of a model, each computed once for the states of the roles that it reads. */
+/**
+ * Evaluates and caches a model's conditions: the user's functions of the parties' states, such as invariants, `when` and `within`. An answer is
+ * cached by the states of only those parties that the condition has read so far. That is sound only for a pure function, so a sample of the answers
+ * is computed again, to detect a dependence on the clock, on chance, on object identity, or on the order of Sets and keys.
+ */
 import { ambientProblem, watchingAmbient } from '../../../model/machine/ambient.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import {
@@ -13,44 +17,45 @@ import { ABSENT, IntLists, IntMap } from '../../../properties/int-tables.ts';
 import { BY_IDENTITY } from '../system/object-identity.ts';
 import type { Tables } from './tables.ts';
 
-/** When a condition has kept so many answers, it forgets them. */
+/** A condition empties its cache when it holds this many answers. */
 const MAX_ANSWERS = 1 << 21;
-/** The answers that are computed again with Sets and keys in other orders, with the original objects, and at other times. */
+/** The first 2,000 answers are tested for purity, and after that every 16th. */
 const TESTS = { first: 2_000, thenEvery: 16 };
 const isSampled = (count: number): boolean => count < TESTS.first || count % TESTS.thenEvery === 0;
-/** So many of them are tried with all other readings, and the rest with a few. */
+/** This many answers are tested with all substitute values of the clock and of chance, and later ones with only a few. */
 const THOROUGH_TESTS = 20;
 
-/** A function with one parameter has the same answer for all parties, so they share it. */
+/** Stands in for `self` in a condition with one parameter. All parties share the answers of such a condition, so reading `self` is an error. */
 const NO_PARTY = new Proxy({} as Self, {
   get: () => {
     throw new TypeError('only a `when` with two parameters is told its party: write (state, self) => …');
   },
 });
 
-/** Per party: twice its state, plus 1 if it is down. */
+/** One integer for each party: twice the number of its machine's state, plus 1 if the party is down. */
 export type Standings = Int32Array;
 
 export class CachedCondition {
-  /** For messages: `the property agree`. */
+  /** Names the condition in error messages, as in `the property agree`. */
   readonly name: string;
-  /** The parties of the roles that it has read so far. */
+  /** The parties of the roles that the condition has read so far. The array is replaced when it grows, so callers can compare it by identity. */
   read: readonly number[] = [];
-  /** The party that it is told, if any. */
+  /** The party that the condition gets as `self`, if any. */
   readonly party: number | undefined;
   private readonly tables: Tables;
   private readonly condition: PartyCondition;
   /** The parties by role. */
   private readonly roles = new Map<string, number[]>();
   private readonly world: World;
-  /** Told of each answer that is computed. */
-  private readonly onAnswer: ((condition: CachedCondition, standings: Standings, answer: boolean) => void) | undefined;
+  /** Is called with each newly computed answer. A search uses it to test symmetry. */
+  private readonly onAnswer: ((condition: CachedCondition, partyStates: Standings, answer: boolean) => void) | undefined;
   private lists = new IntLists();
   private answers = new IntMap();
-  private kept = 0;
+  private cachedCount = 0;
   private orderTests = 0;
+  /** During a purity test, these views replace the real views of the same parties. */
   private standIns: readonly PartyView[] = [];
-  private standings: Standings = new Int32Array(0);
+  private partyStates: Standings = new Int32Array(0);
 
   constructor(
     tables: Tables,
@@ -77,60 +82,62 @@ export class CachedCondition {
     });
   }
 
-  holds(standings: Standings): boolean {
-    const known = this.recall(standings);
-    return known === ABSENT ? this.learn(standings) : known === 1;
+  holds(partyStates: Standings): boolean {
+    const known = this.accessCache(partyStates);
+    return known === ABSENT ? this.computeAndCache(partyStates) : known === 1;
   }
 
-  private learn(standings: Standings): boolean {
+  private computeAndCache(partyStates: Standings): boolean {
     const { read } = this;
-    const isTested = isSampled(this.kept);
-    const answer = isTested ? this.tested(standings) : this.compute(standings);
-    this.testOrders(standings, answer);
-    if (isTested) this.testIdentity(standings, answer);
-    this.onAnswer?.(this, standings, answer);
-    if (read !== this.read || ++this.kept >= MAX_ANSWERS)
-      [this.answers, this.lists, this.kept] = [new IntMap(), new IntLists(), 0];
-    this.recall(standings, Number(answer));
+    const isTested = isSampled(this.cachedCount);
+    const answer = isTested ? this.computeAndTestPurity(partyStates) : this.compute(partyStates);
+    this.testOrders(partyStates, answer);
+    if (isTested) this.testIdentity(partyStates, answer);
+    this.onAnswer?.(this, partyStates, answer);
+    if (read !== this.read || ++this.cachedCount >= MAX_ANSWERS)
+      [this.answers, this.lists, this.cachedCount] = [new IntMap(), new IntLists(), 0];
+    this.accessCache(partyStates, Number(answer));
     return answer;
   }
 
-  private tested(standings: Standings): boolean {
-    const { value: answer, read } = watchingAmbient(() => this.compute(standings));
-    const problem = ambientProblem(read, () => this.compute(standings) === answer, this.kept >= THOROUGH_TESTS);
+  private computeAndTestPurity(partyStates: Standings): boolean {
+    const { value: answer, read } = watchingAmbient(() => this.compute(partyStates));
+    const problem = ambientProblem(read, () => this.compute(partyStates) === answer, this.cachedCount >= THOROUGH_TESTS);
     if (problem !== undefined) throw new SystemRefused(`${this.name}: ${problem}`);
     return answer;
   }
 
-  /** One party at a time, since all may agree in each order, and then all of them together. */
-  private testOrders(standings: Standings, answer: boolean): void {
-    const views = this.read.map((party) => this.viewOf(party, standings));
+  /** Throws if the answer depends on the order of Sets or keys. Parties are reordered singly, since reordering all alike may hide that, and then together. */
+  private testOrders(partyStates: Standings, answer: boolean): void {
+    const views = this.read.map((party) => this.viewOf(party, partyStates));
     const ordered = views.filter(({ reordered }) => reordered !== undefined);
     if (ordered.length === 0 || !isSampled(this.orderTests++)) return;
     const variants = ordered.map((view) => view.reordered?.().map((context) => ({ ...view, context })) ?? []);
     const together = variants.length > 1 ? [variants.flatMap((own) => own.slice(0, 1))] : [];
     for (const standIns of [...variants.flat().map((view) => [view]), ...together])
-      if (this.computeWith(standIns, standings) !== answer) throw new OrderMatters(this.name);
+      if (this.computeWith(standIns, partyStates) !== answer) throw new OrderMatters(this.name);
   }
 
-  private testIdentity(standings: Standings, answer: boolean): void {
-    const views = this.read.map((party) => this.viewOf(party, standings));
+  /** Throws if the answer differs on the objects that the machine has made (`originals`), of which a stored state holds copies. */
+  private testIdentity(partyStates: Standings, answer: boolean): void {
+    const views = this.read.map((party) => this.viewOf(party, partyStates));
     const standIns = views.flatMap((view) => (view.originals ? { ...view, context: view.originals() } : []));
-    if (standIns.length === 0 || this.computeWith(standIns, standings) === answer) return;
-    /** The originals also have the order in which they were filled, so that has to be ruled out first. */
+    if (standIns.length === 0 || this.computeWith(standIns, partyStates) === answer) return;
+    /** The originals also keep their insertion order, so a dependence on order has to be ruled out before identity is blamed. */
     if (views.some(({ reordered }) => reordered !== undefined)) throw new OrderMatters(this.name);
     throw new SystemRefused(`${this.name}: ${BY_IDENTITY}`);
   }
 
-  private computeWith(standIns: readonly PartyView[], standings: Standings): boolean {
+  private computeWith(standIns: readonly PartyView[], partyStates: Standings): boolean {
     this.standIns = standIns;
-    const answer = this.compute(standings);
+    const answer = this.compute(partyStates);
     this.standIns = [];
     return answer;
   }
 
-  compute(standings: Standings, party = this.party): boolean {
-    this.standings = standings;
+  /** Calls the user's function without the cache. Throws `SystemRefused` unless the function returns a boolean. */
+  compute(partyStates: Standings, party = this.party): boolean {
+    this.partyStates = partyStates;
     let problem: string;
     try {
       const answer: unknown = this.condition(this.world, party === undefined ? NO_PARTY : this.selfOf(party));
@@ -139,49 +146,52 @@ export class CachedCondition {
     } catch (error) {
       problem = `throws: ${error instanceof Error ? error.message : String(error)}`;
     }
-    throw new SystemRefused(`${this.name} ${problem}\n  where ${this.stateText(standings)}`);
+    throw new SystemRefused(`${this.name} ${problem}\n  where ${this.stateText(partyStates)}`);
   }
 
-  /** The states of the parties that it reads here, whatever it has read elsewhere. */
-  stateText(standings: Standings): string {
+  /** Describes the states of the parties that the condition has read so far, or of all parties if it has read none. */
+  stateText(partyStates: Standings): string {
     const { tables } = this;
     const parties = this.read.length > 0 ? this.read : [...tables.parties.keys()];
     const textOf = (party: number): string => {
-      const standing = standings[party] as number;
-      return `${tables.idOf(party)} is ${(standing & 1) === 1 ? 'down, ' : ''}${tables.stateText(party, standing >> 1)}`;
+      const partyState = partyStates[party] as number;
+      return `${tables.idOf(party)} is ${(partyState & 1) === 1 ? 'down, ' : ''}${tables.stateText(party, partyState >> 1)}`;
     };
     return parties.map(textOf).join('; ');
   }
 
-  /** The same condition, which has read nothing yet. */
+  /** Returns a copy that has read nothing yet, has an empty cache, and has no `onAnswer`. */
   fresh(): CachedCondition {
     return new CachedCondition(this.tables, this.name, this.condition, undefined, this.party);
   }
 
-  /** Gets or sets an answer. Up to nine small standings are their own key; others are numbered as a list. */
-  private recall(standings: Standings, answer = ABSENT): number {
+  /**
+   * Reads the cached answer, or writes `answer` if one is given. The key is three integers. Up to nine party states below 1,024 are packed into them,
+   * 10 bits each. Any other list of states is interned, and its number is the key.
+   */
+  private accessCache(partyStates: Standings, answer = ABSENT): number {
     const { read, answers } = this;
     let a = 0;
     let b = 0;
     let c = 0;
     let all = read.length > 9 ? -1 : 0;
     for (let index = 0; index < read.length; index++) {
-      const standing = standings[read[index] as number] as number;
-      const shifted = (a << 10) | standing;
+      const partyState = partyStates[read[index] as number] as number;
+      const shifted = (a << 10) | partyState;
       a = b;
       b = c;
       c = shifted;
-      all |= standing;
+      all |= partyState;
     }
     if (all >>> 10 !== 0) {
-      for (const party of read) this.lists.add(standings[party] as number);
+      for (const party of read) this.lists.add(partyStates[party] as number);
       [a, b, c] = [-1, 0, this.lists.number()];
     }
     return answer === ABSENT ? answers.get(a, b, c) : answers.set(a, b, c, answer);
   }
 
-  private viewOf(party: number, standings: Standings): PartyView {
-    const view = this.tables.view(party, standings[party] as number);
+  private viewOf(party: number, partyStates: Standings): PartyView {
+    const view = this.tables.view(party, partyStates[party] as number);
     return view.isUp && view.started !== undefined ? { ...view.started(), id: view.id, isUp: true } : view;
   }
 
@@ -193,32 +203,33 @@ export class CachedCondition {
 
   private viewsOf(parties: readonly number[]): readonly PartyView[] {
     if (!this.read.includes(parties[0] as number)) this.read = [...this.read, ...parties].sort((a, b) => a - b);
-    const views = parties.map((party) => this.viewOf(party, this.standings));
+    const views = parties.map((party) => this.viewOf(party, this.partyStates));
     if (this.standIns.length === 0) return views;
     return views.map((view) => this.standIns.find(({ id }) => id === view.id) ?? view);
   }
 }
 
+/** A property of the model, with cached conditions. Only a `leadsTo` has `from`: once `from` holds, `holds` must eventually hold. */
 export interface CachedClaim {
   readonly id: string;
   readonly kind: 'always' | 'sometimes' | 'leadsTo';
-  /** Its place among the properties of the system, where the monitors come first. */
+  /** The claim's index in `CompiledModel.properties`, where the monitors come first. */
   readonly place: number;
   readonly holds: CachedCondition;
   readonly from: CachedCondition | undefined;
-  /** Its deadline in ms. */
+  /** The deadline of a `leadsTo`, in ms. */
   readonly within: number | undefined;
-  /** The observer that must be told an event for the claim to be exercised. */
+  /** The observer that must receive an event for the claim to count as exercised. */
   readonly exercisedBy: number | undefined;
 }
 
-/** All conditions of a model. */
+/** Holds all conditions of a model: its bound `within`, its claims, and the `when` of its internal events. */
 export class Conditions {
   readonly within: CachedCondition | undefined;
   readonly claims: readonly CachedClaim[];
-  /** By the place of the happening. */
+  /** The `when` of each internal event, by the event's index in the model. */
   readonly when: readonly (CachedCondition | undefined)[];
-  /** By claim: a copy of its condition, whose symmetry is not tested. */
+  /** For each invariant, a separate copy of its condition for states outside `within`, where symmetry is not tested. */
   private outside: readonly (CachedCondition | undefined)[] | undefined;
 
   constructor(tables: Tables, monitors: number, onAnswer?: ConstructorParameters<typeof CachedCondition>[3]) {
@@ -246,12 +257,12 @@ export class Conditions {
     }));
   }
 
-  /** The invariants that are false in a state outside `within`. One that throws there need not work there. */
-  violatedOutside(standings: Standings): readonly CachedClaim[] {
+  /** Returns the invariants that are false in a state outside `within`. An invariant that throws there is ignored, since it need not work there. */
+  violatedOutside(partyStates: Standings): readonly CachedClaim[] {
     this.outside ??= this.claims.map(({ kind, holds }) => (kind === 'always' ? holds.fresh() : undefined));
     return this.claims.filter((_, index) => {
       try {
-        return this.outside?.[index]?.holds(standings) === false;
+        return this.outside?.[index]?.holds(partyStates) === false;
       } catch (error) {
         if (error instanceof SystemRefused) return false;
         throw error;

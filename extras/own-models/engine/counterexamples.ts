@@ -1,4 +1,8 @@
-/** What a search has found, as schedules: for a reader, and as files that can be replayed. */
+/**
+ * Turns what a search has found into a schedule. A search keeps only states, so a `Walk` takes the real steps again and collects their trace. The
+ * result is a summary for the report, and a `SavedPath`, which is the failure file that `finality replay` reads. Throughout, `place` is a property's
+ * index in `system.properties`.
+ */
 
 import type { Property } from '../../../properties/property.ts';
 import { hasProperty } from '../../../properties/property-set.ts';
@@ -22,7 +26,10 @@ export interface Counterexample {
   readonly saved: SavedPath;
 }
 
-/** Of the liveness property at this place. For a monitor, every state owes an end that it would accept. */
+/**
+ * Returns when a liveness property becomes due, and when it is met. A monitor's property is always due, and is met wherever the monitor would accept
+ * the run's end.
+ */
 export function obligationOf(space: Space, place: number): Obligation {
   const claim = space.conditions.claims.find((each) => each.place === place);
   if (claim !== undefined)
@@ -33,12 +40,14 @@ export function obligationOf(space: Space, place: number): Obligation {
   return { arises: () => true, isMet: (state) => !hasProperty(space.ending(state)?.sets.violated ?? 0n, place) };
 }
 
+/** Takes the walk along the search's path to a violation of safety, and returns the same walk. */
 export function walkToBreach(walk: Walk, search: Search, { state, step }: Breach): Walk {
   const real = walk.follow(search, search.chain(state));
   if (step !== undefined) walk.take(real(step));
   return walk;
 }
 
+/** Takes the walk along a lasso's stem and once round its cycle, and ends the trace with the violation of the liveness property. */
 export function walkAlongLasso(walk: Walk, search: Search, { stem, cycle }: Lasso, place: number): Walk {
   const claim = search.space.conditions.claims.find((each) => each.place === place);
   walk.follow(search, stem);
@@ -54,7 +63,7 @@ export function walkAlongLasso(walk: Walk, search: Search, { stem, cycle }: Lass
   return walk;
 }
 
-/** Up to the violation of `property`, or whole. */
+/** Returns the timeline up to the violation of `property`, or of the whole walk if no property is given. */
 export function timelineOfWalk({ properties, judgement }: OpenSystem, walk: Walk, property?: Property): Timeline {
   const at = walk.violations.find((each) => each.property === property?.id)?.at ?? walk.trace.length - 1;
   const cut = walk.traceTo(at);
@@ -68,7 +77,7 @@ export function timelineOfWalk({ properties, judgement }: OpenSystem, walk: Walk
   return { ...timeline, events, ...(property === undefined && { witnesses: [] }) };
 }
 
-/** `walk` violates the property. */
+/** Describes a walk that violates the property. The keys and values of `saved` are a stored format, including `engine: 'open'`. */
 export function counterexampleOf(system: OpenSystem, walk: Walk, property: Property): Counterexample {
   const at = walk.violations.find((each) => each.property === property.id)?.at;
   if (at === undefined) throw new RangeError(`the schedule that was found does not violate ${property.id}`);
@@ -101,18 +110,18 @@ export function counterexampleOf(system: OpenSystem, walk: Walk, property: Prope
   };
 }
 
-/** A way on which the property at this place stays owed for ever. `search` has begun where the walk is. */
+/** Finds a path on which a liveness property stays due for ever. `search` must have begun at the walk's current state. */
 export function lassoAfter({ space, owed, state }: Walk, search: Search, place: number): Lasso | undefined {
   const { arises, isMet } = obligationOf(space, place);
   const here = [...owed].some((claim) => claim.place === place) ? state.join() : undefined;
   return finished(owedIn(search, { arises: (each) => arises(each) || each.join() === here, isMet })).lasso;
 }
 
-/** The properties that count, in the order in which the walk has violated them. */
+/** Returns the violated properties that count against the system, in the order in which the walk has violated them. */
 export const violatedBy = (system: OpenSystem, { violations }: Walk): readonly Property[] =>
   violations.flatMap(({ property }) => system.properties.filter((each) => each.id === property && system.counts(each)));
 
-/** Whether what a search finds for the property at this place is a violation that counts. For a `sometimes` it is the goal. */
+/** Says whether an entry of `search.found` for this property is a violation that counts. For a `sometimes`, the entry is its goal instead. */
 export const isBreach = (system: OpenSystem, { conditions }: Space, place: number): boolean =>
   system.counts(system.properties[place] as Property) &&
   !conditions.claims.some((claim) => claim.place === place && claim.kind === 'sometimes');

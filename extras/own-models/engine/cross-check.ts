@@ -1,4 +1,7 @@
-/** Seeded runs beside the search of a system. The simulator has its own network, timers and crashes, so it is a second opinion. */
+/**
+ * Cross-checks a finished search with seeded runs of the simulator. The simulator has its own code for the network, timers and crashes, so it can
+ * find a violation that the search misses by a mistake. `verification.ts` calls this file if `crossCheckRuns` is set.
+ */
 
 import { GrowsWithoutEnd, SystemRefused } from '../../../model/system/model.ts';
 import { remark } from '../../../properties/results/remarks/index.ts';
@@ -11,27 +14,27 @@ import { replayableFailure } from '../../../sims/run/failures/replayable-failure
 import { OPEN_SCENARIOS, type OpenScenario } from './scenario.ts';
 import type { OpenSystem } from './system.ts';
 
-/** Short runs, since the search has seen the long ones, and a mistake in the meaning of a step shows early. */
+/** The runs are short, since the search has covered the long schedules, and a mistake in the meaning of a step shows early. */
 const MAXIMUM_EVENTS = 400;
 
-/** A capacity that the user has chosen is a bound of the verdict, so the runs keep to it. */
+/** If the user has chosen a network capacity that has cut the search, the verdict holds only up to that capacity, so the runs keep to it too. */
 function scenariosOf({ compiled }: OpenSystem, { result }: Verified): readonly OpenScenario[] {
   const { capacity, isCapacityAssumed } = compiled.model.network;
   const isBound = isCapacityAssumed !== true && result.cutBy?.includes('capacity') === true;
   return OPEN_SCENARIOS.map((each) => ({ ...each, maximumEvents: MAXIMUM_EVENTS, ...(isBound && { capacity }) }));
 }
 
-/** The result of a search, with the violations that only the runs find. */
+/** Returns the search's result, with the violations added that only the runs find. */
 export function* crossChecking(system: OpenSystem, searched: Verified, runs: number): Slices<Verified> {
   const { result } = searched;
   const known = result.properties.flatMap(({ property, verdict }) => (verdict === 'violated' ? [property] : []));
   const plan = { act: {}, scenarios: scenariosOf(system, searched), seed: '1' };
-  /** A violation says more than a refusal would, and runs may go further than a search that has found its bounds. */
+  /** These errors only end the runs: data may grow beyond the search's bounds, and a known violation is more useful than a refusal of the model. */
   const endsRuns = (error: unknown): error is Error =>
     error instanceof GrowsWithoutEnd || (error instanceof SystemRefused && known.length > 0);
   const sample = yield* counting('seeded runs', sampling(system, [{ plan, runs }], known, endsRuns));
   const found = [...sample.violated.values()].map((run) => replayableFailure(system, run));
-  const judged = (each: ExploredProperty): ExploredProperty =>
+  const withVerdictOfRuns = (each: ExploredProperty): ExploredProperty =>
     sample.violated.has(each.property)
       ? { ...each, verdict: 'violated', excuse: `in ${sample.runs} seeded runs, though not in the search` }
       : each;
@@ -42,7 +45,7 @@ export function* crossChecking(system: OpenSystem, searched: Verified, runs: num
     result: {
       ...result,
       seededRuns: sample.runs,
-      properties: result.properties.map(judged),
+      properties: result.properties.map(withVerdictOfRuns),
       failures: [...result.failures, ...found.map(({ summary }) => summary)],
       ...(givenUp && engineRemarks([remark('runs-given-up', givenUp)], result)),
     },

@@ -1,4 +1,8 @@
-/** A deadlock as a schedule, and as the warning or the verdict that `verify` makes of it. */
+/**
+ * Reports deadlocks for `verify`. `deadlocks.ts` finds the states in which nothing more happens although a party still waits. This file builds the
+ * schedule to the nearest one, and makes a verdict of it under `--deadlock` (`isRequired`), or else a warning. A role's `ends` are the states in
+ * which it may rest.
+ */
 
 import { eventText } from '../../../model/system/data.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -18,12 +22,12 @@ import { Walk } from './walk.ts';
 
 export interface DeadlockCheck {
   readonly found?: Deadlock & { readonly walk: Walk };
-  /** Why some end states may not have been seen. */
+  /** Why the check may have missed some end states, or null if it has seen all. */
   readonly incomplete: string | null;
   readonly isInterrupted: boolean;
 }
 
-/** Follows the search to one of its deadlocks, and says in the last line who waits. */
+/** Takes the walk to the deadlock with this state number, and adds a last line that says who waits. */
 export function walkToDeadlock(walk: Walk, search: Search, state: number): Walk {
   walk.follow(search, search.chain(state));
   walk.loseAllBut([]);
@@ -42,7 +46,7 @@ export function walkToDeadlock(walk: Walk, search: Search, state: number): Walk 
   return walk;
 }
 
-function* checking(search: Search, limits: Limits): Slices<DeadlockCheck> {
+function* checkingStatesOf(search: Search, limits: Limits): Slices<DeadlockCheck> {
   const states = search.visited.size;
   const progress = { phase: 'deadlocks', states, waiting: 0, depth: 0, bytes: 0 };
   const { result, isInterrupted } = yield* unlessDropped(deadlocksIn(search), progress, search.ended === 'interrupted');
@@ -57,18 +61,19 @@ function* checking(search: Search, limits: Limits): Slices<DeadlockCheck> {
 }
 
 /**
- * On a network that repeats and never loses, the search for safety keeps each message for ever. It then misses a deadlock from
- * which only a duplicate leads out. So a verdict needs a second search there, and a warning does without.
+ * Looks for a deadlock in the states of the safety search. On an unordered network that repeats and never loses, that search keeps each message for
+ * ever, so it misses a deadlock from which only a duplicate leads out. A verdict therefore needs a second, exact search there. A warning does without
+ * one.
  */
 export function* checkingDeadlocks(search: Search, isRequired: boolean, limits: Limits): Slices<DeadlockCheck> {
   const { compiled, isExact, capacity, symmetry } = search.space;
   const { order, repeats, loses } = compiled.model.network;
-  const first = yield* checking(search, limits);
+  const first = yield* checkingStatesOf(search, limits);
   const keepsMessages = order === 'none' && repeats && !loses && !isExact;
   if (!isRequired || !keepsMessages || first.found !== undefined || first.incomplete !== null) return first;
   const exact = new Space(compiled, { isExact: true, symmetry: symmetry !== undefined, capacity });
   const second = yield* reporting(new Search(exact, limits).run(), (progress) => ({ ...progress, phase: 'deadlocks' }));
-  return yield* checking(second, limits);
+  return yield* checkingStatesOf(second, limits);
 }
 
 const rolesWithoutEnds = ({ compiled }: OpenSystem): readonly string[] => [

@@ -1,6 +1,6 @@
 /**
- * The end states of a search in which a party still waits. In an end state nothing happens any more, unless a fault does. This is a
- * pass over the states that a search has expanded, so it computes no new reaction.
+ * Finds deadlocks among the states that a search has expanded. In an *end state*, only a fault can still happen. It is a deadlock if a party still
+ * waits there, such as a client whose request was lost. The pass reuses the search's cached moves, so it computes no new reaction.
  */
 
 import type { Rest } from '../../../model/system/model.ts';
@@ -15,37 +15,37 @@ import type { Space } from './space.ts';
 import { SEND } from './tables.ts';
 
 export interface Deadlocks {
-  /** The number of the nearest one among the states of the search. */
+  /** The search's number of the deadlock that is nearest to the initial state. */
   readonly nearest: number;
-  /** Each role and state that waits in one of them, as `worker in asking`. */
+  /** Each role and state that waits in some deadlock, as in `worker in asking`. */
   readonly waiting: readonly string[];
 }
 
-/** A party that has stopped for good or with an error neither waits nor has finished. */
+/** How a party rests: it is `finished`, `waiting`, `idle` between tasks, or `unknown`. It is `gone` if it is not up, or has ended with an error. */
 type RestOrGone = Rest | 'gone';
 
-/** What a party with one node and one inbox does: it surely takes a step, it surely takes none, or that depends on the others. */
+/** What a party's own node and inbox show: it surely takes a step, it surely takes none, or that depends on the other parties. */
 const [MOVES_ON, STAYS, DEPENDS] = [0, 1, 2];
 
-/** Of the moves that are possible, only a timer that is not due yet has no outcome so far. It fires in the end. */
+/** Among the possible moves, only a timer that is not due yet has no computed outcome. That timer eventually fires, so it counts as a change. */
 const changesItsParty = ({ outcome, change }: Move, node: number): boolean =>
   outcome === undefined || (outcome !== null && (outcome.node !== node || change !== KEEPS));
 
 export class EndStates {
   private readonly space: Space;
-  private readonly standings: Standings;
-  /** By party: the condition that its role gives as `ends`. */
+  private readonly partyStates: Standings;
+  /** For each party, the condition that its role gives as `ends`. */
   private readonly conditions: readonly (CachedCondition | undefined)[];
-  /** By party and node. */
+  /** Caches `restOf`, by party and node. */
   private readonly rests: readonly (RestOrGone | undefined)[][];
-  /** By party, node and inbox. */
+  /** Caches `prospectOf`, by party, node and inbox. */
   private readonly prospects = new IntMap();
 
   constructor(space: Space) {
     const { tables } = space.compiled;
     const checks = space.symmetry?.checks;
     this.space = space;
-    this.standings = new Int32Array(tables.parties.length);
+    this.partyStates = new Int32Array(tables.parties.length);
     this.rests = tables.parties.map(() => []);
     this.conditions = tables.parties.map(
       ({ role, ends }, party) =>
@@ -54,40 +54,40 @@ export class EndStates {
     );
   }
 
-  /** Steps that a bound has cut count as possible, so a state at the edge of the bounds is no end state. */
+  /** Says whether only faults can still happen. A step that a bound has cut counts as possible, so a state at the edge of the bounds is no end state. */
   isEnd(state: Int32Array): boolean {
-    const parties = this.standings.length;
+    const parties = this.partyStates.length;
     for (let party = 0; party < parties; party++) if (this.prospectOf(party, state) === MOVES_ON) return false;
     for (let party = 0; party < parties; party++) {
       if (this.prospectOf(party, state) !== DEPENDS) continue;
-      if (this.movesOf(party, state).some((move) => this.isOwed(move, state))) return false;
+      if (this.movesOf(party, state).some((move) => this.makesProgress(move, state))) return false;
     }
     return true;
   }
 
-  /** The moves of a party that are no faults. Where a message may be lost without a step, its arrival is not owed either. */
+  /** Returns a party's moves that must eventually happen. Faults need not, and neither need a delivery if messages can be lost without a step. */
   private movesOf(party: number, state: Int32Array): readonly Move[] {
     const { moves, impliesLoss } = this.space;
-    const listing = moves.list(party, state[party] as number, state[this.standings.length + party] as number);
+    const listing = moves.list(party, state[party] as number, state[this.partyStates.length + party] as number);
     const mayNeverHappen = ({ step }: Move): boolean => step.isFault || (impliesLoss && step.kind === 'deliver');
     return listing.moves.slice(0, listing.count).filter((move) => !mayNeverHappen(move));
   }
 
   private prospectOf(party: number, state: Int32Array): number {
     const node = state[party] as number;
-    const inbox = state[this.standings.length + party] as number;
+    const inbox = state[this.partyStates.length + party] as number;
     const known = this.prospects.get(party, node, inbox);
     if (known !== ABSENT) return known;
     const moves = this.movesOf(party, state);
     const isSure = (move: Move): boolean => move.when === undefined && changesItsParty(move, node);
     const mayAct = ({ when, outcome }: Move): boolean => when !== undefined || (outcome?.ops.length ?? 0) > 0;
-    /** A partition heals. */
+    /** A party that is cut off moves on, since every partition heals. */
     const isCutOff = this.space.nodes.at(party, node).side !== 0;
     const prospect = isCutOff || moves.some(isSure) ? MOVES_ON : moves.some(mayAct) ? DEPENDS : STAYS;
     return this.prospects.set(party, node, inbox, prospect);
   }
 
-  /** The parties that still wait in an end state. Idle servers do so only if no party has finished, as when a token is lost. */
+  /** Returns the parties that still wait in an end state. Idle servers count only if no party waits or has finished, as when a token is lost. */
   waitersIn(state: Int32Array): readonly number[] {
     const rests = this.rests.map((_, party) => this.restOf(party, state));
     const parties = [...rests.keys()];
@@ -99,7 +99,7 @@ export class EndStates {
     return parties.filter((party) => rests[party] === 'idle');
   }
 
-  /** The messages that a party lets wait. On a network that repeats they may be mere copies, and so they do not count there. */
+  /** Returns the messages that a party lets wait. On a network that repeats, they may be mere duplicates, so none count there. */
   unreadBy(party: number, state: Int32Array): readonly number[] {
     if (this.space.compiled.model.network.repeats) return [];
     return this.space.inboxOf(state, party).messages.filter((message) => this.defers(party, state, message));
@@ -111,18 +111,18 @@ export class EndStates {
     return tables.defers(party, nodes.at(party, state[party] as number).state, tables.messages.at(message).event);
   }
 
-  /** Whether a move is possible, and does something. */
-  private isOwed(move: Move, state: Int32Array): boolean {
+  /** Says whether a move is enabled and has an effect. */
+  private makesProgress(move: Move, state: Int32Array): boolean {
     const { step, when, outcome } = move;
-    if (when !== undefined && !when.holds(this.space.standingsOf(state, 0, this.standings))) return false;
+    if (when !== undefined && !when.holds(this.space.standingsOf(state, 0, this.partyStates))) return false;
     if (changesItsParty(move, state[step.party] as number)) return true;
     const isDelivery = step.kind === 'deliver';
     const ops = outcome?.ops.filter((op) => !this.space.compiled.tables.tellsObserver(op)) ?? [];
-    return ops.some(({ kind, what }) => kind !== SEND || this.isNews(what, state, isDelivery));
+    return ops.some(({ kind, what }) => kind !== SEND || this.isNewToReceiver(what, state, isDelivery));
   }
 
-  /** Where messages stay for ever in place of being repeated, the response to one of them may have been sent before. */
-  private isNews(message: number, state: Int32Array, isResponse: boolean): boolean {
+  /** Says whether sending this message has an effect. Where messages stay in the inbox for ever, a response may only repeat one that was sent before. */
+  private isNewToReceiver(message: number, state: Int32Array, isResponse: boolean): boolean {
     const { nodes, compiled } = this.space;
     const { to } = compiled.tables.messages.at(message);
     if (nodes.at(to, state[to] as number).status === STOPPED) return false;
@@ -138,15 +138,15 @@ export class EndStates {
 
   private newRestOf(party: number, state: Int32Array): RestOrGone {
     const { tables } = this.space.compiled;
-    const standings = this.space.standingsOf(state, 0, this.standings);
-    const view = tables.view(party, standings[party] as number);
+    const partyStates = this.space.standingsOf(state, 0, this.partyStates);
+    const view = tables.view(party, partyStates[party] as number);
     if (this.space.nodes.at(party, state[party] as number).status !== UP || view.hasFailed === true) return 'gone';
-    if (this.conditions[party]?.holds(standings) === true) return 'finished';
+    if (this.conditions[party]?.holds(partyStates) === true) return 'finished';
     return tables.parties[party]?.ends?.restOf(view) ?? 'unknown';
   }
 }
 
-/** It is undefined if there is no deadlock among the states that the search has expanded. */
+/** Returns undefined if there is no deadlock among the states that the search has expanded. */
 export function* deadlocksIn({ space, visited, expanded }: Search): Pausing<Deadlocks | undefined> {
   const { tables } = space.compiled;
   const ends = new EndStates(space);

@@ -1,25 +1,33 @@
 /**
- * Which cycles of a graph are weakly fair: a step that stays possible all along the cycle is taken in it. A timer that runs all
- * along fires in it, or is started anew. A promise is not overtaken by timers for ever. Under `time`, time goes on in the cycle:
- * every clock ends in it, so it can as soon as one state has nothing that is due at once.
+ * Decides which cycles of a search's graph are weakly fair, so that `liveness.ts` reports only infinite runs that a real system could take. A fair
+ * cycle has no fault, and:
+ * - a step that is possible all along the cycle is taken in it;
+ * - a timer that runs all along fires in it, or is started anew;
+ * - a promise is not overtaken by timers for ever;
+ * - under the model's option `time`, time passes. Every clock ends in the cycle, so it is enough that one state has nothing that is due at once.
  *
- * Where a lost message is one that just never arrives, only the messages that a cycle sends arrive in it, and are owed.
+ * If a lost message just never arrives (`impliesLoss`), only the messages that the cycle itself sends arrive in it, and must be delivered.
+ * A step is *owed* if fairness demands it. A step with `ends` settles a promise that a machine has invoked.
  */
 import type { Pausing } from '../../../sims/model-checker/pace.ts';
 import { type EdgeTest, Graph } from './graph.ts';
 import type { Step } from './steps.ts';
 
-/** A region that is strongly connected by the edges that `stays` takes, and the steps that must not be neglected there. */
+/**
+ * A set of states that contains a fair cycle. The edges that `stays` accepts connect it strongly, and `isOwed` accepts the steps that fairness
+ * demands there.
+ */
 export interface FairPart {
   readonly region: number;
   readonly stays: EdgeTest;
   readonly isOwed: (step: Step) => boolean;
 }
 
-/** Timers and promises have rules of their own, and no deadline has to be missed. */
+/** Ordinary weak fairness applies to a plain step. Timers and promises have their own rules, and a missed deadline (`late`) never has to happen. */
 const isPlain = ({ isFault, kind, ends }: Step): boolean =>
   !isFault && kind !== 'timer' && kind !== 'late' && ends === undefined;
 
+/** The different outcomes of one promise count as the same step. */
 const isAlike = (a: Step, b: Step): boolean =>
   a === b || (a.ends !== undefined && a.ends === b.ends && a.party === b.party);
 
@@ -28,8 +36,8 @@ export class FairGraph extends Graph {
   private readonly ruledOut = new Uint8Array((this.search.edges >>> 3) + 1);
 
   /**
-   * A step that is possible in every state of a component, and taken in none, rules out all its cycles. If it is the
-   * delivery of a message that may be lost, it rules out only those that send the message.
+   * Returns the fair parts of a strongly connected component. A step that is possible in every state of the component, and taken in none, rules out
+   * all its cycles. If that step delivers a message that may be lost, it rules out only the cycles that send the message.
    */
   *fairParts(component: Int32Array): Pausing<readonly FairPart[]> {
     const { pace } = this;
@@ -39,8 +47,8 @@ export class FairGraph extends Graph {
     const neglected = yield* this.neglectedIn(component, stays);
     if (!neglected.every(this.isLossy)) return [];
     if (yield* pace.every(component, (state) => this.isInstant(state))) return [];
-    for (const duty of yield* this.dutiesIn(component)) {
-      if (yield* pace.some(component, (state) => this.discharging(state, duty, stays) !== undefined)) continue;
+    for (const duty of yield* this.timersAndPromisesIn(component)) {
+      if (yield* pace.some(component, (state) => this.satisfyingEdge(state, duty, stays) !== undefined)) continue;
       if (duty.kind === 'timer' && space.clocks !== undefined) return [];
       const rest = yield* pace.filter(component, (state) => !this.isPossible(state, duty));
       if (rest.length < component.length) return yield* this.fairPartsAmong(rest);
@@ -50,7 +58,7 @@ export class FairGraph extends Graph {
     return hasRuledOut ? yield* this.fairPartsAmong(component) : [{ region, stays, isOwed }];
   }
 
-  /** Each owed step that is possible at the entry is taken, or becomes impossible, before the cycle comes back. */
+  /** Builds a fair cycle from `entry` back to it. Each owed step that is possible at the entry is taken on the way, or becomes impossible. */
   *fairCycle(entry: number, { stays, isOwed }: FairPart): Pausing<readonly Step[]> {
     const cycle: number[] = [];
     const stateAfter = (steps: number): number => (steps === 0 ? entry : this.target(cycle[steps - 1] as number));
@@ -62,10 +70,10 @@ export class FairGraph extends Graph {
       const isOff = (state: number): boolean =>
         step.kind === 'timer' ? !this.timers(state).includes(step) : isPlain(step) && !this.isPossible(state, step);
       const settles = (edge: number, index: number): boolean =>
-        isOff(this.target(edge)) || this.discharging(stateAfter(index), step, (each) => each === edge) !== undefined;
+        isOff(this.target(edge)) || this.satisfyingEdge(stateAfter(index), step, (each) => each === edge) !== undefined;
       if (cycle.some(settles)) continue;
-      yield* goTo((state) => isOff(state) || this.discharging(state, step, stays) !== undefined);
-      const edge = isOff(here()) ? undefined : this.discharging(here(), step, stays);
+      yield* goTo((state) => isOff(state) || this.satisfyingEdge(state, step, stays) !== undefined);
+      const edge = isOff(here()) ? undefined : this.satisfyingEdge(here(), step, stays);
       if (edge !== undefined) cycle.push(edge);
     }
     yield* goTo((state) => !this.isInstant(state));
@@ -78,11 +86,11 @@ export class FairGraph extends Graph {
 
   private readonly isLossy = (step: Step): boolean => this.search.space.impliesLoss && step.kind === 'deliver';
 
-  /** Adds the edges of a shortest way to a goal, if there is one. */
-  private *extend(way: number[], from: number, mayTake: EdgeTest, isGoal: (state: number) => boolean): Pausing<void> {
+  /** Appends the edges of a shortest path to a goal, if there is one. */
+  private *extend(path: number[], from: number, mayTake: EdgeTest, isGoal: (state: number) => boolean): Pausing<void> {
     const reached = yield* this.reached(Int32Array.of(from), mayTake);
     const goal = yield* this.pace.find(reached.states, isGoal);
-    for (const edge of reached.wayTo(goal ?? from).edges) way.push(edge);
+    for (const edge of reached.wayTo(goal ?? from).edges) path.push(edge);
   }
 
   private *fairPartsAmong(states: Int32Array): Pausing<readonly FairPart[]> {
@@ -98,7 +106,7 @@ export class FairGraph extends Graph {
     return this.hasEdge(state, (edge) => this.step(edge) === step);
   }
 
-  /** The plain steps that are possible in all these states, and always lead out of them. */
+  /** Returns the plain steps that are possible in all these states, and always lead out of them. */
   private *neglectedIn(states: Int32Array, stays: EdgeTest): Pausing<readonly Step[]> {
     const leavingFrom = (state: number): Step[] =>
       this.edges(state)
@@ -113,7 +121,7 @@ export class FairGraph extends Graph {
     return neglected;
   }
 
-  /** Rules out the edges that send a neglected message, and those that deliver a message which no edge here sends. */
+  /** Rules out the edges that send a neglected message, and the edges that deliver a message which no edge among these states sends. */
   private *ruleOutByMessages(
     states: Int32Array,
     stays: EdgeTest,
@@ -140,13 +148,14 @@ export class FairGraph extends Graph {
     return { isOwed, hasRuledOut };
   }
 
+  /** Says whether something is due at once in this state, so that no time can pass. */
   private isInstant(state: number): boolean {
     const { space, visited } = this.search;
     return space.clocks?.isInstant(visited.state(state)[space.zone] as number) === true;
   }
 
-  /** The timers that run in all these states, and the promises that can end in some. */
-  private *dutiesIn(states: Int32Array): Pausing<ReadonlySet<Step>> {
+  /** Returns the timers that run in all these states, and the ends of promises that are possible in some. */
+  private *timersAndPromisesIn(states: Int32Array): Pausing<ReadonlySet<Step>> {
     let timers = this.timers(states[0] as number);
     for (let index = 1; index < states.length && timers.length > 0; index++) {
       const running = this.timers(states[index] as number);
@@ -163,8 +172,8 @@ export class FairGraph extends Graph {
     return duties;
   }
 
-  /** An edge from this state after which the step is not owed from before. */
-  private discharging(state: number, owed: Step, mayTake: EdgeTest): number | undefined {
+  /** Returns an edge from this state that satisfies an owed step: the edge takes the step, restarts its timer, or abandons its promise. */
+  private satisfyingEdge(state: number, owed: Step, mayTake: EdgeTest): number | undefined {
     const { space, visited } = this.search;
     const edges = this.edges(state).filter(mayTake);
     const renews = (step: Step): boolean =>

@@ -1,16 +1,17 @@
 /**
- * The faults of a simulated run, and when those of the model strike. Such a fault counts the moments at which it is
- * possible, and strikes at one of them, so a state that lasts a millisecond is hit as often as one that lasts an hour.
+ * Decides when the simulator injects the faults that a model declares, and lists all faults for a campaign's report. Each fault counts down the
+ * moments at which it is possible, so a state that lasts a millisecond is hit as often as one that lasts an hour. Saved runs replay their choices in
+ * order, so do not add, remove or reorder a call of `pick`. The scenario's weight `mishap` is that of the model's own faults.
  */
 import type { Model } from '../../../model/system/model.ts';
 import { type Choices, TOTAL_WEIGHT } from '../../../sims/run/choices.ts';
 import { type CampaignFault, faultUse } from '../../../sims/system.ts';
 import type { OpenFaults, OpenScenario } from './scenario.ts';
 
-/** A run counts these faults first, then those of the model, then its counted timers, then partitions. */
+/** A run's counters have these faults first, then the model's faults, then its counted timers, and last partitions. `campaignFaults` has the same order. */
 export const NETWORK_FAULTS = ['delay', 'loss', 'duplication'] as const;
 
-/** What a model declares is required wherever a scenario has it. */
+/** Lists the faults that a campaign counts. A fault that the model declares is `required` to occur if some scenario switches it on. */
 export function campaignFaults(model: Model, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
   const { network, faults, countedTimers = [] } = model;
   const isOn = (fault: keyof OpenFaults): boolean => faultUse(scenarios, (each) => each.faults[fault]) !== 'off';
@@ -25,30 +26,30 @@ export function campaignFaults(model: Model, scenarios: readonly OpenScenario[])
   ];
 }
 
-/** A fault lets fewer than 2^k moments pass, with k below this, so early moments are likely and late ones possible. */
+/** A fault skips fewer than 2^k moments, where k is drawn below this number. So early moments are likely, and late ones possible. */
 const SCALES = 7;
-/** With more faults than this, counted per party, some runs have fewer of them, or hardly a run would get far. */
-const FEW = 4;
+/** With more slots than this, a run may halve the weight of its faults a few times. Otherwise hardly any run would get far. */
+const FEW_SLOTS = 4;
 
-/** Of one run: how many moments each fault lets pass. A fault has one slot for each party that it can strike. */
+/** Holds, for one run, how many moments each fault still skips. A fault has one slot for each party that it can hit. */
 export class FaultCountdowns {
-  private readonly sites: readonly number[];
+  private readonly choicePoints: readonly number[];
   private readonly weight: number;
-  /** Per slot; -1: it does not strike any more. */
+  /** For each slot, the moments left to skip, or -1 if the fault does not occur any more. */
   private readonly left: Int32Array;
   private choices: Choices = { pick: () => 0 };
   private weightInRun = 0;
 
-  /** `sites`: per slot, the site of its party. */
-  constructor(sites: readonly number[], weight: number) {
-    this.sites = sites;
+  /** `choicePoints` gives each slot the choice point at which it draws. `weight` is the chance that a fault is planned, in 64ths. */
+  constructor(choicePoints: readonly number[], weight: number) {
+    this.choicePoints = choicePoints;
     this.weight = weight;
-    this.left = new Int32Array(sites.length);
+    this.left = new Int32Array(choicePoints.length);
   }
 
   reset(choices: Choices): void {
     let halvings = 0;
-    while (FEW << halvings < this.sites.length && this.weight >> (halvings + 1) > 0) halvings++;
+    while (FEW_SLOTS << halvings < this.choicePoints.length && this.weight >> (halvings + 1) > 0) halvings++;
     this.choices = choices;
     this.weightInRun = halvings === 0 ? this.weight : this.weight >> choices.pick(0, halvings + 1);
     for (const slot of this.left.keys()) this.draw(slot);
@@ -58,7 +59,7 @@ export class FaultCountdowns {
     return (this.left[slot] as number) >= 0;
   }
 
-  /** A moment at which a planned fault is enabled: whether it strikes now. One that has struck may be planned again. */
+  /** Counts one moment at which a planned fault is possible, and says whether to inject it now. An injected fault may be planned again. */
   strikes(slot: number): boolean {
     const left = this.left[slot] as number;
     if (left === 0) this.draw(slot);
@@ -68,8 +69,8 @@ export class FaultCountdowns {
 
   private draw(slot: number): void {
     const { choices, weightInRun } = this;
-    const site = this.sites[slot] as number;
-    const isPlanned = weightInRun > 0 && choices.pick(site, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weightInRun;
-    this.left[slot] = isPlanned ? choices.pick(site, 1 << choices.pick(site, SCALES)) : -1;
+    const choicePoint = this.choicePoints[slot] as number;
+    const isPlanned = weightInRun > 0 && choices.pick(choicePoint, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weightInRun;
+    this.left[slot] = isPlanned ? choices.pick(choicePoint, 1 << choices.pick(choicePoint, SCALES)) : -1;
   }
 }

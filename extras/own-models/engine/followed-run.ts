@@ -1,4 +1,8 @@
-/** A simulated run as a walk without time, in which the parties do the same in the same order. */
+/**
+ * Converts the trace of a simulated run into a `Walk` through the model checker's state space, so that a user can explore on from that run. For each
+ * line of the trace, it takes the possible step whose preview has the same wording (`sentence`). The parties then do the same things in the same
+ * order.
+ */
 
 import type { Observation } from '../../../model/observation.ts';
 import { sentence } from '../../../properties/sentences.ts';
@@ -7,19 +11,19 @@ import type { OpenPlaces } from './places.ts';
 import type { Step } from './steps.ts';
 import { possibleAt, Walk } from './walk.ts';
 
-/** A run says at once that a message is lost or repeated. A walk does it when the message is at the head of its link. */
+/** Recognizes a line about a lost or repeated message. A run writes it at the send, whereas a walk has that fault when the message is next on its link. */
 const isOfNetwork = (line: Observation): boolean =>
   line.type === 'stepped' && line.step === 'fault' && line.role === 'party' && line.state === undefined;
 
 const isViolation = (line: Observation): boolean => line.violates !== undefined;
 
-/** `stray`: the first line that no step shows. */
+/** Returns the walk as far as it could follow. `stray` is the first line that no possible step produces, if there is one. */
 export function followedRun(
   places: OpenPlaces,
   trace: readonly Observation[],
 ): { readonly walk: Walk; readonly stray: Observation | undefined } {
   const walk = new Walk(places.space);
-  /** Losses and repeats that the run has told of, and the walk has yet to make. */
+  /** The losses and repeats that the run has reported, and that the walk has yet to make. */
   const due: string[] = [];
   const isDue = (line: Observation | undefined): boolean => line !== undefined && due.includes(sentence(line));
   const settle = (line: Observation | undefined): void => void (line && due.splice(due.indexOf(sentence(line)), 1));
@@ -33,10 +37,11 @@ export function followedRun(
     settle(lost.lines[0]);
     loseAll();
   };
+  /** The number of coming lines of the trace that the walk has already produced, and that are therefore skipped. */
   let shown = walk.trace.filter((line) => !isViolation(line)).length;
   for (const line of trace.map(unstamped)) {
     if (isViolation(line)) {
-      /** A deadline is missed by a step of its own. */
+      /** In a walk, a deadline is missed by a step of its own. */
       const late = choices().find(({ step, lines }) => step.kind === 'late' && lines[0]?.violates === line.violates);
       if (late !== undefined) walk.take(late.step);
     } else if (isOfNetwork(line)) due.push(sentence(line));
@@ -48,14 +53,14 @@ export function followedRun(
       });
       const copy = fitting.find(({ step, lines }) => step.kind === 'repeat' && isDue(lines[0]));
       const first = fitting.find(({ step }) => step.kind !== 'repeat');
-      /** Under `time` a copy comes after its message, and has no deadline. */
+      /** Under the model's option `time`, a duplicate arrives after the original, and has no deadline. */
       const taken = places.space.clocks === undefined ? (copy ?? first) : (first ?? copy);
       const isIgnored = line.isIgnored === true;
       const repeat =
         taken === undefined || !isIgnored || places.space.clocks !== undefined
           ? -1
           : due.indexOf(repeatText(places, taken.step));
-      /** A copy that is ignored changes nothing, and the message stays. */
+      /** A duplicate that the receiver ignores changes nothing, and the original stays in the network. */
       if (repeat >= 0) due.splice(repeat, 1);
       else if (taken !== undefined) {
         walk.take(taken.step);

@@ -1,4 +1,8 @@
-/** The states and steps that a search has kept. Whatever is as large as the graph is a typed array. */
+/**
+ * Offers graph algorithms on the states and edges of a search that has run with `keepsEdges`. The checks of liveness and fairness use them. A state
+ * and an edge are numbers of that search. The graph may have millions of states, so whatever is as large is a typed array, and long loops yield
+ * whenever `pace` says that a pause is due.
+ */
 import {
   type Components,
   componentsIn,
@@ -15,20 +19,20 @@ export type EdgeTest = (edge: number) => boolean;
 export interface Reached {
   /** The states in the order in which they were reached. */
   readonly states: Int32Array;
-  /** The edges of a shortest way to one of them, and the state at which that way begins. */
+  /** Returns the edges of a shortest path to a reached state, and the start state of that path. */
   wayTo(state: number): { readonly from: number; readonly edges: readonly number[] };
 }
 
-/** How a state was reached: not at all, as a first one, or by the edge whose number is counted from `BY_EDGE`. */
+/** How a state was reached: not at all, as a start state, or by an edge, which is stored as `BY_EDGE` plus the edge's number. */
 const [NOT_REACHED, AS_FIRST, BY_EDGE] = [0, 1, 2];
 
 export class Graph {
   readonly search: Search;
   readonly pace = new Pace();
-  /** Per state: the last region that it was put into, or 0. */
+  /** For each state, the last region that `enclose` has put it into, or 0. A region is a set of states with a fast test of membership. */
   private readonly regions: Int32Array;
   private regionCount = 0;
-  /** While components are sought: per state, its place among the given ones, counted from 1. */
+  /** Scratch space of `components`: each state's index among the given states, counted from 1. It is all 0 between calls. */
   private readonly places: Int32Array;
 
   constructor(search: Search) {
@@ -37,7 +41,7 @@ export class Graph {
     this.places = new Int32Array(search.visited.size);
   }
 
-  /** It is -1 if a bound has cut the step. */
+  /** Returns the state that an edge leads to, or -1 if a bound has cut its step. */
   target(edge: number): number {
     return this.search.targets[edge] as number;
   }
@@ -69,11 +73,12 @@ export class Graph {
     return this.regionCount;
   }
 
-  /** It is 0 for a state in no region, and for the target of a step that is cut. */
+  /** Returns 0 for a state in no region, and for the target of a step that is cut. */
   regionOf(state: number): number {
     return state < 0 ? 0 : (this.regions[state] as number);
   }
 
+  /** Returns the strongly connected components among these states, over the edges that `mayTake` accepts. */
   *components(states: Int32Array, mayTake: EdgeTest): Pausing<Components> {
     const { places } = this;
     const { firstEdge, targets } = this.search;
@@ -101,7 +106,7 @@ export class Graph {
     return components;
   }
 
-  /** Breadth first. `mayTake` must refuse the steps that are cut. */
+  /** Searches breadth first from the given states. `mayTake` must refuse the edges that are cut. */
   *reached(from: Int32Array, mayTake: EdgeTest): Pausing<Reached> {
     const { firstEdge, targets, visited } = this.search;
     const arrivals = new Uint32Array(visited.size);
@@ -132,7 +137,7 @@ export class Graph {
     return { states: queue.subarray(0, count), wayTo };
   }
 
-  /** The firings of the timers that run in a state, whether or not they are possible. */
+  /** Returns the step that fires each timer which runs in a state, whether or not that step is possible there. */
   timers(state: number): readonly Step[] {
     const { nodes, moves } = this.search.space;
     const vector = this.search.visited.state(state);
@@ -141,7 +146,7 @@ export class Graph {
     );
   }
 
-  /** Whether only a fault or a cut step leaves this component. */
+  /** Says whether only faults and cut steps leave this component. It puts the component into a new region. */
   *isDeadEnd(component: Int32Array): Pausing<boolean> {
     const region = this.enclose(component);
     const leaves: EdgeTest = (edge) =>
@@ -150,7 +155,7 @@ export class Graph {
     return yield* this.pace.every(component, (state) => !this.hasEdge(state, leaves));
   }
 
-  /** By bisection, since the edges are kept in the order of their sources. */
+  /** Finds the state that an edge leaves by binary search, since the edges are stored in the order of their sources. */
   private source(edge: number): number {
     const { firstEdge, expanded } = this.search;
     let [low, high] = [0, expanded];

@@ -1,4 +1,9 @@
-/** What the bounds of a search hide, going by its graph: timers that can never fire, and goals that lie only beyond the bounds. */
+/**
+ * Finds out from a search's graph whether its bounds (`within`, and the network's capacity) make a pass meaningless. That is so if a timer can never
+ * fire or time cannot pass, if the goal of a `leadsTo` lies only beyond the bounds, or if a deadline could be missed beyond them.
+ * `liveness-verdicts.ts` calls these checks, and a hit gives the verdict `not judged`. The model's option `timely` lets a timer fire only when
+ * nothing else is about to happen. Its option `time` gives timers and messages real clocks.
+ */
 import { SystemRefused } from '../../../model/system/model.ts';
 import type { Pausing } from '../../../sims/model-checker/pace.ts';
 import { Graph } from './graph.ts';
@@ -9,10 +14,10 @@ import type { Step } from './steps.ts';
 import type { Clocks } from './time/clocks.ts';
 import { possibleAt } from './walk.ts';
 
-/** States beyond the bounds in which a goal is looked for: from one dead end, and from all. */
+/** The most states that are explored beyond the bounds: from one dead end, and in total. */
 const BEYOND = { each: 5_000, all: 100_000 };
 
-/** Why time cannot go on somewhere. It would stand still in a component that only a fault leaves. */
+/** Returns why time cannot pass somewhere, or undefined. Time can stand still only in a component that nothing but a fault leaves. */
 export function* standstillIn(search: Search): Pausing<string | undefined> {
   const graph = new Graph(search);
   const { space, labels, edges, expanded } = search;
@@ -31,7 +36,7 @@ export function* standstillIn(search: Search): Pausing<string | undefined> {
   return undefined;
 }
 
-/** States that only a fault leaves, with the other steps that are possible in them. */
+/** A component that only a fault leaves, with the fault-free steps that are `taken` in it, and those that a bound has `cut`. */
 interface DeadEnd {
   readonly states: Int32Array;
   readonly firstStep: Step | undefined;
@@ -51,7 +56,7 @@ function* deadEndOf(graph: Graph, states: Int32Array): Pausing<DeadEnd> {
   return { states, firstStep, taken, cut };
 }
 
-/** `everPossible`: the numbers of the steps that are possible anywhere in the graph. */
+/** Explains a timer that `timely` holds back for ever. `everPossible` has the numbers of the steps that are possible anywhere in the graph. */
 function* starvedTimerIn(
   graph: Graph,
   deadEnd: DeadEnd,
@@ -65,6 +70,7 @@ function* starvedTimerIn(
   return `\`timely\` holds back for ever that ${starved.name}, since "${firstStep?.name}" can always come first: make that a fault, or use \`time\``;
 }
 
+/** Under `time`, explains a due step that waits for room in the network, or a cycle that takes no time. */
 function* stoppedClockIn(
   graph: Graph,
   { states, firstStep, taken, cut }: DeadEnd,
@@ -89,7 +95,10 @@ function* stoppedClockIn(
 export const lacksRoom = ({ name }: Step): string =>
   `time cannot go on, since "${name}" is due and waits for room: raise \`network.capacity\`, or send less`;
 
-/** Whether the bounds cut every way to the goal: from all states that owe it, or from one that does not get there beyond them either. */
+/**
+ * Says whether the bounds cut every path to the goal: from all states in which it is due (`owing`), or from a dead end that does not reach it beyond
+ * them either.
+ */
 export function* isCutOff(search: Search, owing: Int32Array, { isMet }: Obligation): Pausing<boolean> {
   const graph = new Graph(search);
   const region = graph.enclose(owing);
@@ -106,7 +115,7 @@ export function* isCutOff(search: Search, owing: Int32Array, { isMet }: Obligati
   return false;
 }
 
-/** Breadth first, without faults and bounds. */
+/** Searches for the goal breadth first, without faults and bounds. Returns how many states that took, or undefined if the goal was not found. */
 function statesToGoal(space: Space, from: Int32Array, isMet: Obligation['isMet']): number | undefined {
   const seen = new Map([[from.join(), from]]);
   space.ignoresBounds = true;
@@ -119,7 +128,7 @@ function statesToGoal(space: Space, from: Int32Array, isMet: Obligation['isMet']
       }
     return undefined;
   } catch (error) {
-    /** A machine need not work beyond its bounds. */
+    /** A machine may throw beyond its bounds. That counts as if the goal had been found. */
     if (error instanceof SystemRefused) return seen.size;
     throw error;
   } finally {
@@ -127,12 +136,12 @@ function statesToGoal(space: Space, from: Int32Array, isMet: Obligation['isMet']
   }
 }
 
-/** The steps by which time goes on. A bound may leave out any other, since no other has to happen at a certain time. */
+/** Time passes by these steps. A bound may leave out any other step, since no other has to happen at a certain time. */
 const isOfTime = ({ kind }: Step): boolean => kind === 'timer' || kind === 'deliver';
 
 /**
- * Whether a bound stops time while the deadline of this claim is open, and the deadline may be missed if time goes on. That
- * is assumed if the search beyond the bounds does not end.
+ * Says whether a bound stops time while the deadline of this claim is open, and the deadline may be missed if time goes on. If the search beyond the
+ * bounds does not end, the answer is yes.
  */
 export function* hidesDeadline(search: Search, claim: number): Pausing<boolean> {
   const graph = new Graph(search);

@@ -1,21 +1,22 @@
 /**
- * The messages on their way to one party, as one number. An inbox is a field of the global state beside the party's node, so a
- * send is a look-up by inbox and message, whatever the state of the receiver.
+ * Interns the messages on their way to one party as one number, its inbox. A global state of the search holds that number beside the party's node.
+ * Each change of an inbox is cached, so a send is one look-up by inbox and message, whatever the receiver's state.
  */
 import { ABSENT, IntLists, IntMap } from '../../../properties/int-tables.ts';
 import type { Tables } from './tables.ts';
 
+/** The number of every party's empty inbox. */
 export const EMPTY = 0;
 
-/** What a step does to the inbox of its own party. */
+/** What a step does with a message in its party's inbox: nothing, receive it, lose it, or put a duplicate at the head of its link. */
 export const [KEEPS, RECEIVES, LOSES, QUEUES_COPY] = [0, 1, 2, 3];
-/** The other look-ups by inbox and message. */
+/** These two kinds of look-up share the cache with the changes above, so all six numbers must differ. */
 const [ADDS, IS_FULL] = [4, 5];
 
 export interface InboxParts {
-  /** Sorted; with FIFO order by sender only. */
+  /** The messages are sorted by number. With FIFO order they are sorted by sender only, which keeps the order on each link. */
   readonly messages: readonly number[];
-  /** Under `time` or `timely`, or if the network redelivers: messages that have arrived, and may do so again at any moment. */
+  /** Messages that have already arrived, and whose duplicates may arrive at any moment. They are kept only if `hasEchoes` is set. */
   readonly echoes: readonly number[];
 }
 
@@ -25,14 +26,14 @@ export interface Inbox extends InboxParts {
 }
 
 export class Inboxes {
-  /** By party and number. */
+  /** All inboxes so far, by party and number. */
   readonly all: readonly Inbox[][];
-  /** A message that arrives is remembered as an echo, from which its copies come. */
+  /** True if a received message is remembered as an echo: if the network redelivers, or repeats under `time` or `timely`. */
   readonly hasEchoes: boolean;
-  /** Of all parties together. */
+  /** The number of inboxes of all parties together. */
   size = 0;
   private readonly tables: Tables;
-  /** Equal messages count as one, which is exact where a message may be repeated and need not arrive. */
+  /** True if equal messages count as one. That loses no behaviour where a message may be repeated and need not arrive. */
   private readonly isSet: boolean;
   private readonly isFifo: boolean;
   private readonly capacity: number;
@@ -45,7 +46,7 @@ export class Inboxes {
     this.isSet = isSet;
     this.isFifo = order === 'fifo';
     this.capacity = capacity;
-    /** A message that stayed in flight for its copy would keep every timely timer from firing in between. */
+    /** Under `timely`, timers fire only when no message can arrive. A message that stayed in flight for its duplicate would hold back every timer. */
     this.hasEchoes = redelivers || (repeats && (timely || tables.model.time !== undefined));
     this.all = tables.parties.map(() => []);
     this.lists = tables.parties.map(() => new IntLists());
@@ -56,12 +57,12 @@ export class Inboxes {
     return (this.all[party] as Inbox[])[inbox] as Inbox;
   }
 
-  /** The inbox of the receiver once the message is on its way to it. */
+  /** Returns the receiver's inbox once the message is on its way. */
   withMessage(inbox: number, message: number): number {
     return this.after(inbox, message, ADDS);
   }
 
-  /** The inbox of the receiver after a change, such as `RECEIVES`, that concerns this message. */
+  /** Returns the receiver's inbox after a change, such as `RECEIVES`, that concerns this message. */
   after(inbox: number, message: number, change: number): number {
     const known = this.known.get(inbox, message, change);
     if (known !== ABSENT) return known;
@@ -70,7 +71,7 @@ export class Inboxes {
     return this.known.set(inbox, message, change, this.number(to, changed));
   }
 
-  /** Whether a sender must wait. A lossy network without order drops the message instead. */
+  /** Says whether the message's queue is at the network's capacity. The sender must then wait, except that a lossy unordered network drops the message. */
   isFull(inbox: number, message: number): boolean {
     const known = this.known.get(inbox, message, IS_FULL);
     if (known !== ABSENT) return known === 1;
@@ -79,6 +80,7 @@ export class Inboxes {
     return this.known.set(inbox, message, IS_FULL, Number(isFull)) === 1;
   }
 
+  /** Returns the number of the inbox with these contents, and adds the inbox if it is new. */
   number(party: number, parts: InboxParts): number {
     const bySender = (a: number, b: number): number => this.senderOf(a) - this.senderOf(b);
     const messages = parts.messages.toSorted(this.isFifo ? bySender : ascending);

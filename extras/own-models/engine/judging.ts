@@ -1,4 +1,7 @@
-/** The monitors that judge the observations of a model, beside its claims. */
+/**
+ * Describes the monitors that check a model's trace, beside the model's own claims. Composite drafts and user-defined protocols have monitors, and a
+ * plain system has none (`NO_MONITORS`).
+ */
 import type { Condition, Said } from '../../../model/system/model.ts';
 import type { Letter } from '../../../properties/compiled/letter.ts';
 import type { Judgement, Property } from '../../../properties/property.ts';
@@ -6,18 +9,18 @@ import type { Judgement, Property } from '../../../properties/property.ts';
 export interface Judging {
   readonly properties: readonly Property[];
   readonly judgement: Judgement;
-  /** Monitors keep a state for each of these. */
+  /** Monitors keep a state for each of these children. */
   readonly children: readonly { readonly name: string; readonly about: Exclude<Letter['about'], 'composite'> }[];
-  /** Said before the first step. */
+  /** These observations come before the first step. */
   readonly prologue: readonly Said[];
-  /** Said when nothing more happens. A search asks the liveness properties with it whether a state is a good end. */
+  /** This observation comes when nothing more happens. A search feeds it to the liveness monitors to ask whether a state is a good end. */
   readonly ending: Said | undefined;
-  /** The first of these whose condition holds is said instead. */
+  /** The first of these observations whose condition holds replaces `ending`. */
   readonly endings?: readonly { readonly when: Condition; readonly said: Said }[];
-  /** A run that only repeats itself for the rest of its steps, long after its last fault, has ended too. */
+  /** If set, a run that is cut off counts as ended, since it only retries, long after its last fault. */
   readonly endsInRetries?: true;
-  /** Why a violation does not count; undefined if it does. Absent: all count. */
+  /** Returns why a violation does not count, or undefined if it does. Without this method, all violations count. */
   excuse?(property: Property): string | undefined;
-  /** Why this engine cannot judge the property, as when it needs a clock; undefined if it can. */
+  /** Returns why this engine cannot check the property, as when the property needs a clock, or undefined if it can. */
   unjudged?(property: Property, by: 'search' | 'simulation'): string | undefined;
 }

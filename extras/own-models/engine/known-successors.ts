@@ -1,6 +1,7 @@
 /**
- * Tells, without building a successor, that a breadth-first search has it already. Such a step is only counted, so the states,
- * their order and the counts of steps are those of the plain search.
+ * Speeds up the breadth-first search by recognizing, without building it, a successor that the search already has. If party 2 has just moved, an
+ * independent step of party 1 leads to a state that was already reached in the other order. Such a step is only counted, so the states, their order
+ * and the counts of steps must equal those of the plain search. This is hot code.
  */
 import { KEEPS } from './inboxes.ts';
 import type { Listing, Move, Outcome } from './moves.ts';
@@ -8,15 +9,15 @@ import type { Space, StepFilter } from './space.ts';
 import { type Op, SEND } from './tables.ts';
 
 export class KnownSuccessors implements StepFilter {
-  /** The steps that were left out because they change nothing, and those that lead to a state that was found earlier. */
+  /** Count the steps that were left out because they change nothing, and because they lead to a state that was found earlier. The search resets both. */
   idle = 0;
   foundEarlier = 0;
   private readonly space: Space;
   private readonly parties: number;
-  /** Whether the steps of different parties lead to the same state in either order, and never make each other impossible. */
+  /** True if the steps of different parties lead to the same state in either order, and never disable each other. */
   private readonly commutes: boolean;
   private parent: Int32Array;
-  /** The party whose step has led from `parent` to the state that is being expanded. It is 0 if that is of no use. */
+  /** The party whose step has led from `parent` to the state that is being expanded. The value 0 also means that nothing can be skipped by this rule. */
   private mover = 0;
 
   constructor(space: Space) {
@@ -29,7 +30,7 @@ export class KnownSuccessors implements StepFilter {
     this.parent = new Int32Array(space.width);
   }
 
-  /** Before a state is expanded. `parentOf` gives the state from which the search has first reached it. */
+  /** Must be called before a state is expanded. `parentOf` returns the state from which the search has first reached it. */
   beginAt(state: Int32Array, parentOf: () => Int32Array): void {
     if (!this.commutes) return;
     const parent = parentOf();
@@ -39,7 +40,7 @@ export class KnownSuccessors implements StepFilter {
     this.mover = mover === this.parties || this.space.moves.hasCalls ? 0 : mover;
   }
 
-  /** The same as `leavesOut` for each of the moves, where that is plain at a glance. */
+  /** Skips all moves of a party at once, if `leavesOut` would plainly skip each. */
   leavesOutAll(listing: Listing): boolean {
     const { party, inbox, count } = listing;
     if (party >= this.mover || this.space.moves.hasCalls) return false;
@@ -48,6 +49,7 @@ export class KnownSuccessors implements StepFilter {
     return true;
   }
 
+  /** Says whether the search can skip this move. An outcome with `equalTimers` starts a timer beside equal ones, which the capacity may cut. */
   leavesOut(state: Int32Array, move: Move, outcome: Outcome): boolean {
     const { party } = move.step;
     if (outcome.crowd > 0) return false;
@@ -57,8 +59,8 @@ export class KnownSuccessors implements StepFilter {
       return isIdle;
     }
     /**
-     * The parent's successors were found party by party. So the state after this move alone came before the one that is being
-     * expanded, and the mover's step from there has led to the same place.
+     * The parent's successors were found party by party. So the state after this move alone was expanded before the current one, and the mover's step
+     * from there has already led to the same successor.
      */
     const isFoundEarlier = party < this.mover && !this.space.moves.hasCalls && this.wasPossibleInParent(state, move);
     if (isFoundEarlier) this.foundEarlier++;

@@ -1,16 +1,16 @@
 /**
- * How the numbers of a state are packed into words. A field that outgrows its bits gets more of them behind all the others, so
- * the states that were packed before stay valid.
+ * Packs a state, which is a vector of small integers (fields), into 32-bit words for the table of visited states in `visited.ts`. A field that
+ * outgrows its bits gets more bits behind all the others, so the states that were packed before stay valid.
  */
 
 const WORD_BITS = 32;
-/** The first bit of the first word is the store's. */
+/** The first bit of the first word is always set, since the hash table takes 0 for a free slot. */
 const STORE_BITS = 1;
 
 /** Some bits of a field that lie together in one word. */
 interface Piece {
   readonly field: number;
-  /** Its lowest bit in the field, and in the word. */
+  /** `low` is the piece's lowest bit within the field, and `shift` its lowest bit within the word. */
   readonly low: number;
   readonly shift: number;
   readonly word: number;
@@ -19,9 +19,9 @@ interface Piece {
 
 export class Layout {
   words = 1;
-  /** Per field. */
+  /** The number of bits that each field has. */
   readonly bits: Int32Array;
-  /** In the order of their words. */
+  /** The pieces are in the order of their words, and of rising bits within a field. `pack` and `unpack` rely on that. */
   private readonly pieces: Piece[] = [];
   private usedBits = STORE_BITS;
 
@@ -42,7 +42,7 @@ export class Layout {
     }
   }
 
-  /** False if a number is too large for its field. */
+  /** Packs the vector at `vectors[from]` into `packed[to]` and the following words. Returns false if a number is too large for its field. */
   pack(vectors: Int32Array, from: number, packed: Int32Array, to: number): boolean {
     const { bits, pieces } = this;
     let sum = 1;

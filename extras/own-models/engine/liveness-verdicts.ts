@@ -1,4 +1,7 @@
-/** The verdicts on what must end, from a search that keeps its graph. */
+/**
+ * Gives the verdicts on a model's liveness properties, for `verification.ts`. It runs a second search that keeps its edges, and looks for a fair
+ * cycle on which a property stays due (`liveness.ts`). If there is none, it checks that the bounds have not hidden one (`hidden-by-bounds.ts`).
+ */
 import type { Property } from '../../../properties/property.ts';
 import type { ExploredProperty } from '../../../properties/results/result.ts';
 import { type Pausing, unlessDropped } from '../../../sims/model-checker/pace.ts';
@@ -12,6 +15,7 @@ import { Space, type SpaceOptions } from './space.ts';
 import type { OpenSystem } from './system.ts';
 import { Walk } from './walk.ts';
 
+/** A verdict on one property. `excuse` is the explanation that the report prints beside it. */
 export interface Judged extends Pick<ExploredProperty, 'verdict' | 'excuse'> {
   readonly counterexample?: Counterexample;
 }
@@ -19,24 +23,26 @@ export interface Judged extends Pick<ExploredProperty, 'verdict' | 'excuse'> {
 export const NEVER_ARISES: Judged = { verdict: 'not exercised', excuse: 'its first condition never holds' };
 
 export interface Liveness {
-  /** Whether the capacity has cut something. */
+  /** True if the network's capacity has cut a step or dropped a message. */
   readonly isFull: boolean;
-  /** Why time cannot go on somewhere. */
+  /** Why time cannot pass somewhere, if that is so. */
   readonly standstill: string | undefined;
   readonly verdicts: ReadonlyMap<Property, Judged>;
+  /** Says for the report on how many states, and under which assumptions, liveness was checked. */
   readonly words: string;
   readonly isInterrupted: boolean;
 }
 
+/** `mayStandStill` asks for the check that time can always pass. `searched` is the space of the safety search, which is reused if it is exact enough. */
 export function* livenessOf(
   system: OpenSystem,
-  lively: readonly Property[],
+  livenessProperties: readonly Property[],
   options: Limits & Omit<SpaceOptions, 'isExact'>,
   mayStandStill: boolean,
   searched?: Space,
 ): Slices<Liveness> {
   const { order, loses, repeats } = system.compiled.model.network;
-  /** A message that is owed once and may be repeated must not stay for ever, or all its repeats would be owed too. */
+  /** On such a network a message must not stay in the inbox for ever, or fairness would demand all its duplicates too. */
   const isExact = order === 'none' && repeats && !loses;
   const space =
     searched !== undefined && (searched.isExact || !isExact)
@@ -49,11 +55,11 @@ export function* livenessOf(
   const bounded = boundedBecause({ ended: graph.ended, states }, limits);
   const remedy = isExact ? '; a network that repeats and never loses has by far the largest graph' : '';
   const progress = { phase: 'cycles', states, waiting: 0, depth: 0, bytes: 0 };
-  const analysis = findingsIn({ system, graph, bounded, remedy }, lively, mayStandStill);
+  const analysis = findingsIn({ system, graph, bounded, remedy }, livenessProperties, mayStandStill);
   const { result, isInterrupted } = yield* unlessDropped(analysis, progress, graph.ended === 'interrupted');
   if (result?.isDoubtful === true && !isInterrupted)
-    return yield* livenessOf(system, lively, { ...options, symmetry: false }, mayStandStill);
-  const { verdicts, standstill } = result ?? droppedFindings(lively, mayStandStill);
+    return yield* livenessOf(system, livenessProperties, { ...options, symmetry: false }, mayStandStill);
+  const { verdicts, standstill } = result ?? droppedFindings(livenessProperties, mayStandStill);
   const cut = graph.cuts === 0 ? '' : '; schedules that leave the bounds are not followed';
   const words = `on ${states} states, with weak fairness and finitely many faults${cut}`;
   return { verdicts, words, isInterrupted, isFull: space.isFull, standstill };
@@ -62,13 +68,13 @@ export function* livenessOf(
 interface KeptGraph {
   readonly system: OpenSystem;
   readonly graph: Search;
-  /** Why it is incomplete, and what follows that in an excuse. */
+  /** `bounded` says why the graph is incomplete, or is null. `remedy` is appended to that reason in the report. */
   readonly bounded: string | null;
   readonly remedy: string;
 }
 
 interface Findings extends Pick<Liveness, 'verdicts' | 'standstill'> {
-  /** It has cycles under symmetry, so it has to be searched again without. */
+  /** True if the graph has cycles under symmetry. Their fairness cannot be decided, so the search must be repeated without symmetry. */
   readonly isDoubtful: boolean;
 }
 
@@ -76,29 +82,29 @@ const DROPPED = 'the search for cycles was interrupted';
 
 const unknownStandstill = (why: string): string => `whether every timer can fire is not known: ${why}`;
 
-const droppedFindings = (lively: readonly Property[], mayStandStill: boolean): Findings => ({
-  verdicts: new Map(lively.map((property) => [property, { verdict: 'not judged', excuse: DROPPED }])),
+const droppedFindings = (livenessProperties: readonly Property[], mayStandStill: boolean): Findings => ({
+  verdicts: new Map(livenessProperties.map((property) => [property, { verdict: 'not judged', excuse: DROPPED }])),
   standstill: mayStandStill ? unknownStandstill(DROPPED) : undefined,
   isDoubtful: false,
 });
 
-function* findingsIn(kept: KeptGraph, lively: readonly Property[], mayStandStill: boolean): Pausing<Findings> {
+function* findingsIn(kept: KeptGraph, livenessProperties: readonly Property[], mayStandStill: boolean): Pausing<Findings> {
   const { system, graph, bounded } = kept;
   const owedBy = new Map<Property, Owed>();
-  for (const property of lively) {
+  for (const property of livenessProperties) {
     const owed = yield* owedIn(graph, obligationOf(graph.space, system.properties.indexOf(property)));
     if (graph.space.symmetry !== undefined && owed.hasCycles)
-      return { ...droppedFindings(lively, mayStandStill), isDoubtful: true };
+      return { ...droppedFindings(livenessProperties, mayStandStill), isDoubtful: true };
     owedBy.set(property, owed);
   }
   const verdicts = new Map<Property, Judged>();
-  for (const [property, owed] of owedBy) verdicts.set(property, yield* judged(kept, property, owed));
+  for (const [property, owed] of owedBy) verdicts.set(property, yield* verdictOn(kept, property, owed));
   if (!mayStandStill) return { verdicts, standstill: undefined, isDoubtful: false };
   const standstill = bounded === null ? yield* standstillIn(graph) : unknownStandstill(bounded);
   return { verdicts, standstill, isDoubtful: false };
 }
 
-function* judged(kept: KeptGraph, property: Property, { lasso, hasArisen, owers }: Owed): Pausing<Judged> {
+function* verdictOn(kept: KeptGraph, property: Property, { lasso, hasArisen, owers }: Owed): Pausing<Judged> {
   const { system, graph, bounded, remedy } = kept;
   const { space } = graph;
   const place = system.properties.indexOf(property);

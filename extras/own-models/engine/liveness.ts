@@ -1,6 +1,7 @@
 /**
- * Looks in the graph of a search for a way on which something stays owed for ever. Faults are finitely many, so the way
- * ends in a cycle without any, and that cycle must be fair.
+ * Looks in the graph of a search for a counterexample to a liveness property: a path on which an obligation stays due (*owed*) for ever. Only
+ * finitely many faults happen, so the path ends in a cycle without faults, and that cycle must be fair (`fairness.ts`). `liveness-verdicts.ts` is the
+ * main caller.
  */
 import type { Components } from '../../../sims/model-checker/liveness/components.ts';
 import type { Pausing } from '../../../sims/model-checker/pace.ts';
@@ -9,25 +10,25 @@ import type { Reached } from './graph.ts';
 import type { Search } from './search.ts';
 import type { Step } from './steps.ts';
 
-/** Per state. */
+/** Two tests of a state vector. For "a request leads to a response", the obligation `arises` with the request, and `isMet` with the response. */
 export interface Obligation {
   readonly arises: (state: Int32Array) => boolean;
   readonly isMet: (state: Int32Array) => boolean;
 }
 
 export interface Lasso {
-  /** From the first state to the one at which the cycle begins. */
+  /** The numbers of the states from the initial one to the one at which the cycle begins. */
   readonly stem: readonly number[];
-  /** Empty if nothing more happens. */
+  /** The steps that repeat for ever. The list is empty if nothing more happens. */
   readonly cycle: readonly Step[];
 }
 
 export interface Owed {
   readonly hasArisen: boolean;
-  /** The states in which it is owed. */
+  /** The states in which the obligation is due, in breadth-first order from where it arises. */
   readonly owers: Int32Array;
   readonly lasso: Lasso | undefined;
-  /** Under symmetry a cycle may come back with the parties exchanged, so its fairness cannot be judged. */
+  /** True if those states have a fault-free cycle. Under symmetry a cycle may come back with the parties exchanged, so its fairness cannot be decided. */
   readonly hasCycles: boolean;
 }
 
@@ -47,7 +48,7 @@ export function* owedIn(search: Search, obligation: Obligation): Pausing<Owed> {
   return { hasArisen, hasCycles, owers, lasso: { stem, cycle } };
 }
 
-/** It is owed in a state that is reached from one in which it arose, without being met in between. */
+/** Finds the states in which the obligation is due: those reached from a state in which it arose, without meeting it in between. */
 function* whereOwed(graph: FairGraph, { arises, isMet }: Obligation): Pausing<{ hasArisen: boolean; owing: Reached }> {
   const { expanded, visited, space } = graph.search;
   const isOpen = new Uint8Array(visited.size);
@@ -67,7 +68,7 @@ function* whereOwed(graph: FairGraph, { arises, isMet }: Obligation): Pausing<{ 
   return { hasArisen, owing: yield* graph.reached(due.subarray(0, dueCount), staysOpen) };
 }
 
-/** The first of the states that lies on a fair cycle. Only the components of the states before it are examined. */
+/** Returns the first of `states` that lies on a fair cycle. Only the components of the states up to that one are examined. */
 function* nearestFairPart(
   graph: FairGraph,
   states: Int32Array,

@@ -1,4 +1,7 @@
-/** Steps the monitors over the lines of a trace, and hashes those. */
+/**
+ * Feeds the lines of a trace to a model's monitors, for the simulator and the search. The monitors' state (`memory`) is a few integers that the
+ * caller owns, so a search can keep it inside its state vector. This file also hashes each line, for the hash of a run.
+ */
 import { CompiledMonitor } from '../../../properties/compiled/compiled-monitor.ts';
 import type { Effect } from '../../../properties/compiled/effects.ts';
 import { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
@@ -7,23 +10,26 @@ import { Letters } from '../../../sims/run/observations/letters.ts';
 import type { Judging } from './judging.ts';
 import type { Tables } from './tables.ts';
 
-interface Heard {
-  /** -1 if it is the engine's narration, which no monitor reads. */
+interface LineInfo {
+  /**
+   * The line's observation id, which numbers observations without their time and names. It is -1 for the engine's own narration, which no monitor
+   * here reads.
+   */
   readonly letter: number;
-  /** The place of its child, or -1. */
+  /** The index of the child that the line is about, or -1. */
   readonly child: number;
   readonly hash: number;
 }
 
 export class Monitors {
-  /** Numbers in a memory: that of the whole, then one for each child. None without monitors. */
+  /** The number of integers in a memory: one for the global state, then one for each child. It is 0 without monitors. */
   readonly width: number;
   private readonly tables: Tables;
   private readonly judging: Judging;
   private readonly judge: JointMonitor;
-  private readonly letters = new Letters();
-  private readonly narrated = new Letters();
-  private readonly lines: (Heard | undefined)[] = [];
+  private readonly observationIds = new Letters();
+  private readonly narrationIds = new Letters();
+  private readonly lines: (LineInfo | undefined)[] = [];
 
   constructor(tables: Tables, judging: Judging) {
     this.tables = tables;
@@ -32,36 +38,36 @@ export class Monitors {
     this.judge = new JointMonitor(judging.properties.map((each) => new CompiledMonitor(each, judging.judgement)));
   }
 
-  /** Only between runs, since it may make all memories invalid. */
+  /** Frees the monitors' caches if they are large. Call it only between runs, since it may invalidate every memory. */
   trim(): void {
     this.judge.trim();
   }
 
-  heard(line: number): Heard {
+  heard(line: number): LineInfo {
     while (this.lines.length <= line) this.lines.push(undefined);
     this.lines[line] ??= this.read(line);
     return this.lines[line];
   }
 
-  /** Changes the memory that begins at `at`. Undefined if the monitors do not read the line. */
+  /** Steps the memory that begins at `memory[at]` in place. Returns what the line violates or exercises, or undefined if the monitors do not read it. */
   step(memory: Int32Array, at: number, line: number): Effect | undefined {
     if (this.width === 0) return undefined;
     const { letter, child } = this.heard(line);
     if (letter < 0) return undefined;
     const { judge } = this;
     const before = child < 0 ? 0 : (memory[at + 1 + child] as number);
-    judge.step(memory[at] as number, before, letter, this.letters.all[letter] as Letter);
+    judge.step(memory[at] as number, before, letter, this.observationIds.all[letter] as Letter);
     memory[at] = judge.whole;
     if (child >= 0) memory[at + 1 + child] = judge.child;
     return judge.effect;
   }
 
-  private read(line: number): Heard {
+  private read(line: number): LineInfo {
     const { role, party, child = -1, body } = this.tables.said.at(line);
     const about = this.judging.children[child]?.about ?? 'composite';
-    const letters = body.type === 'stepped' ? this.narrated : this.letters;
+    const letters = body.type === 'stepped' ? this.narrationIds : this.observationIds;
     const letter = letters.number({ role, body, about, ...(party === undefined ? {} : { party }) });
     const hash = (letters.hashes[letter] as number) + (child + 1) * 7919;
-    return { letter: letters === this.letters ? letter : -1, child, hash };
+    return { letter: letters === this.observationIds ? letter : -1, child, hash };
   }
 }

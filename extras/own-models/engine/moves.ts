@@ -1,4 +1,8 @@
-/** What may happen to one party: by itself, computed once for a node, and by a message, computed once for a node and that message. */
+/**
+ * Lists what may happen next to one party, for `Space.expand`. A move is a delivery, a timer, an internal event, a crash or a restart. Moves are
+ * cached by the party's node, and those of a message by node and message, so each outcome is computed once. This is the search's inner loop: on a
+ * cache hit, allocate nothing.
+ */
 import type { Happening } from '../../../model/system/model.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import type { CachedCondition, Conditions } from './conditions.ts';
@@ -8,45 +12,45 @@ import { DOWN, type NodeParts, type Nodes, STOPPED, UP } from './nodes.ts';
 import { type Step, Steps } from './steps.ts';
 import { ARM, CALL, CRASH, DISARM, type Op, RESTART, type Row, type Tables } from './tables.ts';
 
-/** A party's reaction in a node: the node after its change of state, and the outputs that are still to be carried out. */
+/** A party's reaction in a node: its node afterwards, and the outputs (`ops`) that are still to be carried out. */
 export interface Outcome {
   readonly row: Row | undefined;
   readonly node: number;
   readonly ops: readonly Op[];
-  /** If it starts a timer beside equal ones: how many of those run. Else 0. */
+  /** If the reaction starts a timer while equal ones run, their number; else 0. The network's capacity bounds that number too. */
   readonly crowd: number;
-  /** If the party can crash inside it: the node without what the step has used up. */
+  /** If the party can crash inside the step: its node before the reaction, without what the step has used up, such as the fired timer. */
   readonly before: NodeParts | undefined;
 }
 
 export interface Move {
   readonly step: Step;
-  /** The message that it delivers, repeats or loses, or -1. */
+  /** The message that the move delivers, repeats or loses, or -1. */
   readonly message: number;
-  /** What it does with that message in the inbox, such as `RECEIVES`. */
+  /** What the move does with that message in the inbox, such as `RECEIVES`. */
   readonly change: number;
-  /** The sender, if a partition can keep the step from happening; else -1. */
+  /** The sender, if a partition can block the move; else -1. */
   readonly from: number;
   readonly when: CachedCondition | undefined;
-  /** The fault whose budget it uses, or -1. */
+  /** The index of the fault whose budget the move uses, or -1. */
   readonly fault: number;
-  /** As in `Narration.step`. */
+  /** The cause for the trace's wording: a timer's number, or a constant such as `BY_MESSAGE`. */
   readonly by: number;
-  /** Computed when the move is first possible; null if the party does not take the event. */
+  /** Is computed when the move is first possible. It is null if the party ignores the event. */
   outcome: Outcome | null | undefined;
   readonly compute: () => Outcome | null;
-  /** Of `tornOf`. */
+  /** Caches `tornOf`. */
   torn: readonly Move[] | undefined;
 }
 
-/** The moves of a party that has this node and inbox: the first `count` of `moves`. */
+/** The moves of a party that has this node and inbox. Only the first `count` of `moves` are valid, since the object is reused. */
 export interface Listing {
   readonly party: number;
   node: number;
   inbox: number;
   count: number;
   readonly moves: Move[];
-  /** Of `alwaysMovesOn`, once that is known. */
+  /** Caches `alwaysMovesOn`. */
   movesOn: boolean | undefined;
 }
 
@@ -54,11 +58,12 @@ export interface Listing {
 interface NodeMoves {
   readonly status: number;
   own: readonly Move[] | undefined;
-  /** By the place of a message among those to this party, for the first `MAX_LISTED` of them. */
+  /** The moves of each message, by its index among the messages to this party. Only the first `MAX_LISTED` messages are kept here. */
   readonly arrivals: (readonly Move[] | undefined)[];
 }
 
-interface Own extends Pick<Happening, 'what'> {
+/** An internal event of a party. `what` is an event, or the string `crash` or `stop`. `event` caches its number. */
+interface OwnEvent extends Pick<Happening, 'what'> {
   readonly index: number;
   readonly fault: number;
   event: number | undefined;
@@ -71,11 +76,11 @@ const LISTING_BITS = 10;
 const [AS_HEAD, AS_ECHO] = [0, 1];
 const NO_MOVES: readonly Move[] = [];
 
-const downed = (parts: NodeParts, isForGood: boolean): NodeParts => ({
+const afterCrash = (parts: NodeParts, isPermanent: boolean): NodeParts => ({
   ...parts,
   timers: [],
   order: [],
-  status: isForGood ? STOPPED : DOWN,
+  status: isPermanent ? STOPPED : DOWN,
 });
 
 const withoutReaction = (node: number): Outcome => ({ row: undefined, node, ops: [], crowd: 0, before: undefined });
@@ -93,7 +98,7 @@ const moveOf = (step: Step, by: number, compute: Move['compute'], more: Partial<
   torn: undefined,
 });
 
-/** Writes the moves behind the first `count` of a list, and returns the new count. */
+/** Writes the moves behind the first `count` entries of a list, and returns the new count. */
 function added(listed: Move[], count: number, moves: readonly Move[]): number {
   for (let index = 0; index < moves.length; index++) listed[count + index] = moves[index] as Move;
   return count + moves.length;
@@ -101,9 +106,9 @@ function added(listed: Move[], count: number, moves: readonly Move[]): number {
 
 export class Moves {
   readonly steps: Steps;
-  /** Whether some reaction so far calls another party, which then takes part in the same step. */
+  /** True once some reaction has called another party, which then takes part in the same step. */
   hasCalls = false;
-  /** How many moves are kept, for the estimate of memory. */
+  /** The number of cached moves, for the estimate of memory. */
   size = 0;
   private readonly tables: Tables;
   private readonly nodes: Nodes;
@@ -111,10 +116,10 @@ export class Moves {
   private readonly conditions: Conditions;
   private readonly isExact: boolean;
   private readonly known: readonly NodeMoves[][];
-  /** By party and by a hash of node and inbox: the last one with that hash. */
+  /** A direct-mapped cache: for each party and hash of node and inbox, the last listing with that hash. */
   private readonly listings: (Listing | undefined)[];
-  /** By party, each with the number of its event. */
-  private readonly happenings: readonly (readonly Own[])[];
+  /** The internal events of each party. */
+  private readonly internalEvents: readonly (readonly OwnEvent[])[];
   private readonly calls = new Memo<Outcome>();
   private readonly ofMessages = new Memo<readonly Move[]>();
 
@@ -125,7 +130,7 @@ export class Moves {
     this.conditions = conditions;
     this.isExact = isExact;
     this.steps = new Steps(tables);
-    this.happenings = tables.parties.map(({ id }) =>
+    this.internalEvents = tables.parties.map(({ id }) =>
       tables.model.happenings.flatMap(({ party, what, fault = -1 }, index) =>
         party === id ? { index, what, fault, event: undefined } : [],
       ),
@@ -134,14 +139,14 @@ export class Moves {
     this.listings = new Array(tables.parties.length << LISTING_BITS).fill(undefined);
   }
 
-  /** Valid until the next call for the same party. */
+  /** The result is valid only until the next call for the same party. */
   list(party: number, node: number, inbox: number): Listing {
     const hash = (Math.imul(node, 0x9e3779b1) ^ Math.imul(inbox, 0x85ebca6b)) >>> (32 - LISTING_BITS);
     const place = (party << LISTING_BITS) + hash;
     this.listings[place] ??= { party, node: -1, inbox: -1, count: 0, moves: [], movesOn: undefined };
     const listing = this.listings[place];
     if (listing.node === node && listing.inbox === inbox) return listing;
-    /** A reaction may be refused half way. */
+    /** `fill` may throw half way, so the listing is marked invalid first. */
     listing.node = -1;
     listing.count = this.fill(listing.moves, party, node, inbox);
     listing.node = node;
@@ -150,13 +155,13 @@ export class Moves {
     return listing;
   }
 
-  /** Whether each move is known to be possible whatever the others do, to have one outcome, and to lead to another node. */
+  /** Says whether each move is known to be possible whatever the other parties do, to have one outcome, and to lead to another node. */
   alwaysMovesOn(listing: Listing): boolean {
     listing.movesOn ??= this.movesOn(listing);
     return listing.movesOn === true;
   }
 
-  /** Undefined if an outcome has not been computed yet. */
+  /** Returns undefined if an outcome has not been computed yet. */
   private movesOn({ moves, count, node }: Listing): boolean | undefined {
     for (let index = 0; index < count; index++) {
       const { outcome, when, fault } = moves[index] as Move;
@@ -188,18 +193,18 @@ export class Moves {
     return known.status === UP ? added(listed, count, known.own ?? this.ownOf(party, node, known)) : count;
   }
 
-  /** The reaction to an event that uses up nothing of the node. */
+  /** Returns the reaction to a call or a start, which uses up no timer or message. */
   call(party: number, node: number, event: number): Outcome {
     return this.calls.of(party, node, event, () => this.outcome(party, this.nodes.at(party, node), event));
   }
 
-  /** The ways in which the party may crash or stop inside a move. */
+  /** Returns the variants of a move in which the party crashes or stops inside the step. */
   tornOf(move: Move, { row, before }: Outcome): readonly Move[] {
     const { step: base, by, message, change } = move;
-    move.torn ??= (this.happenings[base.party] ?? []).flatMap(({ what, fault }) => {
+    move.torn ??= (this.internalEvents[base.party] ?? []).flatMap(({ what, fault }) => {
       if (typeof what !== 'string') return [];
       return (row?.torn ?? []).map((torn, index): Move => {
-        const left = { ...downed(before as NodeParts, what === 'stop'), state: torn.next };
+        const left = { ...afterCrash(before as NodeParts, what === 'stop'), state: torn.next };
         const outcome = { ...withoutReaction(this.nodes.number(base.party, left)), row: torn, ops: torn.ops };
         return moveOf(this.steps.torn(base, what, index), by, () => outcome, { message, change, fault, outcome });
       });
@@ -221,17 +226,17 @@ export class Moves {
     known.own =
       parts.status === DOWN
         ? [moveOf(this.steps.of('restart', party, party), BY_ITSELF, restart)]
-        : [...this.ofHappenings(party, parts), ...this.ofTimers(party, parts)];
+        : [...this.ofInternalEvents(party, parts), ...this.ofTimers(party, parts)];
     this.size += known.own.length;
     return known.own;
   }
 
-  private ofHappenings(party: number, parts: NodeParts): readonly Move[] {
-    return (this.happenings[party] ?? []).flatMap((own) => {
+  private ofInternalEvents(party: number, parts: NodeParts): readonly Move[] {
+    return (this.internalEvents[party] ?? []).flatMap((own) => {
       const { index, fault, what } = own;
       const when = this.conditions.when[index];
-      const compute = (): Outcome | null => this.happened(party, parts, own);
-      /** Most events are ignored in most states, and need not be asked for again. */
+      const compute = (): Outcome | null => this.outcomeOfInternalEvent(party, parts, own);
+      /** Most events are ignored in most states. Computing the outcome now keeps such events out of the cached list. */
       const outcome = when === undefined && typeof what !== 'string' ? compute() : undefined;
       if (outcome === null) return [];
       const by = what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT;
@@ -239,8 +244,8 @@ export class Moves {
     });
   }
 
-  private happened(party: number, parts: NodeParts, own: Own): Outcome | null {
-    if (typeof own.what === 'string') return this.outcome(party, downed(parts, own.what === 'stop'), CRASH);
+  private outcomeOfInternalEvent(party: number, parts: NodeParts, own: OwnEvent): Outcome | null {
+    if (typeof own.what === 'string') return this.outcome(party, afterCrash(parts, own.what === 'stop'), CRASH);
     own.event ??= this.tables.event(own.what);
     const { event } = own;
     return this.tables.row(party, parts.state, event).isIgnored ? null : this.outcome(party, parts, event);
@@ -267,7 +272,10 @@ export class Moves {
     return arrivals[place];
   }
 
-  /** Unless the search is exact, a message that may be repeated stays for ever, and one that is lost just never arrives. */
+  /**
+   * Returns the moves of a message that is next on its link. Unless the search is exact, a message that may be repeated stays for ever, and a lost
+   * one just never arrives.
+   */
   private ofHead(party: number, node: number, message: number): readonly Move[] {
     const { isExact, tables } = this;
     const { order, loses, repeats, redelivers = false } = tables.model.network;
@@ -288,7 +296,7 @@ export class Moves {
     const ofEcho = (message: number): readonly Move[] => {
       const { canArrive, isTaken } = this.receptionOf(party, node, message);
       if (canArrive) return isTaken ? [this.ofMessage('repeat', node, message, KEEPS)] : NO_MOVES;
-      /** On a FIFO link, a copy that has to wait holds up the messages behind it. */
+      /** On a FIFO link, a duplicate that has to wait holds up the messages behind it. */
       const waits = tables.model.network.order === 'fifo' && this.nodes.at(party, node).status === UP;
       return waits ? [this.ofMessage('repeat', node, message, QUEUES_COPY)] : NO_MOVES;
     };
@@ -321,7 +329,10 @@ export class Moves {
     });
   }
 
-  /** Timers are set at once, up to the first call, which may come back to this party. */
+  /**
+   * Computes a reaction. Timers are started and cancelled at once only up to the first call, since a call may come back to this party and must see
+   * them in order.
+   */
   private outcome(party: number, parts: NodeParts, event: number): Outcome {
     const row = this.tables.row(party, parts.state, event);
     let node = this.nodes.number(party, {

@@ -1,4 +1,8 @@
-/** The lines of a trace: what parties say themselves, and what the engine says of the others. A line is a place in `Tables.said`. */
+/**
+ * Puts the steps of a run into words, such as "receives VOTE from worker 1: now waiting, votes = 2". The part before the colon is the line's *lead*.
+ * A party with `speaks` writes its own observations instead. Each line is interned in `Tables`, and most methods return its number. Failure files
+ * keep this wording, and a replay compares it.
+ */
 import type { Observation, ObservationOf } from '../../../model/observation.ts';
 import { dataText, eventText } from '../../../model/system/data.ts';
 import type { Said, StateView } from '../../../model/system/model.ts';
@@ -11,10 +15,10 @@ import { CALL, CRASH, RESTART, type Row, SEND, START, type Tables } from './tabl
 
 type Stepped = ObservationOf<'stepped'>;
 
-/** Why a party takes an event: the number of a timer, or one of these. */
+/** Why a party takes an event: a message, an internal event, a fault, or a permanent crash. A value of 0 or more is the number of a timer. */
 export const [BY_MESSAGE, BY_ITSELF, BY_FAULT, FOR_GOOD] = [-1, -2, -3, -4];
 
-/** No line: the party speaks for itself. */
+/** Stands for no line, because the party writes its own observations. */
 export const SILENCE = -1;
 const MAX_TEXT = 2_000;
 const AFTER_LEAD = ': ';
@@ -22,8 +26,9 @@ const AFTER_LEAD = ': ';
 export class Narration {
   private readonly tables: Tables;
   private readonly children: Judging['children'];
+  /** Caches lines. The last part of the key tells the kinds apart: 0 a step, 1 a network fault, 2 a partition, 3 a step with an observer's change. */
   private readonly lines = new Memo<number>();
-  /** For the line of a step that has consequences, the length of what sets it off. */
+  /** For each line that has more than a lead, the length of its lead. */
   private readonly leadLengths = new Map<number, number>();
 
   constructor(tables: Tables, children: Judging['children']) {
@@ -31,8 +36,8 @@ export class Narration {
     this.children = children;
   }
 
-  /** `standings`: with the observers as they are before the step. */
-  step(row: Row, by: number, standings: Standings): number {
+  /** Returns the line of a party's step. `partyStates` must have the observers as they are before the step. */
+  step(row: Row, by: number, partyStates: Standings): number {
     if (this.tables.parties[row.party]?.speaks === true) return SILENCE;
     const line = this.lines.of(row.number, by, 0, () => this.stepLine(row, by));
     const { tables } = this;
@@ -40,12 +45,12 @@ export class Narration {
     return row.ops
       .filter((op) => tables.tellsObserver(op))
       .map(({ what }) => tables.messages.at(what))
-      .map(({ to, event }) => tables.row(to, (standings[to] as number) >> 1, event))
+      .map(({ to, event }) => tables.row(to, (partyStates[to] as number) >> 1, event))
       .filter(({ isIgnored }) => !isIgnored)
       .reduce((soFar, observed) => this.withObserver(soFar, row.party, observed), line);
   }
 
-  /** The line of a party's step, and beside it what that changes in an observer. */
+  /** Returns the line of a party's step, with what the step changes in an observer appended in brackets. */
   private withObserver(line: number, party: number, observed: Row): number {
     return this.lines.of(line, observed.number, 3, () => {
       const { isDetail: _, text, ...body } = this.tables.said.at(line).body as Stepped;
@@ -80,7 +85,7 @@ export class Narration {
     });
   }
 
-  /** `apart`: one bit for each party that is cut off from the first; 0 when the partition heals. */
+  /** `apart` has one bit for each party that is cut off from the first. It is 0 when the partition heals. */
   partition(apart: number): number {
     return this.lines.of(apart, 0, 2, () => {
       if (apart === 0) return this.line(-1, { step: 'restart', text: 'The partition heals' });
@@ -91,11 +96,11 @@ export class Narration {
     });
   }
 
-  /** `lead`: how it comes to be violated, if that is not just by this state. */
-  violation({ id, holds }: CachedClaim, standings: Standings, lead = `${id} is violated`): number {
+  /** Returns a line that reports a violation, with the states of the parties that the claim reads. A fresh copy of the condition finds out which those are. */
+  violation({ id, holds }: CachedClaim, partyStates: Standings, lead = `${id} is violated`): number {
     const fresh = holds.fresh();
-    fresh.compute(standings);
-    return this.violationOf(id, `${lead}: ${fresh.stateText(standings)}`);
+    fresh.compute(partyStates);
+    return this.violationOf(id, `${lead}: ${fresh.stateText(partyStates)}`);
   }
 
   violationOf(property: string, text: string): number {
@@ -106,7 +111,7 @@ export class Narration {
     return this.line(-1, { step: 'fault', text });
   }
 
-  /** The recorded lines before `end`. */
+  /** Returns the recorded lines before `end` as observations. */
   trace({ letters, times, causes }: Recorder, end = letters.length): readonly Observation[] {
     return letters
       .slice(0, end)
@@ -129,7 +134,7 @@ export class Narration {
     } as Observation;
   }
 
-  /** The words of a line: what sets its step off, and then what follows, if anything does. */
+  /** Splits the words of a line into its lead and its consequences, if it has any. */
   phrasesOf(line: number): readonly string[] {
     const observation = this.observation(line, 0, 0, -1);
     const length = this.leadLengths.get(line);
@@ -158,6 +163,7 @@ export class Narration {
     return line;
   }
 
+  /** Returns the kind of a step and its lead. */
   private leadOf({ party, event: number, isIgnored }: Row, by: number): readonly [Stepped['step'], string] {
     if (number === START) return ['start', 'starts'];
     if (number === CRASH) return ['crash', by === FOR_GOOD ? 'CRASHES for good' : 'CRASHES'];
@@ -187,7 +193,7 @@ export class Narration {
     return [...receivers].map(([event, ids]) => `sends ${eventText(tables.events.at(event))} to ${ids.join(', ')}`);
   }
 
-  /** `party`: -1 for a line about the whole run. */
+  /** Interns a line. `party` is -1 for a line about the whole run. */
   private line(party: number, { text, ...rest }: Pick<Stepped, 'step' | 'text'> & Partial<Stepped>): number {
     const cut = text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT - 1)}…` : text;
     const body = { type: 'stepped', ...rest, text: cut } as Said['body'];
@@ -199,7 +205,7 @@ export class Narration {
 
 type Shown = Pick<StateView, 'name' | 'context'>;
 
-/** `now waiting, votes = 2` */
+/** Describes a change of state, as in `now waiting, votes = 2`. */
 export function changesText(before: Shown, after: Shown): string {
   const changes = Object.keys(after.context)
     .sort()
@@ -210,7 +216,7 @@ export function changesText(before: Shown, after: Shown): string {
   return [...(after.name === before.name ? [] : [`now ${after.name}`]), ...changes].join(', ');
 }
 
-/** `a, b | c` */
+/** Describes the two sides of a partition, as in `a, b | c`. */
 export function sidesText({ actors }: Tables, apart: number): string {
   const side = (bit: number): string =>
     actors
@@ -219,7 +225,7 @@ export function sidesText({ actors }: Tables, apart: number): string {
   return `${side(0)} | ${side(1)}`;
 }
 
-/** A line of a system with `time`, which says when it happened. */
+/** Appends the time to a line of a system with the option `time`. */
 export const stamped = (line: Observation, ms: number): Observation =>
   line.type === 'stepped'
     ? { ...line, at: Math.round(ms), text: `${line.text.slice(0, MAX_TEXT - 32)} [${ms} ms]` }

@@ -1,27 +1,29 @@
 /**
- * A party without its inbox, as one number: its state, whether it is up, its side of a partition, and its timers. A global
- * state begins with a vector of these.
+ * Interns a party's *node* as one number: its machine's state, whether it is up, its side of a partition, and its running timers. A global state of
+ * the search begins with one node for each party. Node 0 is a party before its start.
  */
 import { ABSENT, IntLists, IntMap } from '../../../properties/int-tables.ts';
 import { ARM, type Op, type Pair, type Tables } from './tables.ts';
 
+/** A party that is DOWN may restart. A party that is STOPPED never does. */
 export const [UP, DOWN, STOPPED] = [0, 1, 2];
 
 export interface NodeParts {
   readonly state: number;
   readonly status: number;
+  /** The party's side of the current partition, 0 or 1. It is 0 without a partition. */
   readonly side: number;
   readonly timers: readonly number[];
-  /** Of running timers: the second does not fire before the first. */
+  /** Pairs of running timers, of which the second does not fire before the first. */
   readonly order: readonly Pair[];
 }
 
 export class Nodes {
-  /** By party and number. */
+  /** All nodes so far, by party and number. */
   readonly all: readonly NodeParts[][];
-  /** By party and number: twice the state, plus 1 unless the party is up. */
+  /** For each party and node, what conditions read: twice the machine's state, plus 1 unless the party is up. */
   readonly standings: readonly number[][];
-  /** Of all parties together. */
+  /** The number of nodes of all parties together. */
   size = 0;
   private readonly tables: Tables;
   private readonly lists: readonly IntLists[];
@@ -44,7 +46,7 @@ export class Nodes {
     return this.number(party, { ...this.at(party, node), ...change });
   }
 
-  /** After ARM or DISARM. */
+  /** Returns the node after a timer is started (ARM) or cancelled (DISARM). Other timers of the same name (`slot`) stop, unless a start `stacks` on them. */
   withTimer(node: number, { kind, what }: Op): number {
     const known = this.timed.get(node, what, kind);
     if (known !== ABSENT) return known;
@@ -61,6 +63,7 @@ export class Nodes {
     return this.timed.set(node, what, kind, this.changed(party, node, change));
   }
 
+  /** Returns the number of the node with these parts, and adds the node if it is new. */
   number(party: number, parts: NodeParts): number {
     const timers = sorted(parts.timers, ascending);
     const order = sorted(parts.order, (a, b) => a[0] - b[0] || a[1] - b[1]);

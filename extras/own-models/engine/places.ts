@@ -1,4 +1,8 @@
-/** A model for a user who walks through it by hand: what may happen next, and the way to a violation. */
+/**
+ * Serves `finality explore`, in which a user steps through a model by hand. For a position, it tells what has happened, what may happen next, and the
+ * shortest path to a violation. A position is the list `taken`: for each step so far, its index among the steps that `possibleAt` offered. A variable
+ * `place` is the index of a property.
+ */
 
 import type { Observation } from '../../../model/observation.ts';
 import { eventText } from '../../../model/system/data.ts';
@@ -24,9 +28,10 @@ import type { Step } from './steps.ts';
 import type { OpenSystem } from './system.ts';
 import { type Possible, possibleAt, Walk } from './walk.ts';
 
-/** States that are searched to know whether something stays owed for ever from a place. */
-const MAX_CALM_STATES = 2_000;
+/** The most states that are searched, without faults, to learn whether a liveness property stays due for ever from a position. */
+const MAX_FAULT_FREE_STATES = 2_000;
 
+/** The result of looking ahead: the steps to a violation, no violation in a complete search, or none up to a depth. */
 export type Ahead =
   | { readonly kind: 'found'; readonly steps: readonly number[]; readonly violates: readonly string[] }
   | { readonly kind: 'none'; readonly states: number }
@@ -34,12 +39,12 @@ export type Ahead =
 
 interface Preview {
   readonly lines: readonly Observation[];
-  /** For each line, its words. */
+  /** For each line, its lead and its consequences in words. */
   readonly phrases: readonly (readonly string[])[];
+  /** The indexes of the monitors' properties that the step violates. */
   readonly broken: readonly number[];
 }
 
-/** `taken`, everywhere: the number of each step among those that were possible. */
 export class OpenPlaces {
   readonly system: OpenSystem;
   readonly space: Space;
@@ -49,12 +54,12 @@ export class OpenPlaces {
     this.space = new Space(system.compiled, optionsOf(setting));
   }
 
-  /** Undefined if one of the steps is not possible. */
+  /** Describes a position. Returns undefined if one of the steps is not possible. */
   at(taken: readonly number[]): ExploredPlace | undefined {
-    const walk = this.along(taken);
+    const walk = this.walkAlong(taken);
     if (walk === undefined) return undefined;
     const { state } = walk;
-    const violated = this.judged(walk);
+    const violated = this.violationsOf(walk);
     return {
       subject: this.system.nameOf(),
       draft: this.system.name,
@@ -71,19 +76,19 @@ export class OpenPlaces {
     };
   }
 
-  /** Saves the steps up to the last violation. Undefined unless the steps violate something. */
+  /** Returns a failure file with the steps up to the last violation, or undefined if the steps violate nothing. */
   saved(taken: readonly number[]): SavedPath | undefined {
-    const walk = this.along(taken);
-    const property = walk && this.judged(walk).at(-1);
+    const walk = this.walkAlong(taken);
+    const property = walk && this.violationsOf(walk).at(-1);
     return walk && property && counterexampleOf(this.system, walk, property).saved;
   }
 
-  /** The shortest way to a violation of safety; if there is none, a way on which something stays owed. */
+  /** Finds the shortest path to a violation of safety, or else a path on which a liveness property stays due for ever. */
   ahead(taken: readonly number[], mostStates: number): Ahead {
     const { system, space } = this;
-    const walk = this.along(taken) as Walk;
+    const walk = this.walkAlong(taken) as Walk;
     const places = [...system.properties.keys()].filter((place) => isBreach(system, space, place));
-    const search = this.searched({ from: walk.state, mostStates, ample: { states: 0, among: propertySet(places) } });
+    const search = this.runSearch({ from: walk.state, mostStates, ample: { states: 0, among: propertySet(places) } });
     const found = (place: number): Ahead => ({
       kind: 'found',
       steps: this.numbersOf(walk).slice(taken.length),
@@ -111,7 +116,7 @@ export class OpenPlaces {
     });
   }
 
-  /** The lines that a step would add to the trace, and the places of the monitors that they would violate. */
+  /** Returns the lines that a step would add to the trace, and the monitors' properties that the step would violate. */
   preview(state: Int32Array, step: Step): Preview {
     const { space } = this;
     const lines: Observation[] = [];
@@ -134,7 +139,7 @@ export class OpenPlaces {
     return { lines, phrases, broken };
   }
 
-  private along(taken: readonly number[]): Walk | undefined {
+  private walkAlong(taken: readonly number[]): Walk | undefined {
     const walk = new Walk(this.space);
     for (const number of taken) {
       const possible = possibleAt(this.space, walk.state)[number];
@@ -144,14 +149,17 @@ export class OpenPlaces {
     return walk;
   }
 
-  /** What a walk violates. If it can stay where it is, or come back there, and owe something for ever, it ends so. */
-  private judged(walk: Walk): readonly Property[] {
+  /**
+   * Returns what a walk violates. If the walk can stay at its state or return to it for ever while a liveness property is due, that cycle is appended
+   * to the walk.
+   */
+  private violationsOf(walk: Walk): readonly Property[] {
     const violated = () => violatedBy(this.system, walk);
     if (violated().length > 0) return violated();
-    const calm = this.searched({ calmFrom: walk.state, mostStates: MAX_CALM_STATES });
+    const faultFree = this.runSearch({ calmFrom: walk.state, mostStates: MAX_FAULT_FREE_STATES });
     for (const place of this.system.properties.keys()) {
-      const lasso = this.lassoOf(walk, calm, place);
-      if (lasso?.stem.length === 1 && walkAlongLasso(walk, calm, lasso, place)) break;
+      const lasso = this.lassoOf(walk, faultFree, place);
+      if (lasso?.stem.length === 1 && walkAlongLasso(walk, faultFree, lasso, place)) break;
     }
     return violated();
   }
@@ -161,7 +169,7 @@ export class OpenPlaces {
     return property.kind === 'liveness' && this.system.counts(property) ? lassoAfter(walk, search, place) : undefined;
   }
 
-  private searched(options: Omit<SearchOptions, 'mostBytes'>): Search {
+  private runSearch(options: Omit<SearchOptions, 'mostBytes'>): Search {
     return finished(
       new Search(this.space, { ...options, mostBytes: Number.POSITIVE_INFINITY, keepsEdges: true }).run(),
     );
@@ -170,15 +178,15 @@ export class OpenPlaces {
   private nextStep(state: Int32Array, { step, next }: Possible, violated: readonly Property[]): NextStep {
     const { space, system } = this;
     const { lines, phrases, broken } = this.preview(state, step);
-    const standings = space.standingsOf(next);
+    const partyStates = space.standingsOf(next);
     const untrue = space.conditions.claims.filter(({ kind, holds }, index) =>
-      kind === 'always' ? !holds.holds(standings) : step.kind === 'late' && step.what === index,
+      kind === 'always' ? !holds.holds(partyStates) : step.kind === 'late' && step.what === index,
     );
     const violates = [...broken, ...untrue.map(({ place }) => place)].map(
       (place) => system.properties[place] as Property,
     );
     const party = step.party < 0 ? undefined : space.compiled.tables.idOf(step.party);
-    /** The lines about the network's fault say no more than the step's name. */
+    /** The line about the network's fault says no more than the step's name, so it is left out. */
     const firstShown = step.kind === 'lose' ? lines.length : Number(step.kind === 'repeat');
     const does = lines.slice(firstShown).map(eventWords).join('; ') || step.name;
     const [lead = step.name, ...follows] = phrases.slice(firstShown).flat();

@@ -1,6 +1,7 @@
 /**
- * What conditions are asked about, as numbers: the standings of the parties, and the party that a condition is told. The image of a
- * question under a swap is computed once, for all conditions that read the same parties.
+ * Interns the inputs of a condition, for the test of symmetry in `renamed-answers.ts`. A *question* is the states of all parties, with the party that
+ * the condition gets as `self`. Its *image* under a swap is the same question with two symmetric parties exchanged. Each image is computed once, and
+ * shared by all conditions that read the same parties.
  */
 import { ABSENT, IntLists } from '../../../properties/int-tables.ts';
 import { grown } from '../../../sims/model-checker/state/int-arrays.ts';
@@ -8,13 +9,13 @@ import type { Standings } from './conditions.ts';
 import type { Swap } from './renaming.ts';
 
 const NO_PARTY = -1;
-/** A row has the party that is told, then the standings, then the image under each swap. */
-const STANDINGS = 1;
+/** A row of `rows` has the party `self`, then from this offset the state of each party, and then the image under each swap, or `ABSENT`. */
+const FIRST_STATE = 1;
 
 export class Questions {
   size = 0;
   private readonly swaps: readonly Swap[];
-  /** Questions that differ only in other parties count as one. */
+  /** The parties that the conditions read. Questions that differ only in other parties count as one. */
   private readonly read: readonly number[];
   private readonly numbers = new IntLists();
   private readonly scratch: Standings;
@@ -25,24 +26,25 @@ export class Questions {
     this.swaps = swaps;
     this.read = read;
     this.scratch = new Int32Array(parties);
-    this.width = STANDINGS + parties + swaps.length;
+    this.width = FIRST_STATE + parties + swaps.length;
   }
 
   get bytes(): number {
     return this.rows.byteLength;
   }
 
-  number(standings: Standings, party = NO_PARTY): number {
+  /** Returns the number of a question, and adds a row if the question is new. */
+  number(partyStates: Standings, party = NO_PARTY): number {
     const { numbers, read, width } = this;
     numbers.add(party);
-    for (let index = 0; index < read.length; index++) numbers.add(standings[read[index] as number] as number);
+    for (let index = 0; index < read.length; index++) numbers.add(partyStates[read[index] as number] as number);
     const question = numbers.number();
     if (question < this.size) return question;
     const at = this.size++ * width;
     if (at + width > this.rows.length) this.rows = grown(this.rows, at + width).fill(ABSENT, at);
     const { rows } = this;
     rows[at] = party;
-    for (let each = 0; each < standings.length; each++) rows[at + STANDINGS + each] = standings[each] as number;
+    for (let each = 0; each < partyStates.length; each++) rows[at + FIRST_STATE + each] = partyStates[each] as number;
     return question;
   }
 
@@ -51,26 +53,26 @@ export class Questions {
     return party === NO_PARTY ? undefined : party;
   }
 
-  /** Valid until the next call of this or of `image`. */
+  /** The result is a shared buffer, which the next call of this method or of `image` overwrites. */
   standingsOf(question: number): Standings {
     const { scratch, rows } = this;
-    const at = question * this.width + STANDINGS;
+    const at = question * this.width + FIRST_STATE;
     for (let each = 0; each < scratch.length; each++) scratch[each] = rows[at + each] as number;
     return scratch;
   }
 
-  /** `swap`: its place in the list of swaps. */
+  /** `swap` is an index in the list of swaps. */
   image(question: number, swap: number): number {
-    const column = STANDINGS + this.scratch.length + swap;
+    const column = FIRST_STATE + this.scratch.length + swap;
     const known = this.rows[question * this.width + column] as number;
     if (known !== ABSENT) return known;
     const renaming = this.swaps[swap] as Swap;
     const party = this.partyOf(question);
-    const standings = this.standingsOf(question);
-    renaming.renameStandings(standings);
-    const image = this.number(standings, party === undefined ? NO_PARTY : renaming.party(party));
+    const partyStates = this.standingsOf(question);
+    renaming.renameStandings(partyStates);
+    const image = this.number(partyStates, party === undefined ? NO_PARTY : renaming.party(party));
     this.rows[question * this.width + column] = image;
-    /** The same swap leads back. */
+    /** A swap is its own inverse. */
     this.rows[image * this.width + column] = question;
     return image;
   }

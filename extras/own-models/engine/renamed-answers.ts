@@ -1,20 +1,21 @@
 /**
- * Tests that a condition has the same answer when symmetric parties change places. The answer to each question is computed once,
- * however many others it is a renaming of.
+ * Tests that a condition gives the same answer when symmetric parties change places, which symmetry reduction needs. For example, "worker 1 is done"
+ * fails this test. `symmetry-checks.ts` keeps one instance for each condition. A *question* is one input of the condition, and a *renaming* is what a
+ * series of swaps makes of it. Each question is answered only once.
  */
 import type { CachedCondition, Standings } from './conditions.ts';
 import type { Questions } from './questions.ts';
 
-/** A condition is tried on all renamings of a state if they are at most so many, and else with each party in each place. */
+/** A condition is tried on all renamings of a state if there are at most this many (5!), and else with each party in each position. */
 const MAX_RENAMINGS = 120;
 
 export class RenamedAnswers {
   readonly questions: Questions;
-  /** The parties that the condition had read when this was made. */
+  /** The parties that the condition had read when this instance was made. If it reads more, the caller needs a new instance. */
   readonly read: readonly number[];
   private readonly condition: CachedCondition;
   private readonly swapCount: number;
-  /** By question: its answer, and the last test that has come upon it. */
+  /** For each question, its answer, and the number of the last test that has visited it. */
   private readonly answers: (boolean | undefined)[] = [];
   private readonly lastTests: number[] = [];
   /** The questions of which all renamings have been tried. */
@@ -28,10 +29,10 @@ export class RenamedAnswers {
     this.swapCount = swapCount;
   }
 
-  /** The place of a swap that changes the answer, for these standings or for a renaming of them. */
-  swapThatChanges(standings: Standings, answer: boolean): number | undefined {
+  /** Returns the index of a swap that changes the answer, for these party states or for a renaming of them. Returns undefined if there is none. */
+  swapThatChanges(partyStates: Standings, answer: boolean): number | undefined {
     const { answers, lastTests } = this;
-    const asked = this.withRoom(this.questions.number(standings, this.condition.party));
+    const asked = this.withRoom(this.questions.number(partyStates, this.condition.party));
     if (this.complete.has(asked) && answers[asked] === answer) return undefined;
     const test = ++this.tests;
     answers[asked] = answer;
@@ -49,7 +50,7 @@ export class RenamedAnswers {
     return undefined;
   }
 
-  /** One round of all swaps moves each party on by one place. */
+  /** Tries only rotations: one round of all swaps moves each party on by one position. */
   private swapThatChangesInRotation(asked: number, answer: boolean): number | undefined {
     let question = asked;
     for (let round = 0; round < this.swapCount; round++)

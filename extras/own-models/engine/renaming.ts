@@ -1,4 +1,8 @@
-/** Exchanges of two neighbouring symmetric parties, and what each makes of states, events, messages, timers, nodes and inboxes. */
+/**
+ * Implements the swaps of symmetry reduction. A `Swap` exchanges two neighbouring members of a symmetric list, such as "worker 1" and "worker 2". A
+ * *member* is a group of parties that move together. The *image* of a state, event, message, timer, node or inbox is the same thing with those ids
+ * exchanged. `symmetry.ts` applies swaps to every successor, so `rename` is hot code.
+ */
 import { renamed } from '../../../model/system/data.ts';
 import type { Member } from '../../../model/system/model.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
@@ -9,7 +13,7 @@ import { ARM, DISARM, type Op, RESTART, SAY, type Tables } from './tables.ts';
 
 export type Names = ReadonlyMap<string, string>;
 
-/** The state of a party with the ids in it replaced. */
+/** Returns the state of a party with the ids in it replaced. */
 export function renamedState(tables: Tables, party: number, state: number, names: Names): unknown {
   const value = tables.states[party]?.at(state);
   return tables.parties[party]?.behaviour.renamed?.(value, names) ?? value;
@@ -17,7 +21,7 @@ export function renamedState(tables: Tables, party: number, state: number, names
 
 const [EVENT, MESSAGE, TIMER] = [0, 1, 2];
 
-/** Images by party and number. Sorting a state asks for those of all parties, so they lie in lists and not in a hash table. */
+/** Caches images by party and number. Sorting a state asks for the images of all parties, so they lie in arrays and not in a hash table. */
 class Images {
   private readonly lists: Int32Array[];
 
@@ -41,7 +45,7 @@ class Images {
   }
 }
 
-/** A party that a swap leaves as it is, and how many of its nodes and inboxes are known to be their own images. */
+/** A party that a swap leaves unchanged so far, and how many of its nodes and inboxes are known to be their own images. */
 interface Bystander {
   readonly party: number;
   nodes: number;
@@ -54,11 +58,11 @@ export function exchange(states: Int32Array, first: number, second: number): voi
   states[second] = value;
 }
 
-/** Its methods give the image of a number. Each image is computed once. */
+/** The methods `party`, `state`, `event` and `op` return the image of their argument. Each image is computed once. */
 export class Swap {
   readonly members: readonly [Member, Member];
   readonly names: Names;
-  /** By party: its image. */
+  /** The image of each party. */
   readonly parties: readonly number[];
   /** The parties of the first member. */
   private readonly exchanged: readonly number[];
@@ -72,7 +76,7 @@ export class Swap {
   /** The parties of the two members, and those that name one of them in some node or inbox. The rest are bystanders. */
   private affected: readonly number[];
   private readonly bystanders: Set<Bystander>;
-  /** How many nodes and inboxes there were when the two were last told apart. */
+  /** The total of nodes and inboxes when `findAffected` last ran. */
   private seenParts = 0;
 
   constructor(tables: Tables, nodes: Nodes, inboxes: Inboxes, members: readonly [Member, Member]) {
@@ -106,7 +110,7 @@ export class Swap {
 
   private renameState(party: number, state: number): number {
     const image = this.tables.state(this.party(party), renamedState(this.tables, party, state, this.names));
-    /** The same swap leads back. */
+    /** A swap is its own inverse. */
     this.ofStates.set(this.party(party), image, state);
     return this.ofStates.set(party, state, image);
   }
@@ -122,16 +126,16 @@ export class Swap {
     return { kind, what: kind === ARM || kind === DISARM ? this.timer(what) : this.message(what) };
   }
 
-  /** Replaces the standings of all parties by their images. */
-  renameStandings(standings: Int32Array): void {
-    for (let party = 0; party < standings.length; party++) {
-      const standing = standings[party] as number;
-      standings[party] = this.state(party, standing >> 1) * 2 + (standing & 1);
+  /** Replaces the states of all parties by their images, in place. An entry is twice the state, plus 1 if the party is down. */
+  renameStandings(partyStates: Int32Array): void {
+    for (let party = 0; party < partyStates.length; party++) {
+      const partyState = partyStates[party] as number;
+      partyStates[party] = this.state(party, partyState >> 1) * 2 + (partyState & 1);
     }
-    this.exchangeParties(standings, 0);
+    this.exchangeParties(partyStates, 0);
   }
 
-  /** Replaces the nodes and inboxes of a global state by their images. */
+  /** Replaces the nodes and inboxes of the global state at `states[at]` by their images, in place. */
   rename(states: Int32Array, at: number): void {
     if (this.seenParts !== this.nodes.size + this.inboxes.size) this.findAffected();
     const { affected } = this;
@@ -153,7 +157,7 @@ export class Swap {
     }
   }
 
-  /** Looks at the nodes and inboxes that are new. */
+  /** Moves a bystander to `affected` if the swap changes one of its new nodes or inboxes. */
   private findAffected(): void {
     for (const bystander of this.bystanders) {
       if (!this.changesSomePartOf(bystander)) continue;
@@ -216,7 +220,7 @@ export class Swap {
     const { party, event, name, ...rest } = this.tables.timers.at(timer);
     const image = this.tables.timer({
       ...rest,
-      /** A timer without an id is called by its event, and an id may be made of that of a party. */
+      /** A timer's name may contain a party's id, such as "worker 1": a timer without an id is named after its event, and an id may be built from a party's. */
       name: name.replace(/[\w-]+ \d+/g, (id) => this.names.get(id) ?? id),
       party: this.party(party),
       event: this.event(event),

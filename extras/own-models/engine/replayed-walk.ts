@@ -1,6 +1,7 @@
 /**
- * Takes the steps of a saved schedule again, perhaps in a changed system. A step that has become impossible is left out.
- * Then every way on without further faults is searched, so that a violation which only comes later is not missed.
+ * Replays a failure that a search has saved, for `finality replay`. The system may have changed since, so steps are found by name, and a step that
+ * has become impossible is left out. Then every continuation without further faults is searched, so that a violation which only comes later is not
+ * taken for a fix.
  */
 
 import type { Observation } from '../../../model/observation.ts';
@@ -22,7 +23,7 @@ const MAX_STATES_AFTERWARDS = 300_000;
 
 export interface WalkedAgain {
   readonly walk: Walk;
-  /** The number, from 1, of the first step that was impossible or showed something else. */
+  /** The number, counted from 1, of the first step that was impossible or had another effect than the saved one. */
   readonly parted: number | undefined;
 }
 
@@ -39,6 +40,7 @@ export function walkAgain(space: Space, schedule: readonly SavedStep[]): WalkedA
   return { walk, parted };
 }
 
+/** If the order of Sets or keys turns out to matter, the replay is repeated on a model that keeps that order. `inOrderAfter` throws any other error on. */
 export function replayedOpenWalk(system: OpenSystem, saved: SavedPath): ReturnType<typeof replayed> {
   try {
     return replayed(system, saved);
@@ -60,16 +62,16 @@ function replayed(
     [...violatedBy(system, walk), ...(isDeadlocked() ? [NO_DEADLOCK] : [])].toSorted(
       (a, b) => Number(b === recorded) - Number(a === recorded),
     );
-  const isKnown = violated().includes(recorded) || goOn(system, walk, recorded);
+  const isKnown = violated().includes(recorded) || continueToViolation(system, walk, recorded);
   const [property, ...others] = violated();
   const summary = property && counterexampleOf(system, walk, property).summary;
   const { id, rule, clauses } = property ?? recorded;
-  const isOpen = property === undefined && !isKnown;
+  const isUndecided = property === undefined && !isKnown;
   const got = `more than ${MAX_STATES_AFTERWARDS} states after the schedule, which only verify can judge`;
   return {
     trace: walk.trace,
     result: {
-      verdict: isOpen ? 'DIVERGED' : property === undefined ? 'FIXED' : 'STILL FAILS',
+      verdict: isUndecided ? 'DIVERGED' : property === undefined ? 'FIXED' : 'STILL FAILS',
       id: saved.id,
       property: id,
       rule,
@@ -80,7 +82,7 @@ function replayed(
       steps: summary?.steps ?? null,
       seen: summary?.seen ?? [],
       schedule: summary?.schedule ?? [],
-      diverged: isOpen ? { step: saved.schedule.length, expected: 'an end', got } : null,
+      diverged: isUndecided ? { step: saved.schedule.length, expected: 'an end', got } : null,
       alsoViolated: others.map((each) => each.id),
       full: walk.steps.map(({ step, from }, index) => ({
         at: index + 1,
@@ -92,8 +94,8 @@ function replayed(
   };
 }
 
-/** Walks on to a violation, if there is one. False if it stays unknown whether a liveness property is kept, or whether there is a deadlock. */
-function goOn(system: OpenSystem, walk: Walk, recorded: Property): boolean {
+/** Extends the walk to a violation, if one can be reached without faults. Returns false if the search was too large to decide liveness or deadlock. */
+function continueToViolation(system: OpenSystem, walk: Walk, recorded: Property): boolean {
   const { space, state } = walk;
   const isLiveness = recorded.kind === 'liveness';
   const limits = { mostStates: MAX_STATES_AFTERWARDS, mostBytes: Number.POSITIVE_INFINITY };
@@ -105,7 +107,7 @@ function goOn(system: OpenSystem, walk: Walk, recorded: Property): boolean {
   }
   const deadlocks = recorded === NO_DEADLOCK ? finished(deadlocksIn(search)) : undefined;
   if (deadlocks !== undefined) return walkToDeadlock(walk, search, deadlocks.nearest) === walk;
-  const breach = search.found.get(place) ?? [...search.found].find(([at]) => isBreach(system, space, at))?.[1];
-  if (breach !== undefined) walkToBreach(walk, search, breach);
+  const violation = search.found.get(place) ?? [...search.found].find(([at]) => isBreach(system, space, at))?.[1];
+  if (violation !== undefined) walkToBreach(walk, search, violation);
   return (!isLiveness && recorded !== NO_DEADLOCK) || search.ended === 'complete';
 }

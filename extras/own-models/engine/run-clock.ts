@@ -1,4 +1,8 @@
-/** The clock of a simulated run, its queue, and the draws that make things late. */
+/**
+ * Holds the virtual clock and the event queue of one simulated run, and draws its delays, losses and duplicates. `simulator.ts` owns it. Each draw is
+ * made at a *choice point*, which has its own recorded list of choices. Saved runs replay those lists, so do not add, remove or reorder a call of
+ * `pick`. `time` is the model's option that bounds latency and drift. A scenario lacks `whereEnabled` only if an old release has stored it.
+ */
 import type { Network, Time } from '../../../model/system/model.ts';
 import { type Choices, TOTAL_WEIGHT } from '../../../sims/run/choices.ts';
 import { EventQueue } from '../../../sims/run/clock/event-queue.ts';
@@ -12,15 +16,15 @@ export const LATENCY = 10;
 export class RunClock {
   readonly queue = new EventQueue(LATENCY);
   now = 0;
-  /** Steps that parties have taken. */
+  /** The number of steps that parties have taken. */
   taken = 0;
   choices: Choices = { pick: () => 0 };
   private readonly scenario: OpenScenario;
   private readonly time: Time | undefined;
   private counters = new Counters(0);
-  /** How far the clock has jumped ahead of the queue. */
+  /** How far the clock has jumped ahead of the queue's time, in ms. */
   private skipped = 0;
-  /** Of the timers of this run. */
+  /** The longest wait that `overtakes` has seen in this run, in ms. */
   private longest = 0;
 
   constructor(scenario: OpenScenario, time: Time | undefined) {
@@ -38,38 +42,39 @@ export class RunClock {
     this.longest = 0;
   }
 
-  /** Faults end early enough for a correct system to come to its end. */
+  /** Faults happen only in the first quarter of a run's steps, so that a correct system can reach its end. */
   get isInFaultWindow(): boolean {
     return !this.scenario.whereEnabled || this.taken * 4 < this.scenario.maximumEvents;
   }
 
+  /** Queues an entry `after` ms from now. `kind`, `a` and `b` are the caller's, and `cause` is the index of the trace line that has caused the entry. */
   push(after: number, kind: number, a: number, b: number, cause: number): void {
     this.queue.push(this.now - this.skipped + after, kind, a, b, cause);
   }
 
-  /** The slot of the next entry, or -1. */
+  /** Advances the clock to the next entry, and returns its slot in the queue, or -1 if the queue is empty. */
   pop(): number {
     const slot = this.queue.pop();
     if (slot >= 0) this.now = this.queue.time + this.skipped;
     return slot;
   }
 
-  /** Faults sit at the top of a menu, so that lowering a choice is benign. */
-  strikes(site: number, fault: keyof OpenFaults): boolean {
+  /** Draws whether a fault happens. The highest choices mean a fault, so that shrinking, which lowers choices, removes faults. */
+  strikes(choicePoint: number, fault: keyof OpenFaults): boolean {
     const weight = this.scenario.faults[fault];
     const isDrawn =
-      weight > 0 && this.isInFaultWindow && this.choices.pick(site, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weight;
+      weight > 0 && this.isInFaultWindow && this.choices.pick(choicePoint, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weight;
     if (isDrawn && fault !== 'mishap') this.counters.strike(NETWORK_FAULTS.indexOf(fault));
     return isDrawn;
   }
 
   /**
-   * Whether everything else is so slow that a timer or event comes first, however long it waits. It is then queued
-   * without its wait, and the clock jumps when it comes, so nothing happens before its time.
+   * Draws whether everything else is so slow that a timer or event comes first, however long it waits. The caller then queues it without its wait,
+   * and `waitUntil` jumps the clock when it comes, so nothing happens before its time.
    */
-  overtakes(site: number, wait: number): boolean {
+  overtakes(choicePoint: number, wait: number): boolean {
     this.longest = Math.max(this.longest, wait);
-    return this.scenario.whereEnabled === true && this.time === undefined && this.strikes(site, 'delay');
+    return this.scenario.whereEnabled === true && this.time === undefined && this.strikes(choicePoint, 'delay');
   }
 
   waitUntil(due: number): void {
@@ -77,49 +82,50 @@ export class RunClock {
     this.now = Math.max(due, this.now);
   }
 
-  late(site: number): number {
+  /** Draws an extra delay in ms, which is usually 0. */
+  late(choicePoint: number): number {
     const { delays } = this.scenario;
-    return this.strikes(site, 'delay') ? (delays[this.choices.pick(site, delays.length)] as number) : 0;
+    return this.strikes(choicePoint, 'delay') ? (delays[this.choices.pick(choicePoint, delays.length)] as number) : 0;
   }
 
-  /** How long a message takes; `usual` says so without `time`. */
-  latency(site: number, usual: () => number): number {
-    return this.time === undefined ? usual() : this.between(site, 0, this.time.latency);
+  /** Returns how long a message takes. Without `time`, `usual` decides that. */
+  latency(choicePoint: number, usual: () => number): number {
+    return this.time === undefined ? usual() : this.between(choicePoint, 0, this.time.latency);
   }
 
-  /** How long each copy of a message takes. A message that is lost has none. */
-  transits(site: number, { loses, repeats, order }: Network): readonly number[] {
-    if (loses && this.strikes(site, 'loss')) return [];
-    const transitOf = (copy: number): number => this.latency(site, () => LATENCY * copy + this.late(site));
+  /** Returns how long each copy of a message takes. The list is empty if the message is lost. */
+  transits(choicePoint: number, { loses, repeats, order }: Network): readonly number[] {
+    if (loses && this.strikes(choicePoint, 'loss')) return [];
+    const transitOf = (copy: number): number => this.latency(choicePoint, () => LATENCY * copy + this.late(choicePoint));
     const transits = [transitOf(1)];
     const areCopiesUnbounded = this.time !== undefined && order === 'none';
-    while (repeats && (transits.length === 1 || this.scenario.whereEnabled) && this.strikes(site, 'duplication'))
-      transits.push(areCopiesUnbounded ? this.whenever(site) : transitOf(transits.length + 1));
+    while (repeats && (transits.length === 1 || this.scenario.whereEnabled) && this.strikes(choicePoint, 'duplication'))
+      transits.push(areCopiesUnbounded ? this.whenever(choicePoint) : transitOf(transits.length + 1));
     return transits;
   }
 
-  /** How long a timer takes. */
-  length(site: number, ms: number): number {
+  /** Returns how long a timer of `ms` really takes, given the drift of clocks. */
+  length(choicePoint: number, ms: number): number {
     const off = Math.floor((ms * Math.round((this.time?.drift ?? 0) * 1e6)) / 1e6);
-    return off === 0 ? ms : this.between(site, ms - off, ms + off);
+    return off === 0 ? ms : this.between(choicePoint, ms - off, ms + off);
   }
 
-  /** Under `time`, for what may come at any moment: a wait on the scale of the latency or of the timers. */
-  whenever(site: number): number {
-    const unit = this.choices.pick(site, 2) === 0 ? (this.time?.latency ?? 0) : this.longest;
-    return this.between(site, 0, Math.max(2, unit * (1 + this.choices.pick(site, 2))));
+  /** Under `time`, draws a wait for what may come at any moment, on the scale of the latency or of the timers. */
+  whenever(choicePoint: number): number {
+    const unit = this.choices.pick(choicePoint, 2) === 0 ? (this.time?.latency ?? 0) : this.longest;
+    return this.between(choicePoint, 0, Math.max(2, unit * (1 + this.choices.pick(choicePoint, 2))));
   }
 
-  /** Most failures lie at one of the ends. */
-  private between(site: number, least: number, most: number): number {
-    const sixteenths = [8, 0, 16][this.choices.pick(site, 4)] ?? this.choices.pick(site, 17);
+  /** Draws the middle, the least, the most, or any sixteenth between them, since most failures lie at one of the ends. */
+  private between(choicePoint: number, least: number, most: number): number {
+    const sixteenths = [8, 0, 16][this.choices.pick(choicePoint, 4)] ?? this.choices.pick(choicePoint, 17);
     return least + Math.round(((most - least) * sixteenths) / 16);
   }
 
-  /** How long a crash or a partition lasts: one of the delays or, as often, longer than several timers. */
-  outage(site: number): number {
+  /** Draws how long a crash or a partition lasts: one of the scenario's delays or, as often, a multiple of the longest timer or delay. */
+  outage(choicePoint: number): number {
     const { delays } = this.scenario;
-    const drawn = this.choices.pick(site, delays.length * 2);
+    const drawn = this.choices.pick(choicePoint, delays.length * 2);
     return delays[drawn] ?? (drawn - delays.length + 1) * Math.max(this.longest, ...delays);
   }
 }

@@ -1,13 +1,17 @@
-/** What may happen by itself in a simulated run, party by party. */
+/**
+ * Prepares a model's internal events for the simulator, which are the events that no party sends, such as a crash or the end of a promise. It also
+ * draws crashes inside a step.
+ */
 import type { Happening } from '../../../model/system/model.ts';
 import type { CompiledModel } from './compiled.ts';
 import type { CachedCondition } from './conditions.ts';
 import type { RunClock } from './run-clock.ts';
 import { CRASH, type Row } from './tables.ts';
 
-/** How soon something happens by itself if the model does not say, in ms. */
+/** How soon an internal event happens if the model does not say, in ms. */
 export const SOON = 20;
 
+/** An internal event with numbers in place of names. `isEnding` marks the end of a promise. `fault` is the index of its fault, or -1. */
 export interface Possible extends Pick<Happening, 'name' | 'what'> {
   readonly isEnding: boolean;
   readonly party: number;
@@ -41,14 +45,14 @@ export interface Tear {
 }
 
 /**
- * Draws whether one of these crashes strikes inside a step. The tear that leaves no trace is drawn at `ownSite`, since the
- * tapes of release 0.4.0 have no choice for it at the party's site.
+ * Draws whether one of these crashes happens inside a step. A crash that leaves no trace of the step is drawn at a separate choice point, since the
+ * runs that release 0.4.0 saved have no choice for it at the party's own.
  */
-export function tearOf(whole: Row, crashes: readonly Possible[], clock: RunClock, ownSite: number): Tear | undefined {
-  const drawAt = (site: number, rows: readonly Row[]): Tear | undefined => {
-    const crash = rows.length === 0 ? undefined : crashes.find(() => clock.strikes(site, 'mishap'));
-    return crash && { crash, row: rows[clock.choices.pick(site, rows.length)] as Row };
+export function tearOf(fullStep: Row, crashes: readonly Possible[], clock: RunClock, separatePoint: number): Tear | undefined {
+  const drawAt = (choicePoint: number, rows: readonly Row[]): Tear | undefined => {
+    const crash = rows.length === 0 ? undefined : crashes.find(() => clock.strikes(choicePoint, 'mishap'));
+    return crash && { crash, row: rows[clock.choices.pick(choicePoint, rows.length)] as Row };
   };
-  const visible = whole.torn.filter(({ leavesNoTrace }) => !leavesNoTrace);
-  return drawAt(whole.party * 2, visible) ?? drawAt(ownSite, whole.torn.slice(visible.length));
+  const visible = fullStep.torn.filter(({ leavesNoTrace }) => !leavesNoTrace);
+  return drawAt(fullStep.party * 2, visible) ?? drawAt(separatePoint, fullStep.torn.slice(visible.length));
 }

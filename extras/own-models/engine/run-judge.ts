@@ -1,4 +1,8 @@
-/** Judges one simulated run: the monitors hear its lines, and the claims look at its states. */
+/**
+ * Checks the properties during one simulated run. The simulator passes in each line of the trace, for the monitors, and the party states after each
+ * step, for the model's claims. The base class keeps the verdicts, the counters and the run's hash. Times (`at`) are in ms, and `claim.place` is a
+ * property's index.
+ */
 
 import type { Counters } from '../../../sims/run/counters.ts';
 import type { Recorder } from '../../../sims/run/observations/recorder.ts';
@@ -7,17 +11,17 @@ import type { CompiledModel } from './compiled.ts';
 import type { CachedClaim, Standings } from './conditions.ts';
 import { lateText } from './narration.ts';
 
-/** Of a claim in a run. `OWED`: the first condition of a `leadsTo` has held, and the second not since. */
-const [UNTRIED, TRIED, OWED] = [0, 1, 2];
+/** The progress of a claim: not exercised yet, exercised, or due. A `leadsTo` is due if its first condition has held, and its second has not since. */
+const [NOT_EXERCISED, EXERCISED, DUE] = [0, 1, 2];
 
 export class RunJudge extends RunVerdicts {
   private readonly compiled: CompiledModel;
   private readonly memory: Int32Array;
   private readonly progress: Uint8Array;
-  /** Per claim with a deadline: since when it is owed. */
+  /** For each claim with a deadline, the time since which it is due. */
   private readonly since: number[] = [];
 
-  /** The claims with a deadline that have been kept since faults ended. What they owe when a run is cut is not due yet. */
+  /** The claims with a deadline that have been met since faults ended. If such a claim is due when the run is cut off, it still counts as exercised. */
   private readonly kept = new Set<number>();
 
   constructor(compiled: CompiledModel) {
@@ -27,16 +31,16 @@ export class RunJudge extends RunVerdicts {
     this.progress = new Uint8Array(compiled.conditions.claims.length);
   }
 
-  /** Whether the end of the run could still tell something. */
+  /** True if the rest of the run could still decide something: there are monitors, or a claim is due. */
   get isWaiting(): boolean {
-    return this.memory.length > 0 || this.progress.includes(OWED);
+    return this.memory.length > 0 || this.progress.includes(DUE);
   }
 
   override reset(recorder: Recorder | undefined, counters: Counters): void {
     super.reset(recorder, counters);
     this.compiled.monitors.trim();
     this.memory.fill(0);
-    this.progress.fill(UNTRIED);
+    this.progress.fill(NOT_EXERCISED);
     if (this.kept.size > 0) this.kept.clear();
   }
 
@@ -47,59 +51,60 @@ export class RunJudge extends RunVerdicts {
     this.add(hash, monitors.step(this.memory, 0, line));
   }
 
+  /** Marks the claims as exercised that only need this observer to receive an event. */
   noteTold(observer: number): void {
     for (const [index, { exercisedBy }] of this.compiled.conditions.claims.entries())
-      if (exercisedBy === observer) this.progress[index] = TRIED;
+      if (exercisedBy === observer) this.progress[index] = EXERCISED;
   }
 
-  look(standings: Standings, at: number): void {
+  look(partyStates: Standings, at: number): void {
     const { progress } = this;
     const { claims } = this.compiled.conditions;
     for (let index = 0; index < claims.length; index++) {
       const claim = claims[index] as CachedClaim;
       if (claim.kind === 'always') {
-        if (claim.exercisedBy === undefined) progress[index] = TRIED;
-        if (this.violatedAt[claim.place] === -1 && !claim.holds.holds(standings)) this.breach(claim, standings, at);
+        if (claim.exercisedBy === undefined) progress[index] = EXERCISED;
+        if (this.violatedAt[claim.place] === -1 && !claim.holds.holds(partyStates)) this.recordViolation(claim, partyStates, at);
       } else if (claim.from === undefined) {
-        if (progress[index] === UNTRIED && claim.holds.holds(standings)) progress[index] = TRIED;
-      } else if (progress[index] === OWED || claim.from.holds(standings)) {
-        if (progress[index] !== OWED) this.since[index] = at;
-        progress[index] = claim.holds.holds(standings) ? TRIED : OWED;
+        if (progress[index] === NOT_EXERCISED && claim.holds.holds(partyStates)) progress[index] = EXERCISED;
+      } else if (progress[index] === DUE || claim.from.holds(partyStates)) {
+        if (progress[index] !== DUE) this.since[index] = at;
+        progress[index] = claim.holds.holds(partyStates) ? EXERCISED : DUE;
       }
     }
   }
 
-  /** Time has gone on to `at` in these standings. `isCalm`: faults have ended. */
-  wait(standings: Standings, at: number, isCalm: boolean): void {
+  /** Checks the deadlines after time has advanced to `at` in these party states. */
+  wait(partyStates: Standings, at: number, haveFaultsEnded: boolean): void {
     for (const [index, claim] of this.compiled.conditions.claims.entries()) {
-      if (isCalm && claim.within !== undefined && this.progress[index] === TRIED) this.kept.add(index);
+      if (haveFaultsEnded && claim.within !== undefined && this.progress[index] === EXERCISED) this.kept.add(index);
       const due = (this.since[index] ?? 0) + (claim.within ?? Infinity);
-      if (this.progress[index] !== OWED || at <= due) continue;
-      if (this.violatedAt[claim.place] === -1) this.breach(claim, standings, due + 1, lateText(claim));
-      this.progress[index] = TRIED;
+      if (this.progress[index] !== DUE || at <= due) continue;
+      if (this.violatedAt[claim.place] === -1) this.recordViolation(claim, partyStates, due + 1, lateText(claim));
+      this.progress[index] = EXERCISED;
     }
   }
 
-  /** `how`: nothing more happens, there are too many steps, or the run has left the model's own bounds. */
-  end(how: 'quiet' | 'cut' | 'outside', standings: Standings, at: number, cause: number): void {
+  /** Gives the final verdicts. `how` says why the run ends: nothing more happens (`quiet`), it is `cut` off, or it is `outside` the model's bounds. */
+  end(how: 'quiet' | 'cut' | 'outside', partyStates: Standings, at: number, cause: number): void {
     const { judging, conditions } = this.compiled;
-    const ending = how === 'quiet' ? this.compiled.ending(standings) : undefined;
+    const ending = how === 'quiet' ? this.compiled.ending(partyStates) : undefined;
     if (ending !== undefined) this.hear(ending, at, cause);
     if (how === 'cut')
       for (const [place, { kind }] of judging.properties.entries())
         if (kind === 'liveness') this.count('unjudged', place);
     for (const [index, claim] of conditions.claims.entries()) {
-      if (this.progress[index] === TRIED) this.count('exercised', claim.place);
-      if (this.progress[index] !== OWED || how === 'outside') continue;
+      if (this.progress[index] === EXERCISED) this.count('exercised', claim.place);
+      if (this.progress[index] !== DUE || how === 'outside') continue;
       if (how === 'cut') this.count(this.kept.has(index) ? 'exercised' : 'unjudged', claim.place);
       else if (this.violatedAt[claim.place] === -1)
-        this.breach(claim, standings, at, `Nothing more happens, and ${claim.id} is still owed`);
+        this.recordViolation(claim, partyStates, at, `Nothing more happens, and ${claim.id} is still owed`);
     }
   }
 
-  /** The line is put into words only for a recorder, and is no part of the hash. */
-  private breach(claim: CachedClaim, standings: Standings, at: number, lead?: string): void {
-    this.recorder?.add(this.compiled.narration.violation(claim, standings, lead), 0, -1, at, -1);
+  /** Records a violation. Its line is put into words only for a recorder, and is no part of the hash. */
+  private recordViolation(claim: CachedClaim, partyStates: Standings, at: number, lead?: string): void {
+    this.recorder?.add(this.compiled.narration.violation(claim, partyStates, lead), 0, -1, at, -1);
     this.violate(claim.place);
     this.observationCount++;
   }

@@ -1,27 +1,32 @@
-/** The messages of a simulated run that have to wait. An entry is a message, which on a FIFO link stands for the oldest one. */
+/**
+ * Keeps the messages of a simulated run that cannot be delivered yet, and the order of FIFO links. `simulator.ts` queues one *entry* for each
+ * message, which is the message's number. On a FIFO link an entry only names the link: when it comes up, the link's oldest message is delivered. A
+ * `cause` is the index of the trace line that sent a message.
+ */
 import type { Standings } from './conditions.ts';
 import type { Tables } from './tables.ts';
 
 type Waiting = readonly [entry: number, cause: number];
 
 export class RunNetwork {
-  /** One bit for each party that is cut off from the first. */
+  /** The current partition, with one bit for each party that is cut off from the first. */
   apart = 0;
   private readonly tables: Tables;
-  private readonly standings: Standings;
+  private readonly partyStates: Standings;
   private readonly resend: (...waiting: Waiting) => void;
-  /** With FIFO order, the messages on each link and their causes. */
+  /** With FIFO order, the contents of each link as a flat list: message, cause, message, cause, and so on. */
   private readonly links = new Map<number, number[]>();
-  /** By link, or by message if there is no order: how many are in flight. Only `count` keeps it. */
+  /** The number of messages in flight, by link, or by message if there is no order. Only `count` updates it. */
   private readonly loads = new Map<number, number>();
-  /** For a restart or the end of a partition. */
+  /** The entries that wait for a restart, or for the end of a partition. */
   private held: Waiting[] = [];
-  /** For a state that takes them. */
+  /** The entries that wait for their receiver to reach a state that takes them. */
   private deferred: Waiting[] = [];
 
-  constructor(tables: Tables, standings: Standings, resend: RunNetwork['resend']) {
+  /** `partyStates` is the simulator's live array, whose lowest bit says that a party is down. `resend` queues an entry again. */
+  constructor(tables: Tables, partyStates: Standings, resend: RunNetwork['resend']) {
     this.tables = tables;
-    this.standings = standings;
+    this.partyStates = partyStates;
     this.resend = resend;
   }
 
@@ -34,28 +39,28 @@ export class RunNetwork {
 
   linkOf(message: number): number[] | undefined {
     if (this.tables.model.network.order !== 'fifo') return undefined;
-    const link = this.laneOf(message);
+    const link = this.queueKeyOf(message);
     if (!this.links.has(link)) this.links.set(link, []);
     return this.links.get(link);
   }
 
-  /** Counts a message in or out, and returns how many of those that share its capacity are then in flight. */
+  /** Counts a message in or out, and returns how many messages that share its capacity are then in flight. */
   count(message: number, change: 1 | -1): number {
-    const lane = this.laneOf(message);
-    const load = (this.loads.get(lane) ?? 0) + change;
-    this.loads.set(lane, load);
+    const key = this.queueKeyOf(message);
+    const load = (this.loads.get(key) ?? 0) + change;
+    this.loads.set(key, load);
     return load;
   }
 
-  private laneOf(message: number): number {
+  private queueKeyOf(message: number): number {
     const { from, to } = this.tables.messages.at(message);
-    return this.tables.model.network.order === 'fifo' ? from * this.standings.length + to : message;
+    return this.tables.model.network.order === 'fifo' ? from * this.partyStates.length + to : message;
   }
 
-  /** The receiver is down, or a partition lies between it and the sender. */
+  /** Says whether the receiver is down, or a partition lies between receiver and sender. */
   isBlocked(message: number): boolean {
     const { from, to } = this.tables.messages.at(message);
-    return ((((this.apart >>> from) ^ (this.apart >>> to)) | (this.standings[to] as number)) & 1) === 1;
+    return ((((this.apart >>> from) ^ (this.apart >>> to)) | (this.partyStates[to] as number)) & 1) === 1;
   }
 
   hold(entry: number, cause: number): void {
@@ -66,15 +71,16 @@ export class RunNetwork {
     for (const waiting of this.held.splice(0)) this.resend(...waiting);
   }
 
-  /** Keeps the entry if its receiver is down, or lets it wait. */
+  /** Keeps the entry and returns true if the receiver is down, or lets the message wait. */
   defers(entry: number, cause: number): boolean {
     const { to, event } = this.tables.messages.at(this.linkOf(entry)?.[0] ?? entry);
-    const standing = this.standings[to] as number;
-    const waits = (standing & 1) === 1 || this.tables.defers(to, standing >> 1, event);
+    const partyState = this.partyStates[to] as number;
+    const waits = (partyState & 1) === 1 || this.tables.defers(to, partyState >> 1, event);
     if (waits) this.deferred.push([entry, cause]);
     return waits;
   }
 
+  /** Queues the deferred entries again that their receivers can take by now. */
   wake(): void {
     if (this.deferred.length === 0) return;
     for (const waiting of this.deferred.splice(0)) if (!this.defers(...waiting)) this.resend(...waiting);

@@ -1,4 +1,8 @@
-/** The timers of a simulated run. Each start has a number, by which the queue knows it. */
+/**
+ * Tracks the timers of a simulated run, for `simulator.ts`. Each start of a timer gets a number, which goes into the event queue. A cancelled start
+ * stays in the queue, and `next` skips it. Timers with the same name at one party share a `slot`. A new start replaces the running one, unless the
+ * timer `stacks`.
+ */
 import type { Pair, Tables } from './tables.ts';
 
 export interface Started {
@@ -6,7 +10,7 @@ export interface Started {
   readonly timer: number;
   readonly due: number;
   readonly cause: number;
-  /** It does not fire while one of these runs. */
+  /** This start does not fire while one of those runs. */
   readonly after: Started[];
   isRunning: boolean;
 }
@@ -14,7 +18,7 @@ export interface Started {
 export class RunTimers {
   private readonly tables: Tables;
   private all: Started[] = [];
-  /** By slot: its last start, and earlier ones that may still run. */
+  /** For each slot, its last start, and the earlier ones that may still run. */
   private slots: (Started[] | undefined)[] = [];
 
   constructor(tables: Tables) {
@@ -26,6 +30,7 @@ export class RunTimers {
     this.slots = [];
   }
 
+  /** `cause` is the index of the trace line that starts the timer. A timer that `resumes` keeps the due time of its last start. */
   start(timer: number, due: number, cause: number): Started {
     const own = this.tables.timers.at(timer);
     const earlier = this.slots[own.slot] ?? [];
@@ -46,12 +51,12 @@ export class RunTimers {
     return started;
   }
 
-  /** How many starts of this timer run. */
+  /** Returns how many starts run in this timer's slot. */
   running(timer: number): number {
     return this.slots[this.tables.timers.at(timer).slot]?.filter(({ isRunning }) => isRunning).length ?? 0;
   }
 
-  /** Of timers that have just been started. */
+  /** Makes the second timer of each pair wait for the first. Both must have just been started. */
   keep(order: readonly Pair[]): void {
     const last = (timer: number): Started => this.all.findLast((each) => each.timer === timer) as Started;
     for (const [first, second] of order) last(second).after.push(last(first));
@@ -65,7 +70,7 @@ export class RunTimers {
     for (const timer of this.tables.timers.all) if (timer.party === party) this.stop(timer.slot);
   }
 
-  /** What fires when this start comes up: itself, or one that has to come before it. Undefined if it was stopped. */
+  /** Returns what fires when this start comes up in the queue: the start itself, or one that has to fire before it. Returns undefined if it was cancelled. */
   next(number: number): Started | undefined {
     const started = this.all[number] as Started;
     if (!started.isRunning) return undefined;

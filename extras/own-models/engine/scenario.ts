@@ -1,4 +1,7 @@
-/** What may go wrong in a simulated run of the open engine. Weights are in 64ths of the choices at a site; durations are in ms. */
+/**
+ * Defines which faults a simulated run of the generic engine may meet. Failure files store a scenario, so its keys and names must stay. A weight is
+ * the chance of a fault at each draw, in 64ths. Durations are in ms.
+ */
 import * as z from 'zod';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 
@@ -11,17 +14,17 @@ export const openScenarioSchema = z.strictObject({
     delay: weight,
     loss: weight,
     duplication: weight,
-    /** A mishap of the definition comes, at some moment. */
+    /** The weight of the faults that the model declares, such as crashes. */
     mishap: weight,
   }),
   /**
-   * Mishaps strike where they are enabled, timers race with messages, and a message may be repeated many times. Absent in what earlier
-   * releases stored: there a mishap comes at a time that is drawn in advance, and their tapes keep that meaning.
+   * If set, a model's faults happen at moments when they are enabled, timers race with messages, and a message may be repeated many times. Scenarios
+   * that earlier releases stored lack the field. There a fault comes at a time that is drawn in advance, and their saved choices keep that meaning.
    */
   whereEnabled: z.literal(true).optional(),
   delays: z.array(z.int().min(1).max(100_000)).min(1).max(16),
   maximumEvents: z.int().min(10).max(1_000_000),
-  /** A run ends where a search with this capacity might have made a sender wait. Absent: the network has no bound. */
+  /** A run ends where a search with this capacity might have made a sender wait. Without the field, the network has no bound. */
   capacity: z.int().min(1).max(64).optional(),
 });
 export type OpenScenario = z.infer<typeof openScenarioSchema>;
@@ -42,7 +45,7 @@ export const OPEN_SCENARIOS: readonly OpenScenario[] = [
   scenario('bad-network', { delay: 24, loss: 8, duplication: 16, mishap: 16 }),
 ];
 
-/** `main`: all of them; `none`: nothing goes wrong; or one by its name. */
+/** Reads `--faults`: `main` selects all scenarios, `none` the one without faults, and any other name that scenario. */
 export function openScenariosNamed(name: string): Parsed<readonly OpenScenario[]> {
   if (name === 'main') return parsed(OPEN_SCENARIOS);
   const found = OPEN_SCENARIOS.find((each) => each.name === (name === 'none' ? 'calm' : name));

@@ -1,4 +1,8 @@
-/** Breadth-first search of a space, so the first way to a violation is a shortest one. */
+/**
+ * The model checker's main loop: a breadth-first search of a `Space`, so the first path to a violation is a shortest one. States are numbered in the
+ * order of their discovery, so `visited` is also the queue. Successors are made and inserted in batches, in reused buffers. This is hot code:
+ * allocate nothing for each state or step.
+ */
 
 import { installStandIns } from '../../../model/machine/ambient.ts';
 import { GrowsWithoutEnd } from '../../../model/system/model.ts';
@@ -19,13 +23,13 @@ export interface Limits {
 }
 
 export interface SearchOptions extends Limits {
-  /** Keeps every step, for liveness. */
+  /** Keeps every edge, which the check of liveness needs. */
   readonly keepsEdges?: boolean;
-  /** Begins here, and lets no fault happen any more. */
+  /** The search begins at this state, and allows no further fault. */
   readonly calmFrom?: Int32Array;
-  /** Begins here. */
+  /** The search begins at this state. */
   readonly from?: Int32Array;
-  /** Once one of these properties is violated, the search ends at this many states, since a wrong system may have no end. */
+  /** Once a property of `among` is violated, the search ends at this many states, since a wrong system may have infinitely many. */
   readonly ample?: { readonly states: number; readonly among: PropertySet };
 }
 
@@ -35,30 +39,30 @@ export interface Breach {
   readonly step?: Step;
 }
 
-/** Successors that are inserted together, so that their reads of memory overlap. */
+/** This many successors are inserted together, so that their reads of memory overlap. */
 const BATCH = 512;
-/** Batches between two reports of progress. */
+/** The number of batches between two reports of progress. */
 const SLICE = 256;
-/** A slice ends sooner if the machines have computed so many reactions in it, since those take most time and memory. */
+/** A slice ends sooner if the machines have computed this many reactions in it, since reactions take most time and memory. */
 const ROWS_IN_SLICE = 4_096;
-/** What each of these objects takes, roughly, and what the search for cycles needs for each state. */
+/** The rough size of each kind of object, and what the search for cycles needs for each state. */
 const BYTES = { node: 1_500, inbox: 400, row: 350, move: 700, cycles: 56 };
-/** Edges are numbered in 32 bits with a sign. This leaves room for those of one more slice. */
+/** Edges are numbered in 32 bits with a sign. This limit leaves room for the edges of one more slice. */
 const MAX_KEPT_EDGES = 2_000_000_000;
 
 export class Search {
   readonly space: Space;
   readonly visited: Visited;
-  /** By the place of the property. For `sometimes`, the first state in which it holds. */
+  /** The first violation of each property, by the property's index. For a `sometimes`, it is the first state in which the condition holds. */
   readonly found = new Map<number, Breach>();
-  /** The first state from which a step that `within` cuts violates the claim. */
+  /** For each invariant, the first state from which a step leaves `within` and violates it. */
   readonly foundOutside = new Map<CachedClaim, number>();
   ended: Ended = 'complete';
   edges = 0;
   changingEdges = 0;
-  /** Steps that were left out by `within` or for lack of room. */
+  /** The number of steps that were left out, by `within` or by the network's capacity. */
   cuts = 0;
-  /** Those for lack of room, once it has ended. */
+  /** How many of those the capacity has left out. It is set when the search ends. */
   full = 0;
   depth = 0;
   /** The states before this one have been expanded. */
@@ -66,22 +70,26 @@ export class Search {
   /** With `keepsEdges`: the edges of state `n` are those from `firstEdge[n]` to `firstEdge[n + 1]`. A target of -1 is cut. */
   firstEdge: Int32Array = new Int32Array(1024);
   targets: Int32Array = new Int32Array(1024);
+  /** For each edge, the number of its step. */
   labels: Int32Array = new Int32Array(1024);
 
   private readonly options: SearchOptions;
   private parents: Int32Array = new Int32Array(1024);
-  /** Of a batch. Per successor: the state that it follows. Per changed one: its place among all, and its number. */
+  /**
+   * Buffers of a batch. `sources` has each successor's parent. For each changed successor, `places` has its index in the batch, and `numbers` its
+   * state number.
+   */
   private sources: Int32Array = new Int32Array(BATCH * 2);
   private places: Int32Array = new Int32Array(BATCH * 2);
   private numbers: Int32Array = new Int32Array(BATCH * 2);
-  /** Under `time`: the states without their zones, and the largest zones of each. */
+  /** Under the option `time`: numbers the states without their clock zones. `zones` has the largest zones found for each. */
   private readonly untimed = new IntLists();
   private readonly zones: (readonly number[])[] = [];
   private violated = NO_PROPERTIES;
-  /** The claims about single states that are not settled yet. */
+  /** The `always` and `sometimes` claims that are not decided yet. */
   private watched: readonly CachedClaim[];
   private readonly known: KnownSuccessors | undefined;
-  /** The state from which the last expanded one was first reached. */
+  /** Caches the unpacked parent of the last expanded state. */
   private readonly parent: { number: number; readonly vector: Int32Array };
 
   constructor(space: Space, options: SearchOptions) {
@@ -114,7 +122,7 @@ export class Search {
     return this.peakBytes > mostBytes || (keepsEdges === true && this.edges > MAX_KEPT_EDGES);
   }
 
-  /** The states from the first one to this one. */
+  /** Returns the numbers of the states from the first one to this one. */
   chain(state: number): readonly number[] {
     const chain = [state];
     for (let at = state; at > 0;) {
@@ -124,16 +132,16 @@ export class Search {
     return chain.reverse();
   }
 
-  /** In slices; sending `true` back interrupts it. */
+  /** Runs the search, and yields its progress after each slice of work. Passing `true` to `next` interrupts it. */
   *run(): Slices<this> {
     const { space, visited, options } = this;
     const { full } = space;
     const begun = space.start();
     const first = (options.calmFrom ?? options.from ?? begun.state).slice();
-    for (const place of indexesIn(begun.violated)) this.note(place, { state: 0 });
+    for (const place of indexesIn(begun.violated)) this.recordViolation(place, { state: 0 });
     space.symmetry?.sort(first, 0);
     visited.insertAll(first, Int32Array.of(0), 1, this.numbers);
-    this.look(first, 0, 0);
+    this.checkClaims(first, 0, 0);
     const state = new Int32Array(space.width);
     const { rows } = space.compiled.tables;
     let rowsBeforeSlice = rows.length;
@@ -160,9 +168,9 @@ export class Search {
     return (this.violated & (this.options.ample?.among ?? NO_PROPERTIES)) !== NO_PROPERTIES;
   }
 
-  /** False if a system that is known to be wrong grows without end: its violation says more than a refusal would. */
+  /** Expands one batch. Returns false if a system that is known to be wrong grows without end, since its violation is more useful than that error. */
   private expandSome(state: Int32Array, levelEnd: number): boolean {
-    /** Each new reaction needs them, and installing them takes longer than many a reaction does. */
+    /** Each new reaction needs the substitutes for the clock and for chance. Installing them is slow, so it is done once for the batch. */
     const removeStandIns = installStandIns();
     try {
       this.expandBatch(state, levelEnd);
@@ -211,14 +219,14 @@ export class Search {
   private expandBatch(state: Int32Array, levelEnd: number): void {
     const { space, visited } = this;
     const { width, symmetry, results, steps } = space;
-    const isCalm = this.options.calmFrom !== undefined;
+    const isFaultFree = this.options.calmFrom !== undefined;
     const firstState = this.expanded;
     this.collectBatch(state, levelEnd);
     const { count, states } = space;
     const { sources, places, numbers } = this;
     let changed = 0;
     for (let each = 0; each < count; each++) {
-      if (isCalm && (steps[each] as Step).isFault) results[each] = CUT;
+      if (isFaultFree && (steps[each] as Step).isFault) results[each] = CUT;
       if (results[each] === CUT) this.noteCut(each);
       if (results[each] !== CHANGED || this.isCovered(states, each * width)) continue;
       symmetry?.sort(states, each * width);
@@ -231,13 +239,13 @@ export class Search {
     for (let each = 0; each < changed; each++) {
       if (numbers[each] !== next) continue;
       this.parents[next] = sources[places[each] as number] as number;
-      this.look(states, (places[each] as number) * width, next++);
+      this.checkClaims(states, (places[each] as number) * width, next++);
     }
     for (let each = 0; each < count && space.violated.length > 0; each++) {
       const violated = space.violated[each] as PropertySet;
       if (violated === NO_PROPERTIES || results[each] === CUT) continue;
       for (const place of indexesIn(violated))
-        this.note(place, { state: sources[each] as number, step: steps[each] as Step });
+        this.recordViolation(place, { state: sources[each] as number, step: steps[each] as Step });
     }
     if (this.options.keepsEdges === true) this.keepEdges(firstState);
     this.edges += count;
@@ -250,7 +258,7 @@ export class Search {
       if (!this.foundOutside.has(claim)) this.foundOutside.set(claim, this.sources[successor] as number);
   }
 
-  /** Whether the same state was found with a zone that includes this one. That keeps what is reached, but not the cycles. */
+  /** Says whether the same state was found with a zone that includes this one. Skipping such a state preserves reachability, but not cycles. */
   private isCovered(states: Int32Array, at: number): boolean {
     const { clocks, zone, width } = this.space;
     if (clocks === undefined || this.options.keepsEdges === true) return false;
@@ -280,23 +288,23 @@ export class Search {
     }
   }
 
-  private look(states: Int32Array, at: number, state: number): void {
+  private checkClaims(states: Int32Array, at: number, state: number): void {
     const { watched } = this;
     if (watched.length === 0) return;
-    const standings = this.space.standingsOf(states, at);
+    const partyStates = this.space.standingsOf(states, at);
     for (let index = 0; index < watched.length; index++) {
       const claim = watched[index] as CachedClaim;
       const isInvariant = claim.kind === 'always';
-      if (claim.holds.holds(standings) === isInvariant) continue;
-      if (isInvariant) this.note(claim.place, { state });
+      if (claim.holds.holds(partyStates) === isInvariant) continue;
+      if (isInvariant) this.recordViolation(claim.place, { state });
       else this.found.set(claim.place, { state });
       this.watched = this.watched.filter((each) => each !== claim);
     }
   }
 
-  private note(place: number, breach: Breach): void {
+  private recordViolation(place: number, violation: Breach): void {
     if (this.found.has(place)) return;
-    this.found.set(place, breach);
+    this.found.set(place, violation);
     this.violated |= 1n << BigInt(place);
   }
 }

@@ -1,4 +1,8 @@
-/** The open engine in time. A run is a function of the model, the scenario and the choices, and of nothing else. */
+/**
+ * The generic engine's discrete-event simulator. `run` takes entries from a queue in virtual time, lets the parties react, injects faults and checks
+ * the properties. A run depends only on the model, the scenario and the choices. Saved runs replay their choices, so do not add, remove or reorder a
+ * draw. Party p draws at choice point `2 * p`, and the messages to it at `2 * p + 1`. This is hot code.
+ */
 import { eventText } from '../../../model/system/data.ts';
 import type { Choices } from '../../../sims/run/choices.ts';
 import { Counters } from '../../../sims/run/counters.ts';
@@ -16,20 +20,20 @@ import { RunTimers } from './run-timers.ts';
 import type { OpenScenario } from './scenario.ts';
 import { ARM, CALL, CRASH, DISARM, RESTART, SEND, START, type Tables } from './tables.ts';
 
-/** Without `whereEnabled`: eighths of the time within which a fault comes. */
+/** In a stored scenario without `whereEnabled`, a fault comes at one of eight times that are this many ms apart. */
 const SPREAD = 15;
 
-/** The kinds of entries in the queue. */
+/** The kinds of entries in the queue. COMES_BACK is a restart, HEALS ends a partition, and ECHO is a redelivery. MESSAGE and EVENT must stay the lowest. */
 const [MESSAGE, EVENT, TIMER, FAULT, COMES_BACK, HEALS, ECHO] = [0, 1, 2, 3, 4, 5, 6];
 
 export class OpenSimulator implements Simulation {
-  /** Two for each party: its own, and that of the messages to it. Then one for `tearOf`, and the network's if it has partitions. */
+  /** The names of the choice points: two for each party, one for crashes inside a step, and one for partitions if the model has them. */
   readonly sites: readonly string[];
   readonly violatedAt: ArrayLike<number>;
   recorder: Recorder | undefined;
   narrator: Pick<Recorder, 'stimulus'> | undefined;
   counters: Counters;
-  /** Per party: twice its state, plus 1 if it is down. */
+  /** For each party, twice its state, plus 1 if it is down. */
   readonly standings: Int32Array;
 
   private readonly compiled: CompiledModel;
@@ -41,15 +45,17 @@ export class OpenSimulator implements Simulation {
   private readonly faults: readonly Possible[];
   private readonly countdowns: FaultCountdowns;
   private readonly partitions: readonly number[];
-  /** Per event: the time at which it is due, or -1 unless it is on its way. */
+  /** For each internal event, the time at which it is due, or -1 unless it is queued. */
   private readonly eventsDue: Float64Array;
-  /** Per fault of the model, and last for partitions: how often it has struck. */
-  private readonly struck: Int32Array;
+  /** How often each fault of the model has been injected. The last entry counts partitions. */
+  private readonly faultCounts: Int32Array;
   private readonly timers: RunTimers;
   private readonly network: RunNetwork;
-  /** Messages and events in the queue. */
+  /** The number of messages and internal events in the queue. */
   private underway = 0;
+  /** The index of the trace line that causes the next line, or -1. */
   private cause = -1;
+  /** True once the run has left `within` or exceeded the capacity, which ends it. */
   private isOutside = false;
 
   constructor(compiled: CompiledModel, scenario: OpenScenario) {
@@ -78,7 +84,7 @@ export class OpenSimulator implements Simulation {
     this.events = possible.filter(({ fault }) => fault < 0);
     this.faults = possible.filter(({ fault }) => fault >= 0);
     this.eventsDue = new Float64Array(this.events.length);
-    this.struck = new Int32Array(model.faults.length + 1);
+    this.faultCounts = new Int32Array(model.faults.length + 1);
     const sites = [...this.faults.map(({ party }) => party * 2), ...network.map(() => this.sites.length - 1)];
     this.countdowns = new FaultCountdowns(sites, scenario.faults.mishap);
   }
@@ -95,9 +101,9 @@ export class OpenSimulator implements Simulation {
       const before = clock.taken;
       this.cause = queue.cause[slot] as number;
       this.dispatch(queue.kind[slot] as number, queue.firstArgument[slot] as number);
-      if (clock.taken > before) this.lookAndStrike();
+      if (clock.taken > before) this.checkAndInjectFaults();
       this.network.wake();
-      this.expect();
+      this.queueEnabledEvents();
     }
     this.narrator?.stimulus(clock.now, 'end of run');
     const how = this.isOutside ? 'outside' : isCut && this.compiled.judging.endsInRetries !== true ? 'cut' : 'quiet';
@@ -116,7 +122,7 @@ export class OpenSimulator implements Simulation {
     const { clock, tables } = this;
     clock.reset(choices, this.counters);
     this.judge.reset(this.recorder, this.counters);
-    for (const list of [this.standings, this.struck]) list.fill(0);
+    for (const list of [this.standings, this.faultCounts]) list.fill(0);
     this.eventsDue.fill(-1);
     this.timers.reset();
     this.network.reset();
@@ -124,7 +130,7 @@ export class OpenSimulator implements Simulation {
     this.cause = -1;
     this.isOutside = false;
     this.narrator?.stimulus(0, 'the protocol begins');
-    for (const said of this.compiled.judging.prologue) this.say(tables.saying(said));
+    for (const said of this.compiled.judging.prologue) this.writeLine(tables.saying(said));
     if (this.scenario.whereEnabled) this.countdowns.reset(choices);
     /** Without `whereEnabled`, each fault comes at some time or not at all, whether or not it is possible then. */ else
       for (const [index, { party }] of this.faults.entries())
@@ -136,12 +142,12 @@ export class OpenSimulator implements Simulation {
     }
     this.cause = begun;
     clock.taken = 0;
-    this.lookAndStrike();
-    this.expect();
+    this.checkAndInjectFaults();
+    this.queueEnabledEvents();
   }
 
-  /** Judges the state. Then every possible fault may strike, which is a step too. */
-  private lookAndStrike(): void {
+  /** Checks the current state. Then each enabled fault may be injected, which is a step too. */
+  private checkAndInjectFaults(): void {
     const { countdowns, faults, clock } = this;
     if (!this.isOutside && this.compiled.conditions.within?.holds(this.standings) === false) this.leaveWithin();
     if (this.isOutside) return;
@@ -151,16 +157,16 @@ export class OpenSimulator implements Simulation {
       const fault = faults[slot] as Possible;
       if (!countdowns.isPlanned(slot) || !this.canHappen(fault) || !countdowns.strikes(slot)) continue;
       this.cause = this.isNarrated(fault.party) ? -1 : this.judge.observationCount - 1;
-      this.happen(fault);
-      this.lookAndStrike();
+      this.takeInternalEvent(fault);
+      this.checkAndInjectFaults();
       return;
     }
-    const hasRoom = (this.struck.at(-1) as number) < this.tables.model.network.partitions && this.network.apart === 0;
-    if (hasRoom && countdowns.isPlanned(faults.length) && countdowns.strikes(faults.length)) this.split();
+    const hasRoom = (this.faultCounts.at(-1) as number) < this.tables.model.network.partitions && this.network.apart === 0;
+    if (hasRoom && countdowns.isPlanned(faults.length) && countdowns.strikes(faults.length)) this.beginPartition();
   }
 
-  /** Starts what would happen by itself now. */
-  private expect(): void {
+  /** Queues the internal events that have become enabled. */
+  private queueEnabledEvents(): void {
     const { clock, events, eventsDue } = this;
     for (let index = 0; index < events.length && !this.isOutside; index++) {
       const event = events[index] as Possible;
@@ -171,17 +177,17 @@ export class OpenSimulator implements Simulation {
       const wait = isTimed
         ? clock.whenever(party * 2)
         : (after > SOON && clock.overtakes(party * 2, after) ? 0 : after) + clock.late(party * 2);
-      /** The outputs of a promise race with each other. */
+      /** A small random delay lets the possible outcomes of a promise race with each other. */
       this.push(wait + (isEnding ? clock.choices.pick(party * 2, 8) : 0), EVENT, index);
     }
   }
 
   private canHappen({ party, event, when, fault }: Possible): boolean {
-    const standing = this.standings[party] as number;
-    if ((standing & 1) === 1) return false;
-    if (fault >= 0 && this.struck[fault] === this.tables.model.faults[fault]?.times) return false;
+    const partyState = this.standings[party] as number;
+    if ((partyState & 1) === 1) return false;
+    if (fault >= 0 && this.faultCounts[fault] === this.tables.model.faults[fault]?.times) return false;
     return (
-      (when === undefined || when.holds(this.standings)) && !this.tables.row(party, standing >> 1, event).isIgnored
+      (when === undefined || when.holds(this.standings)) && !this.tables.row(party, partyState >> 1, event).isIgnored
     );
   }
 
@@ -204,14 +210,14 @@ export class OpenSimulator implements Simulation {
       if (!this.canHappen(possible)) return;
       if (this.isNarrated(possible.party)) this.cause = -1;
       this.clock.waitUntil(due);
-      this.happen(possible);
+      this.takeInternalEvent(possible);
     }
   }
 
   // ---- parties ---------------------------------------------------------------------------------------------------------
 
-  private happen({ name, what, party, event, fault }: Possible): void {
-    if (fault >= 0) this.strike(fault, NETWORK_FAULTS.length + fault);
+  private takeInternalEvent({ name, what, party, event, fault }: Possible): void {
+    if (fault >= 0) this.countFault(fault, NETWORK_FAULTS.length + fault);
     this.narrator?.stimulus(this.clock.now, `${name}: ${this.tables.idOf(party)}`);
     this.step(party, event, what === 'stop' ? FOR_GOOD : fault < 0 ? BY_ITSELF : BY_FAULT);
     if (event === CRASH) this.goDown(party, what);
@@ -230,38 +236,39 @@ export class OpenSimulator implements Simulation {
     this.network.release();
   }
 
+  /** Lets a party react to an event, and carries out its outputs. `by` is the cause for the trace: a timer's number, or a constant such as `BY_MESSAGE`. */
   private step(party: number, event: number, by: number): void {
-    const { tables, standings } = this;
-    const whole = tables.row(party, (standings[party] as number) >> 1, event);
+    const { tables, standings: partyStates } = this;
+    const fullStep = tables.row(party, (partyStates[party] as number) >> 1, event);
     const tear =
-      whole.torn.length === 0 ? undefined : tearOf(whole, this.crashesOf(party), this.clock, tables.actors.length * 2);
-    const row = tear?.row ?? whole;
-    this.say(this.compiled.narration.step(row, by, standings));
+      fullStep.torn.length === 0 ? undefined : tearOf(fullStep, this.crashesOf(party), this.clock, tables.actors.length * 2);
+    const row = tear?.row ?? fullStep;
+    this.writeLine(this.compiled.narration.step(row, by, partyStates));
     if (row.isIgnored) return;
     this.clock.taken++;
-    standings[party] = row.next << 1;
+    partyStates[party] = row.next << 1;
     for (const { kind, what } of row.ops) {
       if (kind === SEND) this.send(what);
       else if (kind === ARM) this.arm(what);
       else if (kind === DISARM) this.timers.stop(tables.timers.at(what).slot);
-      else if (kind !== CALL) this.say(what);
+      else if (kind !== CALL) this.writeLine(what);
       else {
         const call = tables.messages.at(what);
-        if (tables.isObserver(call.to)) this.tell(call.to, call.event);
-        else if (((standings[call.to] as number) & 1) === 0) this.step(call.to, call.event, BY_MESSAGE);
+        if (tables.isObserver(call.to)) this.notifyObserver(call.to, call.event);
+        else if (((partyStates[call.to] as number) & 1) === 0) this.step(call.to, call.event, BY_MESSAGE);
       }
     }
     if (row.fails) this.timers.stopAll(party);
     if (row.order.length > 0) this.timers.keep(row.order);
     if (tear === undefined) return;
-    this.strike(tear.crash.fault, NETWORK_FAULTS.length + tear.crash.fault);
+    this.countFault(tear.crash.fault, NETWORK_FAULTS.length + tear.crash.fault);
     this.goDown(party, tear.crash.what);
   }
 
-  /** That is no step of the run, so a seed gives the same run with and without observers. */
-  private tell(observer: number, event: number): void {
-    const { standings } = this;
-    standings[observer] = this.tables.row(observer, (standings[observer] as number) >> 1, event).next << 1;
+  /** Passes an event to an observer. That is no step of the run, so a seed gives the same run with and without observers. */
+  private notifyObserver(observer: number, event: number): void {
+    const { standings: partyStates } = this;
+    partyStates[observer] = this.tables.row(observer, (partyStates[observer] as number) >> 1, event).next << 1;
     this.judge.noteTold(observer);
   }
 
@@ -288,6 +295,7 @@ export class OpenSimulator implements Simulation {
     this.push(clock.overtakes(party * 2, wait) ? clock.late(party * 2) : wait, TIMER, number, cause);
   }
 
+  /** Under `timely`, a timer is put off while a message or event is under way. It is also queued again if another timer has to fire first. */
   private fire(start: number): void {
     const { tables, clock } = this;
     const { network, faults, countedTimers, time } = tables.model;
@@ -314,15 +322,15 @@ export class OpenSimulator implements Simulation {
     const { from, to } = this.tables.messages.at(message);
     const sent = this.isNarrated(from) ? this.cause : undefined;
     const transits = this.clock.transits(to * 2 + 1, this.tables.model.network);
-    if (transits.length === 0) this.say(this.compiled.narration.networkFault(message, 'lost'));
+    if (transits.length === 0) this.writeLine(this.compiled.narration.networkFault(message, 'lost'));
     for (let copy = 0; copy < transits.length; copy++) {
-      if (copy > 0) this.say(this.compiled.narration.networkFault(message, 'repeated'));
-      this.post(message, transits[copy] as number, sent);
+      if (copy > 0) this.writeLine(this.compiled.narration.networkFault(message, 'repeated'));
+      this.enqueueMessage(message, transits[copy] as number, sent);
     }
     this.cause = sent ?? this.cause;
   }
 
-  private post(message: number, after: number, cause = this.judge.observationCount - 1): void {
+  private enqueueMessage(message: number, after: number, cause = this.judge.observationCount - 1): void {
     const { capacity } = this.scenario;
     if (capacity !== undefined && this.network.count(message, 1) > capacity) this.isOutside = true;
     this.network.linkOf(message)?.push(message, cause);
@@ -342,12 +350,12 @@ export class OpenSimulator implements Simulation {
     const message = link?.shift() ?? entry;
     this.cause = link?.shift() ?? this.cause;
     if (this.scenario.capacity !== undefined) this.network.count(message, -1);
-    this.tellArrival(message);
-    if (isBlocked) this.say(this.compiled.narration.networkFault(message, 'lost'));
+    this.reportArrival(message);
+    if (isBlocked) this.writeLine(this.compiled.narration.networkFault(message, 'lost'));
     else this.deliver(message);
   }
 
-  private tellArrival(message: number): void {
+  private reportArrival(message: number): void {
     const { tables } = this;
     const { to, event } = tables.messages.at(message);
     this.narrator?.stimulus(this.clock.now, `${eventText(tables.events.at(event))} reaches ${tables.idOf(to)}`);
@@ -356,53 +364,54 @@ export class OpenSimulator implements Simulation {
   private deliver(message: number): void {
     const { tables, clock, cause } = this;
     const { to, event } = tables.messages.at(message);
-    const site = to * 2 + 1;
+    const choicePoint = to * 2 + 1;
     this.step(to, event, BY_MESSAGE);
-    if (tables.model.network.redelivers === true && clock.strikes(site, 'duplication'))
-      this.push(clock.outage(site), ECHO, message, cause);
+    if (tables.model.network.redelivers === true && clock.strikes(choicePoint, 'duplication'))
+      this.push(clock.outage(choicePoint), ECHO, message, cause);
   }
 
-  /** A copy that cannot arrive now is one that was never made. */
+  /** A duplicate that cannot arrive now is dropped, as if it had never been made. */
   private redeliver(message: number): void {
     const { to, event } = this.tables.messages.at(message);
     if (this.network.isBlocked(message) || this.tables.defers(to, (this.standings[to] as number) >> 1, event)) return;
-    this.tellArrival(message);
-    this.say(this.compiled.narration.networkFault(message, 'repeated'));
+    this.reportArrival(message);
+    this.writeLine(this.compiled.narration.networkFault(message, 'repeated'));
     this.deliver(message);
   }
 
-  private split(): void {
+  private beginPartition(): void {
     const { clock, partitions } = this;
     const { faults, countedTimers = [] } = this.tables.model;
-    const site = this.sites.length - 1;
-    this.network.apart = partitions[clock.choices.pick(site, partitions.length)] as number;
-    this.strike(faults.length, NETWORK_FAULTS.length + faults.length + countedTimers.length);
-    this.tellPartition();
-    this.push(clock.outage(site), HEALS, 0);
+    const choicePoint = this.sites.length - 1;
+    this.network.apart = partitions[clock.choices.pick(choicePoint, partitions.length)] as number;
+    this.countFault(faults.length, NETWORK_FAULTS.length + faults.length + countedTimers.length);
+    this.reportPartition();
+    this.push(clock.outage(choicePoint), HEALS, 0);
   }
 
   private heal(): void {
     this.network.apart = 0;
-    this.tellPartition();
+    this.reportPartition();
     this.network.release();
   }
 
-  private tellPartition(): void {
+  private reportPartition(): void {
     this.narrator?.stimulus(this.clock.now, this.network.apart === 0 ? 'the partition heals' : 'a partition begins');
     this.cause = -1;
-    this.say(this.compiled.narration.partition(this.network.apart));
+    this.writeLine(this.compiled.narration.partition(this.network.apart));
   }
 
-  private strike(budget: number, counter: number): void {
-    (this.struck[budget] as number)++;
+  private countFault(budget: number, counter: number): void {
+    (this.faultCounts[budget] as number)++;
     this.counters.strike(counter);
   }
 
+  /** Says whether the engine writes the party's lines of the trace. A party with `speaks` writes its own. */
   private isNarrated(party: number): boolean {
     return this.tables.parties[party]?.speaks !== true;
   }
 
-  private say(line: number): void {
+  private writeLine(line: number): void {
     if (line === SILENCE) return;
     this.judge.hear(line, this.clock.now, this.cause);
     this.cause = this.judge.observationCount - 1;

@@ -1,6 +1,10 @@
 /**
- * The state space of a model. A state is a vector: a node for each party, an inbox for each, how often each limited fault has
- * struck, the partitions, the zone of its clocks under `time`, and the memory of the monitors.
+ * The state space of a model: its first state, and the successors of any state. A state is an integer vector with, in this order: a node for each
+ * party, an inbox for each party, how often each limited fault has happened, the partitions, the clock zone under the option `time`, and the
+ * monitors' memory.
+ *
+ * `expand` appends successors to the parallel buffers `states`, `steps` and `results`. Set `count` to 0 first, and copy what you keep, since the next
+ * use overwrites them. A parameter `at` is the offset of a successor in `states`. This is the search's inner loop, so add no allocation or closure.
  */
 import type { Effect } from '../../../properties/compiled/effects.ts';
 import { NO_PROPERTIES, type PropertySet, propertySet } from '../../../properties/property-set.ts';
@@ -19,26 +23,26 @@ import { Clocks } from './time/clocks.ts';
 
 export interface SpaceOptions {
   /**
-   * Every loss, repeat and partition is a step, as timely timers need it. Without them the same states of the parties are
-   * reached by delay alone.
+   * If true, every loss, repeat and partition is a step of its own, which the option `timely` needs. Without that option, delay alone reaches the
+   * same states of the parties.
    */
   readonly isExact: boolean;
   readonly symmetry: boolean;
-  /** In place of the network's. */
+  /** Replaces the capacity of the model's network. */
   readonly capacity?: number | undefined;
 }
 
-/** The options under which a saved schedule was found. */
+/** Returns the options under which a saved schedule was found. */
 export const optionsOf = ({ isExact, capacity }: Readonly<Record<string, unknown>>): SpaceOptions => ({
   isExact: isExact === true,
   symmetry: false,
   capacity: Number.isInteger(capacity) ? Number(capacity) : undefined,
 });
 
-/** What a step leads to. `CUT`: it is possible, but leaves `within` or exceeds the capacity of the network. */
+/** What a step leads to. `CUT` means that the step is possible, but leaves `within` or exceeds the capacity of the network. */
 export const [CHANGED, SAME, CUT] = [0, 1, 2];
 
-/** Told of everything in one step. */
+/** Receives each trace line, sent message and reaction of a step. A search has no listener, and so skips the narration. */
 export interface Witness {
   line(line: number, effect: Effect | undefined): void;
   sent(message: number): void;
@@ -54,7 +58,7 @@ export interface StepFilter {
 export class Space {
   readonly compiled: CompiledModel;
   readonly isExact: boolean;
-  /** A message may be lost, and that is no step: it just never arrives. */
+  /** True if a message may be lost without a step: it just never arrives. */
   readonly impliesLoss: boolean;
   readonly width: number;
   readonly nodes: Nodes;
@@ -62,46 +66,46 @@ export class Space {
   readonly moves: Moves;
   readonly conditions: Conditions;
   readonly symmetry: Symmetry | undefined;
-  /** The successors that `expand` has added since `count` was set to 0, and for each its step and what it led to. */
+  /** The number of successors that `expand` has added. The four buffers below have an entry for each. */
   count = 0;
   states: Int32Array;
   readonly steps: Step[] = [];
   readonly results: number[] = [];
   readonly violated: PropertySet[] = [];
-  /** Of the monitors, over all steps so far. */
+  /** The monitors' properties that some step so far has exercised, or left undecided. */
   exercised = NO_PROPERTIES;
   unjudged = NO_PROPERTIES;
-  /** Steps that waited for room in the network. */
+  /** The number of steps that were cut for lack of room in the network. */
   full = 0;
-  /** Messages that a lossy network has dropped for lack of room. */
+  /** The number of messages that a lossy network has dropped for lack of room. */
   dropped = 0;
-  /** Under `time`: a timer whose message found no room among those on their way, which then had less than their latency. */
+  /** Under `time`, a timer that fires faster than its messages can arrive, so that one of them found no room. A larger capacity is then needed. */
   stalled: Step | undefined;
-  /** Neither `within` nor the capacity cuts a step. */
+  /** While this is set, neither `within` nor the capacity cuts a step. */
   ignoresBounds = false;
   readonly capacity: number;
   readonly clocks: Clocks | undefined;
-  /** The place of the zone in a state, or -1. */
+  /** The index of the clock zone in a state, or -1. */
   readonly zone: number;
   witness: Witness | undefined;
 
   private readonly tables: Tables;
   private readonly monitors: Monitors;
   private readonly parties: number;
-  /** Per fault: the place of its count in a state, or -1. */
+  /** For each fault, the index of its count in a state, or -1 if the fault has no limit. */
   private readonly budgets: readonly number[];
-  /** The place of twice the partitions so far, plus 1 while one lasts; or -1. */
+  /** The index in a state of twice the number of partitions so far, plus 1 while one lasts. It is -1 if partitions are no steps. */
   private readonly splits: number;
   private readonly memory: number;
   private readonly partitions: readonly number[];
-  /** Equal messages are counted, up to the capacity of the network. */
+  /** True if equal messages are counted, up to the capacity of the network. */
   readonly isBounded: boolean;
   private readonly effects = new Set<Effect>();
-  /** By successor: `within` has cut it. */
+  /** For each successor, whether `within` has cut it. */
   private readonly isOutside: boolean[] = [];
   private readonly now: Standings;
   private readonly next: Standings;
-  /** Of the step that is being taken. */
+  /** This field and the next three describe the step that is being taken. `isWaiting` means that the step finds no room in the network. */
   private source: Int32Array;
   private isWaiting = false;
   private isCrowded = false;
@@ -155,31 +159,31 @@ export class Space {
     this.next = new Int32Array(this.parties);
   }
 
-  /** Whether the capacity has cut something. */
+  /** True if the capacity has cut a step or dropped a message. */
   get isFull(): boolean {
     return this.full + this.dropped > 0;
   }
 
-  /** The first state, and what the monitors find violated in it. */
+  /** Returns the first state, and what the monitors find violated in it. */
   start(): { readonly state: Int32Array; readonly violated: PropertySet } {
     this.count = 0;
-    const at = this.open(new Int32Array(this.width));
-    for (const said of this.compiled.judging.prologue) this.say(at, this.tables.saying(said));
+    const at = this.beginSuccessor(new Int32Array(this.width));
+    for (const said of this.compiled.judging.prologue) this.writeLine(at, this.tables.saying(said));
     for (let party = 0; party < this.tables.actors.length; party++)
       this.apply(at, party, this.moves.call(party, this.states[at + party] as number, START), BY_ITSELF);
     this.advance(at, undefined, undefined);
     return { state: this.states.slice(at, at + this.width), violated: this.broken };
   }
 
-  /** Valid until the next call. */
+  /** Returns the party states of a global state. The default buffer is overwritten by the next call. */
   standingsOf(states: Int32Array, at = 0, into = this.next): Standings {
-    const { standings } = this.nodes;
+    const { standings: partyStates } = this.nodes;
     for (let party = 0; party < into.length; party++)
-      into[party] = (standings[party] as number[])[states[at + party] as number] as number;
+      into[party] = (partyStates[party] as number[])[states[at + party] as number] as number;
     return into;
   }
 
-  /** The invariants that are false in a successor which `within` has cut. */
+  /** Returns the invariants that are false in a successor which `within` has cut. */
   violatedOutside(successor: number): readonly CachedClaim[] {
     if (this.isOutside[successor] !== true) return [];
     return this.conditions.violatedOutside(this.standingsOf(this.states, successor * this.width));
@@ -189,13 +193,13 @@ export class Space {
     return this.inboxes.at(party, state[this.parties + party] as number);
   }
 
-  /** What the monitors would make of a run that ends here. */
+  /** Returns what the monitors would conclude if a run ended in this state. */
   ending(state: Int32Array): Effect | undefined {
     const line = this.compiled.ending(this.standingsOf(state));
     return line === undefined ? undefined : this.monitors.step(state.slice(), this.memory, line);
   }
 
-  /** The messages that a step sends, the reactions in it, and whether it waits for room. */
+  /** Returns the messages that a step sends, the reactions in it, and whether it waits for room. It overwrites the buffers. */
   effectsOf(
     state: Int32Array,
     step: Step,
@@ -208,7 +212,7 @@ export class Space {
     return { sent, rows, isBlocked: this.isWaiting };
   }
 
-  /** Adds the successors of a state; with `only`, that of this step. */
+  /** Appends the successors of a state, or only that of the step `only`. Under `timely`, timers fire only if nothing else is about to happen. */
   expand(state: Int32Array, only?: Step, filter?: StepFilter): void {
     const { timely, partitions } = this.tables.model.network;
     this.standingsOf(state, 0, this.now);
@@ -220,12 +224,12 @@ export class Space {
     for (const apart of (splits & 1) === 1 ? [0] : splits >> 1 < partitions ? this.partitions : []) {
       const step = this.moves.steps.of('partition', apart, -1);
       if (only !== undefined && step !== only) continue;
-      const at = this.open(state);
+      const at = this.beginSuccessor(state);
       for (let party = 0; party < this.parties; party++)
         this.states[at + party] = this.nodes.changed(party, state[party] as number, { side: (apart >>> party) & 1 });
       this.states[at + this.splits] = splits + 1;
       this.witness?.line(this.compiled.narration.partition(apart), undefined);
-      this.close(at, step);
+      this.finishSuccessor(at, step);
     }
   }
 
@@ -233,15 +237,15 @@ export class Space {
     for (const index of clocks.deadlines) {
       const step = this.moves.steps.of('late', index, -1);
       if ((only !== undefined && step !== only) || !clocks.allows(state[this.zone] as number, step)) continue;
-      const at = this.open(state);
+      const at = this.beginSuccessor(state);
       const claim = this.conditions.claims[index] as CachedClaim;
       this.broken = propertySet([claim.place]);
       this.witness?.line(this.compiled.narration.violation(claim, this.now, lateText(claim)), undefined);
-      this.close(at, step);
+      this.finishSuccessor(at, step);
     }
   }
 
-  /** Returns whether a message can arrive or an event is about to happen. */
+  /** Appends the successors by the parties' moves. Returns whether a message can arrive or an event is about to happen. */
   private expandParties(
     state: Int32Array,
     only: Step | undefined,
@@ -283,7 +287,7 @@ export class Space {
   }
 
   private take(state: Int32Array, { step, fault, outcome, by, message, change }: Move): void {
-    const at = this.open(state);
+    const at = this.beginSuccessor(state);
     const inbox = this.parties + step.party;
     if (change !== KEEPS) this.states[at + inbox] = this.inboxes.after(state[inbox] as number, message, change);
     if (fault >= 0 && this.nodes.at(step.party, (outcome as Outcome).node).status === STOPPED)
@@ -294,10 +298,10 @@ export class Space {
     if (kind === 'repeat' || kind === 'lose')
       this.witness?.line(this.compiled.narration.networkFault(what, kind === 'lose' ? 'lost' : 'repeated'), undefined);
     this.apply(at, step.party, outcome as Outcome, by);
-    this.close(at, step, outcome?.row);
+    this.finishSuccessor(at, step, outcome?.row);
   }
 
-  /** Sets the zone of a successor. */
+  /** Sets the clock zone of a successor. */
   private advance(at: number, step: Step | undefined, row: Row | undefined): void {
     const { clocks, states, zone } = this;
     if (clocks === undefined) return;
@@ -305,8 +309,8 @@ export class Space {
     states[at + zone] = clocks.after(states[at + zone] as number, step, row, states, at, this.standingsOf(states, at));
   }
 
-  /** Begins a successor as a copy of the state, and returns its place. */
-  private open(state: Int32Array): number {
+  /** Begins a successor as a copy of the state, and returns its offset. */
+  private beginSuccessor(state: Int32Array): number {
     const { width } = this;
     const at = this.count * width;
     if (at + width > this.states.length) this.states = grown(this.states, at + width);
@@ -318,7 +322,7 @@ export class Space {
     return at;
   }
 
-  private close(at: number, step: Step, row?: Row): void {
+  private finishSuccessor(at: number, step: Step, row?: Row): void {
     this.advance(at, step, row);
     const { states, source, width, count } = this;
     let same = 0;
@@ -339,11 +343,11 @@ export class Space {
     if (crowd >= this.capacity && !this.ignoresBounds) this.isWaiting = true;
     if (this.witness !== undefined && row !== undefined && !this.tables.isObserver(party)) {
       this.witness.took?.(row);
-      this.say(at, this.compiled.narration.step(row, by, this.standingsOf(states, at)));
+      this.writeLine(at, this.compiled.narration.step(row, by, this.standingsOf(states, at)));
     }
     for (let index = 0; index < ops.length; index++) {
       const op = ops[index] as Op;
-      if (op.kind === SAY) this.say(at, op.what);
+      if (op.kind === SAY) this.writeLine(at, op.what);
       else if (op.kind === SEND || op.kind === CALL) {
         const { to, event } = this.tables.messages.at(op.what);
         const receiver = states[at + to] as number;
@@ -372,7 +376,7 @@ export class Space {
     this.isCrowded ||= this.clocks?.isTravelling(this.source[this.zone] as number, message) === true;
   }
 
-  private say(at: number, line: number): void {
+  private writeLine(at: number, line: number): void {
     if (line === SILENCE) return;
     const effect = this.monitors.step(this.states, at + this.memory, line);
     this.witness?.line(line, effect);

@@ -1,27 +1,30 @@
-/** The steps of a model by their meaning, each with a number and a name. */
+/**
+ * Interns the steps of a model, such as "deliver VOTE from worker 1 to head". A step is the same object in every state, so the search labels its
+ * edges with step numbers, and fairness compares steps by identity. Failure files store the names, so their wording must not change.
+ */
 import { eventText, sealed } from '../../../model/system/data.ts';
 import { Memo } from '../../../properties/int-tables.ts';
 import { sidesText } from './narration.ts';
 import { Numbered, type Tables } from './tables.ts';
 
+/** A `happening` is an internal event, `torn` is a crash inside another step, and `late` is the passing of a deadline. */
 const KINDS = ['deliver', 'repeat', 'lose', 'timer', 'happening', 'restart', 'partition', 'torn', 'late'] as const;
 type Kind = (typeof KINDS)[number];
 
-/** A step by its meaning, whatever the state. Saved schedules keep its name, and fairness is owed to it. */
 export interface Step {
   readonly number: number;
   readonly kind: Kind;
-  /** The message, timer, happening, party or claim; of a partition the parties that are apart, or 0 if it heals. */
+  /** By kind, the number of the message, timer, internal event, party or claim. For a partition, the bits of the parties that are cut off, or 0 if it heals. */
   readonly what: number;
   readonly party: number;
   readonly name: string;
-  /** It never has to happen. */
+  /** A fault never has to happen. */
   readonly isFault: boolean;
-  /** Of `torn`: the step inside which the party crashes. */
+  /** For the kind `torn`, the step inside which the party crashes. */
   readonly base?: Step;
-  /** It is a timer only so that a crash can fall inside the start of its party. `timely` does not hold it back. */
+  /** True for a party's start, which is a timer only so that a crash can fall inside it. The option `timely` does not hold it back. */
   readonly isStart?: boolean;
-  /** As in `Happening`. */
+  /** If the step settles a promise that a machine has invoked, this names the promise. */
   readonly ends?: string | undefined;
 }
 
@@ -61,7 +64,7 @@ export class Steps {
     });
   }
 
-  /** A crash or stop inside a step. `index` tells apart what it may leave. */
+  /** Returns the step in which a party crashes or stops inside `base`. `index` selects what is left of the interrupted step. */
   torn(base: Step, fault: string, index: number): Step {
     const name = `${base.name}, and a ${fault} inside it (${index + 1})`;
     const number = this.numbered.all.length;
@@ -69,7 +72,7 @@ export class Steps {
     return this.at(this.numbered.number(`${base.number} ${name}`, () => step));
   }
 
-  /** The name that a step has if the order of Sets and keys does not count. */
+  /** Returns the name that a step has if the order of Sets and keys does not count. */
   sortedName({ kind, what, name }: Step): string {
     const { events, messages } = this.tables;
     if (kind !== 'deliver' && kind !== 'repeat' && kind !== 'lose') return name;

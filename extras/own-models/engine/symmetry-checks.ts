@@ -1,6 +1,7 @@
 /**
- * Symmetry reduction is sound if every swap commutes with the machines and leaves the conditions unchanged. That is tested on
- * whatever the search computes.
+ * Tests the author's claim that parties are symmetric. Symmetry reduction is sound if every swap commutes with the machines and leaves the conditions
+ * unchanged, and this file tests that on every reaction and answer that the search computes. `SystemRefused` means that the claim is wrong.
+ * `PartlySymmetric` means that only a detail differs, such as an order, and the search is then repeated without symmetry.
  */
 import { dataText, eventText, renamed } from '../../../model/system/data.ts';
 import { type Happening, PartlySymmetric, SystemRefused } from '../../../model/system/model.ts';
@@ -13,13 +14,13 @@ import { ARM, CALL, DISARM, type Op, type Row, SAY, START, type Tables } from '.
 type Effect = Pick<Row, 'next' | 'ops'>;
 type Deferral = Tables['deferrals'][number];
 
-/** When the questions of a condition take more, all that have been tested are forgotten. */
+/** When the interned inputs of a condition take more bytes than this, all tested inputs are forgotten. */
 const MAX_BYTES_OF_QUESTIONS = 32 << 20;
 
 export class SymmetryChecks {
   private readonly tables: Tables;
   private readonly swaps: readonly Swap[];
-  /** By the parties that conditions read. */
+  /** Conditions that read the same parties share their interned inputs. The key lists those parties. */
   private readonly questions = new Map<string, Questions>();
   private readonly answers = new Map<CachedCondition, RenamedAnswers>();
   private testedRows = 0;
@@ -28,7 +29,7 @@ export class SymmetryChecks {
   constructor(tables: Tables, swaps: readonly Swap[]) {
     this.tables = tables;
     this.swaps = swaps;
-    for (const swap of swaps) this.testHappenings(swap);
+    for (const swap of swaps) this.testInternalEvents(swap);
   }
 
   /** Tests the rows that are new. Their images are rows too, so each is tested under every renaming. */
@@ -42,13 +43,13 @@ export class SymmetryChecks {
     }
   }
 
-  testCondition(condition: CachedCondition, standings: Standings, answer: boolean): void {
+  testCondition(condition: CachedCondition, partyStates: Standings, answer: boolean): void {
     const answers = this.answersOf(condition);
-    const changing = answers.swapThatChanges(standings, answer);
+    const changing = answers.swapThatChanges(partyStates, answer);
     if (changing !== undefined)
       throw new SystemRefused(refusal(this.swaps[changing] as Swap, `${condition.name} has another answer`));
-    /** It has read more parties meanwhile, so questions that have counted as one may differ. */
-    if (answers.read !== condition.read) this.testCondition(condition, standings, answer);
+    /** The condition has read more parties during the test, so inputs that have counted as one may differ. */
+    if (answers.read !== condition.read) this.testCondition(condition, partyStates, answer);
   }
 
   private answersOf(condition: CachedCondition): RenamedAnswers {
@@ -70,7 +71,7 @@ export class SymmetryChecks {
     const { tables } = this;
     const { party, state, event } = row;
     const image = tables.row(swap.party(party), swap.state(party, state), swap.event(event));
-    /** The test of an earlier image has compared the same two rows. */
+    /** The test of the earlier row has already compared these two rows. */
     if (image.number < row.number) return;
     const renamedEffect = ({ next, ops }: Row): Effect => ({
       next: swap.state(party, next),
@@ -111,7 +112,7 @@ export class SymmetryChecks {
   }
 
   /** An event that names one of the parties must be able to happen for the other too. */
-  private testHappenings(swap: Swap): void {
+  private testInternalEvents(swap: Swap): void {
     const { happenings } = this.tables.model;
     const { names } = swap;
     for (const { name, party, what, when, fault } of happenings) {
@@ -138,7 +139,7 @@ const difference = ({ members: [first, second] }: Swap, what: string): string =>
 const refusal = (swap: Swap, what: string): string =>
   `${difference(swap, what)}; keep ids in a Set, do not sort them or name one, or leave \`symmetric\` out`;
 
-/** In whatever order. */
+/** Compares the outputs in any order, without the trace lines. `SAY` is the highest kind, so `what * SAY + kind` is a unique code. */
 function haveSameOutputs(first: Effect, second: Effect): boolean {
   if (first.ops.length + second.ops.length === 0) return true;
   const codesOf = ({ ops }: Effect): readonly number[] =>
@@ -150,7 +151,7 @@ function haveSameOutputs(first: Effect, second: Effect): boolean {
   return ours.length === theirs.length && ours.every((code, index) => code === theirs[index]);
 }
 
-/** A step with the order of its outputs where that counts: on one FIFO link, and for one timer. */
+/** Returns a text of a reaction that keeps the order of its outputs only where that counts: on one FIFO link, and for one timer. */
 function sequenceText({ messages, timers, model }: Tables, { next, ops }: Effect): string {
   const queueOf = ({ kind, what }: Op): number => {
     if (kind === ARM || kind === DISARM) return -1 - timers.at(what).slot;

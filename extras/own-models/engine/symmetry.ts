@@ -1,6 +1,7 @@
 /**
- * Symmetry reduction. A state is replaced by one in which interchangeable parties are sorted, by swaps of neighbours that
- * also rename the ids inside contexts and messages.
+ * Symmetry reduction for the search. Each state is replaced by one in which the interchangeable *members* (a party, or a group that moves together)
+ * are sorted by a hash key. Sorting swaps neighbours, which also renames the ids inside contexts and messages. Equal keys only cost some reduction,
+ * and never soundness. `sort` runs for every successor, so allocate nothing there.
  */
 import { dataText, renamed } from '../../../model/system/data.ts';
 import type { Member } from '../../../model/system/model.ts';
@@ -13,7 +14,7 @@ import { exchange, type Names, renamedState, Swap } from './renaming.ts';
 import { SymmetryChecks } from './symmetry-checks.ts';
 import type { Tables } from './tables.ts';
 
-/** For each member, a hash of something that no renaming of the other members changes. */
+/** The *marks* of a state, message or timer: for each member, a hash of it that no renaming of the other members changes. */
 type Marks = readonly number[];
 
 const [STATE, MESSAGE, TIMER] = [0, 1, 2];
@@ -23,7 +24,7 @@ const mixed = (hash: number, more: number): number => {
   return product ^ (product >>> 15);
 };
 
-/** Marks by the number of a node or inbox. They lie side by side, since a search reads them for every successor. */
+/** Caches marks by the number of a node or inbox. They lie side by side, since a search reads them for every successor. */
 class MarkRows {
   /** A row is a 1 if it has been set, and then the marks. */
   data: Int32Array = new Int32Array(0);
@@ -33,7 +34,7 @@ class MarkRows {
     this.width = 1 + marks;
   }
 
-  /** The place of the first mark in `data`, or ABSENT. */
+  /** Returns the index of the first mark in `data`, or ABSENT. */
   placeOf(number: number): number {
     const at = number * this.width;
     return at < this.data.length && this.data[at] === 1 ? at + 1 : ABSENT;
@@ -52,19 +53,19 @@ export class Symmetry {
   private readonly nodes: Nodes;
   private readonly inboxes: Inboxes;
   private readonly parties: number;
-  /** The place in a state of the monitors' memory of the first child, or -1. */
+  /** The index in a state of the monitors' memory of the first child, or -1. */
   private readonly children: number;
   private readonly members: readonly Member[];
-  /** By member: the swap with the next one, unless it is the last of its list. */
+  /** For each member, the swap with the next one, unless the member is the last of its list. */
   private readonly swaps: readonly (Swap | undefined)[];
-  /** By member: names under which it is "me", and all other members are alike. */
+  /** For each member, a renaming under which that member is "me", and all other members look alike. */
   private readonly masks: readonly Names[];
   private readonly marks = new Memo<Marks>();
-  /** By party. The marks of a node are followed by a code for its status and side. */
+  /** The cached marks of each party. The marks of a node are followed by a code for its status and side. */
   private readonly nodeMarks: readonly MarkRows[];
   private readonly inboxMarks: readonly MarkRows[];
   private readonly keys: Int32Array;
-  /** Of the state that was sorted last: its nodes and inboxes, what each party adds to the key of each member, and the sums of that. */
+  /** These three describe the state that was sorted last: its nodes and inboxes, what each party adds to each member's key, and the sums of those terms. */
   private readonly lastFields: Int32Array;
   private readonly terms: Int32Array;
   private readonly sums: Int32Array;
@@ -105,7 +106,7 @@ export class Symmetry {
     );
   }
 
-  /** Sorts the members by a hash of all that concerns each. `made` receives the swaps. */
+  /** Sorts the members of the state at `states[at]` in place, by insertion. The indexes of the swaps are appended to `made`. */
   sort(states: Int32Array, at: number, made?: number[]): void {
     const { keys, swaps } = this;
     this.computeKeys(states, at);
@@ -130,7 +131,7 @@ export class Symmetry {
     exchange(states, at + children + first, at + children + second);
   }
 
-  /** States that are sorted one after the other differ in few parties, so only the terms of those are replaced. */
+  /** Successive states differ in few parties, so only the terms of those parties are replaced. */
   private computeKeys(states: Int32Array, at: number): void {
     const { keys, sums, lastFields, members, parties, children } = this;
     for (let party = 0; party < parties; party++) {

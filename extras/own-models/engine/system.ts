@@ -1,4 +1,8 @@
-/** A model as a system that campaigns can run. It has functions, so it stays in the thread that has read its file. */
+/**
+ * Wraps a model of the generic engine as a `System`, the interface through which the commands simulate, verify and replay. A model contains the
+ * user's functions, so it cannot be sent to a worker and stays in the thread that has read its file. Such a system has no `act`, so that parameter is
+ * an empty object.
+ */
 
 import * as z from 'zod';
 import { REFERENCE_SWITCHES } from '../../../model/composite/switches.ts';
@@ -34,29 +38,30 @@ export const NO_MONITORS: Judging = {
 };
 
 export interface OpenSource {
-  /** Of its file, as a command takes it. */
+  /** The name of the model's file, as a command takes it. */
   readonly name: string;
-  /** Of what the file says, so that a record notices a change. */
+  /** A digest of the file's contents, so that a record notices a change. */
   readonly digest: string;
   readonly model: Model;
-  /** What the model was made of, if that is a system of one's own. */
+  /** The user's definition, if the model was made by `defineSystem`. */
   readonly definition?: SystemDefinition;
   readonly judging?: Judging;
-  /** What the failure file of a search must say, beside the name, so that a replay can make this system again. */
+  /** Further fields for the failure file of a search, which a replay needs to make this system again. */
   readonly stored?: object;
 }
 
-/** States that are searched beforehand, to see whether the order of Sets and keys matters. */
+/** This many states are searched beforehand, to see whether the order of Sets and keys matters. */
 const PROBED_STATES = 500;
 
-function inItsOrder(model: Model): Model {
+/** A model ignores the order of Sets and keys by default, which saves states. If a short search shows that the order matters, `remade(true)` keeps it. */
+function withOrderIfItMatters(model: Model): Model {
   if (model.remade === undefined) return model;
   try {
     const space = new Space(new CompiledModel(model.remade(false), NO_MONITORS), { isExact: false, symmetry: false });
     finished(new Search(space, { mostStates: PROBED_STATES, mostBytes: Infinity }).run());
   } catch (error) {
     if (error instanceof OrderMatters) return model.remade(true);
-    /** The run itself comes to any other mistake, or to a violation before it. */
+    /** Any other mistake in the model is left to the real run, which may find a violation first. */
     if (!(error instanceof SystemRefused)) throw error;
   }
   return model;
@@ -81,20 +86,20 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
     this.stored = stored;
     this.sent = { name, digest };
     this.replayedUnder = name;
-    this.compiled = new CompiledModel(inItsOrder(model), judging);
+    this.compiled = new CompiledModel(withOrderIfItMatters(model), judging);
     this.properties = this.compiled.properties;
     this.judgement = judging.judgement;
     keepInThread(this);
   }
 
-  /** The same system with the order of Sets and keys, if that is what the error asks for. Any other error is thrown. */
+  /** If the error is `OrderMatters`, returns the same system with the order of Sets and keys kept. Any other error is thrown on. */
   inOrderAfter(error: unknown): OpenSystem {
     const { model, judging } = this.compiled;
     if (!(error instanceof OrderMatters) || model.remade === undefined) throw error;
     return new OpenSystem({ ...this.sent, model: model.remade(true), judging, stored: this.stored });
   }
 
-  /** Why a violation of a monitor's property does not count. */
+  /** Returns why a violation of a monitor's property does not count, or undefined if it does. */
   excuse(property: Property): string | undefined {
     const { judging } = this.compiled;
     return judging.properties.includes(property) ? judging.excuse?.(property) : undefined;
@@ -113,7 +118,7 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
     return this.unjudged(property, 'simulation') !== undefined;
   }
 
-  /** Whether a violation that a search finds counts against the system. */
+  /** Says whether a violation that a search finds counts against the system. */
   counts(property: Property): boolean {
     return this.isRequired(property) && this.unjudged(property, 'search') === undefined;
   }
@@ -130,6 +135,7 @@ export class OpenSystem extends PlainSystem<object, OpenScenario> implements Sys
     return [this.compiled.tables.actors.length];
   }
 
+  /** Returns the counts for a campaign's report of how often `within` has cut a run. */
   override witnesses({ outside }: Counters): readonly WitnessCount[] {
     const { within, claims } = this.compiled.model;
     if (within === undefined) return [];

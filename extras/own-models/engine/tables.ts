@@ -1,6 +1,7 @@
 /**
- * A model as integers. States, events, messages and timers are numbered as they are met, and each reaction is computed
- * once, as a row. The simulator and the search share these tables.
+ * Turns a model into integers, for the simulator and the search. States, events, messages, timers and trace lines are numbered as they are met. Each
+ * reaction of a party is computed once, as a row, so it must depend on the state and the event alone. The numbers depend on the order of discovery,
+ * so never store one.
  */
 import { dataText, eventText } from '../../../model/system/data.ts';
 import {
@@ -16,12 +17,13 @@ import {
 } from '../../../model/system/model.ts';
 import { ABSENT, IntMap } from '../../../properties/int-tables.ts';
 
-/** The first three events are the engine's. */
+/** The first three events are the engine's own. */
 export const [START, CRASH, RESTART] = [0, 1, 2];
 
+/** The kinds of output: send a message, call a party within the same step, start a timer, cancel it, and write a line of the trace. */
 export const [SEND, CALL, ARM, DISARM, SAY] = [0, 1, 2, 3, 4];
 
-/** An output. `what` is a message for SEND and CALL, a timer for ARM and DISARM, and a place in `said` for SAY. */
+/** An output. `what` is a message for SEND and CALL, a timer for ARM and DISARM, and a trace line for SAY. */
 export interface Op {
   readonly kind: number;
   readonly what: number;
@@ -41,13 +43,15 @@ export interface Row {
   readonly ops: readonly Op[];
   /** The timers that count from this step, even if they ran before. */
   readonly restarts: readonly number[];
-  /** Pairs of timers that it starts, of which the first is shorter. */
+  /** Pairs of timers that the step starts, of which the first is shorter. */
   readonly order: readonly Pair[];
+  /** True if the machine ends with an error, which stops its timers. */
   readonly fails: boolean;
+  /** The invoked promises that the step gives up. */
   readonly abandons: readonly string[];
-  /** The same step if the party crashes inside it. These have negative numbers. */
+  /** What may be left of the step if the party crashes inside it. These rows have negative numbers. */
   readonly torn: readonly Row[];
-  /** As in `Reaction`. */
+  /** True for such a remainder if nothing of the step is left. */
   readonly leavesNoTrace: boolean;
 }
 
@@ -55,11 +59,14 @@ export interface Message {
   readonly from: number;
   readonly to: number;
   readonly event: number;
-  /** Its number among the messages to the same party. */
+  /** The message's index among the messages to the same party. */
   readonly place: number;
 }
 
-/** A timer as it is started. All that have one name at one party share a `slot`, and one of them runs at most, unless they stack. */
+/**
+ * A timer as it is started. All timers with one name at one party share a `slot`, and at most one of them runs, unless it `stacks`. A timer that
+ * `resumes` keeps its earlier due time.
+ */
 export interface Timer {
   readonly party: number;
   readonly name: string;
@@ -71,9 +78,10 @@ export interface Timer {
   readonly isNameless?: boolean | undefined;
 }
 
-/** Of the states of one party, and of all events. More are taken for data that grows without end. */
+/** The limit on the states of one party, and on all events. More are taken for data that grows without end. */
 const MAX_VALUES = 50_000;
 
+/** Interns values: equal keys get the same number, counted from 0. */
 export class Numbered<Value> {
   readonly all: Value[] = [];
   private readonly numbers = new Map<string, number>();
@@ -103,9 +111,9 @@ export class Tables {
   readonly slots = new Numbered<string>();
   readonly said = new Numbered<Said>();
   readonly states: readonly Numbered<unknown>[];
-  /** The questions whether a message waits, of parties that let messages wait, in the order in which they were asked. */
+  /** The arguments of each new call of `defers` for a party that lets messages wait, in order. The test of symmetry reads them. */
   readonly deferrals: (readonly [party: number, state: number, event: number])[] = [];
-  /** In the order in which they were computed. */
+  /** All rows, in the order in which they were computed. */
   readonly rows: Row[] = [];
   private readonly places = new IntMap();
   private readonly deferred = new IntMap();
@@ -113,9 +121,9 @@ export class Tables {
   private readonly doubled = new Set<number>();
   private readonly cancelled = new Set<number>();
   private tornRows = 0;
-  /** A message to a role is the same event for each of its parties. */
+  /** Caches the last event's number, since a message to a role is the same object for each of its parties. */
   private lastEvent: { readonly event: PartyEvent; readonly number: number } | undefined;
-  /** By party: how many different messages were sent to it. */
+  /** For each party, how many different messages were sent to it. */
   private readonly messagesTo: Int32Array;
   private readonly views: readonly (PartyView | undefined)[][];
   private readonly ids: ReadonlyMap<string, number>;
@@ -129,7 +137,7 @@ export class Tables {
     this.views = model.parties.map(() => []);
     this.messagesTo = new Int32Array(model.parties.length);
     for (const type of ['its start', 'a crash', 'a restart']) this.events.number(type, () => ({ type }));
-    /** So each party begins in its state 0. */
+    /** The start is computed first, so that each party begins in its state 0. */
     for (const party of model.parties.keys()) this.row(party, 0, START);
   }
 
@@ -151,7 +159,7 @@ export class Tables {
     return kind === CALL && this.isObserver(this.messages.at(what).to);
   }
 
-  /** What the reactions so far send to a party. */
+  /** Returns the events that the reactions so far send to a party. */
   eventsTo(party: number): readonly PartyEvent[] {
     return this.messages.all.filter(({ to }) => to === party).map(({ event }) => this.events.at(event));
   }
@@ -191,7 +199,7 @@ export class Tables {
     return place === ABSENT ? this.fill(party, state, event) : (this.rows[place] as Row);
   }
 
-  /** Whether a message waits for another state. */
+  /** Says whether the party lets a message wait for a later state. */
   defers(party: number, state: number, event: number): boolean {
     const known = this.deferred.get(party, state, event);
     if (known !== ABSENT) return known === 1;
@@ -200,7 +208,7 @@ export class Tables {
     return this.deferred.set(party, state, event, Number(waits === true)) === 1;
   }
 
-  /** For a timer that is started while it runs. */
+  /** Must be called when a timer is started while it runs. It refuses a model that also cancels that timer. */
   startsAgain(timer: Timer): void {
     if (!timer.stacks) return;
     this.doubled.add(timer.slot);
@@ -214,18 +222,18 @@ export class Tables {
     );
   }
 
-  /** `standing`: twice the state, plus 1 if the party is down. */
-  view(party: number, standing: number): PartyView {
+  /** Returns what conditions see of a party. `partyState` is twice the state, plus 1 if the party is down. */
+  view(party: number, partyState: number): PartyView {
     const views = this.views[party] as (PartyView | undefined)[];
     const { id, behaviour } = this.parties[party] as Party;
-    if (views[standing] === undefined) {
-      const view = behaviour.view(this.states[party]?.at(standing >> 1));
-      views[standing] = { ...view, id, isUp: (standing & 1) === 0 && view.isDown !== true };
+    if (views[partyState] === undefined) {
+      const view = behaviour.view(this.states[party]?.at(partyState >> 1));
+      views[partyState] = { ...view, id, isUp: (partyState & 1) === 0 && view.isDown !== true };
     }
-    return views[standing];
+    return views[partyState];
   }
 
-  /** `waiting {votes: 2}` */
+  /** Describes a state, as in `waiting {votes: 2}`. */
   stateText(party: number, state: number): string {
     const { name, context } = this.view(party, state << 1);
     return Object.keys(context).length === 0 ? name : `${name} ${dataText(context)}`;
@@ -272,6 +280,7 @@ export class Tables {
     };
   }
 
+  /** Computes a row's `restarts` and `order` from its outputs. */
   private startedBy(ops: readonly Op[]): readonly [Row['restarts'], Row['order']] {
     const timer = (number: number): Timer => this.timers.at(number);
     const started = [...new Set(ops.flatMap(({ kind, what }) => (kind === ARM ? what : [])))];

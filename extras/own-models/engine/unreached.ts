@@ -1,4 +1,8 @@
-/** What a complete search says of the handlers that it has never triggered. */
+/**
+ * Reports the *idle* handlers after a complete search: the transitions of a machine that no schedule has triggered, and that the pass therefore does
+ * not cover. If the model shows a `mistake`, such as an event that no party sends, the run is inconclusive. For the other handlers, a few seeded runs
+ * try whether one more fault, such as lost messages, would reach them, and a warning says so.
+ */
 
 import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
 import { type IdleHandler, type Model, SystemRefused } from '../../../model/system/model.ts';
@@ -10,20 +14,20 @@ import { OpenSimulator } from './simulator.ts';
 import { NO_MONITORS } from './system.ts';
 
 export interface Unreached {
-  /** The mistakes that keep a handler from ever being checked. They make the run inconclusive. */
+  /** The texts of the mistakes that keep a handler from ever being checked. They make the run inconclusive. */
   readonly unchecked: readonly string[];
-  /** The handlers that those are about. */
+  /** The handlers that have those mistakes. */
   readonly mistaken: readonly IdleHandler[];
   readonly warnings: readonly Remark[];
 }
 
-/** The seeded runs that try whether one more fault reaches a handler. */
+/** The number and length of the seeded runs that try whether one more fault reaches a handler. */
 const PROBE = { runs: 40, maximumEvents: 200 };
 const MOST_NAMED = 6;
 
 const keyOf = ({ role, name }: IdleHandler): string => `${role} ${name}`;
 
-/** The handlers that are still idle after some runs of a model. */
+/** Returns the keys of the handlers that are still idle after some runs of a model. */
 function idleAfterRuns(model: Model): readonly string[] {
   const compiled = new CompiledModel(model, NO_MONITORS);
   const limits = { maximumEvents: PROBE.maximumEvents, capacity: model.network.capacity };
@@ -37,7 +41,7 @@ function idleAfterRuns(model: Model): readonly string[] {
   return model.idleHandlers?.().map(keyOf) ?? [];
 }
 
-/** For each handler that one more fault reaches, that fault as the author would write it. */
+/** Maps each handler that one more fault reaches to that fault, as the author would write it. */
 function faultsReaching(model: Model, handlers: readonly IdleHandler[]): ReadonlyMap<IdleHandler, string> {
   const faults = new Map<IdleHandler, string>();
   for (const variant of model.withFurtherFaults?.() ?? []) {
@@ -61,7 +65,7 @@ function warningOf(handlers: readonly IdleHandler[], fault: string | undefined):
 
 export function unreachedIn({ model, tables }: CompiledModel): Unreached {
   const idle = model.idleHandlers?.() ?? [];
-  /** An action that is computed may send what no chart shows. */
+  /** A computed action may send an event that the machine's definition does not show. The handler is then no mistake. */
   const hasOccurred = ({ event }: IdleHandler): boolean =>
     tables.events.all.some(({ type }) => isHandledBy(event, type));
   const mistaken = idle.filter((each) => each.mistake !== undefined && !hasOccurred(each));

@@ -1,6 +1,7 @@
 /**
- * After a pass: could each `always` have failed? It is tried on made-up states, which mix those that the parties have reached, and
- * change their values. That is a sample, so it only warns.
+ * Asks after a pass whether each `always` property could have failed at all. A property that compares a misspelt value, for example, is true in every
+ * state. Each property is tried on made-up states, which mix the states that the parties have reached and change their values (`MadeUp` draws those).
+ * An observer is tried on made-up events. That is only a sample, so the result is a warning.
  */
 import { literalsIn } from '../../../model/machine/written-parts.ts';
 import { dataText } from '../../../model/system/data.ts';
@@ -13,10 +14,10 @@ import type { Observer } from '../system/observer.ts';
 import { CRASH, type Tables } from './tables.ts';
 
 const TRIES = { ofProperty: 2_000, ofObserver: 300 };
-/** What a condition may read of a party beside its fields. */
+/** The labels for what a condition may read of a party beside the fields of its context. */
 const [STATE, IS_UP] = ['the state', '`isUp`'];
 
-/** `a.b` as `{ a: 'b' }`. The other regions of a parallel state stay as they are in `value`. */
+/** Turns the state path `a.b` into the XState value `{ a: 'b' }`. The other regions of a parallel state stay as they are in `value`. */
 function valueAt([first = '', ...rest]: readonly string[], value: unknown): unknown {
   if (rest.length === 0) return first;
   const regions = typeof value === 'object' && first in Object(value) ? Object(value) : {};
@@ -28,10 +29,10 @@ function remembered<Value>(answers: Map<string, unknown>, question: string, answ
   return answers.get(question) as Value;
 }
 
-/** Whether one of so many tries succeeds. The caller gives it, since it takes a clock to stop an author's endless loop. */
+/** Says whether one of `count` tries succeeds. The caller supplies this function, since stopping an author's endless loop needs a real clock. */
 export type Tries<Given = number> = (count: number, succeeds: (given: Given) => boolean) => boolean;
 
-/** Huge numbers come last, since a loop up to one of them never ends. */
+/** Gives each try its own seeded `MadeUp`. Huge numbers come only in the second half, since a loop up to one of them never ends. */
 const withMadeUp =
   (tries: Tries, literals: readonly unknown[]): Tries<MadeUp> =>
   (count, succeeds) =>
@@ -41,9 +42,10 @@ const withMadeUp =
       return succeeds(new MadeUp(pick, literals, index >= count / 2));
     });
 
-class Trial {
+/** Tries one property on made-up states, and records what its condition reads. */
+class PropertyProbe {
   readonly canBeFalse: boolean;
-  /** Of each party, what the condition has read. */
+  /** For each party, what the condition has read. */
   private readonly reads: readonly Set<string>[];
   private readonly tables: Tables;
   private readonly known = new Map<string, unknown>();
@@ -53,7 +55,7 @@ class Trial {
     this.reads = tables.actors.map(() => new Set());
     const isFalseIn = (madeUp: MadeUp): boolean => {
       try {
-        return holds(this.world(madeUp)) === false;
+        return holds(this.madeUpSystemState(madeUp)) === false;
       } catch {
         /** A made-up state need not be well formed. */
         return false;
@@ -61,28 +63,29 @@ class Trial {
     };
     this.canBeFalse = tryMadeUp(TRIES.ofProperty, isFalseIn);
     if (!this.canBeFalse || this.readsChange) return;
-    /** It may read more in the states that were not tried yet. */
+    /** The condition may read more in the states that were not tried yet, so all tries are run. */
     tryMadeUp(TRIES.ofProperty, (madeUp) => {
       isFalseIn(madeUp);
       return false;
     });
   }
 
+  /** True if something that the condition reads differs between the states that the search has reached. */
   get readsChange(): boolean {
     return this.reads.some((read, party) =>
       [...read].some((what) => remembered(this.known, `${party} ${what}`, () => this.changes(party, what))),
     );
   }
 
-  /** As `"charges" of bank`. */
+  /** Describes what the condition has read, as in `"charges" of bank`. */
   get read(): ReadonlySet<string> {
     const textOf = (party: number, what: string): string =>
       `${what === STATE || what === IS_UP ? what : `"${what}"`} of ${this.tables.parties[party]?.role}`;
     return new Set(this.reads.flatMap((read, party) => [...read].map((what) => textOf(party, what))));
   }
 
-  /** In some worlds the parties of a role are alike, or a condition on all of them would hardly ever be met. */
-  private world(madeUp: MadeUp): Record<string, PartyView[]> {
+  /** Makes up a system state. In a quarter of them the parties of a role are alike, or a condition on all of them would hardly ever be met. */
+  private madeUpSystemState(madeUp: MadeUp): Record<string, PartyView[]> {
     const world: Record<string, PartyView[]> = {};
     const areAlike = madeUp.pick(4) === 0;
     const oneIn = madeUp.oneOf([2, 4, 16]);
@@ -96,7 +99,7 @@ class Trial {
     return world;
   }
 
-  /** One answer in `oneIn` is changed. The same question always gets the same answer. */
+  /** Returns a view of a reached state in which about one read in `oneIn` gives a changed value. The same read always gives the same value. */
   private partyLike(party: number, oneIn: number, madeUp: MadeUp): PartyView {
     const { tables } = this;
     const view = tables.view(party, 2 * madeUp.pick(tables.states[party]?.all.length ?? 1));
@@ -124,7 +127,7 @@ class Trial {
     };
   }
 
-  /** Also of the states that it has never reached. */
+  /** Returns the paths of all states of a party's machine, including those that it has never reached. */
   private pathsOf(party: number): readonly string[] {
     const { behaviour } = this.tables.parties[party] ?? {};
     return remembered(this.known, `${party}`, () => [...(behaviour?.coverage?.().states.keys() ?? [])]);
@@ -142,7 +145,7 @@ class Trial {
   }
 }
 
-/** Whether parties have acted on an event that has never begun a step. A computed action has raised it then, and no observer sees that. */
+/** Says whether parties have acted on an event that has never begun a step. A computed action has then raised it, and no observer sees that. */
 function isOnlyRaised({ actors, events }: Tables, type: string): boolean {
   const transitions = actors.flatMap(({ behaviour }) => [...(behaviour.coverage?.().transitions ?? [])]);
   const isActedOn = transitions.some(([name, isTaken]) => isTaken && `${name} `.includes(` on ${type} `));
@@ -163,14 +166,14 @@ function warningOf(tables: Tables, claim: Claim, tryMadeUp: Tries<MadeUp>): stri
     if (canBeViolated(tables, tables.party(claim.observer), tryMadeUp)) return undefined;
     return `the ${claim.observer} is not violated even by made-up events, so its pass may say nothing: check the events and guards on its way to "violated"`;
   }
-  const { canBeFalse, readsChange, read } = new Trial(tables, claim, tryMadeUp);
+  const { canBeFalse, readsChange, read } = new PropertyProbe(tables, claim, tryMadeUp);
   if (!canBeFalse)
     return `the property ${claim.id} is true even in made-up states, so its pass may say nothing: look for a missing \`return\`, or a misspelt field or value`;
   if (readsChange) return undefined;
   return `the property ${claim.id} reads only what never changes (${[...read].sort().join(', ')}), so its pass may say nothing: check the steps that should change that`;
 }
 
-/** By property. */
+/** Returns a warning for each property whose pass may say nothing, by the property's id. */
 export function vacuityWarnings(tables: Tables, tries: Tries): ReadonlyMap<string, string> {
   const { claims, literals } = tables.model;
   const written = literals?.() ?? literalsIn(claims.map(({ holds }) => Object(holds).conditions));

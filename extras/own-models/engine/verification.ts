@@ -1,4 +1,8 @@
-/** Every schedule of a model: one search for safety, and one that keeps its graph for liveness. */
+/**
+ * Runs `verify` on a system of the generic engine, and assembles its result. One search checks safety, and a second one, which keeps its graph,
+ * checks liveness. If the network's capacity is only a default and has cut something, smaller searches with more room follow. A pass is then examined
+ * for vacuous properties and for handlers that never ran. Throughout, `place` is a property's index.
+ */
 
 import { harmlessText } from '../../../model/machine/unreachable.ts';
 import { GrowsWithoutEnd, type IdleHandler, PartlySymmetric, SystemRefused } from '../../../model/system/model.ts';
@@ -29,36 +33,37 @@ export interface OpenVerificationOptions extends Limits {
   readonly symmetry: boolean;
   /** False leaves the liveness properties unjudged. */
   readonly liveness?: boolean;
-  /** Once something is violated, the search ends at so many states. */
+  /** Once something is violated, the search ends at this many states. */
   readonly ample?: number;
-  /** In place of the network's. */
+  /** Replaces the capacity of the model's network. */
   readonly capacity?: number;
-  /** Seeded runs within the same bounds, whose violations count too. */
+  /** The number of seeded runs within the same bounds, whose violations count too. */
   readonly crossCheckRuns?: number;
-  /** What a deadlock does. Absent: none is looked for. */
+  /** What a deadlock leads to. Without this option, none is looked for. */
   readonly deadlock?: 'warns' | 'fails';
   /** Whether a search that finds no violation reports the handlers that it has never triggered. */
   readonly namesIdleHandlers?: boolean;
   /** Before a pass, steps are repeated to find state outside the contexts. That takes up to a second if a guard is in doubt. */
   readonly refusesHiddenState?: boolean;
-  /** With this it then also asks if each `always` could have failed. */
+  /** If given, a pass is followed by the check whether each `always` could have failed. */
   readonly madeUpTries?: Tries | undefined;
 }
 
 const AMPLE_STATES = 1_000_000;
 const MAX_CAPACITY = 64;
-/** Of each search with more than the assumed capacity. It only looks for violations. A zone with a clock for each message costs ten times as much. */
+/** The limit on each search with more than the default capacity, which only looks for violations. Under `time` it is a tenth, since zones cost more. */
 const ROOMIER_STATES = 30_000;
 
 interface Searched {
   readonly search: Search;
+  /** The results of the liveness search, if one was needed. */
   readonly ends: Liveness | undefined;
   readonly verdicts: readonly Judged[];
   readonly deadlocks: DeadlockCheck | undefined;
   readonly interrupted: boolean;
-  /** Whether the capacity has cut something. */
+  /** True if the capacity has cut a step or dropped a message. */
   readonly isFull: boolean;
-  /** Why time cannot go on somewhere. */
+  /** Why time cannot pass somewhere, if that is so. */
   readonly standstill: string | undefined;
 }
 
@@ -81,20 +86,20 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
     !search.isWrong
   )
     return yield* searching(system, { ...options, capacity: space.capacity * 2 });
-  /** A deadline is missed by a step, unless a bound keeps that from coming. */
+  /** Says whether the safety search decides a property. That includes a deadline, which is missed by a step, unless a bound may have cut that step. */
   const isOfSteps = (place: number): boolean =>
     properties[place]?.kind === 'safety' ||
     (space.conditions.claims.some((each) => each.place === place && each.within !== undefined) &&
       (search.cuts === 0 || search.found.has(place)));
-  const lively = properties.filter((each, place) => !isOfSteps(place) && isJudged(each) && options.liveness !== false);
+  const livenessProperties = properties.filter((each, place) => !isOfSteps(place) && isJudged(each) && options.liveness !== false);
   const hasInstants = time?.latency === 0 || compiled.tables.timers.all.some(({ ms, stacks }) => ms === 0 && stacks);
   const mayStandStill = time === undefined ? network.timely : hasInstants || space.full > 0;
   const ends =
-    isComplete && (lively.length > 0 || mayStandStill)
-      ? yield* livenessOf(system, lively, options, mayStandStill, space)
+    isComplete && (livenessProperties.length > 0 || mayStandStill)
+      ? yield* livenessOf(system, livenessProperties, options, mayStandStill, space)
       : undefined;
   const isRequired = options.deadlock === 'fails';
-  /** Beside a violation, a warning would only distract. */
+  /** Beside a violation, a warning of a deadlock would only distract. */
   const isAsked = isRequired || (options.deadlock === 'warns' && !search.isWrong);
   const deadlocks = isAsked ? yield* checkingDeadlocks(search, isRequired, limitsOf(options)) : undefined;
   return {
@@ -112,7 +117,7 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
   };
 }
 
-/** With what larger capacities show: a violation, or the goal of a `sometimes`. */
+/** Repeats the search with larger capacities, and adds what they show: a violation, or the goal of a `sometimes`. */
 function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerificationOptions): Slices<Searched> {
   const { capacity: assumed, compiled } = first.search.space;
   let { verdicts, deadlocks } = first;
@@ -143,7 +148,10 @@ function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerific
   return { ...first, verdicts, deadlocks, interrupted: last.interrupted };
 }
 
-/** In slices; sending `true` back interrupts it, and then the result is what was found so far. */
+/**
+ * Yields its progress. Passing `true` to `next` interrupts it, and the result is then what was found so far. It starts again if symmetry or order was
+ * assumed wrongly.
+ */
 export function* verifyingOpen(system: OpenSystem, options: OpenVerificationOptions): Slices<Verified> {
   try {
     const searched = yield* verifying(system, options);
@@ -180,19 +188,19 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
   );
   const blindSpot = search.ended === 'complete' && !search.isWrong ? model.blindSpot?.() : undefined;
   if (blindSpot !== undefined) throw new SystemRefused(blindSpot);
-  const isLively = properties.some((each) => each.kind === 'liveness' && system.unjudged(each, 'search') === undefined);
+  const hasLiveness = properties.some((each) => each.kind === 'liveness' && system.unjudged(each, 'search') === undefined);
   const byDeadlines =
     model.time !== undefined && model.claims.every((each) => each.kind !== 'leadsTo' || each.within !== undefined);
   const found = verdicts.flatMap(({ counterexample }) => counterexample ?? []);
-  const isWhole = search.ended === 'complete' && !search.isWrong && found.length === 0 && !interrupted;
+  const isCompletePass = search.ended === 'complete' && !search.isWrong && found.length === 0 && !interrupted;
   if (options.refusesHiddenState === true && found.length === 0 && !search.isWrong && !interrupted)
     refuseHiddenState(model);
-  const unreached = options.namesIdleHandlers === true && isWhole ? unreachedIn(system.compiled) : undefined;
+  const unreached = options.namesIdleHandlers === true && isCompletePass ? unreachedIn(system.compiled) : undefined;
   const beyondWithin = runsBeyondWithin(search);
-  /** These come first, since a made-up state may make a condition ask for what no run does. */
+  /** The model's warnings are read first, since a made-up state may make a condition read what no run does. */
   const ofModel = model.warnings?.() ?? [];
   const vacuous =
-    options.madeUpTries && isWhole ? vacuityWarnings(system.compiled.tables, options.madeUpTries) : undefined;
+    options.madeUpTries && isCompletePass ? vacuityWarnings(system.compiled.tables, options.madeUpTries) : undefined;
   const remarks = [
     ...ofModel.map(remarkOfModel),
     ...[...(vacuous ?? [])].map(([id, text]) => remark('vacuous-property', text, { subject: id, rules: [id] })),
@@ -224,7 +232,7 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
     }),
     closure: ends?.verdicts.size
       ? ends.words
-      : !isLively
+      : !hasLiveness
         ? 'no property asks for it'
         : byDeadlines
           ? 'by deadlines'
@@ -272,7 +280,7 @@ function* withSpareHandlers(
     const isHarmless = allHold(second) && second.result.beyondWithin === undefined;
     if (!isHarmless) return { ...first, interrupted: second.interrupted };
   } catch (error) {
-    /** As when a handler reads data of its event, which nothing gives. */
+    /** The model is refused if, for example, a handler reads data of its event, which nothing supplies. */
     if (error instanceof SystemRefused) return first;
     throw error;
   }
@@ -287,13 +295,13 @@ const limitsOf = ({ mostStates, mostBytes }: Limits): Limits => ({ mostStates, m
 function safetyOf(system: OpenSystem, search: Search, place: number): Judged {
   const { space, found, ended } = search;
   const claim = space.conditions.claims.find((each) => each.place === place);
-  const breach = found.get(place);
+  const violation = found.get(place);
   if (claim?.kind === 'sometimes') {
-    if (breach !== undefined)
-      return { verdict: 'held', excuse: `after ${search.chain(breach.state).length - 1} steps at the earliest` };
+    if (violation !== undefined)
+      return { verdict: 'held', excuse: `after ${search.chain(violation.state).length - 1} steps at the earliest` };
     if (ended === 'complete') return { verdict: 'violated', excuse: 'it holds in no state of any schedule' };
-  } else if (breach !== undefined) {
-    const walk = walkToBreach(new Walk(space), search, breach);
+  } else if (violation !== undefined) {
+    const walk = walkToBreach(new Walk(space), search, violation);
     const counterexample = counterexampleOf(system, walk, system.properties[place] as Property);
     return { verdict: 'violated', excuse: null, counterexample };
   }

@@ -1,8 +1,11 @@
-/** The states that a search has found, packed. A field is as wide as its largest number so far, and is widened as needed. */
+/**
+ * The set of states that a search has found, numbered in the order of insertion. A state is a vector of `width` integers (fields), which `Layout`
+ * packs into few words for the hash table `StateStore`. A field is about as wide as its largest value so far, and is widened as needed.
+ */
 import { StateStore } from '../../../sims/model-checker/state/state-store.ts';
 import { Layout } from './layout.ts';
 
-/** So few states are packed anew when a field grows, which keeps each field in one piece. Later they stay as they are. */
+/** Up to this many states, all are packed anew when a field grows, which keeps each field in one piece. Later the stored states stay as they are. */
 const FEW_STATES = 4_096;
 const MAX_FIELD_BITS = 30;
 
@@ -13,7 +16,7 @@ export class Visited {
   private store: StateStore;
   private packed = new Int32Array(0);
 
-  /** `isNumbered`: whether the numbers of known states are needed. */
+  /** `isNumbered` says whether `insertAll` must also report the numbers of states that were already known. */
   constructor(width: number, isNumbered: boolean) {
     this.width = width;
     this.isNumbered = isNumbered;
@@ -33,7 +36,10 @@ export class Visited {
     return this.layout.unpack(this.store.data, number * this.layout.words, into);
   }
 
-  /** Inserts the vectors at the first `count` of `places`. `numbers` is filled as by `StateStore.insertAll`. */
+  /**
+   * Inserts the vectors whose indexes are the first `count` of `places`. `numbers` receives the number of each new state, and of each known one if
+   * `isNumbered`.
+   */
   insertAll(vectors: Int32Array, places: Int32Array, count: number, numbers: Int32Array): void {
     const { layout, width } = this;
     if (this.packed.length < count * layout.words) this.packed = new Int32Array(count * layout.words * 2);

@@ -1,4 +1,7 @@
-/** One schedule of a space, taken step by step, with its trace and what it violates. */
+/**
+ * A `Walk` takes one schedule through a `Space` step by step, and collects its trace and its violations. A search keeps only states, so
+ * counterexamples, replays and `finality explore` use a walk to get the steps in words. Its methods overwrite the successor buffers of the space.
+ */
 
 import type { Observation } from '../../../model/observation.ts';
 import { isAddedMessage } from '../../../model/observation.ts';
@@ -19,7 +22,7 @@ export interface Possible {
   readonly changes: boolean;
 }
 
-/** The steps that are possible in a state, in an order that is the same in every process. */
+/** Returns the steps that are possible in a state, in an order that is the same in every process. */
 export function possibleAt(space: Space, state: Int32Array): readonly Possible[] {
   space.count = 0;
   space.expand(state);
@@ -38,15 +41,15 @@ export class Walk {
   readonly space: Space;
   state: Int32Array;
   readonly trace: Observation[] = [];
-  /** `from`: the place in the trace of its first line; `to`: the place after its last. What a lasso adds is of no step. */
+  /** Each step's lines are those of the trace from index `from` up to, but without, `to`. The notes that a lasso adds belong to no step. */
   readonly steps: { readonly step: Step; readonly from: number; readonly to: number }[] = [];
-  /** The first violation of each property, in order. `at`: its place in the trace. */
+  /** The first violation of each property, in order, with its index in the trace. */
   readonly violations: { readonly property: PropertyId; readonly at: number }[] = [];
   /** The `leadsTo` claims whose first condition has held, and whose second has not since. */
   readonly owed = new Set<CachedClaim>();
-  /** By message: the line that sent it last. */
+  /** For each message, the index of the line that sent it last. */
   private readonly sentAt = new Map<number, number>();
-  /** The lines that have sent what was delivered, each with its message. */
+  /** The deliveries so far, each as its message and the line that sent it. A second delivery of the same pair is shown as a duplicate. */
   private readonly delivered = new Set<string>();
   private readonly clocked: ClockedStep[] = [];
   private row: Row | undefined;
@@ -54,8 +57,8 @@ export class Walk {
 
   constructor(space: Space) {
     this.space = space;
-    this.state = this.witnessed(() => space.start().state, true);
-    this.look();
+    this.state = this.recording(() => space.start().state, true);
+    this.checkClaims();
   }
 
   take(step: Step): void {
@@ -73,7 +76,7 @@ export class Walk {
     if (step.kind === 'deliver' && stays && this.delivered.has(delivery))
       this.add(space.compiled.narration.networkFault(step.what, 'repeated'));
     if (step.kind === 'deliver') this.delivered.add(delivery);
-    this.state = this.witnessed(() => {
+    this.state = this.recording(() => {
       space.count = 0;
       space.expand(this.state, step);
       if (space.count === 0) throw new RangeError(`"${step.name}" is not possible`);
@@ -82,22 +85,25 @@ export class Walk {
     taken.to = this.trace.length;
     this.clocked.push({ step, row: this.row, before, after: this.state[space.zone] as number });
     if (kind === 'late') this.violate(space.conditions.claims[what]?.place as number);
-    this.look();
+    this.checkClaims();
   }
 
-  /** Under `time`: the ms of the first steps. */
+  /** Under the option `time`, returns the ms at which each of the first steps is taken. */
   times(steps = this.steps.length): readonly number[] | undefined {
     return this.space.clocks?.timesOf(this.clocked.slice(0, steps));
   }
 
-  /** The trace up to this line, under `time` with the time of each step. */
+  /** Returns the trace up to and including this line. Under `time`, each line gets the time of its step. */
   traceTo(last: number): readonly Observation[] {
     const lines = this.trace.slice(0, last + 1);
     const times = this.times(lines.at(-1)?.at);
     return times === undefined ? lines : lines.map((line) => stamped(line, times[(line.at ?? 0) - 1] ?? 0));
   }
 
-  /** Follows states of a search. With symmetry each is a renaming of the real one, so the swaps are undone. */
+  /**
+   * Takes the steps between these states of a search. With symmetry, each stored state is a renaming of the real one, so the swaps are undone.
+   * Returns a function that turns a step from the last stored state into the real step.
+   */
   follow({ space, visited }: Search, chain: readonly number[]): (step: Step) => Step {
     const { symmetry } = space;
     const swaps: number[] = [];
@@ -129,7 +135,7 @@ export class Walk {
     return (step) => real(possibleAt(space, sorted).find((each) => each.step === step) as Possible);
   }
 
-  /** Says of the messages that have not arrived, and do not in these steps, that they are lost. */
+  /** Where a lost message just never arrives, adds a line of loss for each message that has not arrived, and does not arrive in these steps. */
   loseAllBut(steps: readonly Step[]): void {
     const { impliesLoss, nodes, compiled } = this.space;
     for (const party of impliesLoss ? nodes.all.keys() : [])
@@ -170,7 +176,7 @@ export class Walk {
     for (const place of this.space.ending(this.state)?.violated ?? []) this.violate(place);
   }
 
-  /** As a failure file keeps the steps. */
+  /** Returns the steps in the form that a failure file stores. */
   taken(): readonly SavedStep[] {
     return this.steps.map(({ step, from, to }) => {
       const lines = this.trace.slice(from, to);
@@ -181,7 +187,8 @@ export class Walk {
     });
   }
 
-  private witnessed(work: () => Int32Array, isStart = false): Int32Array {
+  /** Runs `work` while listening to the space, so that its lines and violations are recorded. */
+  private recording(work: () => Int32Array, isStart = false): Int32Array {
     this.space.witness = {
       line: (line, effect) => {
         if (isStart) this.cause = -1;
@@ -205,13 +212,13 @@ export class Walk {
     this.cause = this.trace.length - 1;
   }
 
-  private look(): void {
+  private checkClaims(): void {
     for (const claim of this.space.conditions.claims) {
-      const standings = this.space.standingsOf(this.state);
+      const partyStates = this.space.standingsOf(this.state);
       const isNew = !this.violations.some(({ property }) => property === claim.id);
-      if (claim.kind === 'always' && isNew && !claim.holds.holds(standings)) this.breach(claim);
-      if (claim.from?.holds(standings) === true) this.owed.add(claim);
-      if (this.owed.has(claim) && claim.holds.holds(standings)) this.owed.delete(claim);
+      if (claim.kind === 'always' && isNew && !claim.holds.holds(partyStates)) this.breach(claim);
+      if (claim.from?.holds(partyStates) === true) this.owed.add(claim);
+      if (this.owed.has(claim) && claim.holds.holds(partyStates)) this.owed.delete(claim);
     }
   }
 

@@ -6,7 +6,7 @@ export type ClockKind = (typeof KINDS)[number];
 export type Clock = number;
 export const NO_CLOCK: Clock = -1;
 
-/** `subject` is the number of the timer or the message in the tables, or the place of the deadline's claim. */
+/** `subject` is the number of the timer or the message in the tables, or the index of the deadline's claim. */
 export const clockOf = (kind: ClockKind, subject: number): Clock => KINDS.length * subject + KINDS.indexOf(kind);
 
 export const kindOf = (clock: Clock): ClockKind => KINDS[clock % KINDS.length] as ClockKind;

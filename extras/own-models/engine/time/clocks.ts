@@ -1,7 +1,7 @@
 /**
- * The clocks of a state under `time`: one for each running timer, each message that can arrive, and each open deadline.
- * They and their zone are a *timing*, which is one number of the state. Equal clocks stand oldest first, and the oldest
- * ends first.
+ * Adds real time to the search, as in timed automata, for models with the option `time`. A state has one clock for each running timer, each message
+ * that can arrive, and each open deadline. A *zone* (`zone.ts`) bounds their values. The clocks with their zone are a *timing*, which `Space` keeps
+ * as one interned number in the state. Equal clocks are listed oldest first, and the oldest ends first.
  */
 import { SystemRefused, type Time } from '../../../../model/system/model.ts';
 import { ABSENT, IntLists, IntMap } from '../../../../properties/int-tables.ts';
@@ -18,7 +18,7 @@ interface Timing {
   readonly clocks: readonly Clock[];
   /** The clocks of the deadlines that were missed. They do not run again. */
   readonly missed: readonly Clock[];
-  /** One number for both lists. */
+  /** One interned number for both lists, so that timings can be compared quickly. */
   readonly shape: number;
   /** The values that the clocks can have. Its variable 0 is the constant zero, and the clocks follow. */
   readonly zone: Zone;
@@ -38,22 +38,22 @@ export interface ClockedStep {
   readonly after: number;
 }
 
-/** The place before a step of a clock that starts with that step. */
+/** Marks a clock that starts with a step, and so has no index before it. */
 const NEW = -1;
-/** In the cache, this takes the place of a change if the entry is an answer of `allows`. */
+/** In a key of the cache, this value in the third position marks an answer of `allows`. */
 const IS_ALLOWED = -1;
 
 export class Clocks {
-  /** The places among the claims of those with a deadline. */
+  /** The indexes of the claims that have a deadline. */
   readonly deadlines: readonly number[];
-  /** The places among the properties of the deadlines whose first condition has held. */
+  /** The property indexes of the claims with a deadline whose first condition has held in some state. */
   readonly arisen = new Set<number>();
   private readonly tables: Tables;
   private readonly nodes: Nodes;
   private readonly inboxes: Inboxes;
   private readonly claims: readonly CachedClaim[];
   private readonly time: Time;
-  /** Units in a millisecond, so that every bound is whole. */
+  /** The number of time units in a millisecond. It is chosen so that every bound is an integer, even with drift. */
   private readonly scale: number;
   private readonly timings = new Numbered<Timing>();
   private readonly lists = new IntLists();
@@ -77,7 +77,7 @@ export class Clocks {
     return all.length * (300 + 14 * (all.at(-1)?.zone.length ?? 0));
   }
 
-  /** Whether the time for this step can come. */
+  /** Says whether the timer or deadline of this step can come due. Every other step is always allowed. */
   allows(timing: number, step: Step): boolean {
     const clock = endedBy(step);
     if (clock === NO_CLOCK || kindOf(clock) === 'message') return true;
@@ -89,14 +89,14 @@ export class Clocks {
     return isAllowed;
   }
 
-  /** The timing after a step that has led to the nodes from `states[at]` on. Without a step, it is that of the start. */
+  /** Returns the timing after a step that has led to the state at `states[at]`. Without a step, it returns the timing of the start. */
   after(
     timing: number,
     step: Step | undefined,
     row: Row | undefined,
     states: Int32Array,
     at: number,
-    standings: Standings,
+    partyStates: Standings,
   ): number {
     const before = this.timings.at(timing);
     const ended = step === undefined ? NO_CLOCK : endedBy(step);
@@ -106,10 +106,10 @@ export class Clocks {
       const { from, holds, place } = this.claims[index] as CachedClaim;
       const deadline = clockOf('deadline', index);
       if (missed.includes(deadline)) continue;
-      const hasArisen = before.clocks.includes(deadline) || from?.holds(standings);
+      const hasArisen = before.clocks.includes(deadline) || from?.holds(partyStates);
       if (!hasArisen) continue;
       this.arisen.add(place);
-      if (!holds.holds(standings)) clocks.push(deadline);
+      if (!holds.holds(partyStates)) clocks.push(deadline);
     }
     const shape = this.lists.addAll(clocks).addAll(missed).number();
     const restarted = row?.restarts ?? [];
@@ -125,7 +125,7 @@ export class Clocks {
     return this.cache.set(timing, shape, change, next);
   }
 
-  /** Whether all that can happen from the second timing can happen from the first. */
+  /** Says whether all that can happen from the timing `inner` can happen from `outer`. */
   covers(outer: number, inner: number): boolean {
     const [a, b] = [this.timings.at(outer), this.timings.at(inner)];
     return a === b || (a.shape === b.shape && includes(a.zone, b.zone));
@@ -141,12 +141,12 @@ export class Clocks {
     return this.timings.at(timing).clocks.some((clock) => this.rangeOf(clock).most === 0);
   }
 
-  /** Whether a timer can fire so often within one latency. If not, a crowd of its messages is only the backlog of a fault. */
+  /** Says whether a timer can fire this often within one latency. If not, a full queue of its messages is only the backlog of a fault. */
   outruns(timer: number, times: number): boolean {
     return this.rangeOf(clockOf('timer', timer)).least * times <= this.time.latency * this.scale;
   }
 
-  /** Whether a message like this one is on its way, and not just waiting. */
+  /** Says whether a message of the same queue is on its way, and not just waiting for its receiver. */
   isTravelling(timing: number, message: number): boolean {
     const { messages, model } = this.tables;
     const { from, to } = messages.at(message);
@@ -157,9 +157,9 @@ export class Clocks {
     return this.timings.at(timing).clocks.some((clock) => kindOf(clock) === 'message' && isAlike(subjectOf(clock)));
   }
 
-  /** The earliest ms at which these steps from the start can be taken. A deadline that the last one misses has passed. */
+  /** Returns the earliest ms at which each step of a schedule can be taken. If the last step misses a deadline, its time lies just past that deadline. */
   timesOf(steps: readonly ClockedStep[]): readonly number[] {
-    /** The start is step 0. */
+    /** In these constraints the start is step 0, so the given steps count from 1. */
     const gaps: Gap[] = [];
     let startedAt: readonly number[] = [];
     for (const [previous, { step, row, before, after }] of steps.entries()) {
@@ -186,7 +186,7 @@ export class Clocks {
     return clocks.includes(deadline) && mostOf(zone, 1 + clocks.indexOf(deadline)) > this.rangeOf(deadline).least;
   }
 
-  /** The part of a zone in which a step can end this clock. No step comes after a deadline without the step that misses it. */
+  /** Returns the part of a zone in which a step can end this clock. No step comes after a deadline without the step that misses it. */
   private zoneAtEndOf(timing: number, ended: Clock): Zone | undefined {
     const { clocks, zone: whole } = this.timings.at(timing);
     let zone = clocks.includes(ended)
@@ -197,7 +197,7 @@ export class Clocks {
     return zone;
   }
 
-  /** The clocks of the running timers, and of the messages that can arrive. On a FIFO link, its first message decides that. */
+  /** Returns the clocks of the running timers, and of the messages that can arrive. On a FIFO link, the first message decides that for all. */
   private timersAndMessages(states: Int32Array, at: number): Clock[] {
     const { nodes, tables } = this;
     const clocks: Clock[] = [];
@@ -247,7 +247,7 @@ function endedBy({ kind, what, base }: Step): Clock {
   return kind === 'late' ? clockOf('deadline', what) : NO_CLOCK;
 }
 
-/** For each clock after a step, its place before the step, or `NEW`. */
+/** Returns, for each clock after a step, its index before the step, or `NEW`. */
 function placesBefore(
   before: readonly Clock[],
   after: readonly Clock[],

@@ -1,6 +1,6 @@
 /**
- * Zones as difference-bound matrices in canonical form. With `size` rows, `zone[i * size + j]` is the most by which clock i
- * can exceed clock j, and clock 0 is always 0. All bounds are closed and whole.
+ * Zones for the timed search in `clocks.ts`. A zone is a set of clock values, kept as a difference-bound matrix in canonical form. With `size` rows,
+ * `zone[i * size + j]` is the most by which clock i can exceed clock j, and clock 0 is always 0. All bounds are inclusive integers.
  */
 export type Zone = readonly number[];
 
@@ -8,7 +8,7 @@ const sizeOf = (zone: Zone): number => Math.sqrt(zone.length);
 
 export const mostOf = (zone: Zone, clock: number): number => zone[clock * sizeOf(zone)] as number;
 
-/** The part in which clock i exceeds clock j by at most `bound`. Undefined if it is empty. */
+/** Returns the part of the zone in which clock i exceeds clock j by at most `bound`, or undefined if that part is empty. */
 export function constrained(zone: Zone, i: number, j: number, bound: number): Zone | undefined {
   const size = sizeOf(zone);
   const at = (a: number, b: number): number => zone[a * size + b] as number;
@@ -19,15 +19,15 @@ export function constrained(zone: Zone, i: number, j: number, bound: number): Zo
 
 /** A clock of the next zone. */
 export interface Carried {
-  /** The clock that it was, or 0 if it starts now. */
+  /** The clock's index in the old zone, or 0 if it starts now. */
   readonly was: number;
-  /** Time cannot go on beyond this. */
+  /** Time cannot pass beyond this value of the clock. */
   readonly limit: number;
-  /** Nothing waits for it, so a lower value allows all that a higher one does. */
+  /** True if nothing waits for the clock to reach a value, so that a lower value allows all that a higher one does. */
   readonly hasNoLeast: boolean;
 }
 
-/** The zone of these clocks after any time that their limits allow. */
+/** Returns the zone of these clocks after any delay that their limits allow. */
 export function delayed(zone: Zone, clocks: readonly Carried[]): Zone {
   const size = sizeOf(zone);
   const at = (a: number, b: number): number => zone[a * size + b] as number;
