@@ -1,4 +1,8 @@
-/** The roles that a draft file adds, as parties beside the composite's own. */
+/**
+ * Turns the roles that a draft file adds, such as a broker, into parties of the generic engine, and connects them to the composite's built-in
+ * parties. `model.ts` makes one instance for each model. The role `logClient` is special: every party that uses the log gets its own client, which
+ * takes READ or CAS, and sends ANSWER to its caller.
+ */
 import { CALLER, type CompositeFacts, LOG_CLIENT, type OpenPart } from '../../../model/composite/open-part.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import {
@@ -15,17 +19,17 @@ import { type Cast, castOf } from '../system/roles.ts';
 import { ABANDONED, ANSWER, call } from './party-wiring.ts';
 
 export class AddedRoles {
-  private readonly open: OpenPart | undefined;
+  private readonly genericPart: OpenPart | undefined;
   /** The ids of the parties of each role, built-in ones included. */
   private readonly ids: Readonly<Record<string, readonly string[]>>;
   private readonly builtIn: Readonly<Record<string, readonly string[]>>;
-  /** The parties that access the log; each has a client of its own. */
+  /** The parties that access the log. The log client with the same index belongs to each. */
   private readonly callers: readonly string[];
   private readonly roles: OpenPart['roles'];
 
-  constructor(open: OpenPart | undefined, builtIn: AddedRoles['ids'], callers: readonly string[]) {
-    const { [LOG_CLIENT]: client, ...others } = open?.roles ?? {};
-    this.open = open;
+  constructor(genericPart: OpenPart | undefined, builtIn: AddedRoles['ids'], callers: readonly string[]) {
+    const { [LOG_CLIENT]: client, ...others } = genericPart?.roles ?? {};
+    this.open = genericPart;
     this.builtIn = builtIn;
     this.callers = callers;
     this.roles = { ...others, ...(client !== undefined && { [LOG_CLIENT]: { ...client, count: callers.length } }) };
@@ -39,7 +43,7 @@ export class AddedRoles {
     return this.ids[LOG_CLIENT]?.[this.callers.indexOf(caller)];
   }
 
-  /** A role means all its parties but the sender. */
+  /** Returns a send for each receiver of an address. An address is a party's id, or a role, which means all its parties but the sender. */
   addressed(address: string, event: PartyEvent): readonly PartyOutput[] {
     const all = Object.values(this.ids).flat();
     const ids = this.ids[address]?.filter((id) => id !== event.from) ?? all.filter((id) => id === address);
@@ -50,7 +54,7 @@ export class AddedRoles {
     return ids.map((to) => this.routed({ type: 'send', to, event }));
   }
 
-  /** `faults`: those that are numbered already. */
+  /** Makes the parties, internal events and faults of the added roles. `faults` are those of the composite, which keep their indexes. */
   cast(faults: readonly Fault[], mayCrash: boolean, keepsOrder: boolean, composite: CompositeFacts): Cast {
     const roles = { ...this.roles };
     for (const [role, own] of Object.entries(this.roles)) {
@@ -67,12 +71,12 @@ export class AddedRoles {
     const parties = cast.parties.map((party): Party => {
       const caller =
         party.role === LOG_CLIENT ? this.callers[this.ids[LOG_CLIENT]?.indexOf(party.id) ?? -1] : undefined;
-      return { ...party, behaviour: this.wired(party, caller), ...(caller !== undefined && { host: caller }) };
+      return { ...party, behaviour: this.routedBehaviour(party, caller), ...(caller !== undefined && { host: caller }) };
     });
     return { ...cast, parties };
   }
 
-  /** A message to or from a role that is called arrives within the same step. */
+  /** Marks a message to or from a role under `network.calls` as a call, which arrives within the same step. */
   private routed(output: PartyOutput): PartyOutput {
     if (output.type !== 'send') return output;
     const called = (this.open?.network?.calls ?? []).flatMap((role) => this.ids[role] ?? []);
@@ -81,7 +85,11 @@ export class AddedRoles {
       : output;
   }
 
-  private wired({ id, behaviour: inner }: Party, caller: string | undefined): Behaviour {
+  /**
+   * Wraps a party's behaviour so that its messages are routed. `caller` is set only for a log client. A client restarts when its caller stops
+   * waiting, and answers "unknown" to an access that it ignores.
+   */
+  private routedBehaviour({ id, behaviour: inner }: Party, caller: string | undefined): Behaviour {
     const outputOf = (output: PartyOutput): PartyOutput => {
       if (output.type !== 'send' || output.to !== CALLER) return this.routed(output);
       if (caller === undefined || output.event.type !== 'ANSWER')
@@ -97,8 +105,8 @@ export class AddedRoles {
       if (caller === undefined || event.from !== undefined) return wired(inner.react(state, event));
       if (event.type === ABANDONED) return restart(inner.crash?.(state).state ?? state);
       const isAccess = event.type === 'READ' || event.type === 'CAS';
-      const unheard = { state, outputs: [call(caller, { type: ANSWER, value: 'unknown' })] };
-      return wired(inner.react(state, event)) ?? (isAccess ? unheard : undefined);
+      const answerUnknown = { state, outputs: [call(caller, { type: ANSWER, value: 'unknown' })] };
+      return wired(inner.react(state, event)) ?? (isAccess ? answerUnknown : undefined);
     };
     return {
       start: () => wired(inner.start()) as Reaction<unknown>,

@@ -1,4 +1,8 @@
-/** What happens by itself to the parties of a composite: deliveries, the stages of an access to the log, and faults. */
+/**
+ * Collects the internal events of a composite for `model.ts`: the delivery of a waiting message, each possible outcome of an access to the log, and
+ * the faults. Each event has a type that begins with `$`, which `party.ts` or `log-party.ts` handles. Failure files store the events' names, and
+ * seeded runs depend on their order.
+ */
 import { eventKey } from '../../../model/machine/setup.ts';
 import type { Group, LogAccess, Message } from '../../../model/outputs.ts';
 import type { Condition, Fault, Happening, PartyEvent } from '../../../model/system/model.ts';
@@ -7,7 +11,7 @@ import type { Inbox } from './inbox.ts';
 import type { Stray } from './log-party.ts';
 import { LOG, type PartyWiring } from './party-wiring.ts';
 
-/** The names that `--allow` has for them. */
+/** The name that `--allow` has for the fault behind each unusual outcome of an access. */
 const FAULT_OF: Readonly<Record<Exclude<Outcome, 'answered'>, string>> = {
   unreachable: 'unreachable',
   'reply lost': 'reply-loss',
@@ -15,7 +19,8 @@ const FAULT_OF: Readonly<Record<Exclude<Outcome, 'answered'>, string>> = {
   'refused without value': 'reply-loss',
 };
 
-const faultOfHearing = ({ act, verification }: PartyEvent): string =>
+/** Names the fault behind an unusual way for a child to take a message, such as refusing a prepare. */
+const faultOfArrival = ({ act, verification }: PartyEvent): string =>
   act === 'refused'
     ? 'refusal'
     : act === 'at_once'
@@ -24,12 +29,12 @@ const faultOfHearing = ({ act, verification }: PartyEvent): string =>
         ? 'store-down'
         : 'wrong presentation';
 
-const sayAccess = (access: LogAccess): string => (access.operation === 'read' ? 'read' : `CAS ${access.value}`);
+const accessText = (access: LogAccess): string => (access.operation === 'read' ? 'read' : `CAS ${access.value}`);
 
 type Rules = Pick<Assembly, 'budgets' | 'loss' | 'eventsAtLog' | 'outcomes'>;
 
 export interface Times {
-  /** The latency of a step that has none of its own, and how long a party or the log stays away, in ms. */
+  /** `soon` is the delay of an event that has none of its own, and `outage` how long a party or the log stays down. Both are in ms. */
   readonly soon: number;
   readonly outage: number;
 }
@@ -41,14 +46,14 @@ export class Happenings {
   private readonly times: Times;
   private readonly conditions: readonly [unless: Condition, when: Condition];
 
-  /** `isEnough`: whether enough children have promised, the one fact that an access or an event may depend on. */
+  /** `isEnough` says whether enough children have promised. That is the only fact on which an access or an event may depend. */
   constructor(assembly: Rules, times: Times, isEnough: Condition) {
     this.assembly = assembly;
     this.times = times;
     this.conditions = [(world) => !isEnough(world), isEnough];
   }
 
-  /** `fault`: its name; it has the budget of that name, if the assembly has one. */
+  /** Adds one event. If it is a `fault`, it uses the assembly's budget of that name, if there is one. */
   add(
     party: string,
     name: string,
@@ -70,12 +75,13 @@ export class Happenings {
     });
   }
 
+  /** Adds a delivery for each event as which a message may arrive, and the message's loss. In a seeded run, the network delivers the ordinary ones. */
   deliveries(party: string, inbox: Inbox, mode: PartyWiring['mode']): void {
     for (const [message, sent] of inbox.messages.entries()) {
-      const hearings = inbox.hearings(sent as Message, false);
-      if (mode === 'run' && hearings.length === 1) continue;
-      for (const [hearing, event] of hearings.entries()) {
-        const fault = hearing === 0 ? undefined : faultOfHearing(event as PartyEvent);
+      const arrivals = inbox.hearings(sent as Message, false);
+      if (mode === 'run' && arrivals.length === 1) continue;
+      for (const [hearing, event] of arrivals.entries()) {
+        const fault = hearing === 0 ? undefined : faultOfArrival(event as PartyEvent);
         this.add(party, `deliver ${eventKey(event)}`, { type: '$deliver', message, hearing }, { fault });
       }
       const { loss } = this.assembly;
@@ -84,6 +90,7 @@ export class Happenings {
     }
   }
 
+  /** Adds an event for each access, each outcome, and each event (`way`) as which the log may see that access. */
   accesses(party: string, caller: Caller, accesses: readonly LogAccess[]): void {
     const { eventsAtLog, outcomes } = this.assembly;
     for (const access of accesses) {
@@ -98,7 +105,7 @@ export class Happenings {
           const isReplica = each.event.type.endsWith('.replica');
           const fault =
             outcome !== usual && outcome !== 'answered' ? FAULT_OF[outcome] : isReplica ? 'replica' : undefined;
-          const name = `${sayAccess(access)}${'guarded' in access ? ' with EH_C' : ''} as ${each.event.type}: ${outcome}`;
+          const name = `${accessText(access)}${'guarded' in access ? ' with EH_C' : ''} as ${each.event.type}: ${outcome}`;
           const when = outcome === 'unreachable' ? undefined : this.conditionOf(each);
           this.add(party, name, { type: '$access', access, outcome, way }, { fault, when });
         }
@@ -106,6 +113,7 @@ export class Happenings {
     if (accesses.length > 0) this.add(party, 'its access to the log goes on', { type: '$go on' });
   }
 
+  /** Adds the events by which a CAS takes effect after its caller has stopped waiting. */
   strays(kind: Caller, accesses: readonly LogAccess[]): void {
     for (const access of accesses.filter(({ operation }) => operation === 'cas'))
       for (const stage of ['request', 'write'] as const)
@@ -122,7 +130,7 @@ export class Happenings {
         }
   }
 
-  /** `parties`: those at which it can happen; for the operator, the children that it can be about. */
+  /** Adds a spontaneous event of the assembly at each of `parties`. For the operator, `parties` are the children that its act can be about. */
   spontaneous(
     each: Spontaneous,
     parties: readonly { readonly id: string; readonly group?: Group }[],

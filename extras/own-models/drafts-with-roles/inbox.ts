@@ -1,17 +1,19 @@
 /**
- * The messages that wait at a leg or a child. In a search they stay for ever, since each may come late, again or never; one
- * that can no longer matter is forgotten, which is exact.
+ * Numbers the kinds of message that can wait at a leg or a child. A party's state keeps a list of these numbers. In a search a message stays in that
+ * list for ever, since it may come late, again or never. To keep the states few, `alive` drops a message that can no longer matter, which loses no
+ * behaviour.
  */
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { Message } from '../../../model/outputs.ts';
 
+/** Returns a text for all that an event can still cause from this state on. Equal texts mean equal effects, and the empty text means none. */
 export type Futures = (state: ChartState, event: EventObject) => string;
 
 export class Inbox {
-  /** One of each kind that the sender's chart has. */
+  /** One message of each kind that the sender's chart has. A message's number is its index here. */
   readonly messages: readonly Message[];
-  /** The events as which a message may arrive; the first is the usual one. */
+  /** Returns the events as which a message may arrive, such as a prepare that is accepted or refused. The first is the usual one. */
   readonly hearings: (message: Message, isRevoked: boolean) => readonly EventObject[];
   private readonly kinds: readonly string[];
   private readonly kindOf: (message: Message) => string;
@@ -25,17 +27,17 @@ export class Inbox {
     this.hearings = hearings;
   }
 
-  /** -1 for a message that an action computes: the engine's network carries that. */
+  /** Returns -1 for a message that an action computes. The engine's own network carries such a message. */
   numberOf(message: Message): number {
     return this.kinds.indexOf(this.kindOf(message));
   }
 
-  /** Every event that a message can be. */
+  /** All events as which any message may arrive. */
   get events(): readonly EventObject[] {
-    return this.messages.flatMap((message) => this.allHearings(message));
+    return this.messages.flatMap((message) => this.allArrivalEvents(message));
   }
 
-  /** Without the messages that cause nothing any more, or only what an earlier one causes. */
+  /** Returns the waiting messages without those that cause nothing any more, or only what an earlier one causes. */
   alive(waiting: readonly number[], state: ChartState, futures: Futures): readonly number[] {
     if (waiting.length === 0) return waiting;
     const known = this.known.get(futures) ?? new Map<string, readonly number[]>();
@@ -43,9 +45,9 @@ export class Inbox {
     const caused = new Set(['']);
     const isAlive = (number: number): boolean => {
       const { size } = caused;
-      for (const event of this.allHearings(this.messages[number] as Message)) {
+      for (const event of this.allArrivalEvents(this.messages[number] as Message)) {
         const future = futures(state, event);
-        /** The monitors hear the verdict on a prepare and the value of a decision, also if the chart does not look at them. */
+        /** The monitors see the verdict on a prepare and the value of a decision, even if the chart ignores them, so those tell messages apart too. */
         const { verification, presented, value } = event as Readonly<Record<string, unknown>>;
         caused.add(future && `${future} ${[verification, presented, value]}`);
       }
@@ -56,7 +58,7 @@ export class Inbox {
     return alive;
   }
 
-  private allHearings(message: Message): readonly EventObject[] {
+  private allArrivalEvents(message: Message): readonly EventObject[] {
     return [...this.hearings(message, false), ...this.hearings(message, true)];
   }
 }

@@ -1,6 +1,7 @@
 /**
- * The decision log as a party of the open engine. If a draft has a `logClient`, the clients find the answers, and this party
- * only keeps the value that they have reported, so that the monitors see when it changes.
+ * The decision log as a party of the generic engine. Other parties call it within their own step, and it calls them back with `$answer`. If a draft
+ * has a `logClient`, the clients find the answers, and this party only keeps the value that they have reported, so that the monitors see when it
+ * changes.
  */
 import type { ChartState } from '../../../model/machine/chart-states.ts';
 import type { EventObject } from '../../../model/machine/setup.ts';
@@ -19,25 +20,25 @@ import type { Assembly, Caller, Outcome, Spontaneous } from '../../../sims/model
 import { ANSWER, call, unknownOf } from './party-wiring.ts';
 import type { Steps } from './steps.ts';
 
-/** A write whose caller has stopped waiting. */
+/** A CAS whose caller has stopped waiting, but which may still take effect. At the stage `request` it has not reached the log; at `write` it is half done. */
 export interface Stray {
   readonly access: LogAccess;
   readonly stage: 'request' | 'write';
   readonly kind: Caller;
 }
 
-interface State {
+interface LogState {
   readonly chart: ChartState;
   readonly isDown: boolean;
-  /** It has held a decision, if only for a while. */
+  /** True once the log has held a decision, even if it has lost it since. */
   readonly wasDecided: boolean;
-  /** EH_C was revoked. */
+  /** True once the composite's handle has been revoked. */
   readonly isRevoked: boolean;
-  /** As JSON, sorted. */
+  /** The abandoned writes that are still under way, each as JSON, sorted. */
   readonly strays: readonly string[];
 }
 
-interface Call {
+interface LogCall {
   readonly access: LogAccess;
   readonly outcome: Outcome;
   readonly caller: string;
@@ -45,158 +46,161 @@ interface Call {
   readonly client?: string;
 }
 
-type Stimulus =
-  /** `way`: the place among the events that the access can be. */
-  | ({ readonly type: '$access'; readonly way: number } & Call)
-  | ({ readonly type: '$write' } & Call)
-  | ({ readonly type: typeof ANSWER; readonly value: string } & Call)
+type LogInput =
+  /** `way` selects among the events as which the log's chart may see the access. `$stray` records an abandoned write, and `$alone` lets one take effect. */
+  | ({ readonly type: '$access'; readonly way: number } & LogCall)
+  | ({ readonly type: '$write' } & LogCall)
+  | ({ readonly type: typeof ANSWER; readonly value: string } & LogCall)
   | { readonly type: '$stray'; readonly stray: Stray }
   | { readonly type: '$alone'; readonly stray: Stray; readonly way: number }
   | { readonly type: '$happen'; readonly what: Pick<Spontaneous, 'event' | 'effect'> };
 
-type Applied = Reaction<State> & { readonly reply: LogReply | 'later' | undefined };
+type Applied = Reaction<LogState> & { readonly reply: LogReply | 'later' | undefined };
 
 const RESULTS = ['EMPTY', 'COMMIT', 'ABORT', 'unknown'];
-const says = (role: 'log' | 'engine', body: ObservationBody): PartyOutput => ({ type: 'observe', role, body });
+const observation = (role: 'log' | 'engine', body: ObservationBody): PartyOutput => ({ type: 'observe', role, body });
+/** If the log's chart answers `later`, it has split a CAS in two, and this event completes the write. */
 const secondHalf = (access: LogAccess): EventObject => ({
   type: `WRITE.${access.operation === 'cas' ? access.value : 'COMMIT'}`,
 });
 const textOf = ({ access, stage, kind }: Stray): string => JSON.stringify([access, stage, kind]);
 
-export type LogFacts = Pick<State, 'wasDecided'>;
+export type LogFacts = Pick<LogState, 'wasDecided'>;
 
 const isDecision = (output: Output): boolean =>
   output.type === 'observe' && output.observation.type === 'log.effective' && output.observation.value !== 'EMPTY';
 
-export class LogParty implements Behaviour<State> {
+export class LogParty implements Behaviour<LogState> {
   private readonly steps: Steps;
-  private readonly asked: Assembly['eventsAtLog'];
+  private readonly eventsAtLog: Assembly['eventsAtLog'];
   private readonly heads: readonly string[];
 
   constructor(steps: Steps, asked: Assembly['eventsAtLog'], heads: readonly string[]) {
     this.steps = steps;
-    this.asked = asked;
+    this.eventsAtLog = asked;
     this.heads = heads;
   }
 
-  start(): Reaction<State> {
+  start(): Reaction<LogState> {
     return {
       state: { chart: this.steps.initial, isDown: false, wasDecided: false, isRevoked: false, strays: [] },
       outputs: [],
     };
   }
 
-  key({ chart, isDown, wasDecided, isRevoked, strays }: State): string {
+  key({ chart, isDown, wasDecided, isRevoked, strays }: LogState): string {
     return JSON.stringify([chart.key, isDown, wasDecided, isRevoked, strays]);
   }
 
-  view({ chart, isDown, wasDecided }: State): LogFacts & StateView {
+  view({ chart, isDown, wasDecided }: LogState): LogFacts & StateView {
     return { ...this.steps.view(chart, isDown), wasDecided };
   }
 
-  react(state: State, event: PartyEvent): Reaction<State> | undefined {
-    const stimulus = event as unknown as Stimulus;
+  react(state: LogState, event: PartyEvent): Reaction<LogState> | undefined {
+    const stimulus = event as unknown as LogInput;
     switch (stimulus.type) {
       case '$access':
-        return this.isAsked(state, stimulus);
+        return this.takeAccess(state, stimulus);
       case '$write':
-        return this.answers(this.applies(state, secondHalf(stimulus.access)), stimulus);
+        return this.answerCaller(this.applyEvent(state, secondHalf(stimulus.access)), stimulus);
       case ANSWER:
-        return this.answers(this.records(state, stimulus), stimulus);
+        return this.answerCaller(this.recordClientAnswer(state, stimulus), stimulus);
       case '$stray':
-        return { state: this.withStray(state, stimulus.stray), outputs: [] };
+        return { state: this.withAbandonedWrite(state, stimulus.stray), outputs: [] };
       case '$alone':
-        return this.takesEffectAlone(state, stimulus.stray, stimulus.way);
+        return this.applyAbandonedWrite(state, stimulus.stray, stimulus.way);
       case '$happen':
-        return this.happens(state, stimulus.what);
+        return this.takeInternalEvent(state, stimulus.what);
     }
   }
 
-  private eventOf({ isRevoked }: State, { access, kind }: Pick<Call, 'access' | 'kind'>, way: number): EventObject {
-    const ways = this.asked(access, kind, isRevoked);
+  private eventOf({ isRevoked }: LogState, { access, kind }: Pick<LogCall, 'access' | 'kind'>, way: number): EventObject {
+    const ways = this.eventsAtLog(access, kind, isRevoked);
     return (ways[way] ?? (ways[0] as (typeof ways)[number])).event;
   }
 
-  private isAsked(state: State, asked: Call & { readonly way: number }): Reaction<State> {
+  private takeAccess(state: LogState, asked: LogCall & { readonly way: number }): Reaction<LogState> {
     const { access, client } = asked;
-    if (state.isDown) return this.answers({ state, outputs: [], reply: undefined }, asked);
-    const applied = this.applies(state, this.eventOf(state, asked, asked.way));
+    if (state.isDown) return this.answerCaller({ state, outputs: [], reply: undefined }, asked);
+    const applied = this.applyEvent(state, this.eventOf(state, asked, asked.way));
     const isRefused = applied.reply === 'CAS.refused_handle' || applied.reply === 'CAS.refused_no_value';
-    if (client === undefined || isRefused) return this.answers(applied, asked);
+    if (client === undefined || isRefused) return this.answerCaller(applied, asked);
     return {
       state,
       outputs: [call(client, access.operation === 'read' ? { type: 'READ' } : { type: 'CAS', value: access.value })],
     };
   }
 
-  private applies(state: State, event: EventObject): Applied {
+  /** Gives an event to the log's chart, and returns the reaction with the chart's reply. */
+  private applyEvent(state: LogState, event: EventObject): Applied {
     const reaction = this.steps.take(state.chart, event);
     let reply: Applied['reply'];
     const outputs = this.steps.attested(reaction?.outputs ?? [], event).flatMap((output) => {
       if (output.type === 'answer') reply = output.reply;
       if (output.type === 'later') reply = 'later';
-      return output.type === 'observe' ? [says('log', output.observation)] : [];
+      return output.type === 'observe' ? [observation('log', output.observation)] : [];
     });
     const wasDecided = state.wasDecided || reaction?.outputs.some(isDecision) === true;
     return { state: { ...state, chart: reaction?.target ?? state.chart, wasDecided }, outputs, reply };
   }
 
-  /** The value takes effect when a client first reports it. A CAS has won if that is its own value. */
-  private records(state: State, { access, value, client }: Call & { readonly value: string }): Applied {
+  /** Records a client's answer. A value takes effect when a client first reports it, and a CAS has won if that is its own value. */
+  private recordClientAnswer(state: LogState, { access, value, client }: LogCall & { readonly value: string }): Applied {
     if (!RESULTS.includes(value))
       throw new SystemRefused(`${client} answers with the value "${value}": ${nearestText(value, RESULTS)}`);
     const isRead = access.operation === 'read';
     if (value === 'unknown' || value === 'EMPTY')
       return { state, outputs: [], reply: isRead && value === 'EMPTY' ? 'READ.EMPTY' : undefined };
-    const written = this.applies({ ...state, chart: this.steps.initial }, { type: `CAS.${value}` });
+    const written = this.applyEvent({ ...state, chart: this.steps.initial }, { type: `CAS.${value}` });
     const isNew = written.state.chart !== state.chart;
     const reply = isRead ? `READ.${value}` : isNew && access.value === value ? 'CAS.won' : `CAS.refused.${value}`;
     return { state: written.state, outputs: isNew ? written.outputs : [], reply: reply as LogReply };
   }
 
-  private answers({ state, outputs, reply }: Applied, { access, outcome, caller }: Call): Reaction<State> {
+  /** Calls the caller back. The access's `outcome` may lose the reply, or the value in it. */
+  private answerCaller({ state, outputs, reply }: Applied, { access, outcome, caller }: LogCall): Reaction<LogState> {
     const isLost = reply === undefined || outcome === 'reply lost';
     const isWithheld =
       outcome === 'refused without value' && reply !== undefined && reply !== 'later' && canLoseItsValue(reply);
-    const heard = isLost ? unknownOf(access) : isWithheld ? 'CAS.refused_no_value' : reply;
-    const answer = { type: '$answer', reply: heard, ...((isLost || isWithheld) && { isAtOnce: true }) };
+    const received = isLost ? unknownOf(access) : isWithheld ? 'CAS.refused_no_value' : reply;
+    const answer = { type: '$answer', reply: received, ...((isLost || isWithheld) && { isAtOnce: true }) };
     return { state, outputs: [...outputs, call(caller, answer)] };
   }
 
-  private withStray(state: State, stray: Stray): State {
+  private withAbandonedWrite(state: LogState, stray: Stray): LogState {
     return { ...state, strays: [...state.strays, textOf(stray)].sort() };
   }
 
-  private takesEffectAlone(state: State, stray: Stray, way: number): Reaction<State> | undefined {
+  private applyAbandonedWrite(state: LogState, stray: Stray, way: number): Reaction<LogState> | undefined {
     const place = state.strays.indexOf(textOf(stray));
     if (place < 0) return undefined;
     const rest = { ...state, strays: state.strays.toSpliced(place, 1) };
-    const applied = this.applies(
+    const applied = this.applyEvent(
       rest,
       stray.stage === 'write' ? secondHalf(stray.access) : this.eventOf(rest, stray, way),
     );
     const after =
-      applied.reply === 'later' ? this.withStray(applied.state, { ...stray, stage: 'write' }) : applied.state;
+      applied.reply === 'later' ? this.withAbandonedWrite(applied.state, { ...stray, stage: 'write' }) : applied.state;
     return { state: after, outputs: applied.outputs };
   }
 
-  private happens(state: State, { event, effect }: Pick<Spontaneous, 'event' | 'effect'>): Reaction<State> | undefined {
+  private takeInternalEvent(state: LogState, { event, effect }: Pick<Spontaneous, 'event' | 'effect'>): Reaction<LogState> | undefined {
     if (effect === 'revoke composite') {
-      const told = this.heads.map((head) => call(head, { type: '$mark', mark: 'revoked' }));
+      const notices = this.heads.map((head) => call(head, { type: '$mark', mark: 'revoked' }));
       return state.isRevoked
         ? undefined
-        : { state: { ...state, isRevoked: true }, outputs: [says('engine', { type: 'revoked' }), ...told] };
+        : { state: { ...state, isRevoked: true }, outputs: [observation('engine', { type: 'revoked' }), ...notices] };
     }
     if (event === undefined) {
       const isDown = effect === 'log down';
-      const said = says('engine', { type: isDown ? 'log.down' : 'log.up' });
-      return isDown === state.isDown ? undefined : { state: { ...state, isDown }, outputs: [said] };
+      const observed = observation('engine', { type: isDown ? 'log.down' : 'log.up' });
+      return isDown === state.isDown ? undefined : { state: { ...state, isDown }, outputs: [observed] };
     }
     if (this.steps.take(state.chart, event) === null) return undefined;
-    const applied = this.applies(state, event);
+    const applied = this.applyEvent(state, event);
     return {
       state: applied.state,
-      outputs: [...(effect === 'log crash' ? [says('log', { type: 'crashed' })] : []), ...applied.outputs],
+      outputs: [...(effect === 'log crash' ? [observation('log', { type: 'crashed' })] : []), ...applied.outputs],
     };
   }
 }

@@ -1,4 +1,8 @@
-/** A composite act under a draft as a model of the open engine, with the same faults and monitors as in the tuned engines. */
+/**
+ * Builds the generic engine's model of one composite under a draft, with the same faults and monitors as in the specialised engines. The parties are
+ * the coordinator's *head*, which decides, one *leg* for each child, which exchanges the messages with it, the children, the operator, the log, and
+ * the draft's added roles. A `place` is a child's index in the act. Saved runs depend on the order of the parties and events.
+ */
 
 import { foldsIn } from '../../../model/composite/coordinator.ts';
 import { type Draft, timersOf } from '../../../model/composite/draft.ts';
@@ -44,9 +48,9 @@ import { Steps } from './steps.ts';
 export interface Setting {
   readonly act: Act;
   readonly bounds: CompositeBounds;
-  /** `search` judges steps, `ends` judges what stays open, `run` has a clock. In the last two a coordinator may stay away. */
+  /** `search` is a search for safety, `ends` one for liveness, and `run` a seeded run with a clock. In the last two, a crashed coordinator may stay away. */
   readonly mode: PartyWiring['mode'];
-  /** False: the roles of the draft's file neither crash nor stop. */
+  /** If false, the roles that the draft's file adds neither crash nor stop. */
   readonly ownFaults?: boolean;
 }
 
@@ -55,7 +59,7 @@ export const NO_CLOCK = 'the generic engine keeps no time bounds';
 const factsOfParty = (party: PartyView): PartyFacts => party as PartyView & PartyFacts;
 const hasMark = (party: PartyView, mark: string): boolean => factsOfParty(party).marks.includes(mark);
 
-/** Whether a child counts towards a proven COMMIT. One whose reservation was voided may still believe in it. */
+/** Says whether a child counts towards a proven COMMIT. A child whose reservation was voided may still believe in its promise. */
 function hasVoted(child: PartyView): boolean {
   const { promise, tags } = factsOfParty(child);
   return promise === 'ended' ? tags.has(PROMISED) : promise !== 'none';
@@ -63,11 +67,11 @@ function hasVoted(child: PartyView): boolean {
 
 const isDecided: Condition = ({ log = [] }) => log.some((each) => (each as PartyView & LogFacts).wasDecided);
 
-/** Whether a child has promised or the log holds a decision. Before that, a coordinator must come back (A7). */
+/** Says whether a child has promised or the log holds a decision. Before that, a crashed coordinator must come back (assumption A7). */
 const isStarted: Condition = (world) =>
   (world.child ?? []).some((each) => ['kept', 'ended'].includes(factsOfParty(each).promise)) || isDecided(world);
 
-/** As Theorem 2 and CLOSE do, a `leadsTo` of the draft assumes that no child is stopped, and that a coordinator comes back. */
+/** Like the built-in closure property, a `leadsTo` of the draft assumes that no child has a legal stop, and that the coordinator comes back. */
 function excused(claim: Claim): Claim {
   const isExcused: Condition = ({ child = [], head = [] }) =>
     child.some((each) => hasMark(each, 'stopped')) || head.some((each) => hasMark(each, 'gone'));
@@ -147,7 +151,7 @@ class Composition {
           : each.at === 'leg'
             ? legs
             : children,
-        /** A run ends only if the sweeper comes to rest. */
+        /** A run ends only if the sweeper, an operator that tries to write ABORT, stops once the log is decided. */
         each.name === SWEEP.name ? { when: (world) => !isDecided(world), after: this.sweepsAfter } : {},
       );
     }
@@ -174,9 +178,9 @@ class Composition {
       claims: claimsOf(open?.properties ?? {}).map(excused),
       symmetric: [...(open === undefined ? this.alikeChildren() : []), ...cast.symmetric],
       warnings,
-      /** A search has only some of the faults. */
+      /** The argument says that a search has only some of the faults. */
       blindSpot: () => blindSpot(true),
-      /** Without faults, the few states that are probed reach further. */
+      /** Builds the model again. With `isKept` it keeps the order of Sets and keys. Without, it serves a short probe, which reaches further without faults. */
       ...(cast.parties.length > 0 &&
         !keepsOrder && {
           remade: (isKept) =>
@@ -187,13 +191,16 @@ class Composition {
     };
   }
 
-  /** CEF-TIM-13, 14: with a log, the children close a composite without the coordinator. */
+  /** With a log, the children close a composite without the coordinator (CEF-TIM-13 and 14), so the coordinator need not come back. */
   private get mayStayAway(): boolean {
     const { mode, bounds } = this.setting;
     return mode !== 'search' && bounds.coordinatorCrashes > 0 && this.draft.rules.profile !== 'mitigation_nocdl';
   }
 
-  /** A draft's own properties and roles may tell children apart. */
+  /**
+   * Groups the children of the same kind, each with its legs, for symmetry. It is not used if the draft has properties or roles, which may tell
+   * children apart.
+   */
   private alikeChildren(): Model['symmetric'] {
     const members = this.children.map(({ id, kind }, child) => ({
       key: JSON.stringify(kind),
@@ -227,7 +234,7 @@ class Composition {
     );
   }
 
-  /** Every access that there is, because an action may compute one. */
+  /** Returns the accesses to the log that a party may make. A draft with functions gets all, because one of its actions may compute any. */
   private accessesOf(kind: Caller): readonly LogAccess[] {
     const writes = [{ value: 'ABORT' }, { value: 'COMMIT' }, { value: 'COMMIT', guarded: true }] as const;
     const all: readonly LogAccess[] = [
@@ -240,25 +247,25 @@ class Composition {
     return this.draft.open === undefined ? all.filter((access) => named.includes(JSON.stringify(access))) : all;
   }
 
-  /** That of every leg if no place is given. */
+  /** Returns the inbox of the child at this index, or without one the inbox that all legs use. */
   private inboxOf(place?: number): Inbox {
-    const { messageKey: kindOf, eventsAtChild: heardByChild, eventsAtLeg: heardByLeg } = this.assembly;
+    const { messageKey: kindOf, eventsAtChild: arrivalsAtChild, eventsAtLeg: arrivalsAtLeg } = this.assembly;
     const kind = place === undefined ? undefined : this.children[place]?.kind;
     const key = JSON.stringify(kind ?? 'leg');
     const inbox =
       this.inboxes.get(key) ??
       (kind === undefined
-        ? new Inbox(this.messagesOf('child'), (message) => kindOf(message, 'leg'), heardByLeg)
+        ? new Inbox(this.messagesOf('child'), (message) => kindOf(message, 'leg'), arrivalsAtLeg)
         : new Inbox(
             this.messagesOf('leg'),
             (message) => kindOf(message, 'child'),
-            (message, isRevoked) => heardByChild(message, kind, isRevoked),
+            (message, isRevoked) => arrivalsAtChild(message, kind, isRevoked),
           ));
     this.inboxes.set(key, inbox);
     return inbox;
   }
 
-  /** Undefined if the chart can get events that are not known beforehand. */
+  /** Returns what decides whether a waiting message still matters. It is undefined if the chart can get events that are not known beforehand. */
   private futuresOf(name: ChartName, inbox: Inbox, mayCrash: boolean): Futures | undefined {
     const key = `${name} ${[...this.inboxes.values()].indexOf(inbox)} ${mayCrash}`;
     if (this.futures.has(key) || isAddressed(this.draft, name)) return this.futures.get(key);
@@ -284,7 +291,7 @@ class Composition {
     const inbox = kind === 'leg' ? this.inboxOf() : kind === 'child' ? this.inboxOf(place) : undefined;
     const timers = timersOf(draft);
     const first = (kind === 'child' ? (place ?? 0) + 1 : 0) * timers.length;
-    /** Only the given head is known to tell its legs CRASH exactly when it crashes. */
+    /** Only the built-in head is known to send its legs CRASH exactly when it crashes. */
     const countsCrashes = kind === 'leg' && mode !== 'run' && draft.open?.charts.head === undefined;
     const places = children.flatMap((child, at) =>
       [child.id, ...heads.map((_, each) => this.legOf(each, at))].map((each) => [each, at] as const),
@@ -343,9 +350,10 @@ class Composition {
   }
 }
 
-/** Throws `MachineRefused`. */
+/** Throws `MachineRefused` if a chart of the draft cannot be run. */
 export const compositeModel = (draft: Draft, setting: Setting): Model => new Composition(draft, setting).model();
 
+/** Returns the monitors' set-up. The last observation of a run says which assumptions have held, so there is one ending for each combination. */
 export function compositeJudging(draft: Draft, { act, mode }: Setting, properties: readonly Property[]): Judging {
   const children = act.children.map((child) => ({
     child: child.child,
@@ -356,7 +364,7 @@ export function compositeJudging(draft: Draft, { act, mode }: Setting, propertie
     role: 'engine',
     body: { type: 'run.ended', quiet: true, assumptions: { A4, A5: true, A6: true, A7 }, coordinator },
   });
-  /** In a run, as in the tuned simulator, a coordinator that may wait for ever has not failed to decide. */
+  /** In a seeded run, as in the specialised simulator, a coordinator that may wait for ever has not failed to decide. */
   const mayWait = mode === 'run' && draft.rules.restartPolicy === 'wait';
   const factsOf = (world: World): string =>
     [

@@ -1,4 +1,7 @@
-/** What a built-in party of the open engine keeps, what can happen to it, and how it is joined to the others. */
+/**
+ * Declares the state and the internal events of a built-in party (head, leg, child or operator), and the `PartyWiring` by which `model.ts` connects
+ * it to the others. `party.ts` implements the behaviour.
+ */
 import type { Fold } from '../../../model/composite/coordinator.ts';
 import type { MachineKind } from '../../../model/composite/machines.ts';
 import type { PromiseStatus } from '../../../model/composite/promise-status.ts';
@@ -10,7 +13,10 @@ import type { Assembly, Outcome, Spontaneous } from '../../../sims/model-checker
 import type { Futures, Inbox } from './inbox.ts';
 import type { Steps } from './steps.ts';
 
-/** `request`: it has not reached the log. `sent`: the log, or its client, owes the answer. */
+/**
+ * An access to the log that is under way. At `request` it has not reached the log, and at `sent` the log or its client has yet to answer. At `write`
+ * the second half of a CAS is due, and at `reply` the answer is on its way back.
+ */
 export interface Pending {
   readonly access: LogAccess;
   readonly stage: 'request' | 'sent' | 'write' | 'reply';
@@ -20,22 +26,27 @@ export interface Pending {
 
 export interface State {
   readonly chart: ChartState;
+  /** The numbers of the messages that wait in the party's inbox. */
   readonly waiting: readonly number[];
   readonly pending: Pending | null;
   readonly isDown: boolean;
-  /** Of a child. */
+  /** For a child, how far its promise has got. */
   readonly promise: PromiseStatus;
-  /** What has happened to it for good: `started`, `revoked`, `stopped`, `gone`. */
+  /** What has happened to the party permanently: `started`, `revoked`, `stopped` or `gone`. */
   readonly marks: readonly string[];
-  /** Of a head: the group and the tags of each leg, sorted. */
+  /** For a head, the `legText` of each leg, sorted. */
   readonly legs: readonly string[];
-  /** Of a leg: how often its coordinator has crashed, if that matters. */
+  /** For a leg, how often its coordinator has crashed, up to `countsCrashes`. */
   readonly crashes: number;
-  /** Of the operator: the child that its last act is about. */
+  /** For the operator, the child that its last act is about. */
   readonly about: string | null;
 }
 
-/** The events of a party that are not its chart's. Their types begin with `$`. */
+/**
+ * The events of a party that are not its chart's. `$take` passes an event to the chart, and `$happen` is a spontaneous event or fault. `$tags` tells
+ * a head that a leg has changed, and `$settle` lets the head check its folds. `$access`, `$go on` and `$answer` take an access to the log through its
+ * stages.
+ */
 export type Stimulus =
   | { readonly type: '$take'; readonly event: EventObject; readonly isOrder?: true }
   | {
@@ -44,9 +55,9 @@ export type Stimulus =
       readonly about?: string;
     }
   | { readonly type: '$mark'; readonly mark: 'gone' | 'revoked' }
-  /** A message between a leg and its child that has a field `from`, which would look like the name of a sender. */
+  /** Wraps a message between a leg and its child that has a field `from`, which would look like the name of a sender. */
   | { readonly type: '$arrive'; readonly message: Message }
-  /** For a leg: its coordinator has crashed, or restarts. */
+  /** Tells a leg that its coordinator has crashed, or restarts. */
   | { readonly type: '$host'; readonly isDown: boolean }
   | { readonly type: '$timer'; readonly timer: string }
   | { readonly type: '$deliver'; readonly message: number; readonly hearing: number }
@@ -62,36 +73,40 @@ export interface PartyWiring {
   readonly kind: Exclude<MachineKind, 'log'>;
   readonly id: string;
   readonly steps: Steps;
-  /** The other charts of its role, whose names a property may use too. */
+  /** The charts of all parties of its role, whose state names and tags a property may use too. */
   readonly siblings: readonly Steps[];
-  /** How observations name it. */
+  /** The party's name in observations. Only the parts of a second coordinator have one. */
   readonly party: string | undefined;
   readonly group: Group;
-  /** The place of a child in the act, by the id of the child or of its leg. */
+  /** Returns the index of a child in the act, given the id of the child or of its leg. */
   readonly placeOf: (id: string) => number | undefined;
-  /** Where `send` goes: from a leg to its child, from a child to its legs. `inbox` is theirs. */
+  /** Where a plain `send` goes: from a leg to its child, and from a child to its legs. `inbox` is that of the receivers. */
   readonly link: { readonly to: readonly string[]; readonly inbox: Inbox } | undefined;
   readonly inbox: Inbox | undefined;
-  /** Undefined if no message may be forgotten. */
+  /** Returns what decides whether a waiting message still matters, or undefined if no message may be dropped. */
   readonly futures: (crashes: number) => Futures | undefined;
   readonly head: string;
   readonly legs: readonly { readonly id: string; readonly group: Group; readonly text: string }[];
+  /** The conditions on all legs that a head can wait for, such as "every child has voted yes". */
   readonly folds: readonly Fold[];
+  /** Returns the groups of children whose legs get an order of the head. */
   readonly toldTo: (order: string) => readonly Group[];
   readonly timers: ReadonlyMap<string, number>;
-  /** Outputs for a message that names its receiver. */
+  /** Returns the outputs for a message that names its receiver. */
   readonly addressed: (to: string, event: PartyEvent) => readonly PartyOutput[];
-  /** Whether an access has only one way to go, so that it needs no step of its own. */
+  /** Says whether an access has only one possible outcome, so that it needs no step of its own. */
   readonly isAtOnce: (access: LogAccess) => boolean;
+  /** The id of the party's log client, if the draft has that role. */
   readonly client: string | undefined;
+  /** True if the request and the reply of an access are separate steps. */
   readonly isSplit: boolean;
-  /** As `Assembly.edited`. */
+  /** The kinds of chart that the draft's file has edited. */
   readonly edited: NonNullable<Assembly['edited']>;
-  /** Of a child whose chart is a draft's own: it gets a retry as the first message, so it must treat the two alike. */
+  /** True for an edited child that gets a retry as if it were the first message. Its chart is then checked to treat the two alike. */
   readonly checksRetries: boolean;
-  /** Up to how many crashes of its coordinator a leg counts. */
+  /** The most crashes of its coordinator that a leg counts. */
   readonly countsCrashes: number;
-  /** `search`: a message stays. `ends`: the same, and one that is never taken is still observed. `run`: it is used up. */
+  /** In `search` a delivered message stays in the inbox. So it does in `ends`, where one that is never taken is still observed. In a `run` it is used up. */
   readonly mode: 'search' | 'ends' | 'run';
 }
 
@@ -107,7 +122,7 @@ export const unknownOf = ({ operation }: LogAccess): LogReply =>
   operation === 'read' ? 'READ.unknown' : 'CAS.unknown';
 export const legText = (group: Group, { tags }: ChartState): string => [group, ...[...tags].sort()].join('|');
 
-/** What a client of the log is told when its caller has stopped waiting. */
+/** The type of the event that a log client gets when its caller has stopped waiting. */
 export const ABANDONED = 'the end of its caller';
-/** What a client of the log has found. Schedules show it, so it has words for a name. */
+/** The type of the event with a log client's result. Schedules show it, so it is plain words. */
 export const ANSWER = 'the answer';

@@ -1,6 +1,8 @@
 /**
- * A head, a leg, a child or the operator as a party of the open engine. Beside the state of its chart it keeps what the tuned
- * engines keep for it: waiting messages, an access to the log, and for a head the tags of its legs.
+ * The behaviour of a head, a leg, a child or the operator on the generic engine. Beside the state of its chart, the party keeps what the specialised
+ * engines keep for it: waiting messages, an access to the log, and for a head the tags of its legs. `party-wiring.ts` explains those fields and the
+ * events that begin with `$`. A method returns undefined if the party ignores the event. Tests compare this engine with the specialised ones, so both
+ * must give the same observations.
  */
 
 import { withAddedMessages } from '../../../model/composite/added-messages.ts';
@@ -40,6 +42,7 @@ import {
   unknownOf,
 } from './party-wiring.ts';
 
+/** A head that takes more folds than this in one step is taken to loop. A fold is a condition on all legs, such as "every child has voted yes". */
 const MOST_FOLDS = 64;
 
 type Result = Reaction<State> | undefined;
@@ -78,72 +81,72 @@ export class CompositeParty implements Behaviour<State> {
   }
 
   react(state: State, event: PartyEvent): Result {
-    if (event.type.startsWith('$') || event.type === ANSWER) return this.stimulated(state, event as Stimulus);
-    if (event.from === undefined) return this.arrives(state, event as Message);
-    return state.isDown ? undefined : this.isTold(state, event);
+    if (event.type.startsWith('$') || event.type === ANSWER) return this.takeEngineEvent(state, event as Stimulus);
+    if (event.from === undefined) return this.enqueue(state, event as Message);
+    return state.isDown ? undefined : this.takeAddressed(state, event);
   }
 
-  /** A message that names its receiver has no observation of its own, so the engine says that it was taken. */
-  private isTold(state: State, event: PartyEvent): Result {
-    const taken = this.takes(state, event);
+  /** Takes a message that names its receiver. Such a message has no observation of its own, so this method adds one. */
+  private takeAddressed(state: State, event: PartyEvent): Result {
+    const taken = this.takeEvent(state, event);
     if (taken === undefined) return undefined;
     const { name } = this.view(taken.state);
-    const said = this.says({ type: 'moved', event: `${event.type} from ${event.from}`, state: name, tags: [] });
-    return { state: taken.state, outputs: [said, ...taken.outputs] };
+    const observed = this.observe({ type: 'moved', event: `${event.type} from ${event.from}`, state: name, tags: [] });
+    return { state: taken.state, outputs: [observed, ...taken.outputs] };
   }
 
-  private stimulated(state: State, stimulus: Stimulus): Result {
+  private takeEngineEvent(state: State, stimulus: Stimulus): Result {
     const { pending, waiting } = state;
     switch (stimulus.type) {
       case '$take':
-        return state.isDown ? undefined : this.takes(state, stimulus.event, [], stimulus);
+        return state.isDown ? undefined : this.takeEvent(state, stimulus.event, [], stimulus);
       case '$happen':
-        return this.happens({ ...state, about: stimulus.about ?? null }, stimulus.what);
+        return this.takeInternalEvent({ ...state, about: stimulus.about ?? null }, stimulus.what);
       case '$mark':
         return this.marked(state, stimulus.mark);
       case '$host':
         return { state: { ...state, isDown: stimulus.isDown }, outputs: [] };
       case '$arrive':
-        return this.arrives(state, stimulus.message);
+        return this.enqueue(state, stimulus.message);
       case '$timer': {
-        const said = this.says({ type: 'timer.fired', timer: stimulus.timer });
-        return this.takes(state, { type: `TIMER.${stimulus.timer}` }, [said]) ?? { state, outputs: [said] };
+        const observed = this.observe({ type: 'timer.fired', timer: stimulus.timer });
+        return this.takeEvent(state, { type: `TIMER.${stimulus.timer}` }, [observed]) ?? { state, outputs: [observed] };
       }
       case '$deliver':
-        return state.isDown || !waiting.includes(stimulus.message) ? undefined : this.delivers(state, stimulus);
+        return state.isDown || !waiting.includes(stimulus.message) ? undefined : this.deliver(state, stimulus);
       case '$lose': {
         if (!waiting.includes(stimulus.message)) return undefined;
-        const said = this.says({ type: 'fault', fault: 'message lost' }, 'engine');
-        return { state: { ...state, waiting: waiting.filter((each) => each !== stimulus.message) }, outputs: [said] };
+        const observed = this.observe({ type: 'fault', fault: 'message lost' }, 'engine');
+        return { state: { ...state, waiting: waiting.filter((each) => each !== stimulus.message) }, outputs: [observed] };
       }
       case '$access':
         return pending?.stage === 'request' && accessIndex(pending.access) === accessIndex(stimulus.access)
-          ? this.asks(state, stimulus.outcome, stimulus.way)
+          ? this.beginAccess(state, stimulus.outcome, stimulus.way)
           : undefined;
       case '$go on':
-        if (pending?.stage === 'reply') return this.hears(state, pending.reply as LogReply);
+        if (pending?.stage === 'reply') return this.takeReply(state, pending.reply as LogReply);
         return pending?.stage === 'write' ? this.toLog(state, { type: '$write' }, 'answered') : undefined;
       case ANSWER:
         return pending?.stage === 'sent'
           ? this.toLog(state, { ...stimulus }, pending.outcome ?? 'answered')
           : undefined;
       case '$answer':
-        return pending === null ? undefined : this.isAnswered(state, pending, stimulus);
+        return pending === null ? undefined : this.takeAnswer(state, pending, stimulus);
       case '$tags': {
         const place = state.legs.indexOf(stimulus.before);
         if (place < 0) return undefined;
         const after = { ...state, legs: state.legs.with(place, stimulus.after).sort() };
-        return (stimulus.isOrder ? undefined : this.settles(after, 0)) ?? { state: after, outputs: [] };
+        return (stimulus.isOrder ? undefined : this.takeFold(after, 0)) ?? { state: after, outputs: [] };
       }
       case '$settle':
-        return this.settles(state, stimulus.depth);
+        return this.takeFold(state, stimulus.depth);
     }
   }
 
   // ---- the chart -------------------------------------------------------------------------------------------------------
 
-  /** `first`: what comes out before the chart's outputs. The access to the log comes last, since its answer may come at once. */
-  private takes(
+  /** Gives an event to the chart. `first` is put before the chart's outputs. An access to the log comes last, since its answer may come at once. */
+  private takeEvent(
     state: State,
     event: EventObject,
     first: readonly PartyOutput[] = [],
@@ -156,24 +159,24 @@ export class CompositeParty implements Behaviour<State> {
     const crashes = Math.min(countsCrashes, state.crashes + Number(event.type === 'CRASH'));
     const effective = effectiveOutputs(event.type, steps.attested(reaction.outputs, event, isOrder));
     const promise = kind === 'child' ? promiseStatusAfter(state.promise, effective) : state.promise;
-    let after = this.tidied({ ...state, chart: reaction.target, crashes, promise });
-    /** `isTold` has observed a message that names its sender. */
+    let after = this.withoutDeadMessages({ ...state, chart: reaction.target, crashes, promise });
+    /** `takeAddressed` has already observed a message that names its sender. */
     const narrated = withAddedMessages(kind, event, effective, isOrder || 'from' in event);
     const outputs = [...first, ...narrated.flatMap((output) => this.outputsOf(output, state, event))];
     const [access, another] = effective.flatMap((output) => (output.type === 'call' ? [output.access] : []));
     if (another !== undefined)
       throw new SystemRefused(`${id}: two accesses to the log in one reaction to ${event.type}`);
     if (access !== undefined) {
-      outputs.push(...this.abandons(after));
+      outputs.push(...this.abandonAccess(after));
       after = { ...after, pending: { access: openedOn(event, access), stage: 'request' } };
       const isAtOnce = this.wiring.isAtOnce(access) && !/^(READ|CAS)\./.test(event.type);
-      const asked = isAtOnce ? this.asks(after, 'answered', 0) : undefined;
+      const asked = isAtOnce ? this.beginAccess(after, 'answered', 0) : undefined;
       after = asked?.state ?? after;
       outputs.push(...(asked?.outputs ?? []));
     }
     const [was, is] = [legText(group, state.chart), legText(group, after.chart)];
     if (kind === 'leg' && was !== is) outputs.push(call(head, { type: '$tags', before: was, after: is, isOrder }));
-    if (kind === 'head' && this.listensIn(after.chart)) outputs.push(call(id, { type: '$settle', depth: depth + 1 }));
+    if (kind === 'head' && this.handlesAnyFold(after.chart)) outputs.push(call(id, { type: '$settle', depth: depth + 1 }));
     return { state: after.pending === null ? { ...after, about: null } : after, outputs };
   }
 
@@ -190,12 +193,12 @@ export class CompositeParty implements Behaviour<State> {
     const { id, legs, toldTo, link, mode, timers, addressed } = this.wiring;
     switch (output.type) {
       case 'observe':
-        return [this.says(output.observation, undefined, about ?? id)];
+        return [this.observe(output.observation, undefined, about ?? id)];
       case 'call':
-        return [this.says(invokedBody(accessIndex(output.access)))];
+        return [this.observe(invokedBody(accessIndex(output.access)))];
       case 'tell': {
-        const told = legs.filter(({ group }) => toldTo(output.order).includes(group));
-        return told.map((leg) => call(leg.id, { type: '$take', event: { type: output.order }, isOrder: true }));
+        const recipients = legs.filter(({ group }) => toldTo(output.order).includes(group));
+        return recipients.map((leg) => call(leg.id, { type: '$take', event: { type: output.order }, isOrder: true }));
       }
       case 'send': {
         const { message, to } = output;
@@ -223,19 +226,19 @@ export class CompositeParty implements Behaviour<State> {
     }
   }
 
-  private says(body: ObservationBody, role?: 'engine', about = this.wiring.id): PartyOutput {
+  private observe(body: ObservationBody, role?: 'engine', about = this.wiring.id): PartyOutput {
     const { kind, party, placeOf } = this.wiring;
     const child = placeOf(about);
     const named = role === undefined && party !== undefined && { party };
     return { type: 'observe', role: role ?? ROLE_OF[kind], ...named, ...(child !== undefined && { child }), body };
   }
 
-  private listensIn(chart: ChartState): boolean {
+  private handlesAnyFold(chart: ChartState): boolean {
     return this.wiring.folds.some(({ event }) => this.wiring.steps.take(chart, event) !== null);
   }
 
   /** Takes the first fold that holds and that the head handles. */
-  private settles(state: State, depth: number): Result {
+  private takeFold(state: State, depth: number): Result {
     const { folds, steps, id } = this.wiring;
     if (state.isDown) return undefined;
     if (depth > MOST_FOLDS)
@@ -247,12 +250,12 @@ export class CompositeParty implements Behaviour<State> {
     const fold = folds.find(
       (each) => steps.take(state.chart, each.event) !== null && foldHolds(each, { preparing, unprepared, optional }),
     );
-    return fold && this.takes(state, fold.event, [], { depth });
+    return fold && this.takeEvent(state, fold.event, [], { depth });
   }
 
   // ---- messages --------------------------------------------------------------------------------------------------------
 
-  private tidied(state: State): State {
+  private withoutDeadMessages(state: State): State {
     const { inbox, futures, mode } = this.wiring;
     const future = mode === 'run' ? undefined : futures(state.crashes);
     return inbox === undefined || future === undefined
@@ -260,44 +263,44 @@ export class CompositeParty implements Behaviour<State> {
       : { ...state, waiting: inbox.alive(state.waiting, state.chart, future) };
   }
 
-  /** In a run a message waits only if the sink has a choice of answers. */
-  private arrives(state: State, message: Message): Result {
+  /** Puts a message into the inbox. In a seeded run it is taken at once, unless the sink has a choice of responses. */
+  private enqueue(state: State, message: Message): Result {
     const { inbox, mode } = this.wiring;
     const number = inbox?.numberOf(message) ?? -1;
     const [usual, ...others] = inbox?.hearings(message, state.marks.includes('revoked')) ?? [];
     if (usual === undefined || (state.isDown && (mode === 'run' || number < 0))) return undefined;
-    if (number < 0 || (mode === 'run' && others.length === 0)) return this.receives(state, usual);
+    if (number < 0 || (mode === 'run' && others.length === 0)) return this.receive(state, usual);
     if (state.waiting.includes(number)) return undefined;
-    const after = this.tidied({ ...state, waiting: [...state.waiting, number].sort((a, b) => a - b) });
+    const after = this.withoutDeadMessages({ ...state, waiting: [...state.waiting, number].sort((a, b) => a - b) });
     const isNeverTaken =
-      mode === 'ends' && !state.isDown && this.tidied({ ...state, waiting: [number] }).waiting.length === 0;
-    return { state: after, outputs: isNeverTaken ? this.received(usual) : [] };
+      mode === 'ends' && !state.isDown && this.withoutDeadMessages({ ...state, waiting: [number] }).waiting.length === 0;
+    return { state: after, outputs: isNeverTaken ? this.receiptOutputs(usual) : [] };
   }
 
-  private delivers(state: State, { message, hearing }: Extract<Stimulus, { type: '$deliver' }>): Result {
+  private deliver(state: State, { message, hearing }: Extract<Stimulus, { type: '$deliver' }>): Result {
     const { inbox, mode } = this.wiring;
     const event = inbox?.hearings(inbox.messages[message] as Message, state.marks.includes('revoked'))[hearing];
     if (event === undefined) return undefined;
-    if (mode !== 'run') return this.takes(state, event, this.received(event));
-    return this.receives({ ...state, waiting: state.waiting.filter((each) => each !== message) }, event);
+    if (mode !== 'run') return this.takeEvent(state, event, this.receiptOutputs(event));
+    return this.receive({ ...state, waiting: state.waiting.filter((each) => each !== message) }, event);
   }
 
-  /** The arrival is observed, also if the chart ignores it. */
-  private receives(state: State, event: EventObject): Reaction<State> {
-    return this.takes(state, event, this.received(event)) ?? { state, outputs: this.received(event) };
+  /** Takes a message. Its arrival is observed even if the chart ignores it. */
+  private receive(state: State, event: EventObject): Reaction<State> {
+    return this.takeEvent(state, event, this.receiptOutputs(event)) ?? { state, outputs: this.receiptOutputs(event) };
   }
 
-  private received(event: EventObject): readonly PartyOutput[] {
+  private receiptOutputs(event: EventObject): readonly PartyOutput[] {
     const body = this.wiring.kind === 'child' ? receivedBody(event) : undefined;
-    return body === undefined ? [] : [this.says(body)];
+    return body === undefined ? [] : [this.observe(body)];
   }
 
   // ---- the log ---------------------------------------------------------------------------------------------------------
 
-  private asks(state: State, outcome: Outcome, way: number): Result {
+  private beginAccess(state: State, outcome: Outcome, way: number): Result {
     const { access } = state.pending as Pending;
     return outcome === 'unreachable'
-      ? this.hears(state, unknownOf(access))
+      ? this.takeReply(state, unknownOf(access))
       : this.toLog(state, { type: '$access', way }, outcome);
   }
 
@@ -308,36 +311,36 @@ export class CompositeParty implements Behaviour<State> {
     return { state: { ...state, pending: { access, stage: 'sent', outcome } }, outputs: [call(LOG, asked)] };
   }
 
-  private isAnswered(
+  private takeAnswer(
     state: State,
     { access }: Pending,
     { reply, isAtOnce }: Extract<Stimulus, { type: '$answer' }>,
   ): Result {
     if (reply === 'later') return { state: { ...state, pending: { access, stage: 'write' } }, outputs: [] };
-    if (isAtOnce === true || !this.wiring.isSplit) return this.hears(state, reply);
+    if (isAtOnce === true || !this.wiring.isSplit) return this.takeReply(state, reply);
     return { state: { ...state, pending: { access, stage: 'reply', reply } }, outputs: [] };
   }
 
-  private hears(state: State, reply: LogReply): Reaction<State> {
+  private takeReply(state: State, reply: LogReply): Reaction<State> {
     const { access } = state.pending as Pending;
-    const said = this.says(answerBody(reply, accessIndex(access)));
+    const observed = this.observe(answerBody(reply, accessIndex(access)));
     const idle = { ...state, pending: null };
     return (
-      this.takes(idle, { type: replyAsHeard(access, reply) }, [said]) ?? {
+      this.takeEvent(idle, { type: replyAsHeard(access, reply) }, [observed]) ?? {
         state: { ...idle, about: null },
-        outputs: [said],
+        outputs: [observed],
       }
     );
   }
 
-  /** A write may still take effect when its caller has stopped waiting. */
-  private abandons({ pending }: State): readonly PartyOutput[] {
+  /** Gives up the pending access. A CAS may still take effect after its caller has stopped waiting, so the log is told of it. */
+  private abandonAccess({ pending }: State): readonly PartyOutput[] {
     const { client, isSplit, kind } = this.wiring;
     if (pending === null) return [];
     const { access, stage } = pending;
     if (client !== undefined) return stage === 'sent' ? [call(client, { type: ABANDONED })] : [];
-    const strays = access.operation === 'cas' && (stage === 'write' || (stage === 'request' && isSplit));
-    return strays ? [call(LOG, { type: '$stray', stray: { access: abandoned(access), stage, kind } })] : [];
+    const mayStillWrite = access.operation === 'cas' && (stage === 'write' || (stage === 'request' && isSplit));
+    return mayStillWrite ? [call(LOG, { type: '$stray', stray: { access: abandoned(access), stage, kind } })] : [];
   }
 
   // ---- faults ----------------------------------------------------------------------------------------------------------
@@ -346,19 +349,19 @@ export class CompositeParty implements Behaviour<State> {
     if (state.marks.includes(mark) || (mark === 'gone' && !state.isDown)) return undefined;
     const after = { ...state, marks: [...state.marks, mark].sort() };
     return (
-      (mark === 'revoked' && !state.isDown && this.takes(after, { type: 'HANDLE.revoked' })) || {
+      (mark === 'revoked' && !state.isDown && this.takeEvent(after, { type: 'HANDLE.revoked' })) || {
         state: after,
         outputs: [],
       }
     );
   }
 
-  /** The built-in legs ignore every message while their coordinator is down. Edited ones have to be told. */
+  /** The built-in legs ignore every message while their coordinator is down. Edited legs have to be told of the crash and the restart. */
   private toLegs(isDown: boolean): readonly PartyOutput[] {
     return crashesAnywhere(this.wiring) ? this.wiring.legs.map(({ id }) => call(id, { type: '$host', isDown })) : [];
   }
 
-  private happens(
+  private takeInternalEvent(
     state: State,
     { event, eventOnceRevoked, effect }: Extract<Stimulus, { type: '$happen' }>['what'],
   ): Result {
@@ -367,15 +370,15 @@ export class CompositeParty implements Behaviour<State> {
     const taken = ((isRevoked ? eventOnceRevoked : undefined) ?? event) as EventObject;
     const marked = (mark: string): State => ({ ...state, marks: [...new Set([...state.marks, mark])].sort() });
     const needsNoHandler = kind === 'child' || effect === 'restart' || crashesAnywhere(this.wiring);
-    const felt = (after: State, first: readonly PartyOutput[]): Result =>
-      this.takes(after, taken, first) ?? (needsNoHandler ? { state: after, outputs: first } : undefined);
+    const reactTo = (after: State, first: readonly PartyOutput[]): Result =>
+      this.takeEvent(after, taken, first) ?? (needsNoHandler ? { state: after, outputs: first } : undefined);
     if (effect === 'revoke handle') {
-      const said = [this.says({ type: 'revoked' }, 'engine')];
+      const observed = [this.observe({ type: 'revoked' }, 'engine')];
       return isRevoked
         ? undefined
         : state.isDown
-          ? { state: marked('revoked'), outputs: said }
-          : felt(marked('revoked'), said);
+          ? { state: marked('revoked'), outputs: observed }
+          : reactTo(marked('revoked'), observed);
     }
     if (state.isDown !== (effect === 'restart') || state.marks.includes('gone')) return undefined;
     switch (effect) {
@@ -384,22 +387,22 @@ export class CompositeParty implements Behaviour<State> {
           steps.handles(`TIMER.${timer}`) ? [{ type: 'disarm', timer } as const] : [],
         );
         const waiting = mode === 'run' ? [] : state.waiting;
-        const first = [this.says({ type: 'crashed' }), ...disarmed, ...this.abandons(state)];
-        const crashed = felt({ ...state, isDown: true, pending: null, waiting }, first);
+        const first = [this.observe({ type: 'crashed' }), ...disarmed, ...this.abandonAccess(state)];
+        const crashed = reactTo({ ...state, isDown: true, pending: null, waiting }, first);
         return crashed && { state: crashed.state, outputs: [...crashed.outputs, ...this.toLegs(true)] };
       }
       case 'restart': {
         const up = { ...state, isDown: false };
-        const first = [this.says({ type: 'restarted' }), ...this.toLegs(false)];
-        const informed = kind === 'head' && isRevoked ? this.takes(up, { type: 'HANDLE.revoked' }, first) : undefined;
-        return felt(informed?.state ?? up, informed?.outputs ?? first);
+        const first = [this.observe({ type: 'restarted' }), ...this.toLegs(false)];
+        const informed = kind === 'head' && isRevoked ? this.takeEvent(up, { type: 'HANDLE.revoked' }, first) : undefined;
+        return reactTo(informed?.state ?? up, informed?.outputs ?? first);
       }
       case 'start':
-        return state.marks.includes('started') ? undefined : this.takes(marked('started'), taken);
+        return state.marks.includes('started') ? undefined : this.takeEvent(marked('started'), taken);
       case 'stop':
-        return this.takes(marked('stopped'), taken, [this.says({ type: 'stopped' }, 'engine')]);
+        return this.takeEvent(marked('stopped'), taken, [this.observe({ type: 'stopped' }, 'engine')]);
       default:
-        return kind === 'operator' && state.pending !== null ? undefined : this.takes(state, taken);
+        return kind === 'operator' && state.pending !== null ? undefined : this.takeEvent(state, taken);
     }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Describes a draft with roles or with messages between children to the prover. The proof uses tables, which allow more than the draft
- * does. Counterexamples come from the generic engine alone, which runs the charts themselves and names every sender.
+ * Prepares a draft with added roles, or with messages between children, for the prover. The proof uses tables, which allow more behaviour than the
+ * draft does, so a failed proof is no counterexample. Counterexamples come from the generic engine alone, which runs the charts themselves.
  */
 
 import { ProofRefused } from '../../../model/composite/called-roles.ts';
@@ -28,9 +28,9 @@ import { actUnder, OpenCompositeSystem, scenariosFor } from './system.ts';
 
 const CHILDREN_IN_RUNS = 3;
 
-function roleTableOf(open: OpenPart): RoleTable | MachineRefused {
+function roleTableOf(genericPart: OpenPart): RoleTable | MachineRefused {
   try {
-    return new RoleTable(open);
+    return new RoleTable(genericPart);
   } catch (error) {
     if (error instanceof MachineRefused) return error;
     throw error;
@@ -39,21 +39,21 @@ function roleTableOf(open: OpenPart): RoleTable | MachineRefused {
 
 /** Returns the draft as tables, or the reason why the prover does not take it. */
 export function draftForProof(draft: Draft): (Draft & { readonly calledRoles: RoleTable }) | MachineRefused {
-  const open = draft.open as OpenPart;
-  const calledRoles = roleTableOf(open);
+  const genericPart = draft.open as OpenPart;
+  const calledRoles = roleTableOf(genericPart);
   if (calledRoles instanceof MachineRefused) return calledRoles;
   const tables = tablesForProof(draft);
   return tables instanceof MachineRefused ? tables : { ...tables.draft, calledRoles };
 }
 
-/** A proof of closure assumes that every party comes back, and that no sender ever waits. */
+/** Limits the proof if closure (T2) cannot be proved: that proof assumes that every party comes back, and that no sender ever waits for room. */
 function refusalOfClosure({ network }: OpenPart, { mayStop }: RoleTable): Provable['beyond'] {
   if (network?.capacity === undefined && !mayStop) return undefined;
   const { message } = new ProofRefused(`closure under ${mayStop ? 'faults.stop' : 'network.capacity'}`);
   return { why: message, view: null, only: ['T2'] };
 }
 
-/** Each search ends at its first violation, so it is repeated for the other properties. */
+/** Searches for counterexamples. Each search ends at its first violation, so it is repeated for the remaining properties until it finds no more. */
 function* refuting(
   draft: Draft,
   properties: readonly Property[],
@@ -64,10 +64,10 @@ function* refuting(
     for (const kind of fairness === undefined ? (['safety'] as const) : (['safety', 'liveness'] as const))
       for (let foundBefore = -1; foundBefore < found.size;) {
         foundBefore = found.size;
-        const open = properties.filter((each) => each.kind === kind && !found.has(each.id));
-        if (open.length === 0) break;
+        const remaining = properties.filter((each) => each.kind === kind && !found.has(each.id));
+        if (remaining.length === 0) break;
         const liveness = kind === 'liveness';
-        const system = systemOfSearch(draft, { act, bounds, mode: liveness ? 'ends' : 'search', onlyOwn: false }, open);
+        const system = systemOfSearch(draft, { act, bounds, mode: liveness ? 'ends' : 'search', onlyOwn: false }, remaining);
         const limits = { mostStates: REFUTATION_STATES[kind], mostBytes: Infinity, symmetry: true, ample: 0, liveness };
         const { result, traces, files, interrupted } = yield* verifyingOpen(system, limits);
         for (const [index, summary] of result.failures.entries())
@@ -77,7 +77,7 @@ function* refuting(
   return found;
 }
 
-/** The arguments are those of `provableComposite`. */
+/** The arguments are those of `provableComposite`: `like` is a sample act with the join rule, and `faults` has the bounds of each setting to prove. */
 export function provableWithRoles(
   draft: Draft,
   like: Act,

@@ -1,8 +1,10 @@
 /**
- * The called roles of a draft as one table for the prover, which grows as the prover meets new states. The roles react as they do on
- * the generic engine, except that they cannot tell who calls them. Whatever else would make a proof unsound is refused.
+ * Gives the prover the added roles of a draft as one table, which grows as the prover meets new states. Only roles that are *called* fit: their
+ * messages arrive within the sender's step. A parameter `roles` is the interned number of all their states, and `client` that of the log client's
+ * state; 0 is the initial one. The roles react as on the generic engine, except that they cannot tell who calls them. Whatever else would make a
+ * proof unsound is refused.
  *
- * A crash is two things here. A call to a party that may crash can be missed, and such a party can restart at any moment.
+ * A crash is modelled by two things: a call to a party that may crash can be missed, and such a party can restart at any moment.
  */
 import {
   type CalledRoles,
@@ -30,17 +32,17 @@ const ANSWERS = ['EMPTY', 'COMMIT', 'ABORT', 'unknown'] as const;
 const MOST_STATES = 2_000;
 const MOST_CALLS = 200;
 
-interface Call {
+interface RoleCall {
   readonly to: string;
   readonly event: PartyEvent;
 }
 
-/** A step in the middle of its calls. Each call is carried out whole before the next one. */
+/** A step in the middle of its calls. Each call is carried out completely before the next one. */
 interface Chain {
   /** The state of each party, in the order of `parties`. */
   readonly states: readonly State[];
   readonly client: State | undefined;
-  readonly waiting: readonly Call[];
+  readonly waiting: readonly RoleCall[];
   readonly callsSoFar: number;
   readonly answer: ClientStep['answer'];
   readonly missesCall: boolean;
@@ -52,7 +54,7 @@ const NO_NUMBER_OF_CHILDREN = {
   },
 };
 
-/** Refuses what the definitions show without being run. */
+/** Refuses the roles whose definitions already show that a proof would be unsound. */
 function refuseUnfitRoles({ roles, network }: OpenPart, sending: readonly string[]): void {
   for (const role of sending) {
     const { machine, input, faults = [], spontaneous = [] } = roles[role] as OpenPart['roles'][string];
@@ -70,9 +72,9 @@ function refuseUnfitRoles({ roles, network }: OpenPart, sending: readonly string
 
 export class RoleTable implements CalledRoles {
   readonly hasLogClient: boolean;
-  /** Some role may stay down for ever. */
+  /** True if some role may stay down for ever. */
   readonly mayStop: boolean;
-  private readonly open: OpenPart;
+  private readonly genericPart: OpenPart;
   /** The parties of the roles that send, without the log client. */
   private readonly parties: readonly Party[];
   private readonly client: Party | undefined;
@@ -82,12 +84,12 @@ export class RoleTable implements CalledRoles {
   private readonly reactions = new Map<string, Reaction<unknown> | undefined>();
   private readonly results = new Map<string, readonly ClientStep[]>();
 
-  /** Throws `MachineRefused`. */
-  constructor(open: OpenPart) {
-    const names = Object.keys(open.roles);
-    const sending = names.filter((role) => !isSilent(open, role));
-    refuseUnfitRoles(open, sending);
-    const entries = Object.entries(open.roles);
+  /** Throws `MachineRefused` if the prover cannot cover the roles. */
+  constructor(genericPart: OpenPart) {
+    const names = Object.keys(genericPart.roles);
+    const sending = names.filter((role) => !isSilent(genericPart, role));
+    refuseUnfitRoles(genericPart, sending);
+    const entries = Object.entries(genericPart.roles);
     const roles = entries
       .filter(([role]) => sending.includes(role))
       .map(([role, definition]) => [role === LOG_CLIENT ? CLIENT : role, { ...definition, atomic: true }]);
@@ -96,12 +98,12 @@ export class RoleTable implements CalledRoles {
     const ofSending = (times: object = {}) =>
       Object.fromEntries(Object.entries(times).filter(([role]) => sending.includes(role)));
     const { parties, happenings } = castOf(Object.fromEntries(roles), {
-      crashes: { crash: ofSending(open.faults?.crash), stop: ofSending(open.faults?.stop) },
+      crashes: { crash: ofSending(genericPart.faults?.crash), stop: ofSending(genericPart.faults?.stop) },
       others: Object.fromEntries([...outside, ...silent]),
       keepsOrder: true,
       composite: NO_NUMBER_OF_CHILDREN,
     });
-    this.open = open;
+    this.open = genericPart;
     this.parties = parties.filter(({ id }) => id !== CLIENT);
     this.client = parties.find(({ id }) => id === CLIENT);
     this.happenings = happenings;
@@ -114,45 +116,45 @@ export class RoleTable implements CalledRoles {
   }
 
   send(roles: number, to: string, message: Message): readonly RoleStep[] {
-    return this.remembered(`${roles} ${to} ${dataText(message, true)}`, () => {
+    return this.cached(`${roles} ${to} ${dataText(message, true)}`, () => {
       const definition = this.open.roles[to];
       const calls = (definition === undefined ? [to] : idsOf(to, definition)).map((id) => ({ to: id, event: message }));
-      return this.finished({ ...this.chainIn(roles), waiting: calls });
+      return this.runCalls({ ...this.chainIn(roles), waiting: calls });
     });
   }
 
-  /** A client that does not take the access has answered "unknown". */
+  /** Gives a new access to the log client. A client that ignores it has answered "unknown". */
   beginAccess(roles: number, access: LogAccess): readonly ClientStep[] {
     const event = access.operation === 'read' ? { type: 'READ' } : { type: 'CAS', value: access.value };
-    return this.remembered(`${roles} ${dataText(event)}`, () => {
+    return this.cached(`${roles} ${dataText(event)}`, () => {
       const chain = this.chainIn(roles, 0);
-      return this.finished(this.reacting(chain, this.client as Party, event) ?? { ...chain, answer: 'unknown' });
+      return this.runCalls(this.reacting(chain, this.client as Party, event) ?? { ...chain, answer: 'unknown' });
     });
   }
 
   continueAccess(roles: number, client: number): readonly ClientStep[] {
-    return this.remembered(`${roles} ${client}`, () =>
+    return this.cached(`${roles} ${client}`, () =>
       this.happenings
         .filter(({ party }) => party === CLIENT)
         .flatMap(
           ({ what }) => this.reacting(this.chainIn(roles, client), this.client as Party, what as PartyEvent) ?? [],
         )
-        .flatMap((chain) => this.finished(chain)),
+        .flatMap((chain) => this.runCalls(chain)),
     );
   }
 
-  /** An event may happen whether or not its condition `when` holds, which only adds steps. */
+  /** Returns the internal events of the roles. An event may happen whether or not its `when` holds, which only adds steps. */
   eventsIn(roles: number): readonly RoleEvent[] {
     return this.happenings.flatMap(({ name, party: id, what, fault }, index) => {
       const party = this.parties.find((each) => each.id === id);
       if (party === undefined || what === 'stop') return [];
-      const results = this.remembered(`${roles} event ${index}`, () => {
+      const results = this.cached(`${roles} event ${index}`, () => {
         const before = this.chainIn(roles);
         const after =
           what === 'crash'
             ? this.withReaction(before, party, restarted(party, this.stateOf(before, party)))
             : this.reacting(before, party, what);
-        return after === undefined ? [] : this.finished(after);
+        return after === undefined ? [] : this.runCalls(after);
       });
       return [{ name: `${name} at ${id}`, isFault: fault !== undefined, results }];
     });
@@ -165,13 +167,13 @@ export class RoleTable implements CalledRoles {
     });
   }
 
-  private remembered(key: string, compute: () => readonly ClientStep[]): readonly ClientStep[] {
+  private cached(key: string, compute: () => readonly ClientStep[]): readonly ClientStep[] {
     return this.results.getOrInsertComputed(key, () => [
       ...new Map(compute().map((step) => [JSON.stringify(step), step])).values(),
     ]);
   }
 
-  /** Without `client`, no access is under way. */
+  /** Begins a step in these states. Without `client`, no access is under way. */
   private chainIn(roles: number, client?: number): Chain {
     return {
       states: this.states.get(roles),
@@ -187,7 +189,7 @@ export class RoleTable implements CalledRoles {
     return (party === this.client ? client : states[this.parties.indexOf(party)]) as State;
   }
 
-  /** Undefined if the party does not take the event. */
+  /** Returns undefined if the party ignores the event. */
   private reacting(chain: Chain, party: Party, event: PartyEvent): Chain | undefined {
     const state = this.stateOf(chain, party);
     const reaction = this.reactions.getOrInsertComputed(`${party.id} ${state.key} ${dataText(event, true)}`, () => {
@@ -201,7 +203,7 @@ export class RoleTable implements CalledRoles {
 
   private withReaction(chain: Chain, party: Party, reaction: Reaction<unknown>): Chain {
     const state = reaction.state as State;
-    const calls = reaction.outputs.flatMap((output): readonly Call[] => {
+    const calls = reaction.outputs.flatMap((output): readonly RoleCall[] => {
       if (output.type === 'arm') throw new ProofRefused(`a timer of the role ${nameOf(party)}`);
       return output.type === 'send' && !isSilent(this.open, roleIn(output.to)) ? [output] : [];
     });
@@ -211,7 +213,7 @@ export class RoleTable implements CalledRoles {
   }
 
   /** Carries out the waiting calls, and returns each way in which they can end. */
-  private finished(before: Chain): readonly ClientStep[] {
+  private runCalls(before: Chain): readonly ClientStep[] {
     const [call, ...waiting] = before.waiting;
     if (call === undefined) return [this.stepOf(before)];
     const { to, event } = call;
@@ -222,13 +224,13 @@ export class RoleTable implements CalledRoles {
       throw new ProofRefused(`a ${LOG_CLIENT} that answers before its last call has ended`);
     const answer = ANSWERS.find((value) => value === event.value);
     if (to === CALLER && event.from === CLIENT && event.type === 'ANSWER' && answer !== undefined)
-      return this.finished({ ...chain, answer });
+      return this.runCalls({ ...chain, answer });
     const party = to === CLIENT && chain.client !== undefined ? this.client : this.parties.find(({ id }) => id === to);
     if (party === undefined) throw new ProofRefused(`the message ${event.type} from ${event.from} to ${to}`);
     const mayBeDown = this.happenings.some((each) => each.party === to && typeof each.what === 'string');
     return [
-      ...this.finished(this.reacting(chain, party, event) ?? chain),
-      ...(mayBeDown ? this.finished({ ...chain, missesCall: true }) : []),
+      ...this.runCalls(this.reacting(chain, party, event) ?? chain),
+      ...(mayBeDown ? this.runCalls({ ...chain, missesCall: true }) : []),
     ];
   }
 
@@ -245,7 +247,10 @@ export class RoleTable implements CalledRoles {
     return step;
   }
 
-  /** A client's state is kept only while its access lasts. An access ends with an answer, or when the caller stops waiting. */
+  /**
+   * Refuses a client that does not return to its initial state when an access ends, by an answer or by the caller giving up. The table keeps no state
+   * between accesses.
+   */
   private refuseMemory(state: State, hasAnswered: boolean): void {
     const left = hasAnswered ? { state, outputs: [] } : restarted(this.client as Party, state);
     if ((left.state as State).key !== this.clientStates.get(0).key || left.outputs.length > 0)

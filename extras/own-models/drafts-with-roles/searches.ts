@@ -1,4 +1,8 @@
-/** One search of a composite on the open engine, and how a failure file names it. */
+/**
+ * Sets up one search of a composite on the generic engine, for `verify`, `compare` and the prover's counterexamples. It also writes the search's
+ * setting into failure files, and reads it back for a replay. The mode `search` checks safety, and `ends` checks liveness. The property TB bounds
+ * time, which no search here can check.
+ */
 
 import * as z from 'zod';
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -27,53 +31,53 @@ import { openComposite } from './system.ts';
 
 export interface OpenSearch extends Setting {
   readonly mode: 'search' | 'ends';
-  /** Only the draft's own properties are judged; without the monitors' memory there are fewer states. */
+  /** If true, only the draft's own properties are checked. Without the monitors' state there are fewer states. */
   readonly onlyOwn: boolean;
 }
 
 export const hasOwnFaults = ({ open }: Draft): boolean =>
   Object.values({ ...open?.faults?.crash, ...open?.faults?.stop }).some((times) => times !== undefined && times > 0);
 
-/** A violation of one of those would end a search before it has checked the built-in properties. */
+/** A violation of one of the draft's own properties would end a search before it has checked the built-in ones. */
 export const withoutOwnProperties = (draft: Draft): Draft =>
   draft.open === undefined ? draft : { ...draft, open: { ...draft.open, properties: {} } };
 
-/** Small composites in which what must end is judged, each with one kind of fault, since its graph keeps every step. */
+/** Returns the small composites in which liveness is checked. Each has few faults, since that search keeps every edge of its graph. */
 export function endScenes(
   act: Act,
   drafts: readonly Draft[],
 ): readonly (Omit<Setting, 'mode'> & { readonly name: string })[] {
-  const scene = (name: string, children: number, bounds: Partial<CompositeBounds>, isOwn = false) => ({
+  const smallSetting = (name: string, children: number, bounds: Partial<CompositeBounds>, isOwn = false) => ({
     name,
     act: smaller(act, children),
     bounds: { ...FAULT_FREE, ...bounds },
     ownFaults: isOwn,
   });
   const kinds = countKindsOfChildren(drafts);
-  const ofLoneChild = scene('of one child, with an outage and losses', 1, {
+  const ofLoneChild = smallSetting('of one child, with an outage and losses', 1, {
     logOutages: 1,
     lostReplies: 'of writes',
     losses: 1,
   });
-  /** A lone child runs only one of several machines, and cannot be both a `firstChild` and a `lastChild`. */
+  /** A single child runs only one of several machines, and cannot be both a `firstChild` and a `lastChild`. */
   const ofEachKind = [
-    scene('with an outage', kinds, { logOutages: 1 }),
-    scene('with a lost message', kinds, { losses: 1 }),
+    smallSetting('with an outage', kinds, { logOutages: 1 }),
+    smallSetting('with a lost message', kinds, { losses: 1 }),
   ];
   return [
-    scene('with refusals', 2, { refusals: true }),
-    scene('with a crash of the coordinator', 2, { coordinatorCrashes: 1 }),
-    scene('with a crash of a child', 2, { childCrashes: 1 }),
+    smallSetting('with refusals', 2, { refusals: true }),
+    smallSetting('with a crash of the coordinator', 2, { coordinatorCrashes: 1 }),
+    smallSetting('with a crash of a child', 2, { childCrashes: 1 }),
     ...(kinds <= 2 ? [ofLoneChild] : []),
     ...(kinds > 1 ? ofEachKind : []),
-    ...(drafts.some(hasOwnFaults) ? [scene("with the faults of the draft's roles", 2, {}, true)] : []),
+    ...(drafts.some(hasOwnFaults) ? [smallSetting("with the faults of the draft's roles", 2, {}, true)] : []),
   ];
 }
 
-const isJudgedAtEnds = ({ id, kind }: Property): boolean => kind === 'liveness' && id !== 'TB';
+const isCheckedByLivenessSearch = ({ id, kind }: Property): boolean => kind === 'liveness' && id !== 'TB';
 
 export function monitorsOf(draft: Draft, { mode, onlyOwn }: OpenSearch): readonly Property[] {
-  const judged = onlyOwn ? [] : PROPERTIES.filter(mode === 'search' ? isStepProperty : isJudgedAtEnds);
+  const judged = onlyOwn ? [] : PROPERTIES.filter(mode === 'search' ? isStepProperty : isCheckedByLivenessSearch);
   return judged.filter((each) => !isLeftOut(each, draft));
 }
 
@@ -83,7 +87,7 @@ export function systemOfSearch(draft: Draft, search: OpenSearch, monitors = moni
   return openComposite(draft, search, monitors, { composite: { act, ...faults, mode, onlyOwn, ownFaults } });
 }
 
-/** The result has the properties that this search judges, and no others. */
+/** Runs the search. The result has the properties that this search checks, and no others. */
 export const searching = (
   draft: Draft,
   search: OpenSearch,
@@ -96,7 +100,7 @@ const savedSchema = compositeSettingSchema.extend({
   ownFaults: z.boolean(),
 });
 
-/** `saved`: what `systemOfSearch` has put into the setting of a failure file. */
+/** Makes the system of a saved failure again. `saved` is what `systemOfSearch` has put into the file's setting. */
 export function systemOfSaved(draft: Draft, saved: unknown): Parsed<OpenSystem> {
   const read = savedSchema.safeParse(saved);
   if (!read.success) return { ok: false, problems: problemsOf(read.error.issues, saved) };

@@ -1,4 +1,7 @@
-/** The chart of a built-in role on the open engine: events may carry any data, so they are numbered as they come. */
+/**
+ * Steps the XState chart of a built-in role, such as the child, for `party.ts` and `log-party.ts`. On the generic engine an event may carry any data,
+ * so events are numbered as they come, and the chart's list of events (its `alphabet`) grows. Reactions are cached by those numbers.
+ */
 
 import { REFERENCE } from '../../../model/composite/draft.ts';
 import { messageText } from '../../../model/composite/heard-events.ts';
@@ -17,12 +20,12 @@ import type { Output } from '../../../model/outputs.ts';
 import type { StateView } from '../../../model/system/model.ts';
 import { anyOf } from '../system/state-view.ts';
 
-/** The events that a chart has been asked about, which only grow. */
+/** For each machine, a copy whose alphabet has all events so far. Instances share it, so that they share its cached reactions. */
 const grown = new WeakMap<RoleMachine, RoleMachine & { readonly alphabet: EventObject[] }>();
 
 const taken = new WeakSet<object>();
 
-/** Whether a search or a run has taken this transition of XState. A draft's charts are made anew whenever its file is read. */
+/** Says whether a search or a run has taken this XState transition. A draft's charts are made anew whenever its file is read, which resets this. */
 export const wasTaken = (transition: object): boolean => taken.has(transition);
 
 export class Steps {
@@ -37,7 +40,7 @@ export class Steps {
   private readonly paths: readonly string[];
   private readonly tags: readonly string[];
 
-  /** `given`: the built-in machine under the rules of the draft. */
+  /** `role` is the chart to run, which a draft may have edited. `given` is the built-in chart under the same rules. */
   constructor(kind: MachineKind, role: RoleMachine, given: RoleMachine) {
     this.given = given;
     this.kind = kind;
@@ -67,7 +70,7 @@ export class Steps {
     return number;
   }
 
-  /** Null if the state ignores the event. */
+  /** Returns null if the state ignores the event. */
   take(state: ChartState, event: EventObject): Reaction | null {
     const reaction = this.chart.reaction(state, this.numberOf(event));
     if (reaction === null || this.checked.has(reaction)) return reaction;
@@ -77,15 +80,18 @@ export class Steps {
     return reaction;
   }
 
-  /** The outputs of a reaction, without the observations that its event does not attest. */
+  /**
+   * Returns a reaction's outputs without the observations that its event does not justify, so that an edited chart cannot just claim that something
+   * has happened.
+   */
   attested(outputs: readonly Output[], event: EventObject, isOrder = false): readonly Output[] {
     const cause = causeOf(event, this.builtInEvents, isOrder);
     return outputs.filter((output) => counts(output, cause, OBSERVABLE[this.kind]));
   }
 
   /**
-   * What events can still cause from a state on, if only `possible` ones come: nothing if the text is empty, and the same
-   * if the texts are equal.
+   * Returns a function that describes what an event can still cause from a state on, if only the `possible` events come. The empty text means
+   * nothing, and equal texts mean the same effects.
    */
   futures(possible: readonly EventObject[]): (state: ChartState, event: EventObject) => string {
     const numbers = [...new Set(possible.map((event) => this.numberOf(event)))];
@@ -115,7 +121,7 @@ export class Steps {
     };
   }
 
-  /** A tag, state or field that the chart lacks would make a property false or true for ever, so it is refused. */
+  /** Returns what a property sees of the party. A tag, state or field that no chart of the role has would make a property constant, so reading one throws. */
   view({ key, snapshot, tags }: ChartState, isDown: boolean, others: readonly Steps[] = []): StateView {
     const all = [this, ...others];
     const refuse = (what: string, name: string, known: readonly string[]): never => {

@@ -1,4 +1,7 @@
-/** A composite act under a draft, as a system of the open engine. */
+/**
+ * Makes a composite under a draft with functions (added roles or properties) available to the commands as a `System`. `genericComposite` wraps one
+ * model. `GenericCompositeSystem` serves seeded runs of any act, and builds a model for each act on first use.
+ */
 
 import type * as z from 'zod';
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -29,7 +32,7 @@ import { compositeJudging, compositeModel, type Setting } from './model.ts';
 
 const FAILURE_FILE = { format: 'composite-finality/open-composite-failure', version: 1 } as const;
 
-/** `monitors`: the composite's own properties that are judged; the draft's own always are. `stored` goes into failure files. */
+/** `monitors` are the built-in properties to check; the draft's own are always checked. `stored` goes into failure files. */
 export function openComposite(
   draft: Draft,
   setting: Setting,
@@ -47,7 +50,7 @@ export function openComposite(
   return Object.assign(system, { written: draft.written });
 }
 
-/** What may go wrong in a seeded run. Each run draws a few of them. */
+/** The faults that a seeded run may have. Each run draws a few of them. */
 const IN_RUNS: CompositeBounds = {
   ...FAULT_FREE,
   logAccess: 'split',
@@ -71,13 +74,13 @@ const IN_RUNS: CompositeBounds = {
   logCollections: 1,
 };
 
-/** The choices of a run mean something else under other faults. So an act with fewer faults names them, also in a failure file. */
+/** A run's saved choices mean something else under other faults. So an act with other than the usual faults names them, also in a failure file. */
 const simulatedActSchema = actSchema.extend({
   faults: compositeSettingSchema.pick({ allow: true, logAccess: true }).optional(),
 });
 type SimulatedAct = z.infer<typeof simulatedActSchema>;
 
-/** `limits` replaces members of the usual bounds of seeded runs. */
+/** Returns the act with its faults named, if `limits` changes any of the usual bounds of seeded runs. */
 export function actUnder(act: Act, limits: Partial<CompositeBounds> = {}): SimulatedAct {
   if (Object.keys(limits).length === 0) return act;
   const bounds = { ...IN_RUNS, ...limits };
@@ -87,7 +90,7 @@ export function actUnder(act: Act, limits: Partial<CompositeBounds> = {}): Simul
 const boundsOf = ({ faults }: SimulatedAct): Parsed<CompositeBounds> =>
   faults === undefined ? parsed(IN_RUNS) : compositeBounds(faults);
 
-/** The open engine's scenarios on the time scale of an act, and long enough for its slowest timer. */
+/** Adapts the generic engine's scenarios to the time scale of an act, and makes them long enough for its slowest timer. */
 export function scenariosFor(draft: Draft, act: Act, scenarios: readonly OpenScenario[]): readonly OpenScenario[] {
   const { delays, quietWindow, retry } = timingOf(act, MAIN_SCENARIOS[0] as Scenario, draft.written?.timers);
   const rounds = Math.ceil(quietWindow / retry);
@@ -138,14 +141,14 @@ export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implemen
   }
 
   simulation(act: Act, scenario: OpenScenario): OpenSimulator {
-    return this.of(act).simulation(act, scenario);
+    return this.systemFor(act).simulation(act, scenario);
   }
 
   trace(recorder: Recorder, act: Act, end?: number): readonly Observation[] {
-    return this.of(act).trace(recorder, act, end);
+    return this.systemFor(act).trace(recorder, act, end);
   }
 
-  /** A tape names its sites by party, so only the last child can go. Own properties may name any. */
+  /** Offers a smaller act for shrinking. Saved choices are named by party, so only the last child can go, and none if the draft's properties might name it. */
   override simpler(act: Act, scenario: OpenScenario): readonly (readonly [Act, OpenScenario])[] {
     const { length } = act.children;
     return length > 2 && this.properties.length === PROPERTIES.length
@@ -161,23 +164,23 @@ export class OpenCompositeSystem extends PlainSystem<Act, OpenScenario> implemen
     return compositeId;
   }
 
-  /** Whether a fault of the composite can strike depends on the draft, so only those of the file's roles must. */
+  /** Whether a fault of the composite can occur depends on the draft, so a campaign requires only the faults of the added roles. */
   faults(act: Act, scenarios: readonly OpenScenario[]): readonly CampaignFault[] {
     const roles = Object.keys(this.draft.open?.roles ?? {});
     const isOwn = ({ name }: CampaignFault) => roles.some((role) => name.endsWith(` ${role}`));
-    return this.of(act)
+    return this.systemFor(act)
       .faults(act, scenarios)
       .map((fault) => (fault.use === 'required' && !isOwn(fault) ? { ...fault, use: 'optional' } : fault));
   }
 
-  private of(act: SimulatedAct): OpenSystem {
+  private systemFor(act: SimulatedAct): OpenSystem {
     const key = JSON.stringify(act);
-    const system = this.byAct.get(key) ?? this.madeFor(act);
+    const system = this.byAct.get(key) ?? this.makeSystem(act);
     this.byAct.set(key, system);
     return system;
   }
 
-  private madeFor(act: SimulatedAct): OpenSystem {
+  private makeSystem(act: SimulatedAct): OpenSystem {
     const bounds = boundsOf(act);
     if (!bounds.ok) throw new RangeError(`${act.faults?.allow} is no list of faults`);
     return openComposite(this.draft, { act, bounds: bounds.value, mode: 'run' }, PROPERTIES);

@@ -1,7 +1,7 @@
 /**
- * `verify` for a draft with functions. What the tuned engine can hold it judges, and the open one adds the draft's own
- * properties. A draft with roles runs on the open engine alone: searches for safety, small ones for what must end, and
- * seeded runs for the faults that the searches leave out.
+ * Runs `verify` for a draft with functions, and merges the results of several searches into one. If the draft adds only properties, the specialised
+ * engine has checked the built-in ones, and the generic engine checks the new ones. A draft with roles runs on the generic engine alone: searches for
+ * safety (mode `search`), small searches for liveness (mode `ends`), and seeded runs for the faults that the searches leave out.
  */
 
 import type { Draft } from '../../../model/composite/draft.ts';
@@ -31,13 +31,14 @@ import { endScenes, hasOwnFaults, type OpenSearch, searching } from './searches.
 import { actUnder, OpenCompositeSystem, scenariosFor } from './system.ts';
 
 export interface OpenOptions extends VerificationOptions {
-  /** One search for each kind of fault, since the open engine has more states for the same schedules. */
+  /** If true, each kind of fault gets its own search, since the generic engine has more states for the same schedules. */
   readonly oneKindAtATime: boolean;
   readonly madeUpTries?: Tries;
 }
 
-/** A run of the open engine costs as much as several of the tuned one. */
+/** The number of seeded runs is divided by this, since a run of the generic engine costs as much as several specialised ones. */
 const SHARE_OF_RUNS = 4;
+/** Once a property is violated, a search ends at this many states. */
 const AMPLE_STATES = 100_000;
 
 function kindsOfFault(draft: Draft, bounds: CompositeBounds): readonly Pick<OpenSearch, 'bounds' | 'ownFaults'>[] {
@@ -55,7 +56,7 @@ function kindsOfFault(draft: Draft, bounds: CompositeBounds): readonly Pick<Open
   ];
 }
 
-/** What several searches say of a property. `isSought`: it is a `sometimes`, for which one search is enough. */
+/** Picks the verdict that decides among those of several searches. `isSought` means a `sometimes`, which holds if one search has reached it. */
 export function verdictIn<Found extends Pick<ExploredProperty, 'verdict'>>(
   found: readonly Found[],
   isSought: boolean,
@@ -67,35 +68,35 @@ export function verdictIn<Found extends Pick<ExploredProperty, 'verdict'>>(
 export const isSought = ({ open }: Draft, { id }: Pick<Property, 'id'>): boolean =>
   open?.properties[id]?.kind === 'sometimes';
 
-/** `tuned` is what the specialised engines have found, if the draft adds only properties. */
+/** `specialised` is what the specialised engines have found, if the draft adds only properties. */
 export function* verifyingOpenDraft(
   draft: Draft,
   act: Act,
   bounds: CompositeBounds,
   options: OpenOptions,
-  tuned?: Verified,
+  specialised?: Verified,
 ): Slices<Verified> {
   const onlyOwn = draft.open !== undefined && draft.written?.isOpen !== true;
   const system = new OpenCompositeSystem(draft);
   const judged = system.properties.slice(onlyOwn ? PROPERTIES.length : 0);
   const { closure } = options;
-  const scenes =
+  const livenessCases =
     closure.kind === 'small' ? endScenes(act, [draft]) : closure.kind === 'left out' ? [] : [{ act, bounds }];
   const asks = (kind: Property['kind']) => judged.some((each) => each.kind === kind && system.isRequired(each));
   const searches: readonly OpenSearch[] = [
     ...(options.oneKindAtATime ? kindsOfFault(draft, bounds) : [{ bounds }]).map(
       (each) => ({ act, ...each, mode: 'search', onlyOwn }) as const,
     ),
-    ...(asks('liveness') ? scenes : []).map((scene) => ({ ...scene, mode: 'ends', onlyOwn }) as const),
+    ...(asks('liveness') ? livenessCases : []).map((livenessCase) => ({ ...livenessCase, mode: 'ends', onlyOwn }) as const),
   ];
   const done = new Map<OpenSearch, Verified>();
-  let interrupted = tuned?.interrupted === true;
+  let interrupted = specialised?.interrupted === true;
   for (const search of searches) {
-    const isRed = [...done].some(
+    const isAlreadyViolated = [...done].some(
       ([{ mode }, { result }]) =>
         mode === search.mode && result.failures.some(({ property }) => counts(system, property)),
     );
-    if (isRed || (interrupted && done.size > 0)) continue;
+    if (isAlreadyViolated || (interrupted && done.size > 0)) continue;
     const verified = yield* searching(draft, search, {
       ...options,
       ample: AMPLE_STATES,
@@ -136,7 +137,7 @@ export function* verifyingOpenDraft(
       isShown(property) && each.findIndex(({ summary }) => summary.property === property) === index,
   );
   const safety = [...done].flatMap(([{ mode }, { result }]) => (mode === 'search' ? [result] : []));
-  const parts = [...(tuned === undefined ? [] : [tuned.result]), ...safety];
+  const parts = [...(specialised === undefined ? [] : [specialised.result]), ...safety];
   const [{ warnings: _, remarks: _remarks, ...first }] = parts as [Verified['result']];
   const sum = (what: 'states' | 'edges' | 'changingEdges') => parts.reduce((total, each) => total + each[what], 0);
   const isOfFile = ({ name }: { readonly name: string }) =>
@@ -147,7 +148,7 @@ export function* verifyingOpenDraft(
     result: {
       ...first,
       ...caveatsOf(
-        tuned,
+        specialised,
         [...done].flatMap(([{ mode }, verified]) => (mode === 'search' ? verified : [])),
       ),
       children: act.children.length,
@@ -162,22 +163,22 @@ export function* verifyingOpenDraft(
       changingEdges: sum('changingEdges'),
       depth: Math.max(...parts.map(({ depth }) => depth)),
       bytes: Math.max(...parts.map(({ bytes }) => bytes)),
-      properties: [...(tuned?.result.properties ?? []), ...properties],
+      properties: [...(specialised?.result.properties ?? []), ...properties],
       closure:
-        tuned?.result.closure ??
-        (scenes.length === 0 ? null : closure.kind === 'small' ? SMALL_SETTINGS_TEXT : 'within the same bounds'),
-      failures: [...(tuned?.result.failures ?? []), ...found.map(({ summary }) => summary)],
+        specialised?.result.closure ??
+        (livenessCases.length === 0 ? null : closure.kind === 'small' ? SMALL_SETTINGS_TEXT : 'within the same bounds'),
+      failures: [...(specialised?.result.failures ?? []), ...found.map(({ summary }) => summary)],
     },
-    traces: [...(tuned?.traces ?? []), ...found.flatMap(({ trace }) => trace ?? [])],
-    files: [...(tuned?.files ?? []), ...found.flatMap(({ file }) => file ?? [])],
+    traces: [...(specialised?.traces ?? []), ...found.flatMap(({ trace }) => trace ?? [])],
+    files: [...(specialised?.files ?? []), ...found.flatMap(({ file }) => file ?? [])],
     interrupted: interrupted || inRuns.interrupted,
-    withoutEffect: tuned?.withoutEffect,
+    withoutEffect: specialised?.withoutEffect,
   };
 }
 
-/** What one search finds beyond `within` counts. That a property could not fail counts only if all searches say so. */
+/** Merges the warnings. A violation beyond `within` counts if any search finds it. That a property could not fail counts only if all searches say so. */
 function caveatsOf(
-  tuned: Verified | undefined,
+  specialised: Verified | undefined,
   searches: readonly Verified[],
 ): Pick<Verified['result'], 'warnings' | 'remarks' | 'beyondWithin'> {
   const [first] = searches;
@@ -185,7 +186,7 @@ function caveatsOf(
   const isInEverySearch = ({ id }: Remark): boolean =>
     searches.every(({ result }) => result.remarks?.some((each) => each.id === id));
   const shared = (first?.result.remarks ?? []).filter((each) => isDoubt(each) && isInEverySearch(each));
-  const others = ((tuned ?? first)?.result.remarks ?? []).filter((each) => !isDoubt(each));
+  const others = ((specialised ?? first)?.result.remarks ?? []).filter((each) => !isDoubt(each));
   const runs = searches.flatMap(({ result }) => result.beyondWithin ?? []);
   const beyondWithin = [...new Map(runs.map((run) => [run.property, run])).values()];
   const remarks = distinctRemarks([...others, ...shared, ...beyondWithin.map(beyondWithinWarning)]);
@@ -211,6 +212,7 @@ function ruledOut({
   };
 }
 
+/** Combines the searches' verdict on a property with what the seeded runs have seen. */
 function verdictOf(
   property: Property,
   searched: ExploredProperty | undefined,
@@ -218,27 +220,27 @@ function verdictOf(
   { draft, act, bounds }: { readonly draft: Draft; readonly act: Act; readonly bounds: CompositeBounds },
 ): ExploredProperty {
   const { id } = property;
-  const said = (verdict: ExploredProperty['verdict'], required: boolean, excuse: string | null) => ({
+  const verdictWith = (verdict: ExploredProperty['verdict'], required: boolean, excuse: string | null) => ({
     property: id,
     required,
     excuse,
     verdict,
   });
   if (isLeftOut(property, draft) || !isRequired(property, draft))
-    return said(searched?.verdict ?? 'not judged', false, whyNotClaimed(property, draft));
-  if (id === 'TB') return said('not judged', false, NO_CLOCK);
+    return verdictWith(searched?.verdict ?? 'not judged', false, whyNotClaimed(property, draft));
+  if (id === 'TB') return verdictWith('not judged', false, NO_CLOCK);
   const isSeen = exercised.includes(id);
   if (isSought(draft, property) && isSeen && searched?.verdict !== 'held')
-    return said('held', true, `in ${runs} seeded runs`);
+    return verdictWith('held', true, `in ${runs} seeded runs`);
   if (searched?.verdict === 'violated') return searched;
-  if (violated.has(id)) return said('violated', true, `falls in ${runs} seeded runs`);
-  if (searched === undefined) return said('not judged', false, NO_CLOSURE);
+  if (violated.has(id)) return verdictWith('violated', true, `falls in ${runs} seeded runs`);
+  if (searched === undefined) return verdictWith('not judged', false, NO_CLOSURE);
   const beyond = whyNotJudged('generic', draft, id);
-  if (beyond !== undefined) return said('not judged', true, beyond);
+  if (beyond !== undefined) return verdictWith('not judged', true, beyond);
   if (searched.verdict !== 'not exercised') return searched;
-  if (isSeen) return said('held', true, `in ${runs} seeded runs`);
+  if (isSeen) return verdictWith('held', true, `in ${runs} seeded runs`);
   const excuse = canComeUp(property, act)
     ? missingBound(id, bounds, act, draft)
     : 'cannot come up in so small a composite';
-  return excuse === null ? searched : said('not exercised', false, excuse);
+  return excuse === null ? searched : verdictWith('not exercised', false, excuse);
 }

@@ -1,4 +1,8 @@
-/** Takes the model's party through the events that a program gets, and compares their reactions. Tests and logs both use it. */
+/**
+ * Compares a real program with its model, step by step. A `Comparison` takes the model's party through each stimulus that the program gets, and lists
+ * how the program's response differs in state, messages, timers and promises. Tests call `requestFor` and then `take`. The check of a log calls
+ * `stimulusOf` and then `take`.
+ */
 import type { RoleDefinition } from '../../../model/system/definition.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
 import { type Difference, focused } from './difference.ts';
@@ -14,17 +18,17 @@ import type { PartyIdentity, Request, Response } from './wire.ts';
 export interface RoleInSystem {
   readonly definition: RoleDefinition;
   readonly isFifo: boolean;
-  /** The fields that its context is known to have in some state. */
+  /** The fields that the role's context is known to have in some state. */
   readonly fields: readonly string[];
 }
 
 export interface ComparedStep {
   readonly kind: Stimulus['kind'];
-  /** The sender of a message, and else the party itself. */
+  /** The sender of a message, and for any other stimulus the party itself. */
   readonly subject: string;
-  /** Continues a sentence that begins with the subject. */
+  /** Continues a sentence that begins with the subject, as in "sends PAY to bank". */
   readonly happened: string;
-  /** What the model does. */
+  /** What the model does, in words. It is empty if the program has not responded. */
   readonly reaction: string;
   readonly differences: readonly Difference[];
   /** Why the model takes no transition here, if it takes none. */
@@ -69,7 +73,7 @@ export class Comparison {
     });
   }
 
-  /** How the program is told of a stimulus. Undefined if that ends a timer or promise which does not run in the model. */
+  /** Returns the request that gives a stimulus to the program, or undefined if the stimulus ends a timer or promise that does not run in the model. */
   requestFor(stimulus: Stimulus): Request | undefined {
     switch (stimulus.kind) {
       case 'start':
@@ -91,7 +95,7 @@ export class Comparison {
     }
   }
 
-  /** The reverse, for a log. Undefined if the request names a timer or promise that does not run. */
+  /** Returns the stimulus of a logged request, or undefined if the request names a timer or promise that does not run. */
   stimulusOf(request: Request): Stimulus | undefined {
     switch (request.method) {
       case 'party.start':
@@ -116,7 +120,7 @@ export class Comparison {
     }
   }
 
-  /** A step at which the program has not responded. */
+  /** Describes a step without a response. It does not advance the model. */
   unanswered(stimulus: Stimulus): ComparedStep {
     const { id } = this.machine.seat;
     return {
@@ -129,7 +133,7 @@ export class Comparison {
     };
   }
 
-  /** Throws `SystemRefused` if the machine throws. `onExpected` is told what the model does. */
+  /** Advances the model, and compares. `onExpected` receives the model's reaction. Throws `SystemRefused` if the machine throws. */
   take(stimulus: Stimulus, response: Response, onExpected?: (expected: Expected) => void): ComparedStep {
     const { timers, promises } = this;
     const step = this.unanswered(stimulus);

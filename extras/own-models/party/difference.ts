@@ -17,10 +17,10 @@ export interface Difference {
   readonly program: string;
 }
 
-/** So many characters stay at the beginning of a long text, and before the place where it differs. */
+/** This many characters stay at the beginning of a long text, and before the place where it differs. */
 const CONTEXT = 60;
 
-/** Reports cut long texts, which must not remove the place where the two differ. So a part of what they have in common goes. */
+/** Shortens the common beginning of two long texts. Reports cut long texts at the end, which would otherwise remove the place where they differ. */
 export function focused(difference: Difference): Difference {
   const { rule, model, program } = difference;
   if (Math.max(model.length, program.length) <= MAX_EXCERPT) return difference;

@@ -1,6 +1,6 @@
 /**
- * How often a system lets one party get each type of event. That shows a bound however the model is written: a client that sends
- * three requests and then ends needs no counter for it.
+ * Finds how often a system lets one party get each type of event, so that a report can say "not tested: more than 3 PAY in one run". Counting along
+ * the paths of the state graph shows a bound however the model is written: a client that sends three requests and then ends needs no counter for it.
  */
 import { componentsOf } from '../../../sims/model-checker/liveness/components.ts';
 import { SILENT, type StateGraph, type Transition } from './state-graph.ts';
@@ -10,7 +10,7 @@ export interface EventLimit {
   readonly times: number;
 }
 
-/** The most transitions of some kind on a path, and the last transitions of the paths that have so many. */
+/** The most transitions of some kind on one path, and the last such transition of each path that has so many. */
 interface Longest {
   readonly times: number;
   readonly last: ReadonlySet<Transition>;
@@ -20,8 +20,8 @@ const typeOf = ({ stimulus }: Transition): string | undefined =>
   stimulus.kind === 'message' || stimulus.kind === 'event' ? stimulus.event.type : undefined;
 
 /**
- * The types of messages and events that no party gets more than so many times, although it then has a handler for one more.
- * The graph must be complete.
+ * Returns the types of messages and events that a party gets only a limited number of times, although it then has a handler for one more. The graph
+ * must be complete.
  */
 export function eventLimitsIn(
   graph: StateGraph,
@@ -45,7 +45,10 @@ export function eventLimitsIn(
 
 const UNLIMITED: Longest = { times: Number.POSITIVE_INFINITY, last: new Set() };
 
-/** `components`: the strongly connected ones, in topological order. */
+/**
+ * Finds the path with the most counted transitions. `components` are the strongly connected ones, in topological order. A counted edge inside one
+ * means no limit.
+ */
 function longestIn(
   { edges, transitions, size }: StateGraph,
   components: readonly (readonly number[])[],

@@ -1,4 +1,8 @@
-/** Notes, while a system is searched, where a bound of its model keeps a step from happening. */
+/**
+ * Notes, while `state-graph.ts` searches a system, where a bound of the model keeps a step from happening: `within`, an event's `when`, or a guard.
+ * For example, a guard `sent < 2` holds back a client's third request. A real program could go on there, so the report lists each such place as not
+ * tested.
+ */
 
 import type { Happening, PartyEvent } from '../../../model/system/model.ts';
 import type { Standings } from '../engine/conditions.ts';
@@ -7,12 +11,12 @@ import type { Step } from '../engine/steps.ts';
 import type { Row, Tables } from '../engine/tables.ts';
 import type { Handling } from '../system/active-handlers.ts';
 
-/** An event of a role that cannot happen somewhere, with the first such place. */
+/** An event of a role that is held back in some state. */
 export interface HeldEvent {
   readonly by: 'when' | 'guard';
   readonly role: string;
   readonly type: string;
-  /** `client 1 is waiting {sent: 2}` */
+  /** The first such state, as in `client 1 is waiting {sent: 2}`. */
   readonly example: string;
 }
 
@@ -20,13 +24,14 @@ export type HandlingOf = (role: string, value: unknown, eventType: string) => Ha
 
 /** A spontaneous event or a fault that a role lists. */
 interface OwnEvent {
-  /** Its place among the happenings of the model. */
+  /** The event's index among the model's internal events. */
   readonly index: number;
   readonly party: number;
   readonly role: string;
   readonly event: PartyEvent;
 }
 
+/** Leaves out crashes and stops, whose `what` is a string, and the ends of promises. */
 const isListed = ({ what, ends }: Happening): boolean => typeof what !== 'string' && ends === undefined;
 const nameOf = ({ role, event }: OwnEvent): string => `${role} ${event.type}`;
 
@@ -38,7 +43,7 @@ export class HeldEvents {
   private readonly handlingOf: HandlingOf;
   private readonly listed: readonly OwnEvent[];
   private readonly byWhen = new Map<string, HeldEvent>();
-  /** The events with a `when` that has not been false so far, each with the states of its party that have no handler for it. */
+  /** The events whose `when` has not held anything back so far, each with the states of its party that have no handler for it. */
   private watched: readonly (OwnEvent & { readonly unhandledIn: Set<number> })[];
 
   constructor(space: Space, handlingOf: HandlingOf) {
@@ -56,19 +61,19 @@ export class HeldEvents {
       .map((each) => ({ ...each, unhandledIn: new Set() }));
   }
 
-  noteBeyondWithin({ name, party }: Step, standings: Standings): void {
+  noteBeyondWithin({ name, party }: Step, partyStates: Standings): void {
     if (this.beyondWithin !== undefined) return;
-    const place = party < 0 ? '' : ` where ${this.placeText(party, (standings[party] as number) >> 1)}`;
+    const place = party < 0 ? '' : ` where ${this.placeText(party, (partyStates[party] as number) >> 1)}`;
     this.beyondWithin = `"${name}"${place}`;
   }
 
-  /** For each state that is expanded. */
-  noteConditions(standings: Standings): void {
+  /** Must be called for each state that is expanded. An entry of `partyStates` is twice the party's state, plus 1 if it is down. */
+  noteConditions(partyStates: Standings): void {
     for (const own of this.watched) {
-      const standing = standings[own.party] as number;
-      const state = standing >> 1;
-      const isDown = (standing & 1) === 1;
-      if (isDown || own.unhandledIn.has(state) || this.space.conditions.when[own.index]?.holds(standings)) continue;
+      const partyState = partyStates[own.party] as number;
+      const state = partyState >> 1;
+      const isDown = (partyState & 1) === 1;
+      if (isDown || own.unhandledIn.has(state) || this.space.conditions.when[own.index]?.holds(partyStates)) continue;
       if (this.handlingAt(own, state) === 'none') {
         own.unhandledIn.add(state);
         continue;
@@ -88,8 +93,8 @@ export class HeldEvents {
   }
 
   /**
-   * A state in which a guard disables an event that the party has taken before. A guard that only makes an event wait for its first
-   * time, such as for all votes, bounds nothing.
+   * Returns a state in which a guard disables an event that the party has taken before. A guard that only makes an event wait for its first time,
+   * such as for all votes, bounds nothing.
    */
   private stateThatEnds(own: OwnEvent): number | undefined {
     const event = this.tables.event(own.event);
@@ -117,7 +122,7 @@ export class HeldEvents {
   }
 }
 
-/** The states of a party that follow one of the `first` rows, at once or by any of its `rows`. */
+/** Returns the states of a party that follow one of the `first` reactions, at once or by any of its `rows`. */
 function statesAfter(first: readonly Row[], rows: readonly Row[]): ReadonlySet<number> {
   const successors: number[][] = [];
   for (const { state, next } of rows) {

@@ -1,8 +1,11 @@
-/** The one JSON form of a model's data. Its tags for Set, Map and bigint are those of the Informal Trace Format. */
+/**
+ * Converts a model's data to and from the JSON that is used on the wire and in saved failures. `new Set([1])`, for example, becomes `{ "#set": [1]
+ * }`. The tags for Set, Map and bigint are those of the Informal Trace Format, which Apalache and Quint use.
+ */
 import { isObject } from '../../../model/input.ts';
 import { dataText } from '../../../model/system/data.ts';
 
-/** `keepsUndefined`: for our own files, which must give back exactly what was written. On the wire such a field is left out. */
+/** `keepsUndefined` is for our own files, which must give back exactly what was written. On the wire, a field that is undefined is left out. */
 export function toJsonForm(value: unknown, keepsUndefined = false): unknown {
   const convert = (each: unknown): unknown => toJsonForm(each, keepsUndefined);
   if (value === undefined) return keepsUndefined ? { '#undefined': true } : null;
@@ -18,7 +21,7 @@ export function toJsonForm(value: unknown, keepsUndefined = false): unknown {
 
 const isEntry = (entry: unknown): entry is readonly [unknown, unknown] => Array.isArray(entry) && entry.length === 2;
 
-/** A tag with something that does not belong in it stays a plain object, and so equals no Set, Map or bigint. */
+/** A tag with invalid contents stays a plain object, and so equals no Set, Map or bigint. */
 export function fromJsonForm(json: unknown): unknown {
   if (Array.isArray(json)) return json.map(fromJsonForm);
   if (!isObject(json)) return json;
@@ -38,7 +41,7 @@ export function fromJsonForm(json: unknown): unknown {
   return Object.fromEntries(fields.map(([name, each]) => [name, fromJsonForm(each)]));
 }
 
-/** Null and undefined are one, and a field that holds either is as good as absent, since most languages have only one of them. */
+/** Treats null, undefined and an absent field alike, since most languages have only one of them. */
 function normalized(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value ?? null;
   if (Array.isArray(value)) return value.map(normalized);

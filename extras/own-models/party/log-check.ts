@@ -1,4 +1,8 @@
-/** Compares a recorded log with the machine, line by line. Each party is followed by itself, and `joint/` judges them together. */
+/**
+ * Compares recorded logs with the machines of a system, line by line, for `finality check`. A line has one request to a party and the party's
+ * response. Each party is followed by its own `Comparison`, and `joint/` checks the collected histories together afterwards. A missing or unreadable
+ * line is a *gap*: that party is not followed until it starts anew.
+ */
 
 import type * as z from 'zod';
 import type { JsonLine } from '../../../model/files/json-lines.ts';
@@ -29,20 +33,20 @@ interface Followed {
 }
 
 const RECENT_STEPS = 10;
-/** Real data hardly ever repeats a state, so the machines forget what they have computed after so many lines. */
+/** Real data hardly ever repeats a state, so the machines empty their caches after this many lines. */
 const REMEMBERED_LINES = 100;
 
 export class LogCheck {
-  /** Up to the one on which the last record began, in all files. */
+  /** The number of lines in all files, up to the one on which the last record began. */
   lines = 0;
-  /** Lines that were compared with the model. */
+  /** The number of lines that were compared with the model. */
   judged = 0;
-  /** Lines that were records of an event, whether or not they could be judged. */
+  /** The number of lines that were records of an event, whether or not they could be compared. */
   records = 0;
   failure: LogFailure | undefined;
-  /** Why some lines were not judged: the first reason. */
+  /** The first reason why some lines were not compared. */
   gap: string | undefined;
-  /** By role: fields that some of its parties did not report. */
+  /** For each role, the fields that some of its parties did not report. */
   readonly hidden = new Map<string, Set<string>>();
   /** Reported fields that the model does not have. */
   readonly unknown = new Set<string>();
@@ -52,7 +56,7 @@ export class LogCheck {
   readonly histories = new Histories();
   readonly system: SystemDefinition;
   private place: Place = { file: undefined, line: 0 };
-  /** By the `party` of their lines, or else by their file. One whose state is not known is absent until it starts anew. */
+  /** The parties by the field `party` of their lines. The empty key is the current file's unnamed party. A party whose state is not known is absent. */
   private readonly followed = new Map<string, Followed>();
   private readonly machines = new Map<string, PartyMachine>();
   private readonly machinesInUse = new Set<PartyMachine>();
@@ -63,20 +67,20 @@ export class LogCheck {
     this.system = system;
   }
 
-  /** Before each of several files. A party's lines may go on in a later file if they name it. */
+  /** Must be called before each of several files. A party's lines may go on in a later file if they name the party. */
   beginFile(file: string): void {
     this.place = { file, line: 0 };
     this.followed.delete('');
     this.unnamed.clear();
   }
 
-  /** It does nothing after the first difference. */
+  /** Reads one line. It does nothing after the first difference. */
   read(given: JsonLine): void {
     if (this.failure !== undefined) return;
     this.lines += given.line - this.place.line;
     this.place = { ...this.place, line: given.line };
     const line = given.ok ? recordIn(given.value) : `it cannot be read: ${given.problem.reason}`;
-    /** If it is no record, whose line it was shows in the `seq` of that party's next one. */
+    /** It is not known whose line this was. That shows later, as a skipped `seq` of its party. */
     if (typeof line === 'string') this.noteGap(line);
     else this.follow(line);
   }
@@ -85,23 +89,23 @@ export class LogCheck {
     this.records++;
     const key = line.party ?? '';
     try {
-      const whyNot = this.judge(key, line);
-      if (whyNot !== undefined) this.lose(key, whyNot);
+      const whyNot = this.checkLine(key, line);
+      if (whyNot !== undefined) this.stopFollowing(key, whyNot);
     } catch (error) {
       if (!(error instanceof SystemRefused)) throw error;
-      this.lose(key, `the model cannot take it: ${error.message}`);
+      this.stopFollowing(key, `the model cannot take it: ${error.message}`);
     }
-    if (this.records % REMEMBERED_LINES === 0) this.forget();
+    if (this.records % REMEMBERED_LINES === 0) this.clearCaches();
   }
 
-  private forget(): void {
+  private clearCaches(): void {
     for (const machine of this.machinesInUse) machine.forget();
     this.machinesInUse.clear();
     if (this.machines.size > REMEMBERED_LINES) this.machines.clear();
   }
 
-  /** Returns why the line cannot be judged, if it cannot. */
-  private judge(key: string, { seq, method, params, result }: Line): string | undefined {
+  /** Compares one line with the model. Returns why that is impossible, if it is. */
+  private checkLine(key: string, { seq, method, params, result }: Line): string | undefined {
     const request = { method, params } as Request;
     if (request.method === 'party.start') {
       if (key === '' && this.unnamed.add(request.params.id).size > 1)
@@ -128,7 +132,7 @@ export class LogCheck {
     return undefined;
   }
 
-  /** A party that starts anew may count from the beginning again. If it counts on, it must not skip a number. */
+  /** A party that starts anew may count `seq` from the beginning again. If it counts on, it must not skip a number. */
   private noteEndOf(earlier: Followed | undefined, seq: number): void {
     if (earlier === undefined) return;
     this.freshStarts++;
@@ -150,7 +154,7 @@ export class LogCheck {
     );
   }
 
-  /** The log says who the others are and what the input was, so it is not bound to the numbers of the model. */
+  /** Begins to follow a party, or returns why not. The log gives the other parties and the input, so their numbers may differ from the model's. */
   private begin(identity: PartyIdentity, seq: number): Followed | string {
     const { id, role, index, parties } = identity;
     const { roles, network } = this.system;
@@ -167,7 +171,7 @@ export class LogCheck {
     return { machine, comparison, recent: [], seq: seq - 1 };
   }
 
-  private lose(key: string, why: string): void {
+  private stopFollowing(key: string, why: string): void {
     const history = this.followed.get(key)?.history;
     if (history !== undefined) history.cut ??= `the log of ${history.seat.id} has a gap at ${placeText(this.place)}`;
     this.followed.delete(key);
@@ -190,7 +194,7 @@ const seatOf = ({ id, role, index, input, parties }: PartyIdentity): Seat => ({
 const outOfSequence = (seq: number, before: number): string =>
   `its seq is ${seq} after ${before}, so lines are missing or out of order`;
 
-/** The record, or why the line is none. */
+/** Returns the record, or why the line is none. */
 function recordIn(json: unknown): Line | string {
   const line = logLineSchema.safeParse(json);
   if (!line.success) return problemIn(line.error, []);

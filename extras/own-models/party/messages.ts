@@ -1,4 +1,7 @@
-/** Compares the messages of one step. Their order counts only where the network keeps it: on a FIFO link, for each receiver. */
+/**
+ * Compares the messages that a program sends in one step with those of its model. Their order counts only where the network keeps it: on a FIFO link,
+ * for each receiver.
+ */
 import { eventText } from '../../../model/system/data.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
 import type { Difference } from './difference.ts';
@@ -8,7 +11,7 @@ import type { Response } from './wire.ts';
 
 type Message = Expected['sends'][number];
 
-/** A role stands for its parties other than the sender, as in `send()`. */
+/** Returns the program's messages with one receiver each. A role as receiver stands for its parties other than the sender, as in `send()`. */
 function sentIn({ sends }: Response, { id, parties }: Seat): readonly Message[] {
   return (sends ?? []).flatMap(({ to, event: json }) => {
     const event = fromJsonForm(json) as PartyEvent;

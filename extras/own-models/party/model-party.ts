@@ -1,4 +1,8 @@
-/** One party's machine, taken through stimuli one by one. It says what a program must do at each of them. */
+/**
+ * Runs the model of one party by itself, to say what a program must do at each stimulus. `PartyMachine` computes and caches the machine's reactions.
+ * `ModelParty` follows one test or log through them, and tracks the running timers and promises. Those are compared by object identity, so do not
+ * copy them.
+ */
 
 import { nodesOf } from '../../../model/system/chart.ts';
 import { dataText, NotData } from '../../../model/system/data.ts';
@@ -10,13 +14,13 @@ import { castOf } from '../system/roles.ts';
 import { type ModelTimer, type Stimulus, stimulusKey, timerKey } from './stimulus.ts';
 
 export interface ModelPromise {
-  /** XState's id of its actor. */
+  /** XState's id of the promise's actor. */
   readonly actor: string;
-  /** Undefined if the model gives none, or one that is no data. It is then not compared. */
+  /** It is undefined if the model gives no input, or one that is no plain data. The input is then not compared. */
   readonly input: unknown;
 }
 
-/** Of timers or of promises. One that is started anew is in both lists, as two objects. */
+/** What a step has done to timers, or to promises. One that is started anew is in both lists, as two objects. */
 export interface Change<Item> {
   readonly started: readonly Item[];
   readonly stopped: readonly Item[];
@@ -26,21 +30,21 @@ export interface Expected {
   readonly sends: readonly { readonly to: string; readonly event: PartyEvent }[];
   readonly timers: Change<ModelTimer>;
   readonly promises: Change<ModelPromise>;
-  /** The message stays in the network. */
+  /** True if the party lets the message wait in the network. */
   readonly waits: boolean;
-  /** The machine has ended, so its timers and promises no longer matter. */
+  /** True if the machine has ended, so that its timers and promises no longer matter. */
   readonly hasEnded: boolean;
   readonly state: StateView;
-  /** The machine has done nothing. */
+  /** True if the machine has done nothing. */
   readonly isIgnored: boolean;
-  /** Of a restart: what the crash has left. */
+  /** For a restart, the state that the crash has left. */
   readonly whileDown?: StateView;
 }
 
 /** Why a machine takes no transition for an event. */
 export type Disabled = 'by a guard' | 'in this state';
 
-/** Who a party is, and who the others are. `input` is data, and not yet in its JSON form. */
+/** Who a party is, and who the others are, by role. `input` is data, and not yet in its JSON form. */
 export interface Seat {
   readonly id: string;
   readonly role: string;
@@ -60,15 +64,15 @@ export function seatsOf(roles: Readonly<Record<string, RoleDefinition>>, role: s
   }));
 }
 
-/** What does not change while a party runs. Tests of one party share it. */
+/** Holds what does not change while a party runs. All tests of one party share it. */
 export class PartyMachine {
   readonly seat: Seat;
   readonly behaviour: Behaviour;
-  /** By actor: the names that a program may call the promise by. Reports use the first. */
+  /** For each invoked actor, the names that a program may call its promise by. Reports use the first. */
   private readonly promiseNames = new Map<string, readonly string[]>();
   private reactions = new WeakMap<object, Map<string, Reaction<unknown> | undefined>>();
 
-  /** Crashes fall between two events, and Sets keep their order as they do in XState. Throws `SystemRefused`. */
+  /** Builds the role alone, as `isMutant` allows. Crashes fall between two events, and Sets keep their order as in XState. Throws `SystemRefused`. */
   constructor(definition: RoleDefinition, seat: Seat) {
     const { id, role, index, input, parties } = seat;
     const { count: _, ...rest } = definition;
@@ -92,7 +96,7 @@ export class PartyMachine {
 
   readonly nameOf = (actor: string): string => this.namesOf(actor)[0] ?? actor;
 
-  /** Before any entry action. */
+  /** The context before any entry action. */
   get firstContext(): Readonly<Record<string, unknown>> {
     return { ...(this.behaviour as MachineBehaviour).firstContext };
   }
@@ -103,7 +107,7 @@ export class PartyMachine {
     (this.behaviour as MachineBehaviour).forgetStates();
   }
 
-  /** XState is slow, and tests repeat the same steps, so each is computed once. */
+  /** XState is slow, and tests repeat the same steps, so each reaction is cached. */
   reaction(state: unknown, stimulus: Stimulus): Reaction<unknown> | undefined {
     if (stimulus.kind === 'start') return this.behaviour.start();
     const known = this.reactions.get(state as object) ?? new Map<string, Reaction<unknown> | undefined>();
@@ -122,7 +126,7 @@ export class PartyMachine {
 
 export class ModelParty {
   readonly machine: PartyMachine;
-  /** The oldest first. */
+  /** The running timers, the oldest first. */
   timers: readonly ModelTimer[] = [];
   promises: readonly ModelPromise[] = [];
   private readonly chart: RoleDefinition['machine'];
@@ -136,7 +140,7 @@ export class ModelParty {
     this.keepsState = durable === true || durable.includes('$state');
   }
 
-  /** The running timer or promise that this stimulus ends. Of equal timers the oldest fires first. */
+  /** Returns the running timer or promise that this stimulus ends. Of equal timers the oldest fires first. */
   endedBy(stimulus: Stimulus): ModelTimer | ModelPromise | undefined {
     if (stimulus.kind === 'promise') return this.promises.find(({ actor }) => actor === stimulus.event.actorId);
     if (stimulus.kind !== 'timer') return undefined;
@@ -144,7 +148,7 @@ export class ModelParty {
     return this.timers.find((each) => each === stimulus.timer) ?? this.timers.find((each) => timerKey(each) === key);
   }
 
-  /** Undefined if the machine would take the stimulus now, or let it wait. */
+  /** Returns why the machine would ignore the stimulus now, or undefined if it would take it or let it wait. */
   disabled(stimulus: Stimulus): Disabled | undefined {
     const { behaviour } = this.machine;
     const event = stimulus.kind === 'timer' ? stimulus.timer.event : 'event' in stimulus ? stimulus.event : undefined;
@@ -154,7 +158,7 @@ export class ModelParty {
     return handling === 'guarded' ? 'by a guard' : 'in this state';
   }
 
-  /** Throws `SystemRefused` if the machine throws. */
+  /** Advances the party. Throws `SystemRefused` if the machine throws. */
   take(stimulus: Stimulus): Expected {
     const isRestart = stimulus.kind === 'restart';
     const ended = this.endedBy(stimulus);
@@ -186,7 +190,7 @@ export class ModelParty {
     };
   }
 
-  /** What is expected where nothing happens. */
+  /** Returns what is expected of a step in which nothing happens. */
   unchanged(): Expected {
     const none = { started: [], stopped: [] };
     const state = this.machine.behaviour.view(this.state);

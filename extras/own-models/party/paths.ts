@@ -1,23 +1,23 @@
 /**
- * The graph of a system as one party sees it: sequences of its own transitions, with any steps of the others in between. Each path
- * here is the party's share of a schedule that the whole system allows.
+ * Walks the state graph of a system as one party sees it: only its own transitions count, and any steps of the others may lie between them. Each path
+ * is therefore the party's share of a schedule that the whole system allows. `suite.ts` builds the tests from these paths.
  */
 import { SILENT, type StateGraph, type Transition } from './state-graph.ts';
 
-/** A sequence of transitions, as its last one and the path before it, so that paths share their beginnings. */
+/** A sequence of transitions, stored as its last one and the path before it, so that paths share their beginnings. */
 export interface Path {
   readonly before: Path | undefined;
   readonly transition: number;
   readonly length: number;
 }
 
-/** A path, and a state of the system after it. */
+/** A path, and a state of the system that it can lead to. */
 export interface Place {
   readonly path: Path;
   readonly state: number;
 }
 
-/** By transition: the places after it, those with the shortest paths first. */
+/** For each transition, the path ends after it, those with the shortest paths first. */
 export type Successors = ReadonlyMap<number, readonly Place[]>;
 
 const NO_EDGES = new Int32Array(0);
@@ -41,11 +41,11 @@ export function beginsWith(path: Path | undefined, beginning: Path): boolean {
 }
 
 export class PartyPaths {
-  /** Its place in the role, which is also the number of its start among the transitions. */
+  /** The party's index in its role, which is also the number of its start among the transitions. */
   readonly party: number;
   readonly start: Place;
   private readonly graph: StateGraph;
-  /** By state: the number of the search that has seen it last. */
+  /** For each state, the number of the search that has seen it last. That saves clearing a visited set for each search. */
   private readonly seenBy: Int32Array;
   private searches = 0;
 
@@ -56,7 +56,7 @@ export class PartyPaths {
     this.seenBy = new Int32Array(graph.size);
   }
 
-  /** Each transition of the party, with every state that it can lead to and a shortest path there. */
+  /** Returns each transition of the party, with every state that it can lead to and a shortest path there. */
   all(): Successors {
     const all = new Map<number, Place[]>([[this.party, [this.start]]]);
     const search = ++this.searches;
@@ -68,12 +68,12 @@ export class PartyPaths {
     return all;
   }
 
-  /** The party's next transitions from these places. With `maxStates`, only those that few steps of the others lead to. */
+  /** Returns the party's next transitions from these path ends. `maxStates` limits how many states the other parties' steps may visit from each. */
   after(places: readonly Place[], maxStates = Number.POSITIVE_INFINITY): Successors {
     return this.successors(places, maxStates, ++this.searches);
   }
 
-  /** The path on which the party takes stimuli with these keys after its start. Undefined if no schedule has it. */
+  /** Returns the path on which the party takes stimuli with these keys after its start, or undefined if no schedule has it. */
   following(keys: readonly string[]): Path | undefined {
     let places: readonly Place[] | undefined = [this.start];
     for (const key of keys) {

@@ -5,15 +5,15 @@
 import type { Difference, PartyRule } from './difference.ts';
 import type { Change } from './model-party.ts';
 
-/** `Item` is the model's, and `Start` is how a program says that it starts one. */
+/** Adapts `Pending` to timers or to promises. `Item` is one of them in the model, and `Start` is how a program reports that it starts one. */
 export interface PendingKind<Item, Start> {
   readonly rule: PartyRule;
-  /** `timer` */
+  /** The word for messages, such as `timer`. */
   readonly noun: string;
-  /** What the model calls it. */
+  /** Returns the item's name in the model. */
   nameOf(item: Item): string;
   fits(item: Item, start: Start): boolean;
-  /** Each continues "starts ". */
+  /** These two texts continue the word "starts", as in "a timer of 500 ms". */
   itemText(item: Item): string;
   startText(start: Start): string;
 }
@@ -25,7 +25,7 @@ export interface Reported<Start> {
 
 export class Pending<Item, Start extends { readonly id: string }> {
   private readonly kind: PendingKind<Item, Start>;
-  /** By the program's id. */
+  /** The model's running items, by the program's id for each. */
   private readonly running = new Map<string, Item>();
 
   constructor(kind: PendingKind<Item, Start>) {
@@ -40,7 +40,7 @@ export class Pending<Item, Start extends { readonly id: string }> {
     return [...this.running].find(([, each]) => each === item)?.[0];
   }
 
-  /** It has fired, or has its result. */
+  /** Removes a timer that has fired, or a promise that has its result. */
   end(item: unknown): void {
     const id = this.idOf(item);
     if (id !== undefined) this.running.delete(id);
@@ -50,7 +50,7 @@ export class Pending<Item, Start extends { readonly id: string }> {
     this.running.clear();
   }
 
-  /** To start an id that runs is to start it anew. To cancel one that does not run does nothing. */
+  /** Compares one step, and updates the pairs. Starting an id that runs starts it anew. Cancelling one that does not run does nothing. */
   compare(expected: Change<Item>, reported: Reported<Start> | null | undefined): readonly Difference[] {
     const { kind, running } = this;
     const starts = [...new Map((reported?.start ?? []).map((start) => [start.id, start])).values()];
@@ -71,7 +71,7 @@ export class Pending<Item, Start extends { readonly id: string }> {
     return this.text(stopped, started.map(this.kind.itemText));
   }
 
-  /** Of several that fit, an id that is the model's own name decides, and else the order in which they are listed. */
+  /** Pairs the starts with the items. If several fit, an id that equals the model's name decides, and otherwise the order of the lists. */
   private paired(items: readonly Item[], starts: readonly Start[]): ReadonlyMap<Start, Item> {
     const { kind } = this;
     const pairs = new Map<Start, Item>();

@@ -1,9 +1,12 @@
-/** Which fields of a role the properties of its system read. A program must report those, or a pass would say nothing about them. */
+/**
+ * Finds the fields of a role that the properties of its system read, by running the properties on proxies. A program must report those fields, or a
+ * pass would say nothing about the properties.
+ */
 import type { Claim, PartyView, World } from '../../../model/system/model.ts';
 import { STATE } from './state.ts';
 import type { StateGraph } from './state-graph.ts';
 
-/** By field, or `$state`: the first property that reads it. Each property is evaluated in every state of the graph. */
+/** Maps each field, or `$state` for the machine's state, to the first property that reads it. Each property is evaluated in every state of the graph. */
 export function fieldsReadBy(claims: readonly Claim[], graph: StateGraph, role: string): ReadonlyMap<string, string> {
   const read = new Map<string, string>();
   const seen = new Set<string>();
@@ -33,7 +36,7 @@ function evaluate(claim: Claim, world: World): void {
     if (claim.kind === 'leadsTo') claim.from(world);
     claim.holds(world);
   } catch {
-    /** `verify` reports a property that throws. What it has read until then is noted. */
+    /** `verify` reports a property that throws. Here it is enough that its reads so far are noted. */
   }
 }
 

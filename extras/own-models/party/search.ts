@@ -1,4 +1,7 @@
-/** Fills the graph of a system's states: all of it if that is small enough, and else its beginning and seeded runs. */
+/**
+ * Builds the state graph from which the tests of a role are chosen. A system that is small enough is searched completely. Of a larger one, the graph
+ * has the states near the start, and those that seeded runs reach.
+ */
 
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
 import { GrowsWithoutEnd, OrderMatters, SystemRefused, usualCapacity } from '../../../model/system/model.ts';
@@ -14,7 +17,7 @@ export interface SearchLimits {
 
 export interface SearchedSystem {
   readonly graph: StateGraph;
-  /** The graph has every reachable state. */
+  /** True if the graph has every reachable state. */
   readonly isExhaustive: boolean;
   /** How many seeded runs have added to a graph that is not exhaustive. */
   readonly seededRuns: number;
@@ -22,23 +25,23 @@ export interface SearchedSystem {
 
 /** A role with more transitions is too large to cover in pairs. */
 const MAX_TRANSITIONS = 20_000;
-/** Of a model that is too large: the transitions that are taken from around its start, and those that are taken in all. */
+/** For a model that is too large: the transitions to collect near its start and in all, the most seeded runs, and the steps of each. */
 const SAMPLE = { nearStart: 500, transitions: 1_500, runs: 200, steps: 200 };
 /** The greatest `network.capacity` that a system may have. */
 const MAX_CAPACITY = 64;
 
-/** Throws `SystemRefused`. */
+/** Ignores the order of Sets and keys, unless that order turns out to matter. Throws `SystemRefused` for a mistake in the model. */
 export function searchSystem(definition: SystemDefinition, role: string, limits: SearchLimits): SearchedSystem {
   try {
-    return searchInItsOrder(definition, role, limits);
+    return searchWithEnoughCapacity(definition, role, limits);
   } catch (error) {
     if (!(error instanceof OrderMatters)) throw error;
-    return searchInItsOrder({ ...definition, ordered: true }, role, limits);
+    return searchWithEnoughCapacity({ ...definition, ordered: true }, role, limits);
   }
 }
 
-/** A capacity that the user has not chosen must not hide a step, so it is doubled while it does. */
-function searchInItsOrder(definition: SystemDefinition, role: string, limits: SearchLimits): SearchedSystem {
+/** A capacity that the user has not chosen must not hide a step, so it is doubled as long as it does. */
+function searchWithEnoughCapacity(definition: SystemDefinition, role: string, limits: SearchLimits): SearchedSystem {
   const { capacity: chosen, order = 'none' } = definition.network ?? {};
   for (let capacity = chosen ?? usualCapacity(order); ; capacity *= 2) {
     const searched = searchGraphs(() => newGraph(definition, role, capacity), limits);
@@ -87,6 +90,7 @@ function searchBreadthFirst(
   }
 }
 
+/** Expands the states along one random run. `edges` is a flat list of pairs, with the target state at each even index. */
 function addRun(graph: StateGraph, choices: Choices): void {
   let state = 0;
   for (let step = 0; step < SAMPLE.steps; step++) {

@@ -1,6 +1,7 @@
 /**
- * The reachable states of a system, with the steps of one role marked. It is searched without symmetry, which would hide the steps
- * of all parties but one.
+ * The reachable states of a system, with the steps of one role labelled, from which `suite.ts` chooses tests. It uses the generic engine's `Space`
+ * without symmetry, which would hide the steps of all parties but one. A `partyState` is twice the number of a party's state, plus 1 if the party is
+ * down.
  */
 
 import type { Happening, Model, PartyEvent, PartyView, World } from '../../../model/system/model.ts';
@@ -16,7 +17,7 @@ import { type Stimulus, stimulusKey } from './stimulus.ts';
 
 /** A party of the role, in one of its states, takes one stimulus. */
 export interface Transition {
-  /** Its place in the role. */
+  /** The party's index in its role. */
   readonly party: number;
   /** Numbers of that party's states. `from` is -1 at its start. */
   readonly from: number;
@@ -26,13 +27,13 @@ export interface Transition {
   readonly key: string;
 }
 
-/** Marks a step that no party of the role takes part in. */
+/** Labels a step that no party of the role takes. */
 export const SILENT = -1;
 
 export class StateGraph {
-  /** The first ones are the starts of the role's parties, in their order. */
+  /** The first transitions are the starts of the role's parties, in their order. */
   readonly transitions: Transition[] = [];
-  /** By state, once it is expanded: for each step, the state that it leads to and its transition or SILENT. State 0 is the first. */
+  /** For each expanded state, a flat list of pairs: a target state, and a transition's number or SILENT. State 0 is the initial one. */
   readonly edges: (Int32Array | undefined)[] = [];
   readonly held: HeldEvents;
   private readonly space: Space;
@@ -42,12 +43,12 @@ export class StateGraph {
   private readonly states: Int32Array[] = [];
   private readonly numbers = new IntLists();
   private readonly transitionNumbers = new Map<string, number>();
-  /** By step, and by the standing of its party. */
+  /** Caches `labelOf`, by step and party state. */
   private readonly labels = new Map<Step, Map<number, number>>();
-  /** By party: what happens to it by itself, other than crashes and the ends of promises. */
-  private readonly happenings: readonly (readonly (Happening & { readonly event: number })[])[];
+  /** For each party, its internal events, other than crashes and the ends of promises. */
+  private readonly internalEvents: readonly (readonly (Happening & { readonly event: number })[])[];
   private readonly idleLabels = new Map<string, number>();
-  /** By step, and by the standing of its party: whether the network has had room for it in some state. */
+  /** By step and party state, whether the network has had room for that step in some state of the system. */
   private readonly hadRoom = new Map<Step, Map<number, boolean>>();
 
   constructor(model: Model, role: string, capacity: number, handlingOf: HandlingOf) {
@@ -57,7 +58,7 @@ export class StateGraph {
     this.space = new Space(compiled, { isExact: false, symmetry: false, capacity });
     this.held = new HeldEvents(this.space, handlingOf);
     this.own = model.parties.flatMap((each, party) => (each.role === role ? party : []));
-    this.happenings = model.parties.map(({ id }) =>
+    this.internalEvents = model.parties.map(({ id }) =>
       model.happenings.flatMap((each) =>
         each.party !== id || typeof each.what === 'string' || each.ends !== undefined
           ? []
@@ -76,17 +77,17 @@ export class StateGraph {
     return this.space.capacity;
   }
 
-  /** Some party never takes one of its steps, because the network has no room for it. All that would follow is missing. */
+  /** True if some party never takes one of its steps, because the network has no room for it. All that would follow is then missing. */
   get lacksRoom(): boolean {
-    return [...this.hadRoom.values()].some((byStanding) => [...byStanding.values()].includes(false));
+    return [...this.hadRoom.values()].some((byPartyState) => [...byPartyState.values()].includes(false));
   }
 
-  /** The parties of a state, as conditions see them. */
+  /** Returns the parties of a state by role, as conditions see them. */
   worldOf(state: number): World {
-    const standings = this.space.standingsOf(this.states[state] as Int32Array);
+    const partyStates = this.space.standingsOf(this.states[state] as Int32Array);
     const world: Record<string, PartyView[]> = {};
     for (const [party, { role }] of this.tables.parties.entries())
-      world[role] = [...(world[role] ?? []), this.tables.view(party, standings[party] as number)];
+      world[role] = [...(world[role] ?? []), this.tables.view(party, partyStates[party] as number)];
     return world;
   }
 
@@ -95,12 +96,12 @@ export class StateGraph {
     return this.space.standingsOf(this.states[state] as Int32Array).join();
   }
 
-  /** `party`: its place in the role. */
+  /** `party` is an index in the role, and `state` a number of that party's states. */
   viewOf(party: number, state: number): PartyView {
     return this.tables.view(this.own[party] as number, state << 1);
   }
 
-  /** Throws `SystemRefused`. A step that leaves the model's bounds is left out. */
+  /** Returns the edges of a state, and adds the new states. A step that leaves the model's bounds is left out. Throws `SystemRefused`. */
   expand(number: number): Int32Array {
     const known = this.edges[number];
     if (known !== undefined) return known;
@@ -108,38 +109,38 @@ export class StateGraph {
     const state = this.states[number] as Int32Array;
     space.count = 0;
     space.expand(state);
-    const standings = space.standingsOf(state).slice();
-    this.held.noteConditions(standings);
+    const partyStates = space.standingsOf(state).slice();
+    this.held.noteConditions(partyStates);
     const taken: { readonly step: Step; readonly target: number }[] = [];
     for (let index = 0; index < space.count; index++) {
       const step = space.steps[index] as Step;
       const successor = space.states.subarray(index * space.width, (index + 1) * space.width);
       const isCut = space.results[index] === CUT;
       if (isCut && space.conditions.within?.holds(space.standingsOf(successor)) === false) {
-        this.held.noteBeyondWithin(step, standings);
+        this.held.noteBeyondWithin(step, partyStates);
         continue;
       }
-      this.noteRoom(step, standings[step.party] as number, !isCut);
+      this.noteRoom(step, partyStates[step.party] as number, !isCut);
       if (!isCut) taken.push({ step, target: this.numberOf(successor) });
     }
     const edges: number[] = [];
     for (const { step, target } of taken) {
-      const label = this.own.includes(step.party) ? this.labelOf(state, step, standings[step.party] as number) : SILENT;
+      const label = this.own.includes(step.party) ? this.labelOf(state, step, partyStates[step.party] as number) : SILENT;
       if (label !== SILENT || target !== number) edges.push(target, label);
     }
     for (const party of this.own)
-      for (const label of this.idleTransitions(number, party, standings[party] as number)) edges.push(number, label);
+      for (const label of this.idleTransitions(number, party, partyStates[party] as number)) edges.push(number, label);
     this.edges[number] = Int32Array.from(edges);
     return this.edges[number];
   }
 
-  private noteRoom(step: Step, standing: number, hasRoom: boolean): void {
-    let byStanding = this.hadRoom.get(step);
-    if (byStanding === undefined) {
-      byStanding = new Map();
-      this.hadRoom.set(step, byStanding);
+  private noteRoom(step: Step, partyState: number, hasRoom: boolean): void {
+    let byPartyState = this.hadRoom.get(step);
+    if (byPartyState === undefined) {
+      byPartyState = new Map();
+      this.hadRoom.set(step, byPartyState);
     }
-    if (byStanding.get(standing) !== true) byStanding.set(standing, hasRoom);
+    if (byPartyState.get(partyState) !== true) byPartyState.set(partyState, hasRoom);
   }
 
   private numberOf(state: Int32Array): number {
@@ -152,21 +153,21 @@ export class StateGraph {
     return number;
   }
 
-  /** `standing`: twice the party's state, plus 1 if it is down. A step without a reaction, such as a loss, is silent. */
-  private labelOf(state: Int32Array, step: Step, standing: number): number {
-    const byStanding = this.labels.get(step) ?? new Map<number, number>();
-    this.labels.set(step, byStanding);
-    let label = byStanding.get(standing);
+  /** Returns the transition of a step of the role. A step without a reaction, such as a loss, is SILENT. */
+  private labelOf(state: Int32Array, step: Step, partyState: number): number {
+    const byPartyState = this.labels.get(step) ?? new Map<number, number>();
+    this.labels.set(step, byPartyState);
+    let label = byPartyState.get(partyState);
     if (label === undefined) {
       const [row] = this.space.effectsOf(state, step).rows;
       const stimulus = row && this.stimulusOf(step, this.tables.events.at(row.event));
       label = row && stimulus ? this.transition(row.party, row.state, row.next, stimulus) : SILENT;
-      byStanding.set(standing, label);
+      byPartyState.set(partyState, label);
     }
     return label;
   }
 
-  /** A crash is no stimulus of its own: the restart stands for both. */
+  /** A crash is no stimulus of its own, since the restart stands for both. */
   private stimulusOf({ kind, what }: Step, event: PartyEvent): Stimulus | undefined {
     if (kind === 'restart') return { kind };
     if (kind === 'deliver' || kind === 'repeat') return { kind: 'message', event };
@@ -182,14 +183,14 @@ export class StateGraph {
    * The engine takes no step for an event that a machine ignores or lets wait. A program may wrongly act on just such an event, so
    * each one that can reach the party here is a transition that stays in this state.
    */
-  private idleTransitions(number: number, party: number, standing: number): readonly number[] {
-    if ((standing & 1) === 1) return [];
+  private idleTransitions(number: number, party: number, partyState: number): readonly number[] {
+    if ((partyState & 1) === 1) return [];
     const { tables } = this;
-    const state = standing >> 1;
+    const state = partyState >> 1;
     const messages = this.arrivingAt(number, party).filter(
       (event) => tables.defers(party, state, event) || tables.row(party, state, event).isIgnored,
     );
-    const events = (this.happenings[party] ?? [])
+    const events = (this.internalEvents[party] ?? [])
       .filter((each) => this.mayHappen(number, party, each) && tables.row(party, state, each.event).isIgnored)
       .map(({ event }) => event);
     const labelOf = (kind: 'message' | 'event', event: number): number => {
@@ -202,13 +203,13 @@ export class StateGraph {
     return [...messages.map((event) => labelOf('message', event)), ...events.map((event) => labelOf('event', event))];
   }
 
-  /** The events of the messages that can arrive and still be in the network afterwards. */
+  /** Returns the events of the messages that can arrive and still be in the network afterwards. */
   private arrivingAt(number: number, party: number): readonly number[] {
     const { tables } = this;
     const { order, repeats } = tables.model.network;
-    const whole = this.states[number] as Int32Array;
-    const { state } = this.space.nodes.at(party, whole[party] as number);
-    const { messages: inbox, echoes } = this.space.inboxOf(whole, party);
+    const globalState = this.states[number] as Int32Array;
+    const { state } = this.space.nodes.at(party, globalState[party] as number);
+    const { messages: inbox, echoes } = this.space.inboxOf(globalState, party);
     const messages = inbox.map((message) => tables.messages.at(message));
     const heads = messages.filter(({ from }, place) => order !== 'fifo' || messages[place - 1]?.from !== from);
     const staying = heads.filter(({ event }) => repeats || tables.defers(party, state, event));

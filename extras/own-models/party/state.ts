@@ -1,4 +1,7 @@
-/** Compares the state that a program reports with the model's, and notes what the program keeps to itself. */
+/**
+ * Compares the state that a program reports after each step with the model's. A program need not report every field, so this class also notes which
+ * fields it leaves out, and which it reports although the model lacks them.
+ */
 import type { Difference } from './difference.ts';
 import { comparedText, fromJsonForm } from './json-form.ts';
 import type { Expected } from './model-party.ts';
@@ -25,12 +28,12 @@ export class ReportedState {
   /** What the last step has changed in the model, as in `taken = 5`. */
   changes: readonly string[] = [];
 
-  /** `fields`: those that the model's context is known to have in some state. */
+  /** `fields` are those that the model's context is known to have in some state. */
   constructor(fields: Iterable<string>) {
     this.fields = new Set(fields);
   }
 
-  /** A field that was reported once cannot be hidden again: if it is left out, it counts as null. */
+  /** Compares one step. A field that the program has reported once is compared from then on: if it is left out, it counts as null. */
   compare({ state }: Expected, response: Response): readonly Difference[] {
     const model = new Map(Object.entries(state.context).map(([field, value]) => [field, comparedText(value)]));
     const program = new Map(

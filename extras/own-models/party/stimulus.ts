@@ -1,21 +1,24 @@
-/** One thing that happens to a party, in the terms of its model. A test is a list of these. */
+/**
+ * A *stimulus* is one thing that happens to a party, in the terms of its model: a start, a restart, a message, an event, a timer, or the end of a
+ * promise. A test is a list of stimuli, and saved failures store them.
+ */
 import { dataText, eventText } from '../../../model/system/data.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
 import { comparedText } from './json-form.ts';
 
 export interface ModelTimer {
-  /** As reports call it: `500 ms of leased`. */
+  /** The timer's name in reports, such as `500 ms of leased`. */
   readonly name: string;
   readonly ms: number;
   readonly event: PartyEvent;
-  /** The machine has given it no id, so nothing cancels it. */
+  /** True if the machine has given the timer no id, so that nothing can cancel it. */
   readonly isNameless: boolean;
 }
 
 export type Stimulus =
   /** A restart includes the crash before it. */
   | { readonly kind: 'start' | 'restart' }
-  /** `event`: one that happens by itself. `promise`: the end of an invoked one. */
+  /** An `event` happens by itself. A `promise` is the end of a call that the machine has invoked. */
   | { readonly kind: 'message' | 'event' | 'promise'; readonly event: PartyEvent }
   | { readonly kind: 'timer'; readonly timer: ModelTimer };
 

@@ -1,6 +1,7 @@
 /**
- * Chooses the tests of a role. They cover each transition of each of its parties, each two successive ones, and each two with a
- * restart between them: what a crash has lost shows only at the next event. Seeded longer paths follow.
+ * Chooses the tests of a role from the state graph. A *goal* is a sequence that some test must contain: each transition of each party, each two
+ * successive ones, and each two with a restart between them, since what a crash has lost shows only at the next event. Seeded longer paths follow. A
+ * seed gives the same tests only while the order of the draws stays the same.
  */
 import { type Choices, SeededChoices } from '../../../sims/run/choices.ts';
 import { extended, PartyPaths, type Path, type Place, type Successors, transitionsIn } from './paths.ts';
@@ -15,19 +16,19 @@ export interface Coverage {
   readonly pairs: Share;
 }
 
-/** A process costs as much as hundreds of events, so a test goes on after it has reached what it was chosen for. */
+/** Starting a process costs as much as hundreds of events. So a test goes on after its goal, until `afterGoal` steps in a row have covered nothing new. */
 const STEPS = { afterGoal: 8, seeded: 100, atMost: 400 };
-/** A walk looks for the party's next transitions in so many states. */
+/** A test's next transitions are sought in at most this many states. */
 const NEARBY_STATES = 300;
-/** Crashes are few, so a walk must not use them up at its beginning. */
+/** A model allows few crashes, so a test must not use them up at its beginning. */
 const RESTART_ONE_IN = 6;
 
 export class Suite {
   readonly graph: StateGraph;
-  /** Paths of all parties that contain every goal between them. */
+  /** Paths of all parties that together contain every goal. */
   readonly covering: readonly Path[];
   private readonly parties: readonly PartyPaths[];
-  /** The sequences of transitions that must be run, by their keys, each with a shortest path that ends in it. */
+  /** The goals, each with a shortest path that ends in it. A key is the numbers of the goal's transitions, joined by spaces. */
   private readonly goals = new Map<string, Place>();
   private readonly nearby: readonly Map<number, readonly (readonly [transition: number, state: number])[]>[];
   private readonly seed: string;
@@ -45,7 +46,7 @@ export class Suite {
     return this.graph.transitions[number] as Transition;
   }
 
-  /** The parties take turns. */
+  /** Returns seeded random paths, for each party in turn. */
   seeded(count: number): readonly Path[] {
     return Array.from({ length: count }, (_, run) => {
       const choices = new SeededChoices(`${this.seed}/path ${run}`);
@@ -64,7 +65,7 @@ export class Suite {
     });
   }
 
-  /** The shortest path to each goal, the shortest first. */
+  /** Returns the shortest path to each goal, the shortest first. */
   shortest(): readonly Path[] {
     return [...this.goals.values()].map(({ path }) => path).sort((a, b) => a.length - b.length);
   }
@@ -74,14 +75,14 @@ export class Suite {
     return transitionsIn(path).join();
   }
 
-  /** The same stimuli without some of them, if a schedule of the system has that. */
+  /** Returns the path with `count` stimuli removed at index `from`, if a schedule of the system allows that. */
   without(path: Path, from: number, count: number): Path | undefined {
     const keys = transitionsIn(path).map((each) => this.transition(each).key);
     const { party } = this.transition(path.transition);
     return this.parties[party]?.following(keys.toSpliced(from, count).slice(1));
   }
 
-  /** What these paths cover. States count for each party, and the pairs include those with a restart between them. */
+  /** Returns what these paths cover. States count for each party, and the pairs include those with a restart between them. */
   coverageOf(paths: readonly Path[]): Coverage {
     const covered = new Set<string>();
     for (const path of paths) this.mark(path, covered);
@@ -115,7 +116,7 @@ export class Suite {
     }
   }
 
-  /** The keys of the sequences that a path ends in. */
+  /** Returns the keys of the goals that a path ends in. */
   private endingsOf({ transition: last, before }: Path): readonly string[] {
     if (before === undefined) return [`${last}`];
     const pair = `${before.transition} ${last}`;
@@ -128,7 +129,7 @@ export class Suite {
       for (const key of this.endingsOf(each)) covered.add(key);
   }
 
-  /** The farthest goal that is still open gets a test, which then walks on to others while it finds some. */
+  /** Gives the farthest uncovered goal a test, which then goes on to other goals while it finds some, and repeats that until all are covered. */
   private coveringPaths(): readonly Path[] {
     const choices = new SeededChoices(`${this.seed}/cover`);
     const covered = new Set<string>();
@@ -162,8 +163,8 @@ export class Suite {
       steps = [...successors].map(([transition, [nearest]]) => [transition, (nearest as Place).state] as const);
       this.nearby[party]?.set(state, steps);
     }
-    const calm = steps.filter(([transition]) => !this.isRestart(transition));
-    const offered = calm.length === 0 || choices.pick(0, RESTART_ONE_IN) === 0 ? steps : calm;
+    const withoutRestart = steps.filter(([transition]) => !this.isRestart(transition));
+    const offered = withoutRestart.length === 0 || choices.pick(0, RESTART_ONE_IN) === 0 ? steps : withoutRestart;
     return offered.map(([transition, next]) => ({ path: extended(path, transition), state: next }));
   }
 

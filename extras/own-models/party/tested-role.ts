@@ -1,4 +1,7 @@
-/** A role of a system, with all that a test of a program needs of it. The search runs when something first asks for it. */
+/**
+ * Bundles what a test of a program needs to know of the role that it takes: the role's parties (`seats`), the system's state graph, the tests, and a
+ * `Comparison` for each run. The expensive search runs when something first asks for it.
+ */
 import { handles } from '../../../model/machine/dead-handlers.ts';
 import { claimsOf } from '../../../model/system/claims.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
@@ -32,7 +35,7 @@ export class TestedRole {
     this.limits = limits;
   }
 
-  /** Throws `SystemRefused`, as do all that follow from it. */
+  /** Throws `SystemRefused` for a mistake in the model, as does everything that uses the search. */
   get searched(): SearchedSystem {
     this.searchedSystem ??= searchSystem(this.system, this.name, this.limits);
     return this.searchedSystem;
@@ -52,7 +55,7 @@ export class TestedRole {
     return this.knownFields;
   }
 
-  /** By field: a property that reads it. */
+  /** Maps each field of the role that a property or an observer reads to its name. */
   readFields(): ReadonlyMap<string, string> {
     const { properties, observers = {}, time } = this.system;
     const observed = Object.entries(observers).flatMap(([name, machine]) => {
@@ -64,7 +67,7 @@ export class TestedRole {
     return new Map([...observed, ...fieldsReadBy(claims, this.searched.graph, this.name)]);
   }
 
-  /** `fields`: in place of those of the search. */
+  /** `fields` replaces the fields that the search has found, and so avoids the search. */
   inSystem(fields: readonly string[] = this.fields): RoleInSystem {
     return { definition: this.definition, isFifo: this.system.network?.order === 'fifo', fields };
   }
@@ -76,7 +79,7 @@ export class TestedRole {
     return machine;
   }
 
-  /** The transitions of the role's machine, as it is written, that none of its parties has taken in a test so far. */
+  /** Returns the transitions of the role's machine that none of its parties has taken in a test so far. */
   untakenTransitions(): readonly string[] {
     const byParty = this.seats.flatMap(({ id }) => this.machineOf(id).behaviour.coverage?.().transitions ?? []);
     return [...(byParty[0]?.keys() ?? [])].filter((name) => !byParty.some((taken) => taken.get(name)));
@@ -86,7 +89,7 @@ export class TestedRole {
     return new Comparison(this.machineOf(party), this.inSystem());
   }
 
-  /** The engine lets a delayed event reach a machine that has ended, which ignores it. A program has no such timer any more. */
+  /** Turns a path into a test. Timers after the machine's end are left out: the engine still fires them, but a program has no such timer any more. */
   testOf(path: Path): PartyTest {
     const transitions = transitionsIn(path).map((each) => this.suite.transition(each));
     const { id } = this.seats[transitions[0]?.party ?? 0] as Seat;

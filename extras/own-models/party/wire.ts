@@ -1,4 +1,7 @@
-/** What a party is told of an event, and what it responds, as zod schemas. A line of a log holds the same. See docs/extras/own-models/party-contract.md. */
+/**
+ * The zod schemas of the requests that a party gets, and of its response. A line of a log holds one of each. The texts in `describe` go into the
+ * published JSON Schema. See docs/extras/own-models/party-contract.md.
+ */
 import * as z from 'zod';
 
 const object = z.looseObject;

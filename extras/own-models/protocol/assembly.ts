@@ -1,4 +1,8 @@
-/** A protocol of one's own for the explorer: every schedule of its charts, with a set of messages that only grows between two sides. */
+/**
+ * Translates a user's protocol into an `Assembly`, the input of the core's model checker and prover. The coordinator becomes the *head*, each memory
+ * a *leg*, and each participant a *child* of the group `preparing`. There is no log. A message that was sent stays available, so it may arrive late,
+ * again or never. The protocol's faults are the field `mishaps`.
+ */
 
 import type { EventObject } from '../../../model/machine/setup.ts';
 import type { Timer } from '../../../model/names.ts';
@@ -22,12 +26,12 @@ import { sequenceOfMemoriesMatters } from './sequence-of-memories.ts';
 
 const PLACES: Readonly<Record<Part, MachineRole>> = { coordinator: 'head', memory: 'leg', participant: 'child' };
 
-/** Name of the budget for messages that get lost. */
+/** The name of the budget for messages that get lost. */
 const LOSS = 'lost messages';
 
 export const participantName = (place: number): string => `participant ${place + 1}`;
 
-/** Every message that is sent arrives, and what happens by itself does so in the end. */
+/** Every message that is sent eventually arrives, and every event that stays possible eventually happens. */
 export const PROTOCOL_FAIRNESS = { A5: true, A6: true, A7: false };
 
 export const searchableProtocol = (
@@ -68,7 +72,7 @@ export function protocolAssembly(
     budgets: isCounted
       ? Object.fromEntries([...protocol.mishaps.map(({ name }) => name), LOSS].map((name) => [name, 1]))
       : {},
-    /** Where nothing is counted a message may as well never arrive. */
+    /** Without budgets, a loss needs no step, since a message may just never arrive. */
     ...(isCounted && protocol.losesMessages ? { loss: LOSS } : {}),
     spontaneous: happenings.map((each) =>
       isCounted && protocol.mishaps.includes(each) ? { ...spontaneous(each), budget: each.name } : spontaneous(each),
@@ -81,7 +85,7 @@ export function protocolAssembly(
       prologue: compiled.letter('engine', { type: 'protocol.begun', participants }),
       end: compiled.letter('engine', { type: 'protocol.ended' }),
       roleOf: (speaker) => (speaker === 'child' ? 'child' : speaker === 'engine' ? 'engine' : 'coordinator'),
-      /** What a timer does to a party shows in its next state. */
+      /** A timer that fires has no observation (-1), since its effect shows in the party's next state. */
       fired: () => -1,
     }),
   };
@@ -92,7 +96,7 @@ type When = NonNullable<Happening['when']>;
 const listOf = (when: When): readonly OfParticipants[] => ('of' in when ? [when] : when);
 const factName = (when: When): string => JSON.stringify(when);
 
-/** What the events and faults of a protocol wait for, by the names of the assembly's facts and in their order. */
+/** Returns the `when` conditions of the events and faults. The keys and their order are those of the assembly's facts. */
 export function conditionsIn({ events, mishaps }: ClosedProtocol): ReadonlyMap<string, readonly OfParticipants[]> {
   const awaited = [...events, ...mishaps].flatMap(({ when }) => (when === undefined ? [] : [when]));
   return new Map(awaited.map((when) => [factName(when), listOf(when)]));
@@ -105,6 +109,7 @@ function factsOf(protocol: ClosedProtocol, participants: number): readonly Fact[
   }));
 }
 
+/** Returns the range in which the number of participants with the tag must lie. */
 function countOf(condition: OfParticipants, participants: number): Count {
   const tags = [condition.tag];
   switch (condition.of) {

@@ -1,4 +1,7 @@
-/** A protocol of one's own that people walk through by hand. Its mishaps may happen any number of times. */
+/**
+ * Prepares a user's protocol for `finality explore`, in which a person steps through it by hand. Its faults may happen any number of times there, but
+ * only once each in the check of liveness.
+ */
 
 import * as z from 'zod';
 import { propertySet } from '../../../properties/property-set.ts';

@@ -1,4 +1,8 @@
-/** A protocol of one's own as a model of the open engine: the coordinator, its notes of each participant, and the participants. */
+/**
+ * Translates a user's protocol into a model of the generic engine, which simulates it. The parties are the coordinator, its memory ("notes") of each
+ * participant, and the participants. Each chart is already a table, so a state is a number. A `place` is a participant's index, or -1 for the
+ * coordinator.
+ */
 
 import { MachineTable } from '../../../model/machine/table.ts';
 import type { Output } from '../../../model/outputs.ts';
@@ -86,11 +90,12 @@ function behaviourOf(
       hasTag: (tag) => table.tags[state]?.has(tag) === true,
       matches: (other) => other === state,
     }),
-    /** The notes are no party of a page; their changes are among the observations. */
+    /** A memory is not drawn as a party in a report, so it offers no table. Its changes are among the observations. */
     ...(part !== 'memory' && { table }),
   };
 }
 
+/** Converts an output of a chart. `tell` reaches all memories within the same step, and `send` goes between a memory and its participant. */
 function translated(
   output: Output,
   part: Part,

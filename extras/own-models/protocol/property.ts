@@ -1,26 +1,27 @@
 /**
- * Turns a property of a custom protocol into a property like any other. Its monitor only remembers which parties are in a
- * state with one of the named tags, so it adds no state to a search.
+ * Turns a `never` or `finally` property of a user's protocol into a monitor. The monitor follows the `moved` observations, which carry the tags of
+ * each new state, and counts the parties that have each condition's tag. Those counts follow from the parties' states, so the monitor adds no states
+ * to a search.
  */
 import type { Observation } from '../../../model/observation.ts';
 import { defineProperty, type Property, type Standing, type Step } from '../../../properties/property.ts';
 import type { Condition, ProtocolProperty } from './model/definition.ts';
 
-/** Tags of the states in which the charts begin. */
+/** The tags of the states in which the charts begin. */
 export interface InitialTags {
   readonly coordinator: readonly string[];
   readonly memory: readonly string[];
   readonly participant: readonly string[];
 }
 
-interface Whole {
+interface GlobalCounts {
   readonly participants: number;
-  /** Per condition: whether the coordinator has the tag, or how many participants have it. */
+  /** For each condition, 1 or 0 for whether the coordinator has the tag, or else how many participants have it. */
   readonly counts: readonly number[];
 }
 
-/** Per condition: whether the participant, and what is remembered of it, has the tag. */
-interface Child {
+/** The monitor's state for one participant: for each condition, whether the participant has the tag, and whether its memory has. */
+interface ParticipantTags {
   readonly participant: readonly boolean[];
   readonly memory: readonly boolean[];
 }
@@ -30,8 +31,8 @@ export function protocolProperty(property: ProtocolProperty, initial: InitialTag
   const isAboutTheEnd = 'finally' in property;
   const conditions = isAboutTheEnd ? property.finally : property.never;
   const tagged = (tags: readonly string[]) => conditions.map(({ tag }) => tags.includes(tag));
-  const first: Child = { participant: tagged(initial.participant), memory: tagged(initial.memory) };
-  return defineProperty<Whole, Child>({
+  const first: ParticipantTags = { participant: tagged(initial.participant), memory: tagged(initial.memory) };
+  return defineProperty<GlobalCounts, ParticipantTags>({
     id,
     rule,
     clauses: [],
@@ -44,12 +45,12 @@ export function protocolProperty(property: ProtocolProperty, initial: InitialTag
       whole: { participants: 0, counts: conditions.map(() => 0) },
       child: first,
       step: (whole, child, observation, standing) => {
-        const after = remembered(conditions, tagged, initial, whole, child, observation, standing);
+        const after = stateAfter(conditions, tagged, initial, whole, child, observation, standing);
         const holding = conditions.map((each, index) =>
           holds(each, after.whole.counts[index] ?? 0, after.whole.participants),
         );
         const all = holding.every((each) => each);
-        /** A single condition is broken as soon as it holds, so every move tries it. */
+        /** A single condition is violated as soon as it holds, so every move exercises it. Of several, the first must hold. */
         const isTried = conditions.length === 1 ? observation.type === 'moved' : holding[0] === true;
         if (!isAboutTheEnd) return { ...after, exercised: isTried, violated: all };
         if (observation.type !== 'protocol.ended') return after;
@@ -63,15 +64,16 @@ export function protocolProperty(property: ProtocolProperty, initial: InitialTag
   });
 }
 
-function remembered(
+/** Returns the monitor's state after an observation. An observation that is about no participant is the coordinator's. */
+function stateAfter(
   conditions: readonly Condition[],
   tagged: (tags: readonly string[]) => readonly boolean[],
   initial: InitialTags,
-  whole: Whole,
-  child: Child,
+  whole: GlobalCounts,
+  child: ParticipantTags,
   observation: Observation,
   standing: Standing,
-): Step<Whole, Child> {
+): Step<GlobalCounts, ParticipantTags> {
   if (observation.type === 'protocol.begun') {
     const { participants } = observation;
     return { whole: { participants, counts: countsAtFirst(conditions, initial, participants) }, child };
@@ -79,7 +81,7 @@ function remembered(
   if (observation.type !== 'moved') return { whole, child };
   const now = tagged(observation.tags);
   const isCoordinator = standing === 'none';
-  const after: Child = isCoordinator
+  const after: ParticipantTags = isCoordinator
     ? child
     : observation.role === 'child'
       ? { ...child, participant: now }
@@ -92,7 +94,7 @@ function remembered(
   return { whole: { ...whole, counts }, child: after };
 }
 
-const has = ({ participant, memory }: Child, index: number): boolean =>
+const has = ({ participant, memory }: ParticipantTags, index: number): boolean =>
   participant[index] === true || memory[index] === true;
 
 function countsAtFirst(

@@ -1,4 +1,8 @@
-/** The `never` properties of a protocol of one's own, for any number of participants. */
+/**
+ * Describes a user's protocol to the prover, which shows its `never` properties for any number of participants. Each property becomes a situation
+ * that must be unreachable: tags of the coordinator (`head`), patterns that `some` participant matches, and patterns that `none` does. If the proof
+ * fails, searches with 1 to 8 participants look for a real counterexample.
+ */
 
 import type { Summary } from '../../../sims/prover/attempt.ts';
 import { crossCheckOf } from '../../../sims/prover/cross-check.ts';
@@ -13,9 +17,10 @@ import { MOST_PARTICIPANTS, type ProtocolSystem } from './system.ts';
 
 const SETTING = 'all its faults';
 
+/** Matches a participant with this tag. All participants are in the assembly's group `preparing`. */
 const carrying = (tag: string): ChildPattern => ({ groups: ['preparing'], tags: [tag] });
 
-/** A count of two or more is known only to need one such participant. */
+/** Over-approximates the conditions: the prover cannot count, so "at least k" becomes "at least one". */
 function situationOf(conditions: readonly Asked[]): Situation {
   const tagsOf = (isWanted: (condition: Asked) => boolean): readonly string[] =>
     conditions.filter(isWanted).map(({ tag }) => tag);
@@ -35,7 +40,7 @@ function exclusionsOf({ properties }: ClosedProtocol): readonly Exclusion[] {
   return properties.flatMap((property) => {
     if (!('never' in property)) return [];
     const { id, never } = property;
-    /** As in a search, a single condition is put to the test by every step. */
+    /** The situation that exercises the property. As in a search, a single condition is exercised by every step. */
     const occasion = situationOf(never.length > 1 ? never.slice(0, 1) : []);
     return [{ id, excluded: situationOf(never), occasion }];
   });

@@ -1,6 +1,7 @@
 /**
- * The memories carry out the coordinator's order one after the other, and a `never` rule is checked after each. If the order can only
- * make the rule's conditions true, or only false, no state in between is worse than the last or the first. Otherwise the sequence matters.
+ * Tells the model checker whether it matters in which sequence the memories take an order that the coordinator gives to all. They take it one after
+ * the other, and a `never` rule is checked after each. If the order can only make the rule's conditions true, or only false, no state in between is
+ * worse than the last or the first. Otherwise the sequence matters.
  */
 import { eventOfRow, stateOfRow } from '../../../model/machine/closed-machine.ts';
 import type { ClosedProtocol } from './model/closed-protocol.ts';

@@ -1,4 +1,7 @@
-/** A handler whose event never comes is harmless if all properties also hold when that event may come at any time. */
+/**
+ * Resolves the *spare* handlers of a protocol, whose events never come. Such a handler makes a run inconclusive, unless all properties also hold when
+ * its event may come at any time.
+ */
 
 import { harmlessText } from '../../../model/machine/unreachable.ts';
 import { remark, remarksField, textsOf } from '../../../properties/results/remarks/index.ts';
@@ -12,7 +15,7 @@ interface Judged {
   };
 }
 
-/** What `judging` says of the protocol. If that is a pass but for spare handlers, it is asked again with their events as faults. */
+/** Runs `judging`, which verifies or proves. If the result `holds` apart from the spare handlers, it is run again with their events as faults. */
 export async function judgeSpareHandlers<Outcome extends Judged>(
   system: ProtocolSystem,
   judging: (system: ProtocolSystem) => Promise<Outcome>,

@@ -1,4 +1,7 @@
-/** A protocol of one's own as a system that can be run. An act is a number of participants. */
+/**
+ * Wraps a user's protocol as a `System`, the interface through which the commands simulate and replay. What one run is about (its `act`) is here only
+ * the number of participants. Simulation uses the generic engine, with one compiled model for each number.
+ */
 
 import * as z from 'zod';
 import { type Parsed, refused } from '../../../model/input.ts';
@@ -22,7 +25,7 @@ export interface Group {
   readonly participants: number;
 }
 
-/** A protocol as a thread or another machine is sent it; the name is that of its file. */
+/** The form in which a protocol is sent to a worker thread or another machine. `name` is that of its file. */
 export interface SentProtocol {
   readonly name: string;
   readonly protocol: ClosedProtocol;

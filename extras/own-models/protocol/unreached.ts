@@ -1,4 +1,4 @@
-/** The handlers of a protocol that a complete search has never triggered. */
+/** Warns of the handlers of a protocol that a complete search has never triggered, since a pass says nothing about them. */
 import { nameOf } from '../../../model/composite/changed-transitions.ts';
 import { MachineTable } from '../../../model/machine/table.ts';
 import { isMarked } from '../../../model/machine/unreachable.ts';

@@ -1,4 +1,7 @@
-/** Every schedule of a protocol of one's own, judged by its properties; in the words of any exploration. */
+/**
+ * Runs `verify` for a user's protocol on the core's model checker. Safety is checked with any number of faults, and liveness (`closure`) with each
+ * fault at most once.
+ */
 
 import { remark } from '../../../properties/results/remarks/index.ts';
 import { engineRemarks } from '../../../properties/results/remarks/of-models.ts';
@@ -15,7 +18,7 @@ export interface ProtocolVerificationOptions extends Pick<SearchOptions, 'symmet
   readonly deadMessages: boolean;
 }
 
-/** A graph of all ways is dear: with more states it is not judged whether everything comes to an end. */
+/** The check of liveness keeps a graph of all edges, which is costly. With more states than this, liveness is not decided. */
 const MOST_GRAPH_STATES = 400_000;
 
 export function* verifyingProtocol(
@@ -26,7 +29,7 @@ export function* verifyingProtocol(
   const verifiable: Verifiable = {
     system,
     name: system.nameOf({ participants }),
-    /** Mishaps are not counted: each may happen whenever the charts take it. */
+    /** Faults are not counted here: each may happen whenever its chart takes it. */
     bounds: protocol.mishaps.map(({ name }) => ({ name, value: 'any number of times' })),
     searched: searchableProtocol(protocol, participants),
     safety: system.properties.filter(({ kind }) => kind === 'safety'),

@@ -1,4 +1,7 @@
-/** What the actions of a machine mean to the engine: `after` and a delayed `raise` are timers, and `send` emits messages. */
+/**
+ * Translates the recorded actions of an XState machine into outputs for the engine. `send` becomes messages, and `after` and a delayed `raise` become
+ * timers. A plain action, which is any function of the user, is never run. Events are `sealed`, which means deeply copied and frozen.
+ */
 import type { Chart } from '../../../model/system/chart.ts';
 import { dataText, eventText, sealed } from '../../../model/system/data.ts';
 import type { Sending } from '../../../model/system/messages.ts';
@@ -6,18 +9,19 @@ import type { PartyEvent, PartyOutput } from '../../../model/system/model.ts';
 import { ABANDONED, ASSIGNED, INVOKED, type Played } from './played-machine.ts';
 import type { Sightings } from './sightings.ts';
 
+/** The settings of one party. `seen` collects warnings for its role, and `waits` says that it lets unhandled messages wait. */
 export interface MachineParty {
   readonly id: string;
   readonly chart: Chart;
   readonly seen: Sightings;
   readonly input: unknown;
   readonly durable: true | readonly string[];
-  /** What the role says of a crash inside a step. True if it cannot crash. */
+  /** What the role says of a crash inside a step: false tries such crashes, and undefined only warns of them. It is true if the party cannot crash. */
   readonly atomic: boolean | undefined;
   readonly waits: boolean;
-  /** Sets, Maps and keys keep the order in which they were filled. */
+  /** If true, Sets, Maps and keys keep the order in which they were filled. */
   readonly keepsOrder: boolean;
-  /** The ids behind an address; throws if there is none, or if they never hear the message. */
+  /** Returns the ids behind an address. It throws if the address is unknown, or if the receivers have no handler for the message. */
   readonly addressees: (address: string, message: string) => readonly string[];
 }
 
@@ -29,14 +33,14 @@ const isPlainAction = ({ type, exec }: Played): boolean => exec !== undefined &&
 const isSending = (emitted: PartyEvent | undefined): boolean =>
   emitted?.type === 'send' && 'to' in emitted && 'event' in emitted;
 
-/** The name of an action whose effect lies outside the system, and which is therefore not run. */
+/** Returns the name of an action whose effect lies outside the system, and which is therefore not run. For any other action it returns undefined. */
 export function skippedAction(action: Played): string | undefined {
   if (action.type !== 'xstate.emit') return isPlainAction(action) ? action.type : undefined;
   return isSending(action.params.event) ? undefined : `emit(${action.params.event?.type})`;
 }
 
-/** In the source of a plain action: it writes to the context, or sends its own actor an event. */
-const STEERS =
+/** Matches the source of a plain action that writes to the context, or sends its own actor an event. Skipping such an action would change the model. */
+const CHANGES_OWN_MACHINE =
   /\bself\.send\(|(\+\+|--|delete )context\.|\bcontext\.[\w.[\]]+(\s*(\+\+|--|[-+*|&?]{0,2}=(?![=>]))|\.(push|pop|shift|splice|add|set|delete|clear)\()/;
 
 export function outputsOf(action: Played, { id, chart, addressees, keepsOrder }: MachineParty): readonly PartyOutput[] {
@@ -78,7 +82,7 @@ export function outputsOf(action: Played, { id, chart, addressees, keepsOrder }:
     case ASSIGNED:
       return [];
     default:
-      if (isPlainAction(action) && STEERS.test(String(action.exec)))
+      if (isPlainAction(action) && CHANGES_OWN_MACHINE.test(String(action.exec)))
         throw new TypeError(
           `the plain action ${type} changes its own machine, and is not run: use assign() or raise()`,
         );
@@ -87,7 +91,7 @@ export function outputsOf(action: Played, { id, chart, addressees, keepsOrder }:
   }
 }
 
-/** `xstate.after.500.(machine).waiting` as `500 ms of waiting`. */
+/** Makes a timer's id readable: `xstate.after.500.(machine).waiting` becomes `500 ms of waiting`. */
 function timerName(id: string, { nodes }: Chart): string {
   if (!id.startsWith(AFTER)) return id;
   const owner = nodes.find((node) => node.after.some(({ eventType }) => eventType === id));

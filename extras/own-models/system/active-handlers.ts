@@ -1,11 +1,11 @@
-/** The transitions that a machine's chart offers for an event in one state. No guard is asked, so none of the user's code runs. */
+/** Tells whether a machine has a transition for an event in one state. No guard is evaluated, so none of the user's code runs. */
 import { type AnyStateMachine, getStateNodes, type StateValue } from 'xstate';
 import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
 
-/** `guarded`: at least one of the transitions has a guard. */
+/** `guarded` means that at least one of the transitions has a guard. */
 export type Handling = 'none' | 'guarded' | 'unguarded';
 
-/** `value`: the state, as XState writes it. A machine that has ended handles nothing. */
+/** `value` is the state, as XState writes it. A machine that has ended handles nothing. */
 export function handlingOf({ root }: AnyStateMachine, value: unknown, eventType: string): Handling {
   const active = getStateNodes(root, value as StateValue);
   const hasEnded = root.type === 'compound' && active.some(({ type, parent }) => type === 'final' && parent === root);

@@ -1,6 +1,7 @@
 /**
- * A state holds copies of its objects, so `context.card === VISA` would never be true. That comparison can be kept where the chart
- * shows every object that the field may hold, and no two of them are equal. The contents then tell which object it is.
+ * Keeps guards such as `context.card === VISA` working. A stored state holds copies of its objects, so that comparison would never be true. If the
+ * chart shows every object that the field may hold, and no two of them are equal, their contents tell which object it is, and the state gets the
+ * author's own object.
  */
 import type { Chart } from '../../../model/system/chart.ts';
 import { dataText, sealed } from '../../../model/system/data.ts';
@@ -16,7 +17,7 @@ function frozen<Value>(value: Value): Value {
   return value;
 }
 
-/** Whether the code has `context.field === NAME`, or the same the other way round. */
+/** Says whether the code has `context.field === NAME`, or the same the other way round. */
 function comparesByIdentity(source: string, field: string): boolean {
   if (!/^\w+$/.test(field)) return false;
   const name = String.raw`(?!null\b|undefined\b|void\b)[A-Za-z_$][\w$.]*`;
@@ -25,7 +26,7 @@ function comparesByIdentity(source: string, field: string): boolean {
 }
 
 export class ConstantObjects {
-  /** By field, and by the text of their contents. */
+  /** The author's objects, by field and by the canonical text of their contents. */
   private readonly objects = new Map<string, ReadonlyMap<string, object>>();
 
   constructor(chart: Chart, firstContext: object) {
@@ -40,7 +41,7 @@ export class ConstantObjects {
     }
   }
 
-  /** A context that cannot be changed. It has copies, but the author's own object in each field that keeps its identity. */
+  /** Returns a context whose fields are frozen copies, except that a field which is compared by identity has the author's own object. */
   sealedContext(context: object, keepsOrder: boolean): Record<string, unknown> {
     const sealedField = ([field, value]: [string, unknown]): readonly [string, unknown] => {
       const original = this.objects.get(field)?.get(dataText(value));

@@ -1,6 +1,7 @@
 /**
- * The fields of a role's context. One that the first context lacks is optional if the role lists it or an action assigns it.
- * Any other name is taken for misspelt, since it would make a guard or a property false or true for ever.
+ * Tells the fields of a role's context from misspelt names, which would make a guard or a property constant. A field that the first context lacks is
+ * accepted if the role lists it as `optional`, or an action assigns it. `strict-data.ts` asks `mayLack` whenever the user's code reads an absent
+ * field.
  */
 import { misspeltName, nearestText } from '../../../model/nearest-name.ts';
 import type { Chart } from '../../../model/system/chart.ts';
@@ -16,10 +17,10 @@ export class ContextFields {
   private readonly first = new Set<string>();
   /** The other fields that a step has assigned, unless they are declared. */
   private readonly added = new Set<string>();
-  /** Fields that were named before any step had assigned them. A computed assignment may still do so. */
+  /** The fields that were read before any step had assigned them. A computed assignment, whose fields the chart does not show, may still do so. */
   private readonly awaited = new Set<string>();
 
-  /** `acceptsAll`: the machine is a mutant, which may lack the action that assigns a field. */
+  /** `acceptsAll` is set for a mutant, which may lack the action that assigns a field. */
   constructor(role: string, chart: Chart, declared: readonly string[], acceptsAll: boolean) {
     this.role = role;
     this.chart = chart;
@@ -31,7 +32,7 @@ export class ContextFields {
     for (const field of Object.keys(context)) this.first.add(field);
   }
 
-  /** Throws if a step has assigned a field that is a slip of the pen. */
+  /** Notes the fields of a new context. Throws if a new field looks like a misspelling of a known one. */
   checkAssigned(context: object): void {
     for (const field in context) {
       if (this.isSettled(field)) continue;
@@ -47,7 +48,7 @@ export class ContextFields {
     }
   }
 
-  /** Whether code may name this field although a context lacks it. */
+  /** Says whether code may read this field although a context lacks it. */
   mayLack(field: string): boolean {
     if (this.isSettled(field) || this.chart.assignedFields.includes(field)) return true;
     if (!this.chart.hasComputedAssignments || misspeltName(field, this.known) !== undefined) return false;
@@ -55,12 +56,12 @@ export class ContextFields {
     return true;
   }
 
-  /** The end of a message about a name that `mayLack` has refused. */
+  /** Returns the end of the message about a name that `mayLack` has refused. */
   advice(field: string): string {
     return `${nearestText(field, this.known)}; ${REMEDY}`;
   }
 
-  /** For the end of a search or campaign: the fields that were named, and that no step has assigned. */
+  /** At the end of a search or campaign, describes the fields that were read, and that no step has assigned. */
   neverAssigned(): readonly string[] {
     return [...this.awaited]
       .filter((field) => !this.isSettled(field))

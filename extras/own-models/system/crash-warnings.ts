@@ -1,4 +1,8 @@
-/** Two rules about crashes that an author may not expect. Each gets a warning in a role to which it makes a difference. */
+/**
+ * Warns of two effects of a crash that an author may not expect, in a role to which they make a difference. Both concern fields that are not
+ * `durable`, and both are found by looking for a field's name in the user's source code. `$state` under `durable` means that the machine resumes its
+ * state.
+ */
 import { type Chart, pathOf, RESTART } from '../../../model/system/chart.ts';
 import { dataText } from '../../../model/system/data.ts';
 import type { RoleDefinition } from '../../../model/system/definition.ts';
@@ -30,7 +34,7 @@ function ofDelays({ role, chart }: CrashingRole, lostFields: readonly string[]):
   );
 }
 
-/** A party that is down shows the context that it will have after its restart. */
+/** A party that is down already shows the context that it will have after its restart, which may mislead a property that does not ask for `isUp`. */
 function ofEntryActions(crashing: CrashingRole, lostFields: readonly string[], conditions: string): readonly string[] {
   const { role, beforeStart, afterStart } = crashing;
   if (mentions(conditions, 'isUp')) return [];
@@ -43,7 +47,7 @@ function ofEntryActions(crashing: CrashingRole, lostFields: readonly string[], c
     );
 }
 
-/** `conditions`: the source code of the properties. */
+/** `conditions` is the source code of the properties. */
 export function crashWarnings(crashing: CrashingRole, conditions: string): readonly string[] {
   const { durable, afterStart } = crashing;
   if (durable === true) return [];

@@ -1,17 +1,17 @@
-/** The faults that a system could allow and does not, each with the definition that allows it. */
+/** Makes variants of a system with one more fault. The engine runs them to tell an author which fault would trigger a handler that never ran. */
 import { RESTART } from '../../../model/system/chart.ts';
 import type { SystemDefinition } from '../../../model/system/definition.ts';
 import type { IdleHandler } from '../../../model/system/model.ts';
 
 export interface FurtherFault {
-  /** As the author would write it. */
+  /** The fault as the author would write it. */
   readonly fault: string;
   readonly definition: SystemDefinition;
 }
 
 export function furtherFaultsOf(definition: SystemDefinition): readonly FurtherFault[] {
   const { roles, network = {}, faults = {}, time } = definition;
-  /** Otherwise a message may be late for ever, and that reaches all that a loss would. */
+  /** Without deadlines or FIFO order, a message may be late for ever, which already reaches all that a loss would. */
   const hasDeadlines = time !== undefined || network.timely === true;
   const ofNetwork = [
     ...(network.loses !== true && (hasDeadlines || network.order === 'fifo') ? ['loses'] : []),
@@ -30,7 +30,7 @@ export function furtherFaultsOf(definition: SystemDefinition): readonly FurtherF
   ];
 }
 
-/** The system in which the event of this handler may come at any time, and any number of times. `RESTART` comes after a crash. */
+/** Returns the system in which the event of this handler may come at any time, and any number of times. `RESTART` comes after a crash. */
 export function withEventOf(definition: SystemDefinition, { role, event }: IdleHandler): SystemDefinition {
   const { roles, faults = {} } = definition;
   if (event === RESTART) return { ...definition, faults: { ...faults, crash: { ...faults.crash, [role]: Infinity } } };

@@ -1,8 +1,11 @@
-/** Whether a machine may still send, going by its chart alone. Every guard is taken to hold, so only "no" is certain. */
+/**
+ * Tells from its chart alone whether a machine may still send, so that the check of logs knows whether a log can lack sends. Every guard is taken to
+ * hold, so only "no" is certain.
+ */
 import { type AnyStateNode, type AnyTransitionDefinition, getStateNodes, type StateValue } from 'xstate';
 import { actionOf, type Chart, nodesOf, transitionsOf } from '../../../model/system/chart.ts';
 
-/** All states that a transition may enter on its way to one target. */
+/** Returns all states that a transition may enter on its way to one target. */
 function enteredFor({ source, reenter }: AnyTransitionDefinition, target: AnyStateNode): readonly AnyStateNode[] {
   const entered = [...nodesOf(target.type === 'history' ? (target.parent as AnyStateNode) : target)];
   for (let outer = target.parent; outer !== undefined; outer = outer.parent) {
@@ -14,7 +17,7 @@ function enteredFor({ source, reenter }: AnyTransitionDefinition, target: AnySta
   return entered;
 }
 
-/** `value`: its state, as XState writes it. */
+/** `value` is the machine's state, as XState writes it. An action with `collect` is an `enqueueActions`, which may send anything. */
 export function maySendAfter({ machine }: Chart, value: unknown): boolean {
   const maySend = (actions: readonly unknown[]): boolean =>
     actions

@@ -1,6 +1,7 @@
 /**
- * A promise whose role lists no errors may fail with any error. One error stands for all of them unless a guard of `onError` reads it.
- * Then the errors are made up from the literals in the guards, and each step checks that they take every branch that any error could.
+ * Chooses the errors with which an invoked promise fails if its role lists none. One error stands for all, unless a guard of `onError` reads it. Then
+ * errors are made up from the literals in the guards' source: `event.error.code === 503` adds an error with that code. `mayMissBranch` checks at each
+ * step that those errors take every branch that any error could.
  */
 import type { AnyMachineSnapshot, AnyStateMachine, AnyTransitionDefinition } from 'xstate';
 import { evaluateGuard } from 'xstate/guards';
@@ -13,7 +14,10 @@ const MOST_ERRORS = 32;
 
 const FIELDS = String.raw`((?:\??\.\w+)*?)`;
 const LITERAL = String.raw`('[^'\\]*'|"[^"\\]*"|-?\d+(?![\w.])|true\b|false\b)`;
-/** `error.code === 503`, `error?.status >= 500` or `error.message.includes('timeout')` */
+/**
+ * Finds tests such as `error.code === 503`, `error?.status >= 500` and `error.message.includes('timeout')`. It captures the fields, the operator, the
+ * method and the literal.
+ */
 const TEST = new RegExp(
   String.raw`\berror${FIELDS}(?:\s*([!=]==?|[<>]=?)\s*|\??\.(includes|startsWith|endsWith)\()${LITERAL}`,
   'g',
@@ -21,7 +25,7 @@ const TEST = new RegExp(
 /** What may stand before and after a whole operand of `&&` or `||`. So `typeof event.error.code === 'number'` is no comparison. */
 const BEFORE = String.raw`(?<=(?:=>|\breturn|\(|&&|\|\|)\s*)`;
 const AFTER = String.raw`(?=\s*(?:[);}]|&&|\|\||$))`;
-/** The tests whose result for any error is their result for one of the errors that are made up. */
+/** Finds the comparisons whose result for any error equals their result for one of the made-up errors. */
 const COMPARISON = new RegExp(
   String.raw`${BEFORE}event\.error${FIELDS}\s*(?:[!=]==?\s*${LITERAL}|[<>]=?\s*-?\d+)${AFTER}`,
   'g',
@@ -36,7 +40,7 @@ function withField(error: unknown, [field, ...rest]: readonly string[], value: u
   return field === undefined ? value : { ...Object(error), [field]: withField(Object(error)[field], rest, value) };
 }
 
-/** The errors that stand for all in the event of this type. They have every combination of the values that the guards name. */
+/** Returns the errors to try for the event of this type. They have every combination of the values that the guards name, unless those are too many. */
 export function errorsFor(machine: AnyStateMachine, type: string): readonly unknown[] {
   const source = branchesOn(machine, type).map(({ guard }) => guardSourceOf(machine, guard));
   const valuesByPath = new Map<string, Set<unknown>>();
@@ -53,14 +57,14 @@ export function errorsFor(machine: AnyStateMachine, type: string): readonly unkn
   return errors.length > MOST_ERRORS ? [ANY_ERROR] : errors;
 }
 
-/** Whether a guard takes the event apart in its parameter, and then uses it only to compare fields of its error with literals. */
+/** Says whether a guard destructures its parameter, and then uses the event only to compare fields of its error with literals. */
 function onlyCompares(machine: AnyStateMachine, guard: unknown): boolean {
   const source = guardSourceOf(machine, guard).replace(COMPARISON, '');
   const [parameter] = /^\(\{[\w\s,]*\}\)\s*=>/.exec(source) ?? [];
   return parameter !== undefined && !/\b(event|error|self)\b/.test(source.slice(parameter.length));
 }
 
-/** Whether `run` reads the error of the event that it is given. */
+/** Says whether `run` reads the error of the event that it is given. */
 function readsError(event: PartyEvent, run: (event: PartyEvent) => unknown): boolean {
   let isRead = false;
   const get = (): never => {
@@ -76,7 +80,7 @@ function readsError(event: PartyEvent, run: (event: PartyEvent) => unknown): boo
   return isRead;
 }
 
-/** Whether some error could take a branch in this state that none of `errorsFor` takes. */
+/** Says whether some error could take a branch in this state that no error of `errorsFor` takes. */
 export function mayMissBranch(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, event: PartyEvent): boolean {
   if (!readsError(event, (watched) => machine.getTransitionData(snapshot, watched))) return false;
   const errors = errorsFor(machine, event.type);

@@ -1,4 +1,7 @@
-/** The handlers of a system that the steps so far have never triggered. A pass says nothing about them. */
+/**
+ * Lists the handlers of a role that no step has triggered so far. A pass says nothing about them, so `verify` warns. A handler has a `mistake` if its
+ * event can never come. The author silences both by listing the event under `unreachable`.
+ */
 import { isMarked, orMark, type Unreachable } from '../../../model/machine/unreachable.ts';
 import { type Chart, namedTransitions, RESTART, triggerOf } from '../../../model/system/chart.ts';
 import type { IdleHandler, Party } from '../../../model/system/model.ts';
@@ -12,7 +15,7 @@ export interface RoleHandlers {
   readonly crashes: boolean;
 }
 
-/** The names by which `unreachable` knows the handlers of a chart, such as `PAY`, `after 500` or `error`. */
+/** Returns the names by which `unreachable` knows the handlers of a chart, such as `PAY`, `after 500` or `error`. */
 export const triggersOf = ({ nodes }: Chart): readonly string[] => [
   ...new Set(nodes.flatMap(namedTransitions).map(({ transition }) => triggerOf(transition))),
 ];

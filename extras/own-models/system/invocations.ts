@@ -1,4 +1,7 @@
-/** An invoked promise is never run. It ends with an output or an error that its role declares, as an event of the party. */
+/**
+ * Turns the promises that a machine invokes into events. A promise is never run. It may end with each output and each error that its role declares
+ * under `invokes`, and each such `Ending` becomes an internal event of the party.
+ */
 
 import type { AnyMachineSnapshot, AnyStateMachine, AnyStateNode } from 'xstate';
 import { nearestText } from '../../../model/nearest-name.ts';
@@ -13,11 +16,11 @@ export interface Ending {
   readonly actor: string;
   readonly event: PartyEvent;
   readonly isError: boolean;
-  /** Its error is made up from what the guards compare it with. */
+  /** True if the error is made up from what the guards compare it with. */
   readonly isGuessed: boolean;
 }
 
-/** Only the logic of `fromPromise` is done once it hears that its promise has resolved. */
+/** Recognizes the logic of `fromPromise`: no other kind is done once it gets the event that its promise has resolved. */
 function isPromise(logic: unknown): boolean {
   try {
     return Object(logic).transition({ status: 'active' }, { type: 'xstate.promise.resolve' }, {}).status === 'done';
@@ -26,7 +29,10 @@ function isPromise(logic: unknown): boolean {
   }
 }
 
-/** A promise is called by its `id`, by its name in `setup()`, or by the state that invokes it. Throws `SystemRefused`. */
+/**
+ * Returns the endings of all promises. `invokes` may name a promise by its `id`, by its name in `setup()`, or by the state that invokes it. Throws
+ * `SystemRefused`.
+ */
 export function endingsOf(
   role: string,
   { machine, invokes = {} }: Pick<RoleDefinition<AnyStateMachine>, 'machine' | 'invokes'>,
@@ -70,14 +76,14 @@ export function endingsOf(
       ];
     }),
   );
-  const stray = Object.keys(invokes).find((name) => !known.includes(name));
-  if (stray === undefined) return endings;
+  const unknownName = Object.keys(invokes).find((name) => !known.includes(name));
+  if (unknownName === undefined) return endings;
   throw new SystemRefused(
-    `${role}: \`invokes\` names "${stray}", which no state invokes: ${nearestText(stray, known)}`,
+    `${role}: \`invokes\` names "${unknownName}", which no state invokes: ${nearestText(unknownName, known)}`,
   );
 }
 
-/** If the role lists no errors, a few stand for all. That is refused unless they are known to take every branch of `onError`. */
+/** If the role lists no errors, a few stand for all. This function throws unless they are known to take every branch of `onError`. */
 export function refuseGuardOnUnlistedError(
   machine: AnyStateMachine,
   snapshot: AnyMachineSnapshot,
@@ -90,6 +96,6 @@ export function refuseGuardOnUnlistedError(
     );
 }
 
-/** The actor whose end this event is. */
+/** Returns the id of the actor whose end this event is, if it is one. */
 export const endedBy = (event: PartyEvent): string | undefined =>
   'actorId' in event && event.type.startsWith('xstate.') ? String(event.actorId) : undefined;

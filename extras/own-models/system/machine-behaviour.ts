@@ -1,4 +1,9 @@
-/** An XState machine as the behaviour of one party. */
+/**
+ * Makes a user's XState machine the `Behaviour` of one party: its reactions to events, crashes and restarts. States are interned by a text key, and
+ * hold frozen copies of their data. The engine caches each reaction, so `checked` computes it again in other ways, to see that only state and event
+ * decide it. Those ways are plain XState in place of the short cut, other orders of Sets and keys, and the *originals*, which are the objects that
+ * the machine itself has made.
+ */
 
 import type { AnyMachineSnapshot } from 'xstate';
 import type { ComputedMachine } from '../../../model/machine/hidden-state.ts';
@@ -29,25 +34,26 @@ import { StepSamples } from './step-samples.ts';
 import { countOfObjectReads, strict } from './strict-data.ts';
 import { prefixesOf } from './torn-steps.ts';
 
-/** An event as a machine gets it, and the same with its data in other orders. */
-interface GivenEvent {
+/** An event as a machine gets it, the number of other orders of its data, and a cache of the event in those orders. */
+interface PreparedEvent {
   readonly strict: PartyEvent;
   readonly orders: number;
   readonly reordered: PartyEvent[];
 }
 
-/** Another way to compute a reaction. A number: with the data of the event in that other order. */
+/** Another way to compute a reaction. A number means the event's data in the other order with that number. */
 type Variant = 'by XState' | 'with originals' | number;
 
-function eventIn(variant: Variant | undefined, from: State, event: PartyEvent, given: GivenEvent): PartyEvent {
+function eventIn(variant: Variant | undefined, from: State, event: PartyEvent, given: PreparedEvent): PartyEvent {
   if (variant === undefined || variant === 'by XState') return given.strict;
   if (variant === 'with originals') return strict(withObjectsOf(from.originals ?? {}, event), event.type);
   given.reordered[variant] ??= Object.freeze(reorderedFields(event, variant));
   return given.reordered[variant];
 }
 
-/** In so many states of a party, each key of an object is tried in each place. Later only three are. */
+/** In this many states of a party, each key of an object is tried in each position. Later only three are. */
 const THOROUGH_STATES = 500;
+/** If a crash can fall inside a party's start, the start becomes a step of its own, which this timer sets off. */
 const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: 'xstate.init' } };
 
 export class MachineBehaviour implements Behaviour<State> {
@@ -56,11 +62,11 @@ export class MachineBehaviour implements Behaviour<State> {
   private readonly checks: ReactionChecks;
   private readonly constants: ConstantObjects;
   private readonly known = new Map<string, State>();
-  private readonly events = new WeakMap<PartyEvent, GivenEvent>();
+  private readonly events = new WeakMap<PartyEvent, PreparedEvent>();
   private readonly samples = new StepSamples();
   private first: Reaction<State> | undefined;
   private started: State | undefined;
-  /** The reaction that is being computed has begun with the originals. */
+  /** True while a reaction is being computed from the originals. */
   private followsOriginals = false;
 
   constructor(party: MachineParty) {
@@ -85,13 +91,13 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   react(state: State, event: PartyEvent): Reaction<State> | undefined {
-    const given = this.givenOf(event);
-    /** No order can matter to a step whose own code has read only numbers and texts. */
+    const given = this.preparedEvent(event);
+    /** No order can matter to a step whose own code has read only numbers and strings. */
     let maySeeOrder = state.isUnstarted || this.hasOrderedFields(state.fields);
     let first: { readonly result: StepResult; readonly reaction: Reaction<State> | undefined } | undefined;
     let isLikeFirst: ResultTest | undefined;
     const compute = (context?: Context, variant?: Variant): Reaction<State> | undefined => {
-      /** With the originals, the next state has to take note of its own. */
+      /** With the originals the first result is not reused, since the next state has to record its own originals. */
       const mayReuse = !this.party.keepsOrder && variant !== 'with originals';
       if (first !== undefined && mayReuse)
         isLikeFirst ??= sameAs(first.result, (first.reaction?.state ?? state).fields);
@@ -109,20 +115,21 @@ export class MachineBehaviour implements Behaviour<State> {
     return reaction;
   }
 
+  /** Returns sample steps that can be repeated, for the check that the machine keeps no state outside its context. */
   computed(): ComputedMachine {
     const steps = this.samples.all.map(({ state, event, reaction }) => ({
       snapshot: state.snapshot,
-      event: this.givenOf(event).strict,
-      where: () => this.placeOf(state, event),
+      event: this.preparedEvent(event).strict,
+      where: () => this.describeStep(state, event),
       isSameAgain: () => {
-        const result = this.resultOf(state, undefined, this.givenOf(event).strict, false);
+        const result = this.resultOf(state, undefined, this.preparedEvent(event).strict, false);
         return reactionText(result && this.reactionTo(state, event, result)) === reactionText(reaction);
       },
     }));
     return { steps, wasTaken: (transition) => this.played.reached.has(transition) };
   }
 
-  /** A transition takes a message, unless it leaves that to `enqueueActions`, which then changes and sends nothing. */
+  /** Says whether a message waits. It does if no transition takes it, or only `enqueueActions` that change and send nothing. */
   defers(state: State, event: PartyEvent): boolean {
     if (state.isUnstarted || !this.party.waits) return state.isUnstarted;
     const { machine } = this.played;
@@ -152,12 +159,12 @@ export class MachineBehaviour implements Behaviour<State> {
       const from = withContext(state, given);
       const resumes = this.keepsState && !from.isUnstarted;
       const context = { ...played.firstContext, ...this.durableOf(from) };
-      const back = resumes ? { snapshot: from.snapshot, actions: [] } : played.begin(this.guarded(context));
-      const { snapshot, actions } = this.taken(
+      const back = resumes ? { snapshot: from.snapshot, actions: [] } : played.begin(this.strictContext(context));
+      const { snapshot, actions } = this.stepByXState(
         { ...IDLE, snapshot: back.snapshot },
         strict({ type: RESTART }, RESTART),
       ) ?? { ...back, actions: [] };
-      const reaction = this.stepped(from, { type: RESTART }, resumes ? from : IDLE, {
+      const reaction = this.reactionWithCrashes(from, { type: RESTART }, resumes ? from : IDLE, {
         snapshot,
         actions: [...back.actions, ...actions],
       });
@@ -165,12 +172,12 @@ export class MachineBehaviour implements Behaviour<State> {
     }) as Reaction<State>;
   }
 
-  /** Before any entry action. */
+  /** The context before any entry action. */
   get firstContext(): object {
     return this.played.firstContext;
   }
 
-  /** For a caller that follows one long run, between two steps. States that it holds stay valid, but an equal one is then another object. */
+  /** Empties the cache of states, between two steps of one long run. States that the caller holds stay valid, but an equal one is then another object. */
   forgetStates(): void {
     this.known.clear();
   }
@@ -214,7 +221,7 @@ export class MachineBehaviour implements Behaviour<State> {
     );
   }
 
-  private givenOf(event: PartyEvent): GivenEvent {
+  private preparedEvent(event: PartyEvent): PreparedEvent {
     let given = this.events.get(event);
     if (given === undefined) {
       given = { strict: strict(event, event.type), orders: this.ordersOf(event), reordered: [] };
@@ -227,7 +234,7 @@ export class MachineBehaviour implements Behaviour<State> {
     if (from.isUnstarted) return event.type === BEGINS.event.type ? this.played.begin() : undefined;
     const data = { context: context ?? from.snapshot.context, fields: context ?? from.fields };
     const assigned = needsXState ? undefined : assignedBy(from.snapshot, event, this.played.reached, data);
-    if (assigned === undefined) return this.taken(withContext(from, context), event);
+    if (assigned === undefined) return this.stepByXState(withContext(from, context), event);
     return assigned === null ? undefined : { assigned };
   }
 
@@ -238,13 +245,13 @@ export class MachineBehaviour implements Behaviour<State> {
       const isEnough = next !== undefined && !this.followsOriginals;
       return { state: isEnough ? next : this.stateOf({ ...from.snapshot, context }, from), outputs: [] };
     }
-    if (from.isUnstarted) return this.stepped(from, event, IDLE, result);
+    if (from.isUnstarted) return this.reactionWithCrashes(from, event, IDLE, result);
     const ended = endedBy(event);
     const running = ended === undefined ? from : { ...from, invoked: from.invoked.filter((each) => each !== ended) };
-    return this.stepped(from, event, running, result);
+    return this.reactionWithCrashes(from, event, running, result);
   }
 
-  private taken({ snapshot, invoked }: Pick<State, 'snapshot' | 'invoked'>, event: PartyEvent): PlayedStep | undefined {
+  private stepByXState({ snapshot, invoked }: Pick<State, 'snapshot' | 'invoked'>, event: PartyEvent): PlayedStep | undefined {
     const ended = endedBy(event);
     if (snapshot.status !== 'active' || (ended !== undefined && !invoked.includes(ended))) return undefined;
     if (ended !== undefined) refuseGuardOnUnlistedError(this.played.machine, snapshot, event);
@@ -252,8 +259,8 @@ export class MachineBehaviour implements Behaviour<State> {
     return step.snapshot === snapshot && step.actions.length === 0 && ended === undefined ? undefined : step;
   }
 
-  /** With what a crash inside the step leaves. A durable state is saved before all actions, or after them. */
-  private stepped(from: State, event: PartyEvent, running: Running, step: PlayedStep): Reaction<State> {
+  /** Returns a step's reaction, with what a crash inside the step may leave (`torn`). A durable state is saved before all actions, or after them. */
+  private reactionWithCrashes(from: State, event: PartyEvent, running: Running, step: PlayedStep): Reaction<State> {
     const { atomic, seen } = this.party;
     const reaction = this.reactionOf(running, step);
     if (atomic === true) return reaction;
@@ -279,7 +286,7 @@ export class MachineBehaviour implements Behaviour<State> {
       }
     /** A crash before the step leaves the message in the network. A crash inside it has used the message up. */
     if (mayLeaveNoTrace && 'from' in event) torn.set(beforeText, { ...beforeStep, leavesNoTrace: true });
-    /** This is a crash between two steps. */
+    /** This result equals a crash after the step, which the engine has anyway. */
     torn.delete(reactionText({ ...this.crash(reaction.state), outputs: sends }));
     return torn.size === 0 ? reaction : { ...reaction, torn: [...torn.values()] };
   }
@@ -330,7 +337,7 @@ export class MachineBehaviour implements Behaviour<State> {
     else seen.fields.checkAssigned(given.context);
     for (const node of given._nodes) seen.rested.add(node.id);
     const context = this.constants.sealedContext(given.context, keepsOrder);
-    const snapshot = { ...given, context: this.guarded(context) };
+    const snapshot = { ...given, context: this.strictContext(context) };
     const state = {
       snapshot,
       fields: { ...context },
@@ -349,11 +356,11 @@ export class MachineBehaviour implements Behaviour<State> {
     return state;
   }
 
-  private guarded<Fields extends object>(context: Fields): Fields {
+  private strictContext<Fields extends object>(context: Fields): Fields {
     return strict(Object.freeze(context), `the context of ${this.party.id}`, this.party.seen.fields);
   }
 
-  /** These lack the guard against unknown fields, which is slow. Any effect of reading such a field shows as another reaction. */
+  /** Returns the context in its other orders. These lack the slow check for unknown fields; any effect of reading such a field shows as another reaction. */
   private reordered(state: State): readonly Context[] {
     const inOrder = (variant: number): object =>
       variant === state.orders && this.hasOrderedFields(state.fields)
@@ -366,25 +373,25 @@ export class MachineBehaviour implements Behaviour<State> {
     return state.reordered;
   }
 
-  /** Optional fields stand in the order in which they were assigned. */
+  /** Says whether the order of the context's own keys can vary, as it does with two optional fields, which stand in the order of their assignment. */
   private hasOrderedFields(context: object): boolean {
     return !this.party.keepsOrder && Object.keys(context).length > Object.keys(this.played.firstContext).length + 1;
   }
 
   private originalsOf({ originals }: State): Context {
-    return this.guarded({ ...originals });
+    return this.strictContext({ ...originals });
   }
 
   private ordersOf(fields: object): number {
     return this.party.keepsOrder ? 0 : otherOrders(fields, this.known.size < THOROUGH_STATES);
   }
 
-  private placeOf(state: State | undefined, event: PartyEvent | string): string {
+  private describeStep(state: State | undefined, event: PartyEvent | string): string {
     const place = state === undefined ? '' : ` in ${this.view(state).name} ${dataText(state.snapshot.context)}`;
     return `${this.party.id}${place}, on ${typeof event === 'string' ? event : eventText(event)}`;
   }
 
-  /** `compute` gets the context that replaces that of the state, if one does. */
+  /** Computes a reaction, and checks it. `compute` gets the context that replaces that of the state, if one does. */
   private checked(
     state: State | undefined,
     event: PartyEvent | string,
@@ -402,7 +409,7 @@ export class MachineBehaviour implements Behaviour<State> {
       return reaction;
     };
     return this.checks.checked({
-      where: () => this.placeOf(state, event),
+      where: () => this.describeStep(state, event),
       first: () => compute(),
       again: () => compute(undefined, 'by XState'),
       withOriginals: state?.originals && withOriginals,

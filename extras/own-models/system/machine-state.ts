@@ -1,4 +1,7 @@
-/** The state of a party whose behaviour is an XState machine: the machine's snapshot, and what runs beside it. */
+/**
+ * The state of a party whose behaviour is an XState machine: the machine's snapshot, and the timers and promises that run beside it.
+ * `machine-behaviour.ts` interns these states by their `key`.
+ */
 import type { AnyMachineSnapshot } from 'xstate';
 import { dataText } from '../../../model/system/data.ts';
 import type { PartyOutput, StateView } from '../../../model/system/model.ts';
@@ -6,11 +9,11 @@ import type { PartyOutput, StateView } from '../../../model/system/model.ts';
 export type Timer = Extract<PartyOutput, { type: 'arm' }>;
 
 export interface Running {
-  /** The timers that its active states have started with `after`. */
+  /** The timers that the active states have started with `after`. */
   readonly timers: readonly Timer[];
   /** The actors whose promises have not ended. */
   readonly invoked: readonly string[];
-  /** Its entry actions are still to come, so that a crash can fall between them. */
+  /** True while the initial entry actions are still to come, so that a crash can fall between them. */
   readonly isUnstarted: boolean;
 }
 
@@ -21,26 +24,26 @@ export type Context = StateView['context'];
 
 export interface State extends Running {
   readonly snapshot: AnyMachineSnapshot;
-  /** Its context without the guard against unknown fields. */
+  /** The context without the proxy that refuses unknown fields. */
   readonly fields: object;
-  /** The key, and its parts before and after the context. */
+  /** The key is equal only for equal states. It is `value`, the text of the context, and `more`. */
   readonly key: string;
   readonly value: string;
   readonly more: string;
-  /** In how many other orders its context is tried. */
+  /** In how many other orders of Sets and keys the context is tried. `reordered` caches those contexts. */
   readonly orders: number;
   reordered: readonly Context[] | undefined;
-  /** Its context as the machine has made it on one way to this state, if that has objects. */
+  /** The context as the machine has made it on one path to this state, if it has objects. The snapshot has copies. */
   originals: object | undefined;
-  /** That way had the originals all along, and not the copies of the state before. */
+  /** True if that path had the originals all along, and not the copies of the previous state. */
   hasTrueOriginals: boolean;
 }
 
-/** The same state with an equal context that is made of other objects, if one is given. */
+/** Returns the same state with an equal context that is made of other objects, if one is given. */
 export const withContext = (state: State, context: Context | undefined): State =>
   context === undefined ? state : { ...state, fields: context, snapshot: { ...state.snapshot, context } };
 
-/** The part of a key that follows the context. */
+/** Returns the part of a key that follows the context: history states, timers, promises and status. */
 export function moreOf(
   { historyValue, status }: AnyMachineSnapshot,
   { timers, invoked, isUnstarted }: Running,

@@ -1,4 +1,7 @@
-/** Takes an observer through the events that it has seen in some other order, or with other data. */
+/**
+ * Tests whether an observer can be violated at all, for the warning about vacuous properties. The observer gets random sequences of the events that
+ * it has seen, in other orders and with changed data. Its events have types such as `sent.PAY`, `got.PAY` and `step.ROLE`.
+ */
 import type { AnyMachineSnapshot, AnyStateNode, StateValue } from 'xstate';
 import { idsOf, type PartyEvent } from '../../../model/system/model.ts';
 import type { MadeUp } from './made-up.ts';
@@ -8,14 +11,14 @@ import { stateNameOf } from './state-view.ts';
 
 const EVENTS_OF_WALK = 12;
 
-/** Any state of a chart, also one that no run reaches. */
+/** Draws any state of a chart, even one that no run reaches. */
 function someValueOf({ type, states }: AnyStateNode, madeUp: MadeUp): StateValue {
   const inner = Object.values(states).filter((node) => node.type !== 'history');
   const active = type === 'compound' ? [madeUp.oneOf(inner)] : inner;
   return Object.fromEntries(active.map((node) => [node.key, someValueOf(node, madeUp)]));
 }
 
-/** The fields that the engine fills in. They never hold anything but the id of a party, or the full name of a state. */
+/** Draws the fields that the engine fills in. They never hold anything but the id of a party, or the full name of a state. */
 function engineFieldsOf(event: PartyEvent, roles: Observer['roles'], madeUp: MadeUp): object {
   const [kind, name] = event.type.split('.');
   const all = Object.entries(roles);
@@ -31,7 +34,7 @@ function engineFieldsOf(event: PartyEvent, roles: Observer['roles'], madeUp: Mad
   return { party, before: realOr('before', someState()), after: realOr('after', someState()) };
 }
 
-/** A function that makes one walk, and says whether it violates the observer. `unseen`: the types of further events that might come. */
+/** Returns a function that tries one random sequence, and says whether it violates the observer. `unseen` has the types of further events that might come. */
 export function walkerOf(
   { id, chart, roles }: Observer,
   seen: readonly PartyEvent[],
@@ -51,7 +54,7 @@ export function walkerOf(
       const changed = { ...Object(madeUp.like(event)), ...fields, type: event.type };
       return played.take({ ...snapshot, context: madeUp.like(snapshot.context) }, changed).snapshot;
     } catch {
-      /** What is made up need not be well formed. */
+      /** A made-up event need not be well formed, so an error just skips it. */
       return snapshot;
     }
   };
@@ -59,7 +62,7 @@ export function walkerOf(
   return (madeUp) => {
     let snapshot = first;
     for (let step = 0; step < EVENTS_OF_WALK && byType.length > 0; step++) {
-      /** Changed data does not go on into the next step, in which it would grow again. */
+      /** Changed data is tried for one step only, since it would grow again in each further step. */
       if (after(snapshot, madeUp, true).tags.has(VIOLATED)) return true;
       snapshot = after(snapshot, madeUp, false);
       if (snapshot.tags.has(VIOLATED)) return true;

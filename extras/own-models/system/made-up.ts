@@ -1,12 +1,15 @@
-/** Values that no run has to reach, made from those that some run has. They show whether a property can be false at all. */
+/**
+ * Draws random variations of values that some run has reached: a number becomes a neighbour, and a list loses or gains items. The check for vacuous
+ * properties uses them to see whether a property can be false at all.
+ */
 
 export class MadeUp {
-  /** A whole number below this one. */
+  /** Draws a whole number from 0 to `count - 1`. */
   readonly pick: (count: number) => number;
   private readonly texts: readonly unknown[];
   private readonly numbers: readonly number[];
 
-  /** `literals`: what a field might hold, although it never does. `hasHugeNumbers`: also numbers beyond any limit that a property may name. */
+  /** `literals` are values from the model's source that a field might hold. `hasHugeNumbers` adds numbers beyond any limit that a property may name. */
   constructor(pick: MadeUp['pick'], literals: readonly unknown[], hasHugeNumbers: boolean) {
     this.pick = pick;
     this.texts = ['', ...literals.filter((each) => typeof each === 'string')];
@@ -21,7 +24,7 @@ export class MadeUp {
     return items[this.pick(items.length)] as Item;
   }
 
-  /** The value itself, or another one of its shape. */
+  /** Returns the value itself, or another one of its shape. */
   like(value: unknown): unknown {
     if (this.pick(3) === 0) return value;
     if (value === null || value === undefined) return this.anything();

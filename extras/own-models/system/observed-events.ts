@@ -1,4 +1,8 @@
-/** What observers are told of one step of a party. The search, the simulator and the check of logs share this. */
+/**
+ * Derives the events that observers get from one step of a party: `got.TYPE`, `sent.TYPE`, `step.ROLE`, `context.ROLE`, `crash.ROLE` and
+ * `restart.ROLE`. All events of a step travel as one *bundle*, which `unbundled` takes apart. The search, the simulator and the check of logs share
+ * this file, so they agree.
+ */
 import type { Chart } from '../../../model/system/chart.ts';
 import { dataText } from '../../../model/system/data.ts';
 import { type PartyEvent, type StateView, SystemRefused } from '../../../model/system/model.ts';
@@ -6,10 +10,10 @@ import { type PartyEvent, type StateView, SystemRefused } from '../../../model/s
 export interface ObservedStep {
   readonly party: string;
   readonly role: string;
-  /** The message or event that it has acted on. */
+  /** The message or event that the party has acted on. */
   readonly event?: PartyEvent | undefined;
   readonly restarts?: boolean;
-  /** It ends with a crash, or is one. */
+  /** True if the step ends with a crash, or is one. */
   readonly crashes?: boolean;
   readonly before: Pick<StateView, 'name' | 'context'>;
   readonly after: Pick<StateView, 'name' | 'context'>;
@@ -21,7 +25,7 @@ type Batches = readonly ReadonlySet<PartyEvent>[];
 
 const roleOf = (id: string): string => id.replace(/ \d+$/, '');
 
-/** Each list has the copies that one action sends to one role. Those share their event. */
+/** Groups the sends, so that each list has the copies that one action sends to one role. Those share their event object. */
 function copiesIn(sends: Sends): readonly Sends[] {
   const lists: Sends[number][][] = [];
   for (const send of sends) {
@@ -36,8 +40,8 @@ function copiesIn(sends: Sends): readonly Sends[] {
 }
 
 /**
- * The events of a step that an observer with this chart handles, as one event, if there are any. The copies of a message to a role form
- * a Set, so that it stays the same event when symmetric parties change places. Throws `SystemRefused`.
+ * Bundles the events of a step that an observer with this chart handles, or returns undefined if there are none. The copies of a message to a role
+ * form a Set, so that the bundle stays the same when symmetric parties change places. Throws `SystemRefused`.
  */
 export function bundleOf(step: ObservedStep, observer: Chart): PartyEvent | undefined {
   const { party, role, event, before, after } = step;
@@ -62,7 +66,7 @@ export function bundleOf(step: ObservedStep, observer: Chart): PartyEvent | unde
   return shows.length === 0 ? undefined : { type: 'a step', shows };
 }
 
-/** The types of the events that the steps of a role may cause, going by the charts of all roles. Some may be wildcards. */
+/** Returns the types of the events that the steps of a role may cause, going by the charts of all roles. Some may be wildcards. */
 export function eventTypesOf(role: string, charts: ReadonlyMap<string, Chart>): readonly string[] {
   const { sends, computed, handlers } = charts.get(role) as Chart;
   const heardAnywhere = [...charts.values()].flatMap((chart) => [...chart.handlers.keys()]);

@@ -1,4 +1,8 @@
-/** Puts observers into a model. Each is one more party, which the others call at the end of a step that it has a handler for. */
+/**
+ * Adds a system's observers to its model. An observer is a machine that only watches. It becomes one more party, which the others call at the end of
+ * each step that it has a handler for. This file also refuses an observer's handler that no step can trigger. A chart's `computed` lists the source
+ * of actions whose sends are not known beforehand.
+ */
 import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { Chart, RESTART, transitionsOf } from '../../../model/system/chart.ts';
@@ -17,11 +21,11 @@ import { Observer } from './observer.ts';
 export const chartsOf = ({ roles }: SystemDefinition): ReadonlyMap<string, Chart> =>
   new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
 
-/** Throws `SystemRefused`. */
+/** Throws `SystemRefused` for a machine that is unfit to be an observer. */
 export const observersOf = ({ observers = {}, roles }: SystemDefinition, keepsOrder: boolean): readonly Observer[] =>
   Object.entries(observers).map(([name, machine]) => new Observer(name, machine, roles, keepsOrder));
 
-/** Why no step reports `got.TYPE`, although some role has a handler for it. */
+/** Returns why no step reports `got.TYPE`, although some role has a handler for it, or undefined if one may. */
 function whyNeverGot(type: string, { roles }: SystemDefinition, charts: readonly Chart[]): string | undefined {
   const transitions = charts.flatMap(({ nodes }) => nodes.flatMap(transitionsOf));
   const handling = transitions.filter(({ eventType }) => isHandledBy(eventType, type) || isHandledBy(type, eventType));
@@ -64,13 +68,14 @@ export function refuseUnknownEvents(observer: Observer, definition: SystemDefini
 
 type Occasion = Pick<ObservedStep, 'event' | 'restarts' | 'crashes'>;
 
+/** Wraps a party's behaviour, so that each reaction ends with calls to the observers. That includes the remainders (`torn`) of a step with a crash inside. */
 function observed({ id, role, behaviour }: Party, observers: readonly Observer[]): Behaviour {
   const inner = behaviour as Required<Behaviour>;
   const viewOf = (state: unknown, isDown = false): StateView => {
     const view = inner.view(state);
     return isDown ? view : (view.started?.() ?? view);
   };
-  const told = (state: unknown, reaction: Reaction<unknown>, occasion: Occasion): Reaction<unknown> => {
+  const withObserverCalls = (state: unknown, reaction: Reaction<unknown>, occasion: Occasion): Reaction<unknown> => {
     const step: ObservedStep = {
       ...occasion,
       party: id,
@@ -83,17 +88,17 @@ function observed({ id, role, behaviour }: Party, observers: readonly Observer[]
       const event = bundleOf(step, chart);
       return event === undefined ? [] : [{ type: 'send', to, event, isCall: true }];
     });
-    const torn = reaction.torn?.map((each) => told(state, each, { ...occasion, crashes: true }));
+    const torn = reaction.torn?.map((each) => withObserverCalls(state, each, { ...occasion, crashes: true }));
     return { ...reaction, outputs: [...reaction.outputs, ...calls], ...(torn && { torn }) };
   };
   return {
-    start: () => told(inner.start().state, inner.start(), {}),
+    start: () => withObserverCalls(inner.start().state, inner.start(), {}),
     react: (state, event) => {
       const reaction = inner.react(state, event);
-      return reaction && told(state, reaction, { event });
+      return reaction && withObserverCalls(state, reaction, { event });
     },
-    crash: (state) => told(state, inner.crash(state), { crashes: true }),
-    restart: (state) => told(state, inner.restart(state), { restarts: true }),
+    crash: (state) => withObserverCalls(state, inner.crash(state), { crashes: true }),
+    restart: (state) => withObserverCalls(state, inner.restart(state), { restarts: true }),
     defers: (state, event) => inner.defers(state, event),
     key: (state) => inner.key(state),
     view: (state) => inner.view(state),

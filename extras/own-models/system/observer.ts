@@ -1,4 +1,7 @@
-/** An observer: a machine that is told what the parties do, and whose tags say what must hold. */
+/**
+ * An *observer* is a user's machine that gets events about what the parties do, and whose tags state a property. It must never reach the tag
+ * `violated`, and must always leave the tag `pending`. This class checks its chart, derives those properties (`claims`), and runs it as a party.
+ */
 import type { AnyStateMachine } from 'xstate';
 import { isHandledBy } from '../../../model/machine/dead-handlers.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
@@ -26,8 +29,8 @@ const ONLY_WATCHES = 'an observer only watches, so it has no messages, timers or
 
 function defectOf(chart: Chart): string | undefined {
   const { nodes, tags, sends } = chart;
-  const stray = [...tags].find((tag) => tag !== VIOLATED && tag !== PENDING);
-  if (stray !== undefined) return `nothing reads the tag "${stray}": ${nearestText(stray, [VIOLATED, PENDING])}`;
+  const unknownTag = [...tags].find((tag) => tag !== VIOLATED && tag !== PENDING);
+  if (unknownTag !== undefined) return `nothing reads the tag "${unknownTag}": ${nearestText(unknownTag, [VIOLATED, PENDING])}`;
   if (tags.size === 0) return `it demands nothing: give a state the tag "${VIOLATED}" or "${PENDING}"`;
   if (sends.length > 0 || nodes.some(({ after, invoke }) => after.length + invoke.length > 0)) return ONLY_WATCHES;
   const left = nodes.find((node) => node.tags.includes(VIOLATED) && transitionsOf(node).some(({ target }) => target));
@@ -35,9 +38,9 @@ function defectOf(chart: Chart): string | undefined {
   return chart.defect();
 }
 
-/** As a behaviour it takes all events of a step at once, as `bundleOf` makes them. */
+/** `react` takes all events of one step at once, as `bundleOf` packs them. */
 export class Observer implements Behaviour<State> {
-  /** Also its role. No role of the author has a space in its name. */
+  /** The observer's id is also its role. No role of the author has a space in its name, so they cannot collide. */
   readonly id: string;
   readonly chart: Chart;
   readonly seen: Sightings;
@@ -47,7 +50,7 @@ export class Observer implements Behaviour<State> {
   private readonly keepsOrder: boolean;
   private readonly machine: MachineBehaviour;
 
-  /** Throws `SystemRefused`. */
+  /** Throws `SystemRefused` if the machine is unfit to be an observer. */
   constructor(name: string, machine: AnyStateMachine, roles: Observer['roles'], keepsOrder: boolean) {
     const id = `observer ${name}`;
     const chart = new Chart(machine);
@@ -72,7 +75,7 @@ export class Observer implements Behaviour<State> {
     this.start();
   }
 
-  /** One for each of its tags. */
+  /** One property for each of the two tags that the machine uses. */
   get claims(): readonly Claim[] {
     const { id, name, chart } = this;
     const { description } = chart.machine.root;
@@ -99,7 +102,7 @@ export class Observer implements Behaviour<State> {
     return [...(chart.tags.has(VIOLATED) ? [safety] : []), ...(chart.tags.has(PENDING) ? [progress] : [])];
   }
 
-  /** Such an observer sees nothing at all in a right system. */
+  /** True if every transition is an unguarded violation. Such an observer gets no event in a correct system, so it counts as exercised without one. */
   private get onlyForbidsEvents(): boolean {
     const transitions = this.chart.nodes.flatMap(transitionsOf);
     const bans = transitions.filter(
@@ -108,7 +111,7 @@ export class Observer implements Behaviour<State> {
     return bans.length > 0 && bans.length === transitions.length;
   }
 
-  /** Its handlers for events of these types. Both may be wildcards. */
+  /** Returns the observer's handlers for events of these types. Handlers and types may be wildcards. */
   handlersFor(types: readonly string[]): readonly string[] {
     return [...this.chart.handlers.keys()].filter((handler) =>
       types.some((type) => isHandledBy(handler, type) || isHandledBy(type, handler)),

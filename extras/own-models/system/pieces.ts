@@ -1,11 +1,11 @@
-/** What can be left out of a system: the pieces of its machines, a durable field, the `when` of something that happens. */
+/** Makes the mutants of a user's system for `finality mutate`. Each lacks one piece: a part of a machine, a durable field, or the `when` of an event. */
 import { omissionsOf, without } from '../../../model/machine/omissions.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../model/system/definition.ts';
 import type { Model } from '../../../model/system/model.ts';
 
 type Piece = readonly [name: string, change: () => Partial<RoleDefinition>];
 
-/** By name, such as `acceptor.ACCEPT/guard`: the definition without that piece. `model` is that of the definition. */
+/** Maps each piece's name, such as `acceptor.ACCEPT/guard`, to a function that returns the definition without it. `model` is that of the intact definition. */
 export function systemPieces(definition: SystemDefinition, model: Model): ReadonlyMap<string, () => SystemDefinition> {
   const pieces = new Map<string, () => SystemDefinition>();
   for (const [role, own] of Object.entries<RoleDefinition>(definition.roles)) {

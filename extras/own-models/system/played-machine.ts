@@ -1,9 +1,13 @@
-/** XState's own transitions without an actor: nothing is executed or invoked, and every action is written down. */
+/**
+ * Computes a machine's transitions with XState, but without an actor: no action is executed, no promise is invoked, and every action is recorded in
+ * order. It patches a private copy of the machine, and passes a fake actor scope, so it depends on XState's internals. Each `invoke` is replaced by
+ * the entry action INVOKED and the exit action ABANDONED.
+ */
 import { type AnyActorScope, type AnyMachineSnapshot, type AnyStateMachine, createActor, createMachine } from 'xstate';
 import { nodesOf, transitionsOf } from '../../../model/system/chart.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
 
-/** An action in the order of its step: one of XState's, a plain one, or one of the three below. */
+/** A recorded action: one of XState's own, a plain function of the user (`exec`), or one of the three types below. */
 export interface Played {
   readonly type: string;
   readonly params: {
@@ -38,22 +42,22 @@ type ComputedInput = (given: StepData & { readonly self: unknown }) => unknown;
 
 type Resolve = (...given: readonly unknown[]) => readonly [AnyMachineSnapshot, unknown, (readonly unknown[])?];
 
-/** Transitions without an event that follow each other; more are taken for a loop. */
+/** More transitions without an event in a row than this are taken for a loop. */
 const MAX_MICROSTEPS = 1000;
 
 export class PlayedMachine {
   readonly machine: AnyStateMachine;
-  /** Ids of states, and transitions. */
+  /** The ids of the states that were entered, and the transition objects that were taken. */
   readonly reached = new Set<unknown>();
-  /** Before any entry action. */
+  /** The context before any entry action. */
   readonly firstContext: object;
   private readonly scope: AnyActorScope;
   private readonly input: unknown;
   private actions: Played[] = [];
-  /** Where the current step has begun. */
+  /** The snapshot at which the current step has begun. */
   private before: AnyMachineSnapshot | undefined;
 
-  /** `seesAssigns`: each `assign` is written down too, with the context after it. */
+  /** With `seesAssigns`, each `assign` is recorded too, with the context after it. A crash inside a step needs that. */
   constructor({ config, implementations }: AnyStateMachine, id: string, input: unknown, seesAssigns: boolean) {
     const watched = (action: unknown): unknown => (seesAssigns ? this.watched(action) : action);
     const actions = Object.fromEntries(
@@ -106,7 +110,7 @@ export class PlayedMachine {
     ).context;
   }
 
-  /** `context`: in place of the machine's own. */
+  /** Starts the machine. `context` replaces the machine's own first context. */
   begin(context?: object): PlayedStep {
     const { machine } = this;
     const own = machine.config;
@@ -133,8 +137,8 @@ export class PlayedMachine {
   }
 
   /**
-   * The promise is never run, but an `input` that throws stops its machine. It gets plain copies, since a field that it only
-   * passes on may be absent.
+   * Computes a promise's `input`, since one that throws stops its machine. The function gets plain copies, since a field that it only passes on may
+   * be absent.
    */
   private computeInput(input: ComputedInput, { context, event }: StepData): unknown {
     try {
@@ -146,14 +150,15 @@ export class PlayedMachine {
     }
   }
 
+  /** Wraps a built-in action of XState, so that an `assign` is recorded, also inside `enqueueActions`. */
   private watched(action: unknown): unknown {
     const { resolve, type } = Object(action) as { readonly resolve?: Resolve; readonly type?: string };
     if (typeof action !== 'function' || resolve === undefined) return action;
-    const told: Resolve = (...given) => {
+    const recording: Resolve = (...given) => {
       const [snapshot, params, enqueued] = resolve(...given);
       if (type === ASSIGNED) this.actions.push({ type, params: { context: snapshot.context } });
       return [snapshot, params, (enqueued ?? []).map((each) => this.watched(each))];
     };
-    return Object.assign(() => {}, action, { resolve: told });
+    return Object.assign(() => {}, action, { resolve: recording });
   }
 }

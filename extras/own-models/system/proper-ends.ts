@@ -1,11 +1,14 @@
-/** Whether a party still waits in a state in which nothing more happens. */
+/**
+ * Classifies a party's state for the check of deadlocks: if nothing more happens, has the party `finished`, or is it `waiting`, or `idle` like a
+ * server between tasks? A role may list its proper `ends`. Without that list, `UsualEnds` decides from the chart.
+ */
 import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { nearestText } from '../../../model/nearest-name.ts';
 import { type Chart, RESTART, transitionsOf } from '../../../model/system/chart.ts';
 import type { RoleDefinition } from '../../../model/system/definition.ts';
 import { type Ends, type Rest, type StateView, SystemRefused } from '../../../model/system/model.ts';
 
-/** The active states below a node, outermost first. `value` is XState's value of that node. */
+/** Returns the active states below a node, outermost first. `value` is XState's value of that node. */
 function activeBelow(node: AnyStateNode, value: unknown): readonly AnyStateNode[] {
   const entries = typeof value === 'string' ? [[value, {}] as const] : Object.entries(value as object);
   return entries.flatMap(([key, inner]) => {
@@ -20,7 +23,7 @@ const isFinal = (node: AnyStateNode, active: readonly AnyStateNode[]): boolean =
   return children.some(({ type }) => type === 'final');
 };
 
-/** Whether a node is at one of the listed ends. Each region of a parallel state must be, unless it is final or has no states. */
+/** Says whether a node is at one of the listed ends. Each region of a parallel state must be, unless it is final or has no states. */
 function isAtEnd(node: AnyStateNode, active: readonly AnyStateNode[], ends: readonly string[]): boolean {
   if (ends.includes(node.path.join('.'))) return true;
   const children = active.filter(({ parent }) => parent === node);
@@ -39,7 +42,7 @@ function isAtEnd(node: AnyStateNode, active: readonly AnyStateNode[], ends: read
  */
 class UsualEnds {
   private readonly chart: Chart;
-  /** The events that never have to happen. */
+  /** The types of the events that never have to happen. */
   private readonly faults: readonly string[];
 
   constructor(chart: Chart, faults: readonly string[]) {
@@ -53,24 +56,24 @@ class UsualEnds {
     return this.isIdle(active) ? 'idle' : 'waiting';
   }
 
-  /** Whether any transition leads from one state to another. Otherwise all progress of the machine is in its context. */
+  /** True if any transition leads from one state to another. Otherwise all progress of the machine is in its context. */
   get hasStates(): boolean {
     const goesElsewhere = ({ source, target = [] }: AnyTransitionDefinition): boolean =>
       target.some((each) => each !== source);
     return this.chart.nodes.length > 2 && this.chart.nodes.flatMap(transitionsOf).some(goesElsewhere);
   }
 
-  private owedTransitions(node: AnyStateNode): readonly AnyTransitionDefinition[] {
+  private transitionsWithoutFaults(node: AnyStateNode): readonly AnyTransitionDefinition[] {
     const isOfFault = ({ eventType }: AnyTransitionDefinition): boolean => this.faults.includes(eventType);
     return transitionsOf(node).filter((each) => !isOfFault(each));
   }
 
   /**
-   * A parent may choose among its children, as with `on: { COMMIT: '.committed', ABORT: '.aborted' }`. A party that is in one of
-   * those does not wait for the others.
+   * Says whether a transition of this node leads to another state. A parent may choose among its children, as with `on: { COMMIT: '.committed',
+   * ABORT: '.aborted' }`. A party that is in one of those does not wait for the others.
    */
   private leadsAway(node: AnyStateNode, active: readonly AnyStateNode[]): boolean {
-    const targets = this.owedTransitions(node).flatMap(({ target = [] }) => target);
+    const targets = this.transitionsWithoutFaults(node).flatMap(({ target = [] }) => target);
     const isInside = (target: AnyStateNode): boolean => target.path.length > node.path.length && isBelow(target, node);
     const hasChosen = targets.some((target) => isInside(target) && active.includes(target));
     return targets.some((target) => !active.includes(target) && target !== node && !(hasChosen && isInside(target)));
@@ -81,7 +84,7 @@ class UsualEnds {
     const isInitial = (node: AnyStateNode): boolean =>
       node.parent?.type === 'parallel' || node.parent?.initial.target.includes(node) === true;
     const others = this.chart.nodes.filter((node) => !active.includes(node));
-    const targets = others.flatMap((node) => this.owedTransitions(node)).flatMap(({ target = [] }) => target);
+    const targets = others.flatMap((node) => this.transitionsWithoutFaults(node)).flatMap(({ target = [] }) => target);
     const isReturnedTo = targets.some((target) => active.includes(target));
     return active.every(isInitial) && isReturnedTo && !active.some((node) => this.chart.maySendOnEntry(node));
   }

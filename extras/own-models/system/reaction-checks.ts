@@ -1,4 +1,9 @@
-/** A reaction is computed once and then looked up. These checks see to it that nothing but state and event decides it. */
+/**
+ * Checks that only the state and the event decide a machine's reaction, since the engine computes each once and caches it. A sample of reactions is
+ * computed again: plainly, with other values of the clock and chance (the *ambient* sources), with Sets and keys in other orders, and with the
+ * machine's original objects. A dependence on order throws `OrderMatters`, upon which the model is rebuilt to keep orders. Any other throws
+ * `SystemRefused`.
+ */
 import { type AmbientSource, ambientProblem, watchingAmbient } from '../../../model/machine/ambient.ts';
 import { dataText, NotData } from '../../../model/system/data.ts';
 import { OrderMatters, type PartyOutput, type Reaction, SystemRefused } from '../../../model/system/model.ts';
@@ -11,20 +16,20 @@ interface Keyed {
 
 /** The ways to compute one reaction. */
 export interface Computation<State> {
-  /** For messages: `worker in idle {jobs: 0}, on JOB`. */
+  /** Describes the step for messages, as in `worker in idle {jobs: 0}, on JOB`. */
   where(): string;
   first(): Reaction<State> | undefined;
-  /** By XState alone, without any short cut. */
+  /** Computes the reaction by XState alone, without the short cut. */
   again(): Reaction<State> | undefined;
-  /** In how many other orders the Sets and keys of the context and the event are tried. It is asked after `first`. */
+  /** Returns in how many other orders the Sets and keys of the context and the event are tried. Call it after `first`. */
   orders(): number;
   /** `order` counts from 1. */
   reordered(order: number): Reaction<State> | undefined;
-  /** With the objects that the machine itself has made. Undefined if its context has none. */
+  /** Computes it with the objects that the machine itself has made, in place of copies. It is undefined if the context has no objects. */
   readonly withOriginals: (() => Reaction<State> | undefined) | undefined;
 }
 
-/** A reaction is computed again to see that it is the same: the first ones several times, and a sample of the others. */
+/** The first 100 reactions are repeated 8 times each, and after that every 64th is repeated once. */
 const REPEATS = { first: 100, times: 8, thenEvery: 64 };
 /** These reactions are computed again with the original objects. */
 const IDENTITY_TESTS = { first: 2_000, thenEvery: 16 };
@@ -44,7 +49,7 @@ export function reactionText(reaction: Reaction<Keyed> | undefined): string {
 const onlyChangesState = (reaction: Reaction<Keyed> | undefined): boolean =>
   reaction?.outputs.length === 0 && reaction.torn === undefined;
 
-/** A text is built only for reactions that have outputs. */
+/** Returns a test for equality with this reaction. It builds texts, which are slow, only for reactions that have outputs. */
 function equalTo(reaction: Reaction<Keyed> | undefined): (other: Reaction<Keyed> | undefined) => boolean {
   let text: string | undefined;
   return (other) => {
@@ -64,7 +69,7 @@ export class ReactionChecks {
     this.seen = seen;
   }
 
-  /** Throws `SystemRefused`, which names the place of whatever goes wrong. */
+  /** Returns the reaction if it passes the checks. An error names the state and the event. */
   checked<State extends Keyed>(computation: Computation<State>): Reaction<State> | undefined {
     const isEarly = ++this.computed <= REPEATS.first;
     const repeats = isEarly ? REPEATS.times : Number(this.computed % REPEATS.thenEvery === 0);
@@ -85,7 +90,7 @@ export class ReactionChecks {
         problem = 'it does something else each time: leave out chance, the clock and variables outside the context';
       if (problem === undefined && !differs(orders, computation.reordered)) {
         if (withOriginals === undefined || !differs(1, withOriginals)) return reaction;
-        /** The originals also have the order in which they were filled, so that has to be ruled out first. */
+        /** The originals also keep their insertion order, so identity is blamed only if there are no other orders. */
         if (orders === 0) problem = BY_IDENTITY;
       }
     } catch (error) {

@@ -1,4 +1,8 @@
-/** The parties of roles that are XState machines, and what happens to them by itself. Every name in them is checked. */
+/**
+ * Builds the parties of a system's roles, which are XState machines, with their internal events and faults. The result is called a *cast*. Systems,
+ * drafts with roles and the tests of a party all use `castOf`. It also refuses names that do not fit together, such as a message without a handler.
+ * Seeded runs depend on the order of the parties and events.
+ */
 
 import type { AnyStateNode } from 'xstate';
 import type { CompositeFacts, DraftRole } from '../../../model/composite/open-part.ts';
@@ -35,16 +39,16 @@ export interface Cast {
   readonly idleHandlers: () => readonly IdleHandler[];
   readonly parties: readonly Party[];
   readonly happenings: readonly Happening[];
-  /** Those of `Surroundings.faults`, then those of the roles. */
+  /** The faults that were passed in, followed by those of the roles. */
   readonly faults: readonly Fault[];
   readonly symmetric: readonly (readonly Member[])[];
 }
 
 export interface Surroundings {
   readonly crashes?: SystemDefinition['faults'];
-  /** Roles that are made elsewhere, with the ids of their parties. They may send anything. */
+  /** The roles that are built elsewhere, with the ids of their parties. They may send anything. */
   readonly others?: Readonly<Record<string, readonly string[]>>;
-  /** Faults that are numbered already. */
+  /** The faults that already have their indexes. */
   readonly faults?: readonly Fault[];
   /** A mutant lacks a piece on purpose, so its handlers and messages need not fit together. */
   readonly isMutant?: boolean;
@@ -56,7 +60,7 @@ export interface Surroundings {
 
 type Roles = Readonly<Record<string, DraftRole>>;
 
-/** Throws `SystemRefused`. */
+/** Throws `SystemRefused` for a mistake in the roles. */
 export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
   const { crashes = {}, others = {}, isMutant = false, keepsOrder = false, unreachable, composite } = surroundings;
   const charts = new Map(Object.entries(roles).map(([role, { machine }]) => [role, new Chart(machine)]));
@@ -76,17 +80,17 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
   if (mark !== undefined) throw new SystemRefused(`${mark.reason}: ${mark.remedy}`);
   for (const [role, definition] of Object.entries(roles)) {
     const chart = charts.get(role) as Chart;
-    const defect = chart.defect() ?? (isMutant ? undefined : strayName(role, definition, charts, book, unreachable));
+    const defect = chart.defect() ?? (isMutant ? undefined : mismatchedName(role, definition, charts, book, unreachable));
     if (defect !== undefined) throw new SystemRefused(`${role}: ${defect}`);
     const seen = new Sightings(role, chart.nodes, new ContextFields(role, chart, definition.optional ?? [], isMutant));
     const fault = (name: string, times = Infinity): number =>
       faults.push({ name, ...(times < Infinity && { times }) }) - 1;
     const listed = [...(definition.spontaneous ?? []), ...(definition.faults ?? [])].map(
-      (each) => happeningOf(each).name,
+      (each) => readListedEvent(each).name,
     );
     /** A name leaves out the field `from`, unless that is all that tells two events apart. */
-    const happening = (given: object): ReturnType<typeof happeningOf> => {
-      const { name, what, when } = happeningOf(given, keepsOrder);
+    const internalEvent = (given: object): ReturnType<typeof readListedEvent> => {
+      const { name, what, when } = readListedEvent(given, keepsOrder);
       const note = (other: string): void =>
         void seen.remarks.set(readsOthersText(role, what.type, other), 'reads-others');
       const condition = when && { when: 'readsOthers' in given ? when : notingReads(when, role, note) };
@@ -100,8 +104,8 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
         'values-sampled',
       );
     const own: readonly Omit<Happening, 'party'>[] = [
-      ...(definition.spontaneous ?? []).map(happening),
-      ...(definition.faults ?? []).map(happening).map((each) => ({ ...each, fault: fault(`${each.name} at ${role}`) })),
+      ...(definition.spontaneous ?? []).map(internalEvent),
+      ...(definition.faults ?? []).map(internalEvent).map((each) => ({ ...each, fault: fault(`${each.name} at ${role}`) })),
       ...(['crash', 'stop'] as const).flatMap((what) => {
         const times = crashes[what]?.[role] ?? 0;
         return times === 0 ? [] : [{ name: what, what, fault: fault(`${what} of ${role}`, times) }];
@@ -114,7 +118,7 @@ export function castOf(roles: Roles, surroundings: Surroundings = {}): Cast {
       })),
     ];
     sightings.push(seen);
-    const faultTypes = (definition.faults ?? []).map((each) => happeningOf(each).what.type);
+    const faultTypes = (definition.faults ?? []).map((each) => readListedEvent(each).what.type);
     const ends = endsOf(role, chart, definition.ends, faultTypes);
     const atomic = own.some(({ what }) => what === 'crash' || (what === 'stop' && definition.atomic === false))
       ? definition.atomic
@@ -163,7 +167,7 @@ function behaviourOf(
   const { durable = [], unhandled } = role;
   const addressees = (address: string, message: string): readonly string[] => book.addressees(address, message, id);
   const given = watchingAmbient(input);
-  /** A time in the input is a constant, which does harm only if a step compares it with the clock. */
+  /** A time in the input is a constant, which matters only if a step compares it with the clock. So only chance is refused here. */
   const chance = given.read.find((source) => source !== 'the clock');
   if (chance !== undefined)
     throw new SystemRefused(`${id}: its input depends on ${chance}: list the values as spontaneous events`);
@@ -183,7 +187,8 @@ function behaviourOf(
   );
 }
 
-function happeningOf(
+/** Reads an entry of `spontaneous` or `faults`, which is a plain event or `{ event, when }`. */
+function readListedEvent(
   given: object,
   keepsOrder = false,
 ): Pick<Happening, 'name' | 'when'> & { readonly what: PartyEvent } {
@@ -191,8 +196,9 @@ function happeningOf(
   return { name: eventText(event), what: sealed(event, keepsOrder), ...(when && { when }) };
 }
 
+/** Resolves an address, which is a role or a party's id. */
 class AddressBook {
-  readonly isOpen: boolean;
+  readonly hasUnknownSenders: boolean;
   private readonly ids: ReadonlyMap<string, readonly string[]>;
   private readonly charts: ReadonlyMap<string, Chart>;
 
@@ -200,14 +206,14 @@ class AddressBook {
     const own = Object.entries(roles).map(([role, definition]) => [role, idsOf(role, definition)] as const);
     this.ids = new Map([...Object.entries(others), ...own]);
     this.charts = charts;
-    this.isOpen = Object.keys(others).length > 0;
+    this.hasUnknownSenders = Object.keys(others).length > 0;
   }
 
   roleOf(address: string): string | undefined {
     return this.ids.has(address) ? address : [...this.ids].find(([, ids]) => ids.includes(address))?.[0];
   }
 
-  /** Why this message can never have an effect there. */
+  /** Returns why this message can never have an effect at this address, or undefined if it can. */
   misfit(address: string, message: string): string | undefined {
     const role = this.roleOf(address);
     if (role === undefined)
@@ -224,13 +230,13 @@ class AddressBook {
   }
 }
 
-/** The events that happen to a role without a message. */
+/** Returns the types of the events that happen to a role without a message. */
 const ownEventsOf = ({ spontaneous = [], faults = [] }: DraftRole, chart: Chart): readonly string[] => [
-  ...[...spontaneous, ...faults].map((each) => happeningOf(each).what.type),
+  ...[...spontaneous, ...faults].map((each) => readListedEvent(each).what.type),
   ...chart.raises,
 ];
 
-/** The events that visibly come to a role, and its handlers that none of them triggers. */
+/** Returns the events that the charts show coming to a role, and the role's handlers that none of them triggers. */
 function unsentHandlers(
   role: string,
   definition: DraftRole,
@@ -247,8 +253,8 @@ function unsentHandlers(
   return { coming, handlers: [...chart.handlers.keys()].filter((handler) => !isSent(handler)) };
 }
 
-/** A message or event that is not heard, or a handler that nothing can trigger. */
-function strayName(
+/** Describes a message or event without a handler, or a handler that nothing can trigger, if there is one. */
+function mismatchedName(
   role: string,
   definition: DraftRole,
   charts: ReadonlyMap<string, Chart>,
@@ -260,24 +266,24 @@ function strayName(
   for (const { to, message } of chart.sends) {
     const misfit = to === undefined ? undefined : book.misfit(to, message);
     if (misfit !== undefined) return misfit;
-    if (to === undefined && !book.isOpen && !all.some((each) => each.hears(message))) {
-      const heard = all.flatMap(({ handlers }) => [...handlers.keys()]);
-      return `it sends "${message}", for which no role has a handler: ${nearestText(message, heard)}`;
+    if (to === undefined && !book.hasUnknownSenders && !all.some((each) => each.hears(message))) {
+      const handled = all.flatMap(({ handlers }) => [...handlers.keys()]);
+      return `it sends "${message}", for which no role has a handler: ${nearestText(message, handled)}`;
     }
   }
   const unheard = ownEventsOf(definition, chart).find((type) => !chart.hears(type));
   if (unheard !== undefined)
     return `no state has a handler for "${unheard}": ${nearestText(unheard, chart.handlers.keys())}`;
   const { coming, handlers } = unsentHandlers(role, definition, charts, book);
-  /** What is sent from elsewhere, or by computed actions, is not known here; a slip of the pen shows all the same. */
-  const isOpen = book.isOpen || all.some(({ computed }) => computed.length > 0);
-  const isSlip = (handler: string): boolean => {
+  /** What other roles or computed actions send is not known here. In that case only a likely misspelling is refused. */
+  const hasUnknownSenders = book.hasUnknownSenders || all.some(({ computed }) => computed.length > 0);
+  const isMisspelt = (handler: string): boolean => {
     const others = [...coming, ...chart.handlers.keys()].filter((each) => each !== handler);
     return misspeltName(handler, others) !== undefined;
   };
-  const stray = handlers.find((handler) => !isMarked(unreachable, role, handler) && (!isOpen || isSlip(handler)));
-  if (stray === undefined) return undefined;
-  const place = pathOf(chart.handlers.get(stray) as AnyStateNode);
-  const mark = book.isOpen ? '' : `; ${orMark(role, stray)}`;
-  return `nothing sends "${stray}", for which ${place} has a handler, and it is not in spontaneous or faults: ${nearestText(stray, coming)}${mark}`;
+  const deadHandler = handlers.find((handler) => !isMarked(unreachable, role, handler) && (!hasUnknownSenders || isMisspelt(handler)));
+  if (deadHandler === undefined) return undefined;
+  const place = pathOf(chart.handlers.get(deadHandler) as AnyStateNode);
+  const mark = book.hasUnknownSenders ? '' : `; ${orMark(role, deadHandler)}`;
+  return `nothing sends "${deadHandler}", for which ${place} has a handler, and it is not in spontaneous or faults: ${nearestText(deadHandler, coming)}${mark}`;
 }

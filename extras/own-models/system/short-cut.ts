@@ -1,14 +1,15 @@
 /**
- * Most steps of a machine that is rich in data only test guards and assign. This does those without XState's macrostep, which
- * takes several times as long. Whatever else a step might do is left to XState, and so is a sample of these, which must agree.
+ * A fast path for steps that only test guards and assign, as most steps of a machine with much data do. It evaluates them directly, without XState's
+ * macrostep, which takes several times as long. Any other step is left to XState. The result must equal XState's, and `reaction-checks.ts` compares a
+ * sample.
  */
 import type { AnyMachineSnapshot, AnyStateNode, AnyTransitionDefinition } from 'xstate';
 import { actionOf } from '../../../model/system/chart.ts';
 import type { PartyEvent } from '../../../model/system/model.ts';
 import { countAsRead } from './strict-data.ts';
 
-/** What a guard or an assignment gets. XState gives an assignment three more members, and only XState can. */
-class Given {
+/** The argument of a guard or an assignment. XState also passes `spawn`, `self` and `system`. Reading one of those sets `isLacking`, and XState takes over. */
+class StepArguments {
   readonly context: object;
   readonly event: PartyEvent;
   isLacking = false;
@@ -20,8 +21,8 @@ class Given {
 
   static {
     for (const member of ['spawn', 'self', 'system'])
-      Object.defineProperty(Given.prototype, member, {
-        get(this: Given): void {
+      Object.defineProperty(StepArguments.prototype, member, {
+        get(this: StepArguments): void {
           this.isLacking = true;
         },
       });
@@ -30,19 +31,19 @@ class Given {
 
 interface Branch {
   readonly transition: unknown;
-  readonly guard: ((given: Given) => unknown) | undefined;
-  /** Undefined if it does anything else. */
-  readonly assignment: ((given: Given) => object) | undefined;
+  readonly guard: ((given: StepArguments) => unknown) | undefined;
+  /** It is undefined if the branch does anything but one assignment. */
+  readonly assignment: ((given: StepArguments) => object) | undefined;
 }
 
 interface Choices {
-  /** In the order in which XState tries them. */
+  /** The branches for the event, in the order in which XState tries them. */
   readonly branches: readonly Branch[];
   /** The transitions without an event, which XState tries after every step. */
   readonly eventless: readonly Branch[];
 }
 
-/** By innermost state and type of event. Null if only XState can choose. */
+/** Caches the branches by innermost state and type of event. Null means that only XState can choose. */
 const known = new WeakMap<AnyStateNode, Map<string, Choices | null>>();
 
 /** XState's own guards, such as `and()`, have a member `check`. */
@@ -85,7 +86,7 @@ function choicesOf({ machine, _nodes: nodes }: AnyMachineSnapshot, type: string)
   return hasPlainGuards ? { branches, eventless } : null;
 }
 
-const chosen = (branches: readonly Branch[], given: Given): Branch | undefined =>
+const chosen = (branches: readonly Branch[], given: StepArguments): Branch | undefined =>
   branches.find(({ guard }) => guard === undefined || guard(given));
 
 function choicesIn(snapshot: AnyMachineSnapshot, type: string): Choices | null {
@@ -97,8 +98,8 @@ function choicesIn(snapshot: AnyMachineSnapshot, type: string): Choices | null {
 }
 
 /**
- * The fields that the step assigns; null if the event is ignored; undefined if XState has to tell. Adds the transition to `taken`.
- * `context` is used in place of the snapshot's. `fields` is the same without a guard against unknown fields, which is slow to copy.
+ * Returns the fields that the step assigns, null if the event is ignored, or undefined if XState has to compute the step. It adds the transition to
+ * `taken`. `context` replaces the snapshot's. `fields` is the same without the proxy that refuses unknown fields, which is slow to copy.
  */
 export function assignedBy(
   snapshot: AnyMachineSnapshot,
@@ -112,7 +113,7 @@ export function assignedBy(
   const choices = choicesIn(snapshot, event.type);
   if (choices === null) return undefined;
   const { branches, eventless } = choices;
-  const given = new Given(context, event);
+  const given = new StepArguments(context, event);
   try {
     const branch = chosen(branches, given);
     if (branch === undefined) return chosen(eventless, given) === undefined ? null : undefined;
@@ -122,10 +123,10 @@ export function assignedBy(
     if (given.isLacking || assigned === undefined) return undefined;
     if (eventless.length === 0) return assigned;
     countAsRead(fields);
-    const goesOn = chosen(eventless, new Given({ ...fields, ...assigned }, event)) !== undefined;
+    const goesOn = chosen(eventless, new StepArguments({ ...fields, ...assigned }, event)) !== undefined;
     return goesOn ? undefined : assigned;
   } catch {
-    /** XState throws it again, unless it came of a member that is lacking here. */
+    /** XState will throw the error again, unless it was caused by a field that `StepArguments` lacks. */
     return undefined;
   }
 }

@@ -1,4 +1,8 @@
-/** What the parties of one role have come upon so far, and a verdict does not cover. */
+/**
+ * Collects what the parties of one role have met during a search or a run, and what a verdict therefore does not cover, such as actions that were not
+ * run. The machines write into a `Sightings` as they step. At the end it gives warnings, and *blind spots*, which are reasons to refuse a pass: a
+ * condition reads something that it can never see.
+ */
 
 import type { AnyStateNode } from 'xstate';
 import type { AmbientSource } from '../../../model/machine/ambient.ts';
@@ -10,6 +14,7 @@ import { type CrashingRole, crashWarnings } from './crash-warnings.ts';
 const ONLY_THE_NEWEST =
   'on a FIFO link, `repeats` duplicates only the newest message: say `redelivers: true` to let older ones arrive again too';
 
+/** Returns the functions by which a model reports the warnings and the first blind spot of all its roles. */
 export function caveatsOf(
   all: readonly Sightings[],
   properties: object,
@@ -29,11 +34,11 @@ export function caveatsOf(
 export class Sightings {
   readonly fields: ContextFields;
   readonly plainActions = new Set<string>();
-  /** The remarks that are complete sentences already, each with its name. */
+  /** The warnings that are complete sentences already, each with its name. */
   readonly remarks = new Map<string, ModelRemarkName>();
-  /** Undefined if its parties neither crash nor stop. */
+  /** It is undefined if the role's parties neither crash nor stop. */
   crashing: CrashingRole | undefined;
-  /** What steps have read without any sign that their results depend on it. */
+  /** The clock or the sources of chance that steps have read, without any sign that their results depend on them. */
   readonly ambientSources = new Set<AmbientSource>();
   /** The first step that has both written something durable and sent. */
   writesAndSends: string | undefined;
@@ -42,7 +47,7 @@ export class Sightings {
   /** The ids of the states that each party has entered, and of those in which a step has ended. */
   readonly reached: ReadonlySet<unknown>[] = [];
   readonly rested = new Set<string>();
-  /** `the state a.b` and `the tag c`, if a condition has asked for them. */
+  /** The states and tags that a condition has asked for, as `the state a.b` and `the tag c`. */
   readonly asked = new Set<string>();
   private readonly role: string;
   private readonly nodes: readonly AnyStateNode[];
@@ -53,7 +58,7 @@ export class Sightings {
     this.nodes = nodes;
   }
 
-  /** `source`: the code of the properties. */
+  /** `source` is the code of the properties. */
   warnings(source: string): readonly ModelRemark[] {
     const { role, plainActions, writesAndSends, widestSend } = this;
     const skipped = `${role} has plain actions, which were not run: ${[...plainActions].sort().join(', ')}`;
@@ -77,7 +82,10 @@ export class Sightings {
     ];
   }
 
-  /** What conditions ask for, although steps have only passed through it. `source`: their code, for what they compare `value` with. */
+  /**
+   * Describes the states and tags that conditions ask for, although steps only pass through them. `source` is searched for states that `value` is
+   * compared with.
+   */
   blindSpots(source: string, isPartial: boolean): readonly string[] {
     /** If only some schedules were seen, a step may yet end in any state that can be stayed in. */
     const rests = ({ id, always = [] }: AnyStateNode): boolean =>

@@ -1,4 +1,7 @@
-/** What a user's code sees of a machine. A name that it does not have is an error. */
+/**
+ * Builds the view of a machine that a user's conditions get, with `matches`, `hasTag` and `context`. Asking for a state or tag that the machine lacks
+ * is an error, since it would make a condition constant.
+ */
 
 import type { AnyMachineSnapshot } from 'xstate';
 import { placeOfKey } from '../../../model/machine/statechart.ts';
@@ -8,7 +11,7 @@ import { nearestText } from '../../../model/nearest-name.ts';
 import type { StateView } from '../../../model/system/model.ts';
 import type { MachineParty } from './action-outputs.ts';
 
-/** XState would drop all arguments but the first. */
+/** Lets a test take several arguments, meaning "any of these", and warns of that. XState would silently drop all but the first. */
 export function anyOf<Asked>(
   name: string,
   holds: (asked: Asked) => boolean,
@@ -29,7 +32,7 @@ export function anyOf<Asked>(
 
 export const stateNameOf = (value: unknown): string => placeOfKey(JSON.stringify([value])) || 'running';
 
-/** A tag or state that the machine lacks would make a condition false or true for ever, so it is refused. */
+/** Also notes in `seen.asked` what was asked for, so that a state which steps only pass through can be reported. */
 export function viewOf(snapshot: AnyMachineSnapshot, { chart, seen, id }: MachineParty): StateView {
   const refuse = (what: string, name: string, known: Iterable<string>): never => {
     throw new TypeError(`${id} has no ${what} "${name}": ${nearestText(name, known)}`);

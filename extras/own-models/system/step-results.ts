@@ -1,24 +1,24 @@
 /**
- * What a machine has done at an event, before the engine makes a reaction of it. The checks of a reaction compute it many times, and
- * comparing these results costs far less than building a state and its key from each.
+ * Compares the raw results of a machine's step, before a reaction is built from them. The checks of a reaction compute it many times, and comparing
+ * raw results costs far less than building a state and its key from each. *Sealed* data is deeply copied and frozen.
  */
 import { dataText, isSameData, sealed } from '../../../model/system/data.ts';
 import type { Played, PlayedStep } from './played-machine.ts';
 
-/** The step has only assigned these fields, and the short cut has computed it. */
+/** The result of the short cut: the step has only assigned these fields. */
 export interface Assignment {
   readonly assigned: object;
 }
 
-/** Undefined if the event is ignored. */
+/** It is undefined if the event is ignored. */
 export type StepResult = Assignment | PlayedStep | undefined;
 
-/** True only if the result leads to the same reaction, unless the order of Sets and keys counts. False says nothing. */
+/** True means that the result leads to the same reaction, apart from the order of Sets and keys. False proves nothing. */
 export type ResultTest = (other: StepResult) => boolean;
 
 /**
- * Call it before the step is computed again, which may change the objects that the user's code has returned. So the test keeps only
- * sealed data. `context`: the sealed one of the state that the result has led to.
+ * Returns a test for equality with `result`. Call it before the step is computed again, which may change the objects that the user's code has
+ * returned. `context` is the sealed context of the state that the result has led to.
  */
 export function sameAs(result: StepResult, context: object): ResultTest {
   if (result === undefined) return (other) => other === undefined;
@@ -39,7 +39,7 @@ export function sameAs(result: StepResult, context: object): ResultTest {
     actions.every((action, index) => isSameAction(action, other.actions[index] as Played));
 }
 
-/** Undefined if one has parameters that are no data, as a plain action may. */
+/** Returns undefined if an action has parameters that are no data, as a plain action may. */
 function sealedActions(actions: readonly Played[]): readonly Played[] | undefined {
   try {
     dataText(actions.map(({ params }) => params));
@@ -49,7 +49,7 @@ function sealedActions(actions: readonly Played[]): readonly Played[] | undefine
   return actions.map(({ type, exec, params }) => ({ type, exec, params: sealed(params) }));
 }
 
-/** XState binds the code of its own actions anew each time. */
+/** XState binds the code of its own actions anew each time, so their code is not compared. */
 function isSameAction({ type, params, exec }: Played, other: Played): boolean {
   const hasSameCode = exec === other.exec || type.startsWith('xstate.');
   return type === other.type && hasSameCode && isSameData(params, other.params);

@@ -1,4 +1,4 @@
-/** A few of a party's steps, which are repeated at the end of a search to find state outside the context. */
+/** Keeps a few of a party's steps, which are repeated at the end of a search. Another result then shows that the machine keeps state outside its context. */
 import type { PartyEvent, Reaction } from '../../../model/system/model.ts';
 import type { State } from './machine-state.ts';
 
@@ -8,7 +8,7 @@ interface Sample {
   readonly reaction: Reaction<State> | undefined;
 }
 
-/** By state without its context, and then by the type of the event. */
+/** The samples by state value, without the context, and then by the type of the event. */
 type Samples = Map<string, Map<string, Sample>>;
 
 export class StepSamples {

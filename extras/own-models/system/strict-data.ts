@@ -1,6 +1,6 @@
 /**
- * The data that a user's guards, actions and properties get, such as a context or an event. Reading a field that the data lacks
- * throws. Reads of objects are counted, so that a caller can tell whether the code may have compared two of them by identity.
+ * Wraps the data that a user's guards, actions and properties get, such as a context or an event, so that reading a field which it lacks throws.
+ * Reads of objects are counted, so that a caller can tell whether the code may have depended on the order inside one.
  */
 import { nearestText } from '../../../model/nearest-name.ts';
 import type { ContextFields } from './context-fields.ts';
@@ -11,12 +11,12 @@ let objectReads = 0;
 /** How often an array, object, Set or Map has been read from strict data. Code that leaves this unchanged has seen none of them. */
 export const countOfObjectReads = (): number => objectReads;
 
-/** For fields that code gets without their guard, so that its reads of them cannot be counted. */
+/** Counts one read for fields that code gets without the proxy, whose real reads cannot be counted. */
 export function countAsRead(fields: object): void {
   if (hasObjects(fields)) objectReads++;
 }
 
-/** A field that is misspelt would be undefined, and make a guard or a property false or true for ever. */
+/** A misspelt field would be undefined, and make a guard or a property constant. `fields` knows which fields of a context are optional. */
 export const strict = <Data extends object>(data: Data, name: string, fields?: ContextFields): Data =>
   new Proxy(data, {
     get(target, field): unknown {

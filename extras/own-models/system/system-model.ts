@@ -1,4 +1,8 @@
-/** Reads what `defineSystem` returns, and makes the model of it. */
+/**
+ * Validates what `defineSystem` returns, and builds the `Model` that the generic engine runs: parties, observers, network and properties (`claims`).
+ * The model can also rebuild itself in variants: `remade` with the order of Sets and keys, and `withEventsOf` and `withFurtherFaults` to examine
+ * handlers that never ran.
+ */
 
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { refusedWith } from '../../../model/json/schema-problems.ts';
@@ -32,7 +36,7 @@ export function readSystem(value: unknown): Parsed<SystemDefinition> {
     : parsed(value as SystemDefinition);
 }
 
-/** `name`: used if the definition has none. */
+/** `name` is used if the definition has none. A mutant lacks a piece on purpose, so its names need not fit together. */
 export function systemModel(definition: SystemDefinition, name: string, isMutant = false): Parsed<Model> {
   const { roles, network = {}, faults = {}, time, ordered, within, unreachable, properties } = definition;
   const { order = 'none', loses = false, timely = false } = network;
@@ -95,7 +99,7 @@ export function systemModel(definition: SystemDefinition, name: string, isMutant
   }
 }
 
-/** A text that stands only in a property may be misspelt, so those give just their numbers. */
+/** Returns the literals from which made-up states are drawn. A string that stands only in a property may be misspelt, so properties give just their numbers. */
 function literalsOf({ roles, properties }: SystemDefinition): readonly unknown[] {
   const ofProperties = literalsIn(Object.values(properties).map((each) => Object(each).conditions));
   return [...literalsIn(roles), ...ofProperties.filter((each) => typeof each === 'number')];

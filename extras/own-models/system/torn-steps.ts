@@ -1,4 +1,8 @@
-/** How far a step has got if its party crashes inside it. */
+/**
+ * Lists how far a step may have got if its party crashes inside it, for roles with `atomic: false`. After `assign` and a send to two parties, for
+ * example, the crash may leave nothing, the assignment alone, or that with either or both messages. Saved schedules name a crash by its index, so
+ * keep the order.
+ */
 
 import type { PartyOutput } from '../../../model/system/model.ts';
 import { AFTER, type MachineParty, outputsOf } from './action-outputs.ts';
@@ -8,13 +12,13 @@ export interface Prefix {
   readonly context: object;
   /** The messages that have gone out. */
   readonly outputs: readonly PartyOutput[];
-  /** An action of the machine's author has run, so the event that began the step is used up. */
+  /** True once an action of the machine's author has run, so that the event which began the step is used up. */
   readonly hasActed: boolean;
 }
 
-/** With more receivers of one action, a crash leaves the first ones, one alone, or all but one. */
+/** With more receivers of one action, not every subset is tried: a crash leaves the first ones, one alone, or all but one. */
 const MAX_FOR_ANY_RECEIVERS = 10;
-/** A stored schedule names a crash by its place. With more receivers, release 0.4.0 knew only the first ones, so the rest stand last. */
+/** With more receivers than this, release 0.4.0 knew only the first ones. The other subsets stand last, so that its saved schedules keep their meaning. */
 const MAX_IN_STORED_SCHEDULES = 6;
 
 /** XState starts and stops the timers of `after` and the invoked promises by actions of its own. */
@@ -28,14 +32,14 @@ const beginningsOf = (sends: Sends): readonly Sends[] => sends.map((_, index) =>
 const subsetsOf = (sends: Sends): readonly Sends[] =>
   Array.from({ length: 2 ** sends.length - 1 }, (_, set) => sends.filter((_send, bit) => ((set + 1) >> bit) & 1));
 
-/** The messages of one action that may have gone out. */
+/** Returns the subsets of one action's messages that may have gone out. */
 function partsOf(sends: Sends, { seen }: MachineParty): readonly Sends[] {
   if (sends.length <= MAX_FOR_ANY_RECEIVERS) return subsetsOf(sends);
   seen.widestSend = Math.max(seen.widestSend, sends.length);
   return [...sends.map((only) => [only]), ...sends.map((_, missing) => sends.toSpliced(missing, 1))];
 }
 
-/** What has been done if a step ends after some of its actions. One that sends to several may have reached any of them. */
+/** Returns what has been done if a step ends after some of its actions. `first` is the context before the step. */
 export function prefixesOf(first: object, actions: readonly Played[], party: MachineParty): readonly Prefix[] {
   let last: Prefix = { context: first, outputs: [], hasActed: false };
   const [all, behind]: [Prefix[], Prefix[]] = [[last], []];

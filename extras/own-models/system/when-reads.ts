@@ -1,7 +1,10 @@
-/** A `when` that reads another party knows what no message has told it. That suits a failure detector, and is a mistake elsewhere. */
+/**
+ * Detects a `when` that reads the state of another party, which no message has told it. That suits a failure detector, and is a mistake elsewhere, so
+ * it gets a warning.
+ */
 import type { PartyCondition, PartyView, Self, World } from '../../../model/system/model.ts';
 
-/** The same condition, which calls `note` with the role of each other party that it reads. `role` is that of its own party. */
+/** Returns the same condition, which also calls `note` with the role of each other party that it reads. `role` is that of its own party. */
 export function notingReads(when: PartyCondition, role: string, note: (other: string) => void): PartyCondition {
   const peers = (parties: readonly PartyView[], ownIndex: number | undefined): readonly PartyView[] =>
     new Proxy(parties, {
@@ -20,7 +23,7 @@ export function notingReads(when: PartyCondition, role: string, note: (other: st
         return parties;
       },
     });
-  /** The engine tells a condition its party only if it has a parameter for that. */
+  /** The engine passes `self` only to a condition with two parameters, so the wrapper must keep the number of parameters. */
   if (when.length === 1) return (world: World, ...rest: [Self]) => when(watched(world), ...rest);
   return (world, self) => when(watched(world, self.index), self);
 }

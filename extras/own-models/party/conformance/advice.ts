@@ -1,4 +1,7 @@
-/** What a failed step means: the harm in a line, a likely cause, and a fix. None of it changes a verdict. */
+/**
+ * Words the advice for a failed test of a party: the violation in one line (`harm`), a likely cause, and a fix. It goes by the rule that the last
+ * step has broken, and by whether a crash or an inconsistent result is involved. None of it changes a verdict.
+ */
 import type { ComparedStep } from '../comparison.ts';
 import type { PartyRule } from '../difference.ts';
 
@@ -50,7 +53,10 @@ const UNANSWERED: Advice = {
   fix: 'respond to every event, also to one that the machine ignores, and flush the output',
 };
 
-/** The harness cannot tell a rule of the protocol from a bound that only keeps the model finite, so the advice covers both. */
+/**
+ * Advises on an event that the model has disabled. The harness cannot tell a rule of the protocol from a bound that keeps the model finite, so the
+ * advice covers both.
+ */
 function ofDisabled({ kind, disabled }: ComparedStep): Advice | undefined {
   const isOwnEvent = kind === 'event';
   if (disabled === undefined || (disabled === 'in this state' && !isOwnEvent)) return undefined;
@@ -64,8 +70,9 @@ function ofDisabled({ kind, disabled }: ComparedStep): Advice | undefined {
 }
 
 interface Circumstances {
-  /** The steps are the shortest that fail, so a restart among them is part of the cause. */
+  /** True if the failing steps need a restart, so that the crash is part of the cause. */
   readonly needsCrash: boolean;
+  /** True if the program has passed the same steps in another test. */
   readonly isInconsistent: boolean;
 }
 

@@ -1,4 +1,8 @@
-/** The bounds of a model that end its paths where a real program could go on. Full coverage says nothing about what lies beyond them. */
+/**
+ * Lists the bounds of a model that end its paths where a real program could go on, such as "at most one crash". Full coverage says nothing about what
+ * lies beyond them, so the report prints each bound's `unseen` text as not covered. The bounds come from `within`, the network's capacity, guards
+ * and `when` conditions, the number of events, the budgets of faults, and the number of parties.
+ */
 
 import type { RoleDefinition } from '../../../../model/system/definition.ts';
 import type { PartyBound } from '../../../../properties/results/conformance-result.ts';
@@ -33,6 +37,7 @@ function ofHeldEvent({ by, role, type, example }: HeldEvent): PartyBound {
   };
 }
 
+/** Only a complete graph shows that an event never comes more often. */
 function ofEventLimits({ searched, definition, name }: TestedRole): readonly PartyBound[] {
   if (!searched.isExhaustive) return [];
   const hasHandler = (value: unknown, type: string): boolean => handlingOf(definition.machine, value, type) !== 'none';
@@ -51,7 +56,7 @@ function ofFaults({ system: { faults = {}, roles, network, time } }: TestedRole)
     unseen: `more than ${times} ${times === 1 ? one : many}${ofRole && ` of ${ofRole}`} in one run (faults.${field})`,
   });
   const { partition = 0 } = faults;
-  /** Otherwise any message may be delayed for as long as a partition would hold it. */
+  /** Without `time` or `timely`, any message may already be delayed for as long as a partition would hold it. */
   const partitionsMatter = partition > 0 && (time !== undefined || network?.timely === true);
   return [
     ...budgetsOf('crash').map(([role, times]) => budget(`crash.${role}`, times, ['crash', 'crashes'], role)),

@@ -1,4 +1,4 @@
-/** The contract of a party: the greeting that all roles share, and one method for each kind of event. */
+/** The JSON-RPC contract of a party: `initialize`, which all roles have, and one method for each kind of event. It is also published as a JSON Schema. */
 import * as z from 'zod';
 import { type Contract, VERSION_OFFER } from '../../../../conformance/kit/contract/contract.ts';
 import { code } from '../../../../conformance/kit/contract/names.ts';

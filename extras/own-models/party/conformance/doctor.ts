@@ -1,4 +1,7 @@
-/** `finality doctor party`: the greeting, the start, and each kind of event once. It checks the form of responses, and not what they say. */
+/**
+ * Implements `finality doctor party`: it initializes the program, and takes it through one short test with as many kinds of event as possible. It
+ * checks the form of the responses, and only mentions whether they match the model.
+ */
 
 import { type NoteStep, noteIntroduction } from '../../../../conformance/harness/runner/doctor.ts';
 import { CouldNotRun } from '../../../../conformance/io/could-not-run.ts';
@@ -7,7 +10,7 @@ import type { TestedRole } from '../tested-role.ts';
 import { unknownFieldNotes, verdictOnFields } from './fields.ts';
 import type { PartyTrial } from './trial.ts';
 
-/** The shortest test of the party that has the most kinds of event. */
+/** Returns the shortest of the party's tests that have the most kinds of event, among the 500 shortest tests of the role. */
 function sampleOf(tested: TestedRole, party: string): readonly Stimulus[] {
   const kindsIn = (stimuli: readonly Stimulus[]): number => new Set(stimuli.map(({ kind }) => kind)).size;
   const tests = tested.suite
@@ -23,7 +26,7 @@ export async function checkUp(tested: TestedRole, trial: PartyTrial, note: NoteS
   note('initialize', true, `${party.name} ${party.version}`);
   noteIntroduction(note, trial.incarnations, ['callTimeoutMs']);
   for (const stimulus of sampleOf(tested, trial.party)) {
-    /** The program has not started this timer or promise, so the model's way ends here. */
+    /** The program has not started this timer or promise, so the test cannot go on. */
     if (trial.comparison.requestFor(stimulus) === undefined) break;
     await trial.take(stimulus);
     const unanswered = trial.failures.find(({ clause }) => clause === 'CONTRACT-ANSWERS');

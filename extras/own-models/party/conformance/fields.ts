@@ -1,11 +1,11 @@
-/** What it means for a verdict that a program does not report some fields. */
+/** Decides what follows if a program does not report some fields of its state. A missing field that a property reads prevents a pass. Any other gets a note. */
 import { type Remark, remark } from '../../../../properties/results/remarks/index.ts';
 import type { CheckVerdict } from '../../../../properties/results/verdict.ts';
 import { STATE } from '../state.ts';
 
 const placeOf = (field: string): string => (field === STATE ? 'state.value' : `state.context.${field}`);
 
-/** `read`: by field, a property that reads it. */
+/** `hidden` has the fields that were not reported. `read` maps each field that a property reads to that property. */
 export function verdictOnFields(hidden: ReadonlySet<string>, read: ReadonlyMap<string, string>): CheckVerdict {
   const needed = [...read].filter(([field]) => hidden.has(field));
   if (needed.length === 0) return { verdict: 'passed' };

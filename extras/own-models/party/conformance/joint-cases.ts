@@ -1,4 +1,8 @@
-/** The verdicts on the logs of several parties, as the cases and notes of a result. */
+/**
+ * Turns the verdicts on the logs of several parties (`../joint/`) into the cases and notes of a result, for `finality check`. There is one case for
+ * the rule that each received message was sent, and one for each property. A violation with a `doubt` only warns, and a check that these logs cannot
+ * decide may become a note.
+ */
 
 import { scheduleId } from '../../../../conformance/harness/search/saved.ts';
 import { excerpt } from '../../../../model/excerpt.ts';
@@ -14,12 +18,12 @@ import type { JointVerdicts, Outcome } from '../joint/verdicts.ts';
 import { messagesText } from '../messages.ts';
 import type { Advice } from './advice.ts';
 
-interface Subject extends Advice {
-  /** Of its case. */
+interface JointCheck extends Advice {
+  /** The id of the check's case. */
   readonly id: string;
   readonly name: string;
   readonly rule: string;
-  /** The check is inconclusive if it is not judged. */
+  /** If true, a check that cannot be decided makes the run inconclusive. Otherwise it only gets a note. */
   readonly isRequired: boolean;
   readonly outcome: Outcome;
 }
@@ -34,6 +38,7 @@ const OF_MESSAGES = {
 const FIX_OF_PROPERTIES =
   'each party has followed its machine, so compare the inputs, parties and faults of this run with those under which the model was verified';
 
+/** Describes what sets a step off. */
 function leadOf({ kind, event }: Entry): string {
   if (event === undefined) return kind === 'crash' ? 'CRASHES' : `${kind}s`;
   if (kind === 'message') return `receives ${eventText(event)} from ${event.from}`;
@@ -64,7 +69,7 @@ function timelineOf(steps: readonly ShownStep[]): Timeline {
   return { clock: 'steps', parties, properties: [], events, omitted: 0, witnesses: [events.length - 1], charts: [] };
 }
 
-function casesOf({ id, name, rule, harm, cause, fix, isRequired, outcome }: Subject): readonly CaseResult[] {
+function casesOf({ id, name, rule, harm, cause, fix, isRequired, outcome }: JointCheck): readonly CaseResult[] {
   const verdict = { verdict: 'passed' } as const;
   const passed: CaseResult = { id, title: rule, verdict, failed: [], kept: [], violated: [], schedule: [], hint: '' };
   if (outcome.verdict === 'held') return [passed];
@@ -103,17 +108,17 @@ function casesOf({ id, name, rule, harm, cause, fix, isRequired, outcome }: Subj
   ];
 }
 
-/** One note for each reason. */
-function unjudgedNotes(subjects: readonly Subject[]): readonly string[] {
+/** Returns one note for each reason why checks were not decided. */
+function unjudgedNotes(checks: readonly JointCheck[]): readonly string[] {
   const names = new Map<string, readonly string[]>();
-  for (const { name, outcome } of subjects)
+  for (const { name, outcome } of checks)
     if ('why' in outcome) names.set(outcome.why, [...(names.get(outcome.why) ?? []), name]);
   return [...names].map(([why, all]) => `${all.join(', ')}: not judged, since ${why}`);
 }
 
 /**
- * A party's log may be checked by itself, and then says nothing about properties. So those must be judged only if the logs are said
- * to be complete. An observer must be in any case.
+ * `isComplete` is the user's statement that the logs are complete. Without it, a log may be that of one party, which says nothing about properties,
+ * so they need not be decided. An observer must be decided in any case.
  */
 export function jointCases(
   { messages, claims, warnings, orders }: JointVerdicts,
@@ -122,7 +127,7 @@ export function jointCases(
   const causeIn = (outcome: Outcome): string => ('saw' in outcome ? outcome.saw : '');
   const ofMessages = { ...OF_MESSAGES, cause: causeIn(messages), isRequired: isComplete, outcome: messages };
   const ofClaims = [...claims].map(
-    ([{ id, rule, observer }, outcome]): Subject => ({
+    ([{ id, rule, observer }, outcome]): JointCheck => ({
       id: `property-${id}`,
       name: id,
       rule,
@@ -134,12 +139,12 @@ export function jointCases(
       outcome,
     }),
   );
-  const subjects = messages.verdict === 'left out' ? ofClaims : [ofMessages, ...ofClaims];
+  const checks = messages.verdict === 'left out' ? ofClaims : [ofMessages, ...ofClaims];
   const isSample = orders > 1 && ofClaims.some(({ outcome }) => outcome.verdict === 'held');
   const ofOrders = isSample ? [`other orders of the steps than the ${orders} that were judged`] : [];
   return {
-    cases: subjects.flatMap(casesOf),
-    unseen: [...unjudgedNotes(subjects), ...ofOrders],
+    cases: checks.flatMap(casesOf),
+    unseen: [...unjudgedNotes(checks), ...ofOrders],
     remarks: warnings.map((text) => remark('misdelivered', text)),
   };
 }

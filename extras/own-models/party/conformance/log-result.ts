@@ -1,4 +1,8 @@
-/** The result of `finality check LOG --system FILE`. */
+/**
+ * Builds the result of `finality check LOG --system FILE` from a `LogCheck` that has read all lines. The case `log` says whether each line matches
+ * the machine, and `state-reported` whether the log has the fields that properties read. The cases of `joint-cases.ts` follow. A `gap` is the reason
+ * why some lines were not checked.
+ */
 
 import { scheduleId } from '../../../../conformance/harness/search/saved.ts';
 import type { CaseResult, ConformanceResult } from '../../../../properties/results/result.ts';
@@ -13,11 +17,11 @@ import { differenceText } from './trial.ts';
 
 export interface CheckedLog {
   readonly name: string;
-  /** The name of each, if there are several. */
+  /** The name of each log, if there are several. */
   readonly logs?: readonly string[] | undefined;
   readonly isComplete: boolean;
   readonly system: string;
-  /** By field of a role: a property that reads it. */
+  /** Maps each field of a role that a property reads to that property. */
   readFields(role: string): ReadonlyMap<string, string>;
 }
 
@@ -47,7 +51,7 @@ export function resultOfLog(
 }
 
 function jointOf({ system, histories, failure, gap }: LogCheck, isComplete: boolean): ReturnType<typeof jointCases> {
-  /** A line that cannot be read may be the last one of any party. */
+  /** A line that cannot be read may be the last one of any party, so logs with a gap do not count as complete. */
   if (failure === undefined)
     return jointCases(jointVerdicts(system, histories, isComplete && gap === undefined), isComplete);
   const names = Object.keys({ ...system.properties, ...system.observers }).join(', ');

@@ -1,4 +1,7 @@
-/** A party as an object in this process. Its data has real Sets, Maps and bigints, which are put into their JSON form here. */
+/**
+ * Lets a test use a party that is an object in this process, in place of a program that speaks JSON-RPC. `adaptedParty` turns each request into a
+ * call of the method of that name. The object uses real Sets, Maps and bigints, which are converted from and to their JSON form here.
+ */
 
 import {
   type CreateTarget,
@@ -50,7 +53,7 @@ export type CreateParty = (host: TargetHost) => PartyObject | Promise<PartyObjec
 
 const INTRODUCTION = { protocolVersion: '0.1', party: { name: 'object', version: '0' }, capabilities: {} };
 
-/** An object with `handle` speaks the wire itself. */
+/** Adapts an object with `start`. Any other is taken to have `handle`, and to speak JSON-RPC itself. */
 export const adaptedParty =
   (create: CreateTarget): CreateTarget =>
   async (host) => {
@@ -66,9 +69,9 @@ async function handled(party: PartyObject, method: string, params: unknown): Pro
   if (typeof react !== 'function')
     throw new Refusal({ code: ERROR_CODES.methodNotFound, message: `the object has no method ${name}()` });
   const reaction: PartyReaction | undefined = await react.call(party, fromJsonForm(params));
-  /** A field that is undefined is still reported. */
+  /** A field that is undefined becomes null, so that it still counts as reported. */
   const fields = Object.entries(reaction?.state?.context ?? {}).map(([field, value]) => [field, value ?? null]);
-  /** Other members may be no data, as those of an XState snapshot. */
+  /** Only these two fields are copied, since `state` may be an XState snapshot, whose other fields are no data. */
   const state = { value: reaction?.state?.value, context: Object.fromEntries(fields) };
   const { sends, timers, invokes, waits } = reaction ?? {};
   return toJsonForm({ sends, timers, invokes, waits, state }) as object;

@@ -1,4 +1,7 @@
-/** A role of the user's system as the common runner knows roles. Its cases are made from the model, one for each test. */
+/**
+ * Connects a role of the user's system to the harness's common runner. `roleOf` describes it as a `Role` without fixed cases, and `PartyTestRunner`
+ * makes a case of each test and runs it. `run.ts` and `shortest.ts` choose the tests.
+ */
 
 import { COMMON_RULES } from '../../../../conformance/harness/contract/rules.ts';
 import { blamed } from '../../../../conformance/harness/power/blame.ts';
@@ -19,7 +22,7 @@ import { checkUp } from './doctor.ts';
 import { adaptedParty } from './objects.ts';
 import { PartyTrial } from './trial.ts';
 
-/** It rises whenever what is tried or judged changes. */
+/** Raise this version whenever what is tried or checked changes. */
 export const SUITE_VERSION = '1';
 
 export const RULES: Readonly<Record<string, string>> = {
@@ -64,22 +67,22 @@ export function roleOf(tested: TestedRole): Role {
 export interface Played {
   readonly test: PartyTest;
   readonly result: CaseResult;
-  /** Up to the one that has failed. */
+  /** The steps up to and including the one that has failed. */
   readonly steps: readonly ComparedStep[];
-  /** It has failed because a response did not come in time. */
+  /** True if the test has failed because a response did not come in time. */
   readonly hasTimedOut: boolean;
   /** The program's own log and all messages, unless the test has passed. */
   readonly transcript: { readonly log: string; readonly messages: string } | undefined;
-  /** With `--power-loss`: what its cuts have lost. */
+  /** With `--power-loss`, the simulated power supply, which knows what its cuts have lost. */
   readonly power: PowerSupply | undefined;
 }
 
 export const hasFailed = ({ result }: Played): boolean => result.verdict.verdict === 'failed';
 
-/** Plays tests against one target, each in a process and a folder of its own, and collects what they show of it. */
+/** Runs tests against one target, each in its own process and folder, and collects what they show about the target. */
 export class Player {
   readonly state: RunState;
-  /** Fields that some test saw left out, and reported ones that the model does not have. */
+  /** The fields that the program has left out in some test, and the reported fields that the model does not have. */
   readonly hiddenFields = new Set<string>();
   readonly unknownFields = new Set<string>();
   private readonly settings: TrialSettings;
@@ -91,21 +94,21 @@ export class Player {
   }
 
   play(test: PartyTest): Promise<Played> {
-    return this.playWith(test, this.settings);
+    return this.runWith(test, this.settings);
   }
 
-  /** If the test passes with plain kills in place of power cuts, its result gets the missing sync as a reason. */
+  /** Repeats a failed test without power cuts. If it passes then, the failure gets a missing sync as its reason. */
   async withMissingSync(failed: Played): Promise<Played> {
     const { powerLoss, ...unsupervised } = this.settings;
     if (powerLoss === undefined || failed.power === undefined) return failed;
     const result = await blamed(failed.result, failed.power, powerLoss, async (control) => {
       const settings = control === 'unsupervised' ? unsupervised : { ...this.settings, control };
-      return (await this.playWith(failed.test, settings)).result;
+      return (await this.runWith(failed.test, settings)).result;
     });
     return { ...failed, result };
   }
 
-  private async playWith(test: PartyTest, settings: TrialSettings): Promise<Played> {
+  private async runWith(test: PartyTest, settings: TrialSettings): Promise<Played> {
     const seen: { trial?: PartyTrial } = {};
     const row: PartyCase = {
       id: `test-${++this.count}`,

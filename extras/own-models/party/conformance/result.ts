@@ -1,4 +1,7 @@
-/** The result of a test or a log. Hundreds of tests make a few cases, whose names stay the same when the model changes. */
+/**
+ * Builds the cases and the result that reports read, for a test of a party and for the check of a log. Hundreds of tests make only a few cases, so
+ * that the ids which policies and baselines name stay the same when the model changes.
+ */
 
 import { ruleNamed } from '../../../../conformance/harness/contract/rules.ts';
 import { POWER_CASE } from '../../../../conformance/harness/power/coverage.ts';
@@ -23,7 +26,7 @@ const TITLES = {
 } as const;
 export type CaseId = keyof typeof TITLES;
 
-/** Two cases compare no reactions, and only say how much the others have shown. */
+/** Returns the rules that a case checks. Two cases compare no reactions, and only say how much the others have shown. */
 const rulesOf = (id: string): readonly string[] =>
   id === 'state-reported' || id === POWER_CASE ? [] : Object.keys(RULES);
 
@@ -41,11 +44,11 @@ export interface Failure {
   readonly steps: readonly ComparedStep[];
   readonly failed: CaseResult['failed'];
   readonly messages?: string | undefined;
-  /** What is known of its cause beside the events. */
+  /** What is known of the failure's cause beside its events, such as a missing sync. */
   readonly reasons?: CaseResult['reasons'];
-  /** How many plays of these steps failed, and how many there were. */
+  /** How many runs of these steps have failed, and how many runs there were. */
   readonly reproduced: readonly [number, number];
-  /** The program has passed the same steps in another test. */
+  /** True if the program has passed the same steps in another test. */
   readonly isInconsistent?: boolean;
 }
 
@@ -84,7 +87,7 @@ export function failedCase(id: CaseId, failure: Failure): CaseResult {
   };
 }
 
-/** Two for each step. */
+/** The most events of the timeline that a reason points to. Each step has two. */
 const MAX_SHOWN_EVENTS = 40;
 
 type Particular = Pick<ConformanceResult, 'target' | 'sink' | 'cases' | 'unseen'> & {
@@ -98,7 +101,7 @@ export function resultWith({ party, cases, remarks, ...particular }: Particular)
     ...particular,
     role: 'party',
     suite: SUITE_VERSION,
-    /** A policy tells runs apart by it, so one program may be asked for in several roles. */
+    /** A policy tells runs apart by this field, so it may require one program in several roles. */
     requirements: party.role === undefined ? party.system : `${party.role} of ${party.system}`,
     profile: null,
     level: 'MUST',

@@ -1,4 +1,7 @@
-/** Runs the tests of a role against a program, or the events of a saved failure. The first failure ends the run, and is made short. */
+/**
+ * Runs `finality test party`: first the tests that cover the model's transitions, and then seeded longer ones, or instead the events of a saved
+ * failure. The first failure ends the run. It is shrunk, run again for confirmation, and saved. The result also lists what the tests do not cover.
+ */
 
 import { POWER_CASE, PowerCoverage, WITHOUT_POWER_LOSS } from '../../../../conformance/harness/power/coverage.ts';
 import { powerLossFor } from '../../../../conformance/harness/power/run.ts';
@@ -24,7 +27,7 @@ export interface PartySettings extends TrialSettings {
   /** How many seeded paths follow the tests that cover the model. */
   readonly runs: number;
   readonly jobs: number;
-  /** `--power-loss`. */
+  /** True with `--power-loss`. */
   readonly cutsPower?: boolean;
   readonly progress?: (text: string) => void;
 }
@@ -32,7 +35,7 @@ export interface PartySettings extends TrialSettings {
 export interface PartyResult {
   readonly result: ConformanceResult;
   readonly schedules: readonly ReturnType<typeof savedFailure>[];
-  /** Of the test that has failed, or could not run. */
+  /** The output and the messages of the test that has failed, or could not run. */
   readonly logs: readonly { readonly id: string; readonly log: string; readonly messages: string }[];
 }
 
@@ -66,9 +69,9 @@ export class PartyRun {
       ...(settings.runs === 0 ? [] : [['seeded-paths', suite.seeded(settings.runs)] as const]),
     ];
     const cases: CaseResult[] = [];
-    for (const [id, paths] of stages) cases.push(followerOf(cases, id) ?? (await this.stage(id, paths)));
+    for (const [id, paths] of stages) cases.push(resultIfBlocked(cases, id) ?? (await this.runTests(id, paths)));
     const fields = verdictOnFields(player.hiddenFields, tested.readFields());
-    cases.push(followerOf(cases, 'state-reported') ?? caseWith('state-reported', fields));
+    cases.push(resultIfBlocked(cases, 'state-reported') ?? caseWith('state-reported', fields));
     const coverage = suite.coverageOf(this.passed);
     const isPassed = cases.every(({ verdict }) => verdict.verdict === 'passed');
     if (isPassed && Object.values(coverage).some(([covered, total]) => covered < total))
@@ -93,25 +96,25 @@ export class PartyRun {
   async replay(test: PartyTest): Promise<PartyResult> {
     const played = await this.player.play(test);
     if (hasPassed(played)) this.count(played.steps.length);
-    /** A program that no longer reports the field which has differed is not repaired by that. */
+    /** A program that stops reporting the field which has differed is not repaired by that. */
     const verdict = hasPassed(played)
       ? verdictOnFields(this.player.hiddenFields, this.tested.readFields())
       : played.result.verdict;
     const each = hasFailed(played)
-      ? await this.reported('saved-failure', played, [1, 1])
-      : this.unfailed('saved-failure', played, verdict);
+      ? await this.saveAndReport('saved-failure', played, [1, 1])
+      : this.caseWithoutFailure('saved-failure', played, verdict);
     return this.resultOf([each, ...(hasCrash(test) ? this.powerCaseAfter([each]) : [])], { isReplay: true }, []);
   }
 
-  /** How many cuts were made before a failure ended the run depends on timing, so they are counted only without one. */
+  /** Returns the case that counts power cuts. How many were made before a failure ended the run depends on timing, so they are counted only without one. */
   private powerCaseAfter(cases: readonly CaseResult[]): readonly CaseResult[] {
-    return this.power === undefined ? [] : [followerOf(cases, POWER_CASE) ?? this.power.result];
+    return this.power === undefined ? [] : [resultIfBlocked(cases, POWER_CASE) ?? this.power.result];
   }
 
   private powerNotes(cases: readonly CaseResult[]): readonly string[] {
     const { tested, power, settings } = this;
     const { durable = [] } = tested.definition;
-    if (power !== undefined) return followerOf(cases, POWER_CASE) === undefined ? power.limitations : [];
+    if (power !== undefined) return resultIfBlocked(cases, POWER_CASE) === undefined ? power.limitations : [];
     const keepsData = durable === true || durable.length > 0;
     return keepsData && canCrash(tested) && settings.target.runsInHarness !== true ? [WITHOUT_POWER_LOSS] : [];
   }
@@ -121,25 +124,25 @@ export class PartyRun {
     this.events += events;
   }
 
-  /** Tests begin in their order, so the first of them that fails is the same however many run at once. */
-  private async stage(id: CaseId, paths: readonly Path[]): Promise<CaseResult> {
+  /** Runs the tests of one case. They begin in their order, so the first that fails is the same however many run at once. */
+  private async runTests(id: CaseId, paths: readonly Path[]): Promise<CaseResult> {
     const { tested, settings } = this;
     const outcomes: (Played | undefined)[] = [];
     const eventsOfPassed: (number | undefined)[] = [];
     let isOver = false;
-    const play = async ([index, path]: readonly [number, Path]): Promise<undefined> => {
+    const runOne = async ([index, path]: readonly [number, Path]): Promise<undefined> => {
       await yieldToEventLoop();
       if (isOver) return;
       settings.progress?.(`${id}: test ${index + 1} of ${paths.length}`);
       const played = await this.player.play(tested.testOf(path));
       const { verdict } = played.result;
-      /** An object that cannot crash is still taken through all other tests. */
+      /** A test that a limit prevents, such as a crash of an object that cannot crash, does not stop the other tests. */
       const goesOn = verdict.verdict === 'passed' || (isLimit(verdict) && settings.signal?.aborted !== true);
       isOver ||= !goesOn;
       if (hasPassed(played)) eventsOfPassed[index] = played.steps.length;
       else outcomes[index] = played;
     };
-    await pooled([...paths.entries()], settings.target.severalAtOnce ? settings.jobs : 1, play);
+    await pooled([...paths.entries()], settings.target.severalAtOnce ? settings.jobs : 1, runOne);
     const failing = outcomes.findIndex((each) => each !== undefined && hasFailed(each));
     /** Which of the tests after a failure have run depends on timing, so they do not count. */
     for (const [index, events] of eventsOfPassed.slice(0, failing < 0 ? undefined : failing).entries()) {
@@ -148,37 +151,38 @@ export class PartyRun {
       this.count(events);
     }
     if (failing >= 0)
-      return this.confirmed(id, upToFailure(tested, paths[failing] as Path, outcomes[failing] as Played));
+      return this.shrinkAndConfirm(id, upToFailure(tested, paths[failing] as Path, outcomes[failing] as Played));
     const stuck = outcomes.filter((each) => each !== undefined);
     const worst = stuck.find(({ result }) => !isLimit(result.verdict)) ?? stuck[0];
-    return worst === undefined ? caseWith(id, { verdict: 'passed' }) : this.unfailed(id, worst, worst.result.verdict);
+    return worst === undefined ? caseWith(id, { verdict: 'passed' }) : this.caseWithoutFailure(id, worst, worst.result.verdict);
   }
 
-  /** A wrong reaction counts even if it is seen only once. A missing response may be the fault of a busy machine. */
-  private async confirmed(id: CaseId, first: Failed): Promise<CaseResult> {
+  /** Shrinks a failure and runs it again. A wrong reaction counts even if it is seen only once. A missing response may be the fault of a busy machine. */
+  private async shrinkAndConfirm(id: CaseId, first: Failed): Promise<CaseResult> {
     this.settings.progress?.('a test has failed; looking for a shorter one');
     const { path, played } = await shortest(this.tested, this.player, first);
     const hasPassedBefore = [...this.passed, first.path.before].some((each) => beginsWith(each, path));
     if (hasPassedBefore && this.settings.target.cannotCrash !== null)
-      return this.unfailed(id, played, { verdict: 'could not run', fault: 'target', why: NOT_RESET });
+      return this.caseWithoutFailure(id, played, { verdict: 'could not run', fault: 'target', why: NOT_RESET });
     const isUnanswered = played.steps.at(-1)?.differences.length === 0;
     const isSeenTwice = played !== first.played && isUnanswered;
     const again = isSeenTwice ? played : await this.player.play(played.test);
-    if (hasFailed(again)) return this.reported(id, played, [2, 2], hasPassedBefore);
-    if (again.result.verdict.verdict !== 'passed') return this.reported(id, played, [1, 1], hasPassedBefore);
-    if (!isUnanswered) return this.reported(id, played, [1, 2], true);
+    if (hasFailed(again)) return this.saveAndReport(id, played, [2, 2], hasPassedBefore);
+    if (again.result.verdict.verdict !== 'passed') return this.saveAndReport(id, played, [1, 1], hasPassedBefore);
+    if (!isUnanswered) return this.saveAndReport(id, played, [1, 2], true);
     const why = `${played.result.failed[0]?.saw}; that did not happen again with the same events`;
-    return this.unfailed(id, played, { verdict: 'could not run', fault: 'target', why });
+    return this.caseWithoutFailure(id, played, { verdict: 'could not run', fault: 'target', why });
   }
 
-  private async reported(
+  /** Saves a failure, and returns its case. `reproduced` says how many runs of it have failed, and how many there were. */
+  private async saveAndReport(
     id: CaseId,
     failure: Played,
     reproduced: readonly [number, number],
     isInconsistent = false,
   ): Promise<CaseResult> {
     const played = await this.player.withMissingSync(failure);
-    if (!hasFailed(played)) return this.unfailed(id, played, played.result.verdict);
+    if (!hasFailed(played)) return this.caseWithoutFailure(id, played, played.result.verdict);
     const { test, steps, result, transcript } = played;
     const needsPowerLoss = played.power !== undefined && hasCrash(test);
     const saved = savedFailure({ ...this.settings.origin, ...(needsPowerLoss && { options: '--power-loss' }) }, test);
@@ -197,7 +201,7 @@ export class PartyRun {
     });
   }
 
-  private unfailed(id: CaseId, { transcript }: Played, verdict: CheckVerdict): CaseResult {
+  private caseWithoutFailure(id: CaseId, { transcript }: Played, verdict: CheckVerdict): CaseResult {
     if (transcript !== undefined && !isLimit(verdict)) this.logs.push({ id: `party-${id}`, ...transcript });
     return caseWith(id, verdict);
   }
@@ -222,14 +226,14 @@ const hasPassed = ({ result }: Played): boolean => result.verdict.verdict === 'p
 
 const isLimit = (verdict: CheckVerdict): boolean => verdict.verdict === 'could not run' && verdict.fault === 'limit';
 
-/** The result of a case that is not run, because an earlier one has not passed. */
-function followerOf(earlier: readonly CaseResult[], id: CaseId): CaseResult | undefined {
+/** Returns the result of a case that is not run because an earlier one has not passed, or undefined if all have. */
+function resultIfBlocked(earlier: readonly CaseResult[], id: CaseId): CaseResult | undefined {
   const open = earlier.find(({ verdict }) => verdict.verdict !== 'passed');
   if (open === undefined) return undefined;
   return open.verdict.verdict === 'failed' ? skippedAfter(id, open.id) : caseWith(id, open.verdict);
 }
 
-/** A program may have any fault in code for which the system gives no occasion, however complete the coverage is. */
+/** Names the transitions that no test takes. A program may have any bug there, however complete the coverage is. */
 function untakenNotes(tested: TestedRole): readonly string[] {
   const untaken = tested.untakenTransitions();
   const why = tested.searched.isExhaustive ? 'the system never reaches' : 'the search has not reached';
@@ -239,7 +243,7 @@ function untakenNotes(tested: TestedRole): readonly string[] {
 const canCrash = ({ searched }: TestedRole): boolean =>
   searched.graph.transitions.some(({ stimulus }) => stimulus.kind === 'restart');
 
-/** The search makes the steps of the whole role atomic, and so also those of the program's peers. */
+/** The search makes the steps of the whole role atomic, and so also those of the program's peers. This note says so. */
 function peerNotes({ name, definition, seats, system }: TestedRole): readonly string[] {
   const mayGoDown = [system.faults?.crash, system.faults?.stop].some((times) => Object(times)[name] > 0);
   return definition.atomic === false && seats.length > 1 && mayGoDown

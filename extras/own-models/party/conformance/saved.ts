@@ -1,4 +1,4 @@
-/** The file that keeps a failure: the party and its events, in the terms of the model. */
+/** The format of the file that keeps a party's failure for `finality replay`: the party and its events, in the terms of the model. */
 import * as z from 'zod';
 import { scheduleId } from '../../../../conformance/harness/search/saved.ts';
 import { fromJsonForm, toJsonForm } from '../json-form.ts';
@@ -23,7 +23,7 @@ export const savedFailureSchema = z.strictObject({
   format: z.literal(FORMAT),
   version: z.literal(1),
   target: text,
-  /** Further options that the target needs. */
+  /** Further options that the target needs, such as `--power-loss`. */
   options: text.optional(),
   system: text,
   as: text,

@@ -1,4 +1,7 @@
-/** Finds the shortest sequence of events on which a program fails, among those that the whole system allows. */
+/**
+ * Shrinks a failed test of a party, using only sequences of events that the whole system allows. It tries shorter paths to the same transition, then
+ * takes steps out, and last tries any shorter path. Each try runs the program again.
+ */
 import type { Path } from '../paths.ts';
 import type { TestedRole } from '../tested-role.ts';
 import { hasFailed, type Played, type Player } from './play.ts';
@@ -11,7 +14,7 @@ export interface Failed {
   readonly played: Played;
 }
 
-/** The path without what follows the step that has failed. */
+/** Cuts a path and its test after the step that has failed. */
 export function upToFailure(tested: TestedRole, path: Path, played: Played): Failed {
   const { length } = played.steps;
   let shorter = path;
@@ -43,9 +46,9 @@ export async function shortest(tested: TestedRole, player: Player, first: Failed
     all.filter(({ transition }) => transition === first.path.transition),
     first,
   );
-  /** Each further try that failed in the same way would cost the whole timeout. */
+  /** After a timeout, each further try that failed in the same way would cost the whole timeout. */
   if (best.played.hasTimedOut) return best;
-  /** What the program gets wrong may depend on steps long before, so steps are also taken out: many at first, then single ones. */
+  /** The bug may depend on steps long before, so runs of steps are taken out: long runs at first, then single steps. The start, at index 0, stays. */
   const limit = tried.size + MAX_TRIES;
   for (let count = Math.max(1, best.path.length >> 1); count > 0; count = count > 4 ? count >> 1 : count - 1)
     for (let from = 1; from + count < best.path.length && tried.size < limit;) {

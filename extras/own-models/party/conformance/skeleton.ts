@@ -1,4 +1,7 @@
-/** `finality init party`: fills a template of `starters/party/` with the events, fields and first state of a role. */
+/**
+ * Implements `finality init party`: it fills a template of `starters/party/` with the events, fields and first state of a role. A template has
+ * placeholders such as `%EVENTS%`, whose names are the keys that `partsOf` returns.
+ */
 import { readFileSync } from 'node:fs';
 import { packaged } from '../../../../conformance/io/package-files.ts';
 import { eventText } from '../../../../model/system/data.ts';
@@ -9,10 +12,10 @@ import type { TestedRole } from '../tested-role.ts';
 export interface Language {
   readonly extension: string;
   readonly comment: string;
-  /** The command that compiles it, and the target that runs it. FILE is the skeleton, and NAME is FILE without its extension. */
+  /** `build` compiles the program, and `run` is the target that runs it. FILE stands for the skeleton, and NAME for FILE without its extension. */
   readonly build?: string;
   readonly run: string;
-  /** The branch for one type of event. `note` is a comment. */
+  /** Returns the lines of the branch for one type of event. `note` is a comment to put into it. */
   branch(type: string, note: string): readonly string[];
 }
 
@@ -38,10 +41,10 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
   },
 };
 
-/** No line break or end of a comment in the model's names may become code. */
+/** Keeps a line break or the end of a comment in the model's names from turning the rest into code. */
 const inComment = (text: string): string => text.replace(/[\r\n\u2028\u2029]+/g, ' ').replaceAll('*/', '* /');
 
-/** As a string literal that TypeScript, Python and Go read alike. */
+/** Returns a value's JSON as a string literal that TypeScript, Python and Go read alike. */
 const jsonLiteral = (value: unknown): string => JSON.stringify(JSON.stringify(value));
 
 function partsOf(tested: TestedRole, { comment, branch }: Language): Readonly<Record<string, readonly string[]>> {

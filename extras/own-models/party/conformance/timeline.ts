@@ -1,4 +1,4 @@
-/** The steps of a party as reports draw them. The last one is where the program has failed. */
+/** Converts the compared steps of a failed test into the schedule and the timeline that reports draw. The program has failed at the last step. */
 
 import { excerpt } from '../../../../model/excerpt.ts';
 import type { ScheduleStep } from '../../../../properties/results/result.ts';

@@ -1,4 +1,7 @@
-/** One test of a party: the program gets its events one by one, until a reaction differs from the model's. */
+/**
+ * Runs one test against a fresh instance of the program. The program gets the test's events one by one over JSON-RPC, until a response differs from
+ * the model's reaction. `incarnations` are the program's successive processes: a restart kills one, and starts the next on the same data folder.
+ */
 
 import { AdapterTrial } from '../../../../conformance/harness/adapter-trial.ts';
 import type { Incarnations } from '../../../../conformance/harness/process/incarnations.ts';
@@ -19,7 +22,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
   readonly party: string;
   readonly comparison: Comparison;
   readonly steps: ComparedStep[] = [];
-  /** The test has failed because a response did not come in time. */
+  /** True if the test has failed because a response did not come in time. */
   hasTimedOut = false;
 
   constructor(options: TrialOptions, party: string, comparison: Comparison) {
@@ -34,7 +37,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
     return { name, version };
   }
 
-  /** No check depends on real time: timers are events. */
+  /** No check depends on real time, since the harness fires timers as events. */
   override get isFreeOfRealTime(): boolean {
     return true;
   }
@@ -51,6 +54,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
     for (const clause of [...Object.keys(PARTY_RULES), 'CONTRACT-ANSWERS']) this.check({ clause, ok: true, saw: '' });
   }
 
+  /** Sends one stimulus, and checks the response. If `isLastBeforeCrash`, a simulated power cut follows that response at once. */
   async take(stimulus: Stimulus, isLastBeforeCrash = false): Promise<void> {
     const { comparison } = this;
     const request = comparison.requestFor(stimulus);
@@ -61,7 +65,7 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
     if (stimulus.kind === 'restart' && this.cannotCrash !== null) throw new NotJudged(this.cannotCrash);
     const response = await this.responseTo(request, stimulus, isLastBeforeCrash);
     if (typeof response === 'string') {
-      /** A program that cannot even start as a party cannot be used, which is no verdict on its behaviour. */
+      /** A program that cannot even start as a party is unusable, which is no verdict on its behaviour. */
       if (stimulus.kind === 'start') throw new CouldNotRun('target', response);
       this.steps.push(comparison.unanswered(stimulus));
       return this.check({ clause: 'CONTRACT-ANSWERS', ok: false, saw: response });
@@ -72,14 +76,14 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
       this.check({ clause: rule, ok: false, saw: differenceText(model, program) });
   }
 
-  /** The response, or why there is none. A malformed one is the adapter's fault, and ends the test without a verdict. */
+  /** Returns the response, or a text that says why there is none. A malformed response is the adapter's fault, and ends the test without a verdict. */
   private async responseTo(
     { method, params }: Request,
     stimulus: Stimulus,
     isLastBeforeCrash: boolean,
   ): Promise<Response | string> {
     try {
-      const whyDown = stimulus.kind === 'restart' ? await this.restarted() : undefined;
+      const whyDown = stimulus.kind === 'restart' ? await this.killAndRestart() : undefined;
       if (whyDown !== undefined) return whyDown;
       let hasResponded = false;
       if (isLastBeforeCrash) this.options.power?.cutAfterResponse(this.dataDir, () => hasResponded);
@@ -99,8 +103,8 @@ export class PartyTrial extends AdapterTrial<PartyMethods> {
     }
   }
 
-  /** Returns why the program does not come back, if it does not. It has started once, so it is its data that it fails on. */
-  private async restarted(): Promise<string | undefined> {
+  /** Kills and restarts the program. Returns why it does not come back, if so. It has started once, so its saved data is to blame. */
+  private async killAndRestart(): Promise<string | undefined> {
     this.incarnations.pullPlug();
     try {
       await this.start();

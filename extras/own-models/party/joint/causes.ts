@@ -1,4 +1,8 @@
-/** Matches each message that a party has taken to the earliest step that can have sent it. */
+/**
+ * Matches each message that a party has received to the earliest step in the sender's log that can have sent it. Messages have no ids, so they are
+ * matched by their contents, under the model's rules for order and duplicates. A message without a send is a violation only if the sender's log is
+ * known to be complete.
+ */
 import { Chart } from '../../../../model/system/chart.ts';
 import { eventText } from '../../../../model/system/data.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
@@ -9,19 +13,19 @@ import { type Entry, type Histories, type History, placeText } from './histories
 
 export interface Send {
   readonly sender: History;
-  /** The place of its step among the sender's entries, and its own among the messages of its link. */
+  /** `step` is the index among the sender's entries, and `position` the index among the messages of the link. */
   readonly step: number;
   readonly position: number;
-  /** No equal message can have been sent before it. */
+  /** True if no equal message can have been sent before this one. */
   readonly isFirst: boolean;
 }
 
 /** The messages from one party to another. */
 interface Link {
-  /** By their text. The sends before `next` are used up. */
+  /** The sends, grouped by the text of their message. The sends before `next` are used up. */
   readonly equal: Map<string, { readonly sends: Send[]; next: number }>;
   length: number;
-  /** The position of the last one that has arrived. */
+  /** The position of the last message that has arrived, or -1. */
   arrived: number;
 }
 
@@ -32,7 +36,7 @@ export const missingText = ({ repeated }: Histories, id: string): string =>
   repeated.has(id) ? `${id} starts more than once, so the logs are not those of one run` : `there is no log of ${id}`;
 
 export class Causes {
-  /** For the entry of a message: its send, or why that is not known. One that was never sent is absent. */
+  /** For each received message, its send, or a text that says why that is not known. A message that was never sent is absent. */
   readonly of = new Map<Entry, Send | string>();
   /** The first message that the complete log of its sender lacks. */
   neverSent: Entry | undefined;
@@ -42,13 +46,13 @@ export class Causes {
   private readonly links = new Map<string, Link>();
   private readonly complete = new Set<History>();
 
-  /** `isComplete`: the user says that no party has done more than its log has. */
+  /** `isComplete` is the user's statement that no party has done more than its log shows. */
   constructor(system: SystemDefinition, histories: Histories, isComplete: boolean) {
     this.system = system;
     for (const history of histories.all.values()) {
       const role = system.roles[history.seat.role] as RoleDefinition;
       const hasCrashed = history.entries.some(({ kind }) => kind === 'crash');
-      /** A crash inside a step may come after its messages and before its line. */
+      /** A crash inside a step may come after the step's messages and before its line in the log. */
       const mayLackSends = role.atomic === false && hasCrashed;
       const isAll = isComplete || !this.maySendMore(history, role, hasCrashed);
       if (isAll && history.cut === undefined && !mayLackSends) this.complete.add(history);
@@ -58,6 +62,7 @@ export class Causes {
       for (const entry of entries) if (entry.kind === 'message') this.match(entry, histories);
   }
 
+  /** Says whether the party could still send after its last entry, going by its chart, or because a crash could make it begin anew. */
   private maySendMore({ seat, entries, hasEnded }: History, role: RoleDefinition, hasCrashed: boolean): boolean {
     const { machine, durable = [] } = role;
     const chart = new Chart(machine);
@@ -100,7 +105,7 @@ export class Causes {
     }
   }
 
-  /** The earliest send of this message that the network of the model can deliver now. */
+  /** Returns the earliest send of this message that the model's network can deliver now, and uses it up unless the network repeats. */
   private nextSend(link: Link, text: string): Send | undefined {
     const { order, repeats = false, redelivers = false } = this.system.network ?? {};
     const equal = link.equal.get(text);

@@ -1,4 +1,7 @@
-/** What is kept of each party's log, so that the logs can be judged together once all have been read. */
+/**
+ * Keeps a compact history of each party while `log-check.ts` reads the logs, so that they can be checked together afterwards. An entry has the
+ * model's state and messages after one line. Memory is limited: beyond about 512 MiB the histories are cut.
+ */
 import { dataText } from '../../../../model/system/data.ts';
 import type { PartyEvent, StateView } from '../../../../model/system/model.ts';
 import type { Expected, Seat } from '../model-party.ts';
@@ -7,7 +10,7 @@ import type { Stimulus } from '../stimulus.ts';
 /** Where a line stands. `file` is known only among several logs. */
 export interface Place {
   readonly file: string | undefined;
-  /** Counted from 1. */
+  /** The line's number, counted from 1. */
   readonly line: number;
 }
 
@@ -15,41 +18,41 @@ export const placeText = ({ file, line }: Place): string => `line ${line}${file 
 
 export interface Entry extends Place {
   readonly history: History;
-  /** A line of a restart makes two entries, and the first is its crash. */
+  /** The line of a restart makes two entries, of which the first is the crash. */
   readonly kind: Stimulus['kind'] | 'crash';
   readonly event: PartyEvent | undefined;
   readonly isIgnored: boolean;
   readonly sends: Expected['sends'];
-  /** The state after it. Entries share it, so its own context is that of another one. */
+  /** The machine's state after the step. Entries share this object, so read the context from the field below. */
   readonly state: Omit<StateView, 'context'>;
   readonly context: StateView['context'];
 }
 
 export interface History {
   readonly seat: Seat;
-  /** The first is its start. */
+  /** The first entry is the party's start. */
   readonly entries: Entry[];
-  /** Why its later lines are not among them. */
+  /** Why the party's later lines are not among the entries, if so. */
   cut: string | undefined;
   hasEnded: boolean;
 }
 
-/** An estimate of what entries take, and the limit for all of them. */
+/** Estimates of what entries take in memory, and the limit for all of them. */
 const BYTES = { entry: 400, message: 300, character: 4, most: 512 * 2 ** 20 };
 const TOO_LONG = 'the logs are too long to be judged together to their end';
 const MOST_SHARED_EVENTS = 1_000;
 const NO_SENDS: Entry['sends'] = [];
 
 export class Histories {
-  /** By the id of the party. */
+  /** The histories by the id of their party. */
   readonly all = new Map<string, History>();
-  /** The parties that have started more than once. Nothing tells which of those a message is from. */
+  /** The parties that have started more than once. Nothing tells which of those runs a message is from, so they have no history. */
   readonly repeated = new Set<string>();
   private readonly states = new Map<string, StateView>();
   private readonly events = new Map<string, PartyEvent>();
   private bytes = 0;
 
-  /** Undefined if nothing is kept of this party. */
+  /** Begins the history of a party. Returns undefined if the party has started before. */
   begin(seat: Seat): History | undefined {
     const earlier = this.all.get(seat.id);
     if (earlier !== undefined) {
@@ -63,7 +66,7 @@ export class Histories {
     return history;
   }
 
-  /** A message that waits is still on its way, and so makes no entry. */
+  /** Adds the entries of one line. A message that the party lets wait is still on its way, and so makes none. */
   add(history: History, { file, line }: Place, stimulus: Stimulus, expected: Expected): void {
     if (this.bytes > BYTES.most && stimulus.kind !== 'start') history.cut ??= TOO_LONG;
     if (history.cut !== undefined || expected.waits) return;

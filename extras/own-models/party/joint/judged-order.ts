@@ -1,4 +1,8 @@
-/** Takes the observers and the `always` properties of a system through one order of its logs. */
+/**
+ * Checks the observers and the `always` properties of a system along one interleaving of its parties' logs. `verdicts.ts` makes one instance for each
+ * order that it tries, calls `follow` once, and reads the public fields. A *claim* is a property. An *observer* is a machine that watches the steps,
+ * must never reach the tag `violated`, and must always leave the tag `pending`.
+ */
 import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
 import {
   type Claim,
@@ -19,14 +23,14 @@ import { type LoggedWorld, LogMissing } from './logged-world.ts';
 export interface ShownStep {
   readonly entry: Entry;
   readonly before: Pick<StateView, 'name' | 'context'>;
-  /** The observers that it has changed. */
+  /** The observers that the step has changed. */
   readonly observed: readonly { readonly observer: Observer; readonly before: State; readonly after: State }[];
 }
 
 export interface Violation {
-  /** The last ones before it. */
+  /** The last steps up to the violation. */
   readonly steps: readonly ShownStep[];
-  /** The run has left the bounds of the model by then, which a property may assume. */
+  /** True if the run had left the model's bounds (`within`, or an event's `when`) by then. A property may assume those bounds. */
   readonly isBeyondBounds: boolean;
 }
 
@@ -34,12 +38,12 @@ interface Watch {
   state: State;
   hasSeenEvent: boolean;
   hasBeenPending: boolean;
-  /** The last steps that it was told of. */
+  /** The last steps that the observer has seen. */
   readonly recent: ShownStep[];
 }
 
 export const SHOWN_STEPS = 20;
-/** Real data hardly ever repeats a state, so observers forget theirs after so many steps. */
+/** Real data hardly ever repeats a state, so observers empty their caches of states after this many steps. */
 const REMEMBERED_STEPS = 100;
 
 function keep(recent: ShownStep[], step: ShownStep): void {
@@ -47,14 +51,14 @@ function keep(recent: ShownStep[], step: ShownStep): void {
 }
 
 export class JudgedOrder {
-  /** These four are by the id of a claim. */
+  /** These four are keyed by a claim's id. `violationsAtEnd` has the invariants that are still false in the last state, and `unjudged` has reasons. */
   readonly violations = new Map<string, Violation>();
   readonly violationsAtEnd = new Map<string, Violation>();
   readonly unjudged = new Map<string, string>();
   readonly exercised = new Set<string>();
-  /** The `when` of some event has read another party, so more than messages orders the steps. */
+  /** True if the `when` of some event has read another party, so that more than messages orders the steps. */
   readsOthers = false;
-  /** An event, or the output of a promise, is none of those that its role lists. */
+  /** True if an event, or the output of a promise, is none of those that its role lists. */
   hasOwnData = false;
   private readonly system: SystemDefinition;
   private readonly world: LoggedWorld;
@@ -69,11 +73,11 @@ export class JudgedOrder {
       this.watches.set(each, { state: each.start().state, hasSeenEvent: false, hasBeenPending: false, recent: [] });
   }
 
-  /** An observer that is pending at the end is among the violations. Whether that counts depends on what the logs lack. */
+  /** Takes the entries in this order. An observer that is pending at the end is among the violations; the caller decides whether that counts. */
   follow(entries: readonly Entry[], invariants: readonly Claim[]): this {
     for (const [place, entry] of entries.entries()) {
       this.take(entry);
-      if (entries[place + 1]?.kind !== 'start') this.look(invariants);
+      if (entries[place + 1]?.kind !== 'start') this.checkInvariants(invariants);
       if (place % REMEMBERED_STEPS === 0) for (const observer of this.watches.keys()) observer.forgetStates();
     }
     const atEnd: Violation = { steps: this.recent, isBeyondBounds: this.isBeyondBounds };
@@ -89,7 +93,7 @@ export class JudgedOrder {
     const { history, kind, event, isIgnored, sends } = entry;
     const { id: party, role } = history.seat;
     const earlier = this.world.viewOf(party);
-    if (kind === 'event' && !isIgnored) this.askWhen(entry, earlier);
+    if (kind === 'event' && !isIgnored) this.checkWhen(entry, earlier);
     if (kind === 'promise') this.noteOutput(entry);
     this.world.take(entry);
     const after = this.world.viewOf(party);
@@ -98,10 +102,10 @@ export class JudgedOrder {
     const step = { party, role, event, before, after, sends, crashes: kind === 'crash', restarts: kind === 'restart' };
     const shown = { entry, before, observed: [] };
     if (kind !== 'start' || sends.length > 0) keep(this.recent, shown);
-    for (const [observer, watch] of this.watches) this.tell(observer, watch, step, shown);
+    for (const [observer, watch] of this.watches) this.notifyObserver(observer, watch, step, shown);
   }
 
-  private tell(observer: Observer, watch: Watch, step: ObservedStep, shown: ShownStep): void {
+  private notifyObserver(observer: Observer, watch: Watch, step: ObservedStep, shown: ShownStep): void {
     const before = watch.state;
     if (before.snapshot.tags.has(VIOLATED)) return;
     try {
@@ -128,7 +132,8 @@ export class JudgedOrder {
       this.violations.set(id, { steps: recent, isBeyondBounds: false });
   }
 
-  private askWhen({ history: { seat }, event }: Entry, self: PartyView): void {
+  /** Evaluates the `when` of a logged event. A role lists an event either plainly, or as `{ event, when }`. */
+  private checkWhen({ history: { seat }, event }: Entry, self: PartyView): void {
     const { spontaneous = [], faults = [] } = this.system.roles[seat.role] as RoleDefinition;
     const noteRead = (): void => {
       this.readsOthers = true;
@@ -152,7 +157,7 @@ export class JudgedOrder {
     this.hasOwnData ||= !listed.map(comparedText).includes(comparedText(event.output));
   }
 
-  private look(invariants: readonly Claim[]): void {
+  private checkInvariants(invariants: readonly Claim[]): void {
     const within = this.system.within as Condition | undefined;
     this.isBeyondBounds ||= within !== undefined && this.answerOf(within) === false;
     for (const { id, holds } of invariants) {
@@ -162,7 +167,7 @@ export class JudgedOrder {
     }
   }
 
-  /** A text says why it has none. */
+  /** Evaluates a condition on the current states. A string says why it has no answer. */
   private answerOf(condition: Condition): boolean | string {
     try {
       const answer: unknown = condition(this.world.world);

@@ -1,4 +1,7 @@
-/** The states of all parties at one point of an order of their logs, as a condition sees them. */
+/**
+ * Holds the states of all parties at one point of an order of their logs, as a condition reads them: `world.ROLE[index]`. Reading a party that has no
+ * log throws `LogMissing`, so that the condition counts as undecided.
+ */
 import type { SystemDefinition } from '../../../../model/system/definition.ts';
 import { idsOf, type PartyView, type World } from '../../../../model/system/model.ts';
 import { missingText } from './causes.ts';
@@ -7,7 +10,7 @@ import type { Entry, Histories } from './histories.ts';
 /** The ids of the parties by role. */
 export type Cast = ReadonlyMap<string, readonly string[]>;
 
-/** As the logs list them. A role that none of them lists has the parties of the model. */
+/** Returns the parties that the logs list. A role that no log lists has the parties of the model. */
 export function castIn({ roles }: SystemDefinition, { all }: Histories): Cast {
   const seats = [...all.values()].map(({ seat }) => seat);
   const listedIn = (role: string): readonly string[] => [

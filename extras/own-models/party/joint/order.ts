@@ -1,20 +1,23 @@
-/** An order in which the steps of all parties can have happened: all start, and each message is sent before it is taken. */
+/**
+ * Merges the histories of all parties into one order in which their steps can have happened: first all parties start, and each message is sent before
+ * it is received. This is a topological sort, which the constructor carries out. `causes` gives the send of each received message.
+ */
 import { type Causes, receiptText, type Send } from './causes.ts';
 import type { Entry, History } from './histories.ts';
 
 export class CausalOrder {
-  /** Without the steps that follow from a message whose send is not known. */
+  /** The order. It lacks the steps that follow from a message whose send is not known. */
   readonly entries: Entry[] = [];
-  /** Why some steps are left out: the first reason. */
+  /** The first reason why some steps are left out. */
   lacks: string | undefined;
-  /** A message whose only sends follow from its own arrival. */
+  /** A message that was received although its only sends follow from its own arrival. */
   takenTooEarly: Entry | undefined;
   private readonly causes: Causes;
   /** How many steps of each party are in the order. */
   private readonly done = new Map<History, number>();
   private readonly stuck = new Set<History>();
 
-  /** The steps of `first` come as early as their causes allow. The others, or all, take turns. */
+  /** The steps of the party `first` come as early as their causes allow. Then all other parties take turns. */
   constructor(histories: readonly History[], causes: Causes, first?: History) {
     this.causes = causes;
     for (const history of histories) this.append(history);
@@ -44,7 +47,7 @@ export class CausalOrder {
     this.done.set(history, (this.done.get(history) ?? 0) + 1);
   }
 
-  /** Appends the next step of a party, after all that it needs. Each party in `waiting` waits for the one behind it. */
+  /** Appends the next step of a party, after all steps that it needs. `waiting` is a stack, in which each party waits for the one above it. */
   private advance(party: History): void {
     const waiting = [party];
     for (let last = waiting.at(-1); last !== undefined; last = waiting.at(-1)) {
@@ -65,7 +68,7 @@ export class CausalOrder {
     for (const history of waiting) this.stuck.add(history);
   }
 
-  /** If an equal message was sent earlier, a copy of that one would explain the cycle. */
+  /** A cycle is a violation only if each of its sends is the first of its kind. Otherwise a duplicate of an earlier message would explain it. */
   private noteCycle(parties: readonly History[]): void {
     const entry = this.nextOf(parties[0] as History) as Entry;
     this.lacks ??= `${receiptText(entry)} before that can have been sent`;

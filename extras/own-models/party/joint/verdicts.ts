@@ -1,4 +1,8 @@
-/** Judges the logs of several parties together: their messages, the observers, and the `always` properties. */
+/**
+ * Checks the logs of several parties together: that each received message was sent, and that the observers and the `always` properties hold. Logs
+ * have no common clock, so up to 16 orders that respect the messages are tried. A violation only warns if the model's timing or bounds might rule its
+ * order out. A *claim* is a property, and `cast` has the ids of the parties by role.
+ */
 
 import { claimsOf } from '../../../../model/system/claims.ts';
 import type { RoleDefinition, SystemDefinition } from '../../../../model/system/definition.ts';
@@ -14,29 +18,29 @@ import { CausalOrder } from './order.ts';
 
 export type Outcome =
   | { readonly verdict: 'held' }
-  /** `doubt`: why it only warns. */
+  /** If `doubt` is set, it says why the violation only warns. */
   | {
       readonly verdict: 'violated';
       readonly saw: string;
       readonly steps: readonly ShownStep[];
       readonly doubt?: string | undefined;
     }
-  /** `left out`: these logs could not show it, even if they lacked nothing. */
+  /** `left out` means that these logs could not decide the check, even if they lacked nothing. */
   | { readonly verdict: 'not judged' | 'left out'; readonly why: string };
 
 export interface JointVerdicts {
-  /** On whether each message that was taken was also sent. */
+  /** The verdict on whether each received message was also sent. */
   readonly messages: Outcome;
   readonly claims: ReadonlyMap<Claim, Outcome>;
   readonly warnings: readonly string[];
-  /** How many orders were judged. */
+  /** How many orders were checked. */
   readonly orders: number;
 }
 
 /** One order has the parties take turns, and each of the others puts one party first. */
 const MAX_ORDERS = 16;
 
-/** The assumption by which the model may rule out an order that the messages allow. */
+/** Names the assumption by which the model may rule out an order that the messages allow, if it has one. */
 function timingOf({ time, network, roles }: SystemDefinition, orders: readonly JudgedOrder[]): string | undefined {
   const events = Object.values<RoleDefinition>(roles).flatMap(({ spontaneous = [], faults = [] }) => [
     ...spontaneous,
@@ -48,7 +52,7 @@ function timingOf({ time, network, roles }: SystemDefinition, orders: readonly J
   return readsOthers ? 'readsOthers' : undefined;
 }
 
-/** The last steps of a party, up to this one. */
+/** Returns the last steps of a party, up to this one. */
 function stepsUpTo(last: Entry): readonly ShownStep[] {
   const { entries } = last.history;
   const end = entries.indexOf(last) + 1;
@@ -75,14 +79,14 @@ interface Circumstances {
   readonly orders: readonly JudgedOrder[];
   /** Why some steps are in no order. */
   readonly lacks: string | undefined;
-  /** Why the run may have gone on. */
+  /** Why the run may have gone on after the logs end. */
   readonly mayGoOn: string | undefined;
   readonly timing: string | undefined;
   /** How the run may differ from those that the properties are written for. */
   readonly novelty: string | undefined;
 }
 
-/** A property may be written for the numbers of its model, as in `taken <= 5`, whereas a log may have any. */
+/** A property may be written for the numbers of its model, as in `taken <= 5`, whereas a log may have any. Returns how the logs differ in that way. */
 function noveltyOf({ roles }: SystemDefinition, cast: Cast, [order]: readonly JudgedOrder[]): string | undefined {
   const other = Object.entries(roles).find(([role, { count = 1 }]) => cast.get(role)?.length !== count);
   if (other !== undefined) return `the model has another number of parties of ${other[0]}`;
@@ -101,7 +105,7 @@ function outcomeOf(claim: Claim, circumstances: Circumstances): Outcome {
   const { orders, lacks, mayGoOn, timing } = circumstances;
   if (kind !== 'always' && observer === undefined)
     return { verdict: 'left out', why: 'logs show only `always` properties and observers' };
-  /** All orders of a finished run end in the same states, so no timing can rule those out. */
+  /** All orders of a finished run end in the same states, so no timing can rule a violation in those states out. */
   const atEnd = orders.flatMap((order) => order.violationsAtEnd.get(id) ?? []).find((each) => !each.isBeyondBounds);
   if (atEnd !== undefined && timing !== undefined && mayGoOn === undefined)
     return { verdict: 'violated', saw: `${id} is violated in the states in which the logs end`, steps: atEnd.steps };
@@ -120,7 +124,7 @@ function outcomeOf(claim: Claim, circumstances: Circumstances): Outcome {
   return isExercised ? { verdict: 'held' } : { verdict: 'left out', why: 'nothing in these logs exercises it' };
 }
 
-/** `isComplete`: the user says that the run is over, and that no party has done more than its log has. */
+/** `isComplete` is the user's statement that the run is over, and that no party has done more than its log shows. */
 export function jointVerdicts(system: SystemDefinition, histories: Histories, isComplete: boolean): JointVerdicts {
   const [cast, charts] = [castIn(system, histories), chartsOf(system)];
   /** The parties start in the order of the model, whatever that of the files is. */
@@ -128,19 +132,19 @@ export function jointVerdicts(system: SystemDefinition, histories: Histories, is
   const missing = [...cast].flatMap(([role, ids]) =>
     ids.filter((id) => !histories.all.has(id)).map((id) => ({ role, why: missingText(histories, id) })),
   );
-  const blindnessOf = (observer: Observer): string | undefined =>
+  const whyLogIsMissingFor = (observer: Observer): string | undefined =>
     missing.find(({ role }) => observer.handlersFor(eventTypesOf(role, charts)).length > 0)?.why;
   const observers = observersOf(system, true);
-  const seeing = observers.filter((observer) => blindnessOf(observer) === undefined);
+  const usableObservers = observers.filter((observer) => whyLogIsMissingFor(observer) === undefined);
   const properties = claimsOf(system.properties as never, true);
   const invariants = properties.filter(({ kind }) => kind === 'always');
 
   const causes = new Causes(system, histories, isComplete);
   const byTurns = new CausalOrder(all, causes);
-  const judged = ({ entries }: CausalOrder): JudgedOrder =>
-    new JudgedOrder(system, new LoggedWorld(cast, histories), seeing).follow(entries, invariants);
+  const checkOrder = ({ entries }: CausalOrder): JudgedOrder =>
+    new JudgedOrder(system, new LoggedWorld(cast, histories), usableObservers).follow(entries, invariants);
   const firsts = all.length > 1 ? all.slice(0, MAX_ORDERS - 1) : [];
-  const orders = [judged(byTurns), ...firsts.map((first) => judged(new CausalOrder(all, causes, first)))];
+  const orders = [checkOrder(byTurns), ...firsts.map((first) => checkOrder(new CausalOrder(all, causes, first)))];
 
   const lacks = all.length === 0 ? missing[0]?.why : (byTurns.lacks ?? all.find(({ cut }) => cut !== undefined)?.cut);
   const mayGoOn = lacks ?? (isComplete ? undefined : 'the run may have gone on: if it is over, say --complete');
@@ -150,7 +154,7 @@ export function jointVerdicts(system: SystemDefinition, histories: Histories, is
   const circumstances = { orders, lacks, mayGoOn, timing, novelty: isComplete ? undefined : novelty };
   const claims = new Map(properties.map((claim) => [claim, outcomeOf(claim, circumstances)]));
   for (const observer of observers) {
-    const why = blindnessOf(observer);
+    const why = whyLogIsMissingFor(observer);
     for (const claim of observer.claims)
       claims.set(claim, why === undefined ? outcomeOf(claim, circumstances) : { verdict: 'not judged', why });
   }

@@ -1,6 +1,7 @@
 /**
- * A protocol of which every chart has been worked out: plain data, which goes to other threads and machines, and needs none of the code that
- * it came from. Every transition says what it is, so properties and schedules need nothing from the author.
+ * Checks a protocol's definition, and computes each of its charts as a complete table, which is called *closing* it. The result is plain data, which
+ * can go to other threads and machines without the user's code. Every transition that does something gets a `moved` observation, which is all that
+ * the monitors and schedules need.
  */
 
 import { type AnyStateMachine, createMachine } from 'xstate';
@@ -24,22 +25,23 @@ export interface ClosedProtocol {
   readonly names?: NonNullable<ProtocolDefinition['names']>;
   readonly charts: Readonly<Record<Part, ClosedMachine>>;
   readonly events: readonly Happening[];
+  /** The events that the author lists under `faults`. */
   readonly mishaps: readonly Happening[];
   readonly losesMessages: boolean;
   readonly timers: Readonly<Record<string, number>>;
   readonly properties: readonly ProtocolProperty[];
-  /** Everything that the charts could lack, by its name: `participant.working.PREPARE`. */
+  /** The name of each piece that a mutant could lack, such as `participant.working.PREPARE`. */
   readonly pieces: readonly string[];
   readonly unreachable?: NonNullable<ProtocolDefinition['unreachable']>;
-  /** The mistakes that keep a handler from being checked. They make `verify` and `prove` inconclusive. */
+  /** The texts about handlers whose event never comes. They make `verify` and `prove` inconclusive. */
   readonly unchecked?: readonly string[];
-  /** The events of those handlers, unless one is that of a timer. */
+  /** The events of those handlers, so that a second run can try whether they are harmless. It is absent if one of them belongs to a timer. */
   readonly spare?: readonly Happening[];
 }
 
 const MOST_STATES = 1024;
 
-/** `omit`: the name of a piece that is left out. Problems name the place in the definition. */
+/** `omit` names a piece to leave out, which makes a mutant. A problem points to its place in the definition. */
 export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProtocol> {
   const content = withoutVersion(value, 'protocol');
   if (!content.ok) return content;
@@ -50,8 +52,8 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
       'see docs/extras/own-models/your-own-system.md; for machines with data, use defineSystem (docs/extras/own-models/own-systems.md)',
     );
   const definition = value as ProtocolDefinition;
-  const slip = slipIn(definition);
-  if (slip !== undefined) return { ok: false, problems: [slip] };
+  const nameProblem = slipIn(definition);
+  if (nameProblem !== undefined) return { ok: false, problems: [nameProblem] };
   const machines = Object.fromEntries(
     PARTS.map((part) => [part, createMachine(definition[part] as never) as AnyStateMachine]),
   ) as Record<Part, AnyStateMachine>;
@@ -61,7 +63,7 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
   const charts = Object.fromEntries(
     PARTS.map((part) => [
       part,
-      closed(part, definition, machines[part], left?.value.chart === part ? left.value.omission : undefined),
+      closeChart(part, definition, machines[part], left?.value.chart === part ? left.value.omission : undefined),
     ]),
   ) as Record<Part, ClosedMachine>;
   const { name, participants, events, faults = [], losesMessages = false, timers = {}, properties } = definition;
@@ -88,7 +90,8 @@ export function closedProtocol(value: unknown, omit?: string): Parsed<ClosedProt
   });
 }
 
-function closed(
+/** Computes one chart's table. A row's number is its state times the number of events, plus its event. */
+function closeChart(
   part: Part,
   definition: ProtocolDefinition,
   machine: AnyStateMachine,
@@ -117,7 +120,7 @@ function closed(
   };
 }
 
-/** A state as its author wrote it; with what else tells it apart, where there is something. */
+/** Returns a state's name as its author wrote it, followed by its context if it has one. */
 function nameOf(key: string): string {
   const [value, context] = JSON.parse(key) as readonly [unknown, object];
   const name = typeof value === 'string' ? value : JSON.stringify(value);

@@ -1,4 +1,7 @@
-/** Closes the machines of a protocol's file to tables, which are data and can be sent to other threads. */
+/**
+ * Reads the export of a protocol's file, and returns its charts as tables, with warnings about the definition. Tables are plain data, and can be sent
+ * to other threads.
+ */
 
 import type { InputProblem } from '../../../../model/input.ts';
 import { OMIT } from '../../../../model/machine/omissions.ts';
@@ -17,7 +20,7 @@ export interface ProtocolAnswer {
   readonly incomplete?: readonly Incomplete[];
 }
 
-/** `more`: what follows the name of the file, such as `omit=PIECE`. */
+/** `more` has the options that follow the file's name. `omit=PIECE` makes one mutant, and `omit=each` adds all mutants as `incomplete`. */
 export function protocolAnswer(
   stored: unknown,
   more: readonly string[],

@@ -1,4 +1,7 @@
-/** The shape of a protocol definition in a file. What a chart may use is checked when it is compiled to a table. */
+/**
+ * The zod schema of what `defineProtocol` takes, which must agree with the types in `definition.ts`. Charts are checked only loosely here: what they
+ * may use is checked when they are compiled to tables.
+ */
 
 import * as z from 'zod';
 import { unreachableSchema } from '../../../../model/machine/unreachable.ts';
@@ -19,6 +22,7 @@ const happening = z.strictObject({
   readsOthers: z.literal(true).optional(),
   after: z.int().min(1).max(1_000_000).optional(),
 });
+/** A custom name must differ from the default names of the parties. */
 const party = name.refine(
   (each) => !/^(?:coordinator|participant \d+)$/.test(each),
   'this name is that of a party without one',

@@ -1,11 +1,12 @@
 /**
- * A protocol of one's own: a coordinator, what it remembers of each participant, and the participants, each as a small XState chart; what
- * happens by itself; and what must never be true. A file exports one as its default, and `sim`, `verify`, `replay` and `mutate` take it.
+ * The types and helpers with which a user defines a protocol: a coordinator, its memory of each participant, and the participants, each as a small
+ * XState chart, with the events that happen by themselves and the properties. A file exports one as its default, and `sim`, `verify`, `replay` and
+ * `mutate` take it. The wrappers around the helpers only detect surplus arguments. `definition-schema.ts` must agree with the types.
  */
 import { warningOfSurplusData, warningOfSurplusStrings, withoutSurplus } from '../../../../model/machine/surplus.ts';
 import type { Part } from './parts.ts';
 
-/** An output of a chart: a message, an order, an alarm clock. */
+/** An output of a chart: a message, an order to the memories, or the start or stop of a timer. */
 export interface Action {
   readonly type: string;
   readonly params: Readonly<Record<string, unknown>>;
@@ -39,17 +40,17 @@ export type OfParticipants =
   | { readonly of: 'every' | 'some' | 'no'; readonly tag: string }
   | { readonly of: 'at least'; readonly least: number; readonly tag: string };
 
-/** What may happen at any moment in which the chart does not ignore the event. */
+/** An event that no party sends. It may happen at any moment at which its chart does not ignore it. */
 export interface Happening {
-  /** For people: `replay --full` shows it, and what `verify` says of a protocol that goes on for ever. */
+  /** The name that `replay --full` shows, and that `verify` uses for a protocol that goes on for ever. */
   readonly name: string;
   readonly to: Part;
   readonly event: string;
-  /** It waits for this, or for all of these together. */
+  /** The event waits for this condition, or for all of these together. */
   readonly when?: OfParticipants | readonly OfParticipants[];
   /** `when` is meant to read the state of another party, as a failure detector does. */
   readonly readsOthers?: true;
-  /** Of an event in a simulated run: the ms that it waits once it is possible; absent: 20. Mishaps and `verify` do not wait. */
+  /** In a simulated run, the ms that the event waits once it is possible. The default is 20. Faults and `verify` do not wait. */
   readonly after?: number;
 }
 
@@ -70,7 +71,7 @@ export type ProtocolProperty = {
 );
 
 export interface ProtocolDefinition {
-  /** Of the format of protocol files; absent means 1. */
+  /** The version of the format of protocol files. The default is 1. */
   readonly version?: 1;
   readonly name: string;
   /** How many participants there are unless `--children` says otherwise. */
@@ -82,9 +83,9 @@ export interface ProtocolDefinition {
   readonly participant: Chart;
   /** What happens if nothing goes wrong. */
   readonly events: readonly Happening[];
-  /** What may happen beside it. `verify` lets all of them happen; a simulated run has some of them. */
+  /** The faults that may happen too. `verify` tries all of them, and a simulated run has some. */
   readonly faults?: readonly Happening[];
-  /** Messages may get lost, so that only a repeat brings them through. Absent: each one arrives in the end. */
+  /** If set, messages may get lost, so that only a retry brings them through. Otherwise each one eventually arrives. */
   readonly losesMessages?: true;
   /** Timers of the coordinator and of participants, each with the ms after which its event `TIMER.name` arrives. */
   readonly timers?: Readonly<Record<string, number>>;
@@ -113,12 +114,12 @@ export const defineProtocol = withoutSurplus(
   (definition: ProtocolDefinition): ProtocolDefinition => definition,
 );
 
-/** A message to the other side: from what is remembered of a participant to the participant, or back. It arrives as an event of that name. */
+/** Sends a message from a memory to its participant, or back. It arrives as an event of that name. */
 export const send = warningOfSurplusData(
   'send',
   (message: string): Action => ({ type: 'send', params: { message: { type: message } } }),
 );
-/** From the coordinator to what it remembers of each participant, at once. */
+/** Gives an event from the coordinator to its memory of each participant, at once. */
 export const tell = warningOfSurplusData('tell', (order: string): Action => ({ type: 'tell', params: { order } }));
 export const startTimer = warningOfSurplusData(
   'startTimer',
@@ -136,7 +137,7 @@ export const coordinatorIs = warningOfSurplusStrings(
 export const every = warningOfSurplusStrings('every', (tag: string) => ({ of: 'every', tag }) as const);
 export const some = warningOfSurplusStrings('some', (tag: string) => ({ of: 'some', tag }) as const);
 export const no = warningOfSurplusStrings('no', (tag: string) => ({ of: 'no', tag }) as const);
-/** A quorum: so many participants or more. */
+/** Holds if at least this many participants have the tag, as for a quorum. */
 export const atLeast = warningOfSurplusStrings(
   'atLeast',
   (least: number, tag: string) => ({ of: 'at least', least, tag }) as const,

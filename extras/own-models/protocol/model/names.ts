@@ -1,4 +1,8 @@
-/** The names in a protocol of one's own: each word must be heard, each handler triggered, and each tag on some state. */
+/**
+ * Finds mistakes in the names of a user's protocol that XState would silently accept. Each event that is sent must have a handler, each handler must
+ * have an event that triggers it, and each tag in a condition must be on some state. `closed-protocol.ts` refuses a definition with such a problem,
+ * except that a merely dead handler is only reported.
+ */
 
 import type { InputProblem } from '../../../../model/input.ts';
 import { listOf } from '../../../../model/machine/redraw.ts';
@@ -12,12 +16,12 @@ const statesOf = (state: ChartState): readonly ChartState[] => [
   ...Object.values(state.states ?? {}).flatMap(statesOf),
 ];
 
-/** Every event that some state of a chart hears. */
+/** Returns every event that some state of a chart handles. */
 export const eventsOf = (chart: Chart): ReadonlySet<string> =>
   new Set(statesOf(chart).flatMap(({ on = {} }) => Object.keys(on)));
 
-/** What the outputs of a chart ask for, by their type. */
-function saidBy(chart: Chart, type: string): readonly string[] {
+/** Returns the names of the messages, orders or timers in a chart's actions of one type: `send`, `tell`, `arm` or `disarm`. */
+function namesInActions(chart: Chart, type: string): readonly string[] {
   const actions = statesOf(chart).flatMap(({ entry, exit, on = {} }) => [
     ...listOf(entry),
     ...listOf(exit),
@@ -28,8 +32,8 @@ function saidBy(chart: Chart, type: string): readonly string[] {
   return actions
     .filter((action) => action.type === type)
     .map(({ params }) => {
-      const [said] = Object.values(params);
-      return typeof said === 'string' ? said : (said as { readonly type: string }).type;
+      const [named] = Object.values(params);
+      return typeof named === 'string' ? named : (named as { readonly type: string }).type;
     });
 }
 
@@ -65,25 +69,25 @@ function untaggedIn({ coordinator, memory, participant, ...rest }: ProtocolDefin
   return undefined;
 }
 
-/** A word that one chart says and no other hears is a slip of the pen, and would silently do nothing. */
-function unheardIn(definition: ProtocolDefinition): InputProblem | undefined {
+/** Finds an event that is sent to a chart which never handles it, a timer that a memory starts, or a timer without a length. */
+function unhandledEventIn(definition: ProtocolDefinition): InputProblem | undefined {
   const { coordinator, memory, participant, timers = {} } = definition;
-  const heard = Object.fromEntries(PARTS.map((part) => [part, eventsOf(definition[part])])) as Record<
+  const handled = Object.fromEntries(PARTS.map((part) => [part, eventsOf(definition[part])])) as Record<
     Part,
     ReadonlySet<string>
   >;
-  const words = wordsIn(definition);
-  const unheard = words.find(([, word, to]) => !heard[to].has(word));
-  if (unheard !== undefined) {
-    const [by, word, to] = unheard;
-    const known = [...heard[to]].join(', ');
+  const words = incomingEventsIn(definition);
+  const unhandled = words.find(([, word, to]) => !handled[to].has(word));
+  if (unhandled !== undefined) {
+    const [by, word, to] = unhandled;
+    const known = [...handled[to]].join(', ');
     return {
       pointer: `/${to}`,
       reason: `"${word}" (${by}) is heard in no state`,
-      remedy: `add it to a state's \`on\`, or use one of ${known}; ${nearestText(word, heard[to])}`,
+      remedy: `add it to a state's \`on\`, or use one of ${known}; ${nearestText(word, handled[to])}`,
     };
   }
-  if (saidBy(memory, 'arm').length > 0)
+  if (namesInActions(memory, 'arm').length > 0)
     return {
       pointer: '/memory',
       reason: 'it starts a timer, and what is remembered of a participant has no clock',
@@ -91,20 +95,21 @@ function unheardIn(definition: ProtocolDefinition): InputProblem | undefined {
         "let it happen by itself: { name: 'it asks again', to: 'memory', event: 'AGAIN', after: 500 } in `events`",
     };
   const timer = [coordinator, participant]
-    .flatMap((chart) => saidBy(chart, 'arm'))
+    .flatMap((chart) => namesInActions(chart, 'arm'))
     .find((name) => timers[name] === undefined);
   if (timer === undefined) return undefined;
   return { pointer: '/timers', reason: `the timer "${timer}" has no length`, remedy: `add ${timer}: 1000 (in ms)` };
 }
 
-function wordsIn(definition: ProtocolDefinition): readonly (readonly [by: string, word: string, to: Part])[] {
+/** Lists every event that can come to a chart: its source, its name, and the chart. */
+function incomingEventsIn(definition: ProtocolDefinition): readonly (readonly [by: string, word: string, to: Part])[] {
   const { coordinator, memory, participant, events, faults = [] } = definition;
   return [
-    ...saidBy(coordinator, 'tell').map((word) => ['coordinator', word, 'memory'] as const),
-    ...saidBy(memory, 'send').map((word) => ['memory', word, 'participant'] as const),
-    ...saidBy(participant, 'send').map((word) => ['participant', word, 'memory'] as const),
+    ...namesInActions(coordinator, 'tell').map((word) => ['coordinator', word, 'memory'] as const),
+    ...namesInActions(memory, 'send').map((word) => ['memory', word, 'participant'] as const),
+    ...namesInActions(participant, 'send').map((word) => ['participant', word, 'memory'] as const),
     ...(['coordinator', 'participant'] as const).flatMap((part) =>
-      saidBy(definition[part], 'arm').map((timer) => [part, `TIMER.${timer}`, part] as const),
+      namesInActions(definition[part], 'arm').map((timer) => [part, `TIMER.${timer}`, part] as const),
     ),
     ...[...events, ...faults].map(({ name, event, to }) => [name, event, to] as const),
   ];
@@ -114,13 +119,13 @@ function wordsIn(definition: ProtocolDefinition): readonly (readonly [by: string
 export interface DeadHandler {
   readonly part: Part;
   readonly event: string;
-  /** Its name is a declared timer or a word for another part, so it is no misspelling of a handler that is needed. */
+  /** True if the event is a declared timer or comes to another chart, so that it is no misspelling. */
   readonly isKnown: boolean;
   readonly text: string;
 }
 
 export function deadHandlersIn(definition: ProtocolDefinition): readonly DeadHandler[] {
-  const words = wordsIn(definition);
+  const words = incomingEventsIn(definition);
   const known = [
     ...words.map(([, word]) => word),
     ...Object.keys(definition.timers ?? {}).map((name) => `TIMER.${name}`),
@@ -138,7 +143,7 @@ export function deadHandlersIn(definition: ProtocolDefinition): readonly DeadHan
   });
 }
 
-/** What the author has probably forgotten. */
+/** Words what the author has probably forgotten for a dead handler. */
 export function uncheckedText({ part, event }: DeadHandler): string {
   const timer = /^TIMER\.(.+)/.exec(event)?.[1];
   const remedy =
@@ -156,18 +161,18 @@ function unknownMarkIn(definition: ProtocolDefinition): InputProblem | undefined
 
 function misspeltIn(definition: ProtocolDefinition): InputProblem | undefined {
   const coming = (part: Part): readonly string[] =>
-    wordsIn(definition).flatMap(([, word, to]) => (to === part ? word : []));
+    incomingEventsIn(definition).flatMap(([, word, to]) => (to === part ? word : []));
   const dead = deadHandlersIn(definition).find(
     ({ part, event, isKnown }) => !isKnown && misspeltName(event, coming(part)) !== undefined,
   );
   return dead && { pointer: `/${dead.part}`, reason: dead.text, remedy: 'correct its name, or leave it out' };
 }
 
-/** XState ignores a member that it does not know, and stopping a timer that none has started does nothing. */
+/** Finds an unknown field of a chart, which XState would ignore, and the stop of a timer that is not declared. */
 function unknownIn(definition: ProtocolDefinition): InputProblem | undefined {
   const timers = Object.keys(definition.timers ?? {});
   for (const part of PARTS) {
-    const timer = saidBy(definition[part], 'disarm').find((name) => !timers.includes(name));
+    const timer = namesInActions(definition[part], 'disarm').find((name) => !timers.includes(name));
     if (timer !== undefined)
       return { pointer: `/${part}`, reason: `it stops the timer "${timer}"`, remedy: nearestText(timer, timers) };
     for (const state of statesOf(definition[part])) {
@@ -188,10 +193,10 @@ function unknownIn(definition: ProtocolDefinition): InputProblem | undefined {
 }
 
 const MEMBERS = ['tags', 'entry', 'exit', 'on', 'initial', 'states', 'target', 'actions', 'id', 'type', 'always'];
-/** Those that only describe, or that the compiler of charts judges. */
+/** These fields only describe, or are checked by the compiler of charts. */
 const OTHER_MEMBERS = ['description', 'meta', 'guard', 'reenter', 'after', 'invoke', 'onDone', 'context', 'types'];
 
-/** An unknown member is only a remark if neither its name nor its value looks like a part of the chart. */
+/** An unknown field is a mistake if its name or its value looks like a part of the chart. Otherwise it is taken for the author's comment. */
 function isMeantAsMember(name: string, value: unknown, chart: Chart): boolean {
   if (MEMBERS.includes(name) || OTHER_MEMBERS.includes(name)) return false;
   if (misspeltName(name, MEMBERS) !== undefined) return true;
@@ -201,9 +206,9 @@ function isMeantAsMember(name: string, value: unknown, chart: Chart): boolean {
   );
 }
 
-/** The first name that would silently do nothing, or make a property hold whatever happens. */
+/** Returns the first problem with a name that would silently do nothing, or make a property hold whatever happens. */
 export const slipIn = (definition: ProtocolDefinition): InputProblem | undefined =>
-  unheardIn(definition) ??
+  unhandledEventIn(definition) ??
   untaggedIn(definition) ??
   unknownMarkIn(definition) ??
   misspeltIn(definition) ??

@@ -1,8 +1,8 @@
-/** A protocol of one's own with one piece left out at a time: a transition, an output, or the condition of something that happens. */
+/** Makes the mutants of a user's protocol for `finality mutate`. Each lacks one piece: a transition, an output, or the `when` of an event. */
 import type { Parsed } from '../../../../model/input.ts';
 import { type ClosedProtocol, closedProtocol } from './closed-protocol.ts';
 
-/** In place of the name of a piece: each of them in turn. */
+/** In place of a piece's name, this value asks for all mutants. */
 export const EACH_PIECE = 'each';
 
 export interface Incomplete {
@@ -11,7 +11,7 @@ export interface Incomplete {
   readonly protocol: ClosedProtocol;
 }
 
-/** Each of them; a chart that cannot be made without a piece has no row. */
+/** Returns all mutants. A piece is skipped if its chart cannot be built without it. */
 export function withoutEachPiece(definition: unknown, whole: ClosedProtocol): readonly Incomplete[] {
   const ofCharts = whole.pieces.flatMap((piece) => {
     const made = orUndefined(() => closedProtocol(definition, piece));

@@ -1,4 +1,7 @@
-/** The calls of a party that its model has as invoked promises. They stay open until the harness ends them. */
+/**
+ * Tracks the calls that a party's code makes through `host.invoke`, which its model has as invoked promises. Each stays open until the harness ends
+ * it, or its signal aborts it.
+ */
 
 import { cloneInOurRealm } from '../../../../../conformance/io/realms.ts';
 import type { PartyObject, PartyReaction } from '../objects.ts';
@@ -14,7 +17,7 @@ interface Open {
 
 export class PartyPromises {
   private readonly open = new Map<string, Open>();
-  /** The ids of the open ones, as far as the harness has been told. */
+  /** The ids of the promises that were open at the last call of `changes`. */
   private reported = new Set<string>();
   private started = 0;
 
@@ -39,7 +42,7 @@ export class PartyPromises {
     else promise.reject(error);
   }
 
-  /** Since the last call. */
+  /** Returns the promises that were started and given up since the last call. */
   changes(): NonNullable<PartyReaction['invokes']> {
     const before = this.reported;
     this.reported = new Set(this.open.keys());

@@ -1,4 +1,7 @@
-/** The fake clock of one party. It tells which timers a step has started and cancelled, and fires the one that the harness names. */
+/**
+ * The fake clock of one party under `withFakeTimers`. The party's `setTimeout` and `setInterval` land on this clock. After each step, `changes` tells
+ * the harness which timers were started and cancelled, and a timer fires only when the harness names it.
+ */
 import FakeTimers, { type Clock, type Timer } from '@sinonjs/fake-timers';
 import type { PartyReaction } from '../objects.ts';
 
@@ -8,13 +11,13 @@ export interface ProgramTimer {
   readonly isInterval: boolean;
 }
 
-/** The length of a timer in the model, or undefined if the model does not have it. */
+/** Returns the length of a timer in the model, or undefined if the model does not have that timer. */
 export type LengthInModel = (timer: ProgramTimer) => number | undefined;
 
 interface Reported {
-  /** As the harness knows it. The clock's own ids count through all parties of the process, so they differ from run to run. */
+  /** The id that the harness knows. The clock's own ids count through all parties of the process, so they differ from run to run. */
   readonly id: string;
-  /** The clock gives a timer a new `order` at `refresh()`. */
+  /** The clock gives a timer a new `order` at `refresh()`, which shows that it was started anew. */
   readonly order: Timer['order'];
   readonly dueAt: number;
 }
@@ -22,7 +25,7 @@ interface Reported {
 export class PartyTimers {
   readonly clock: Clock;
   private readonly lengthInModel: LengthInModel;
-  /** The timers that run, as far as the harness has been told. */
+  /** The timers that were running at the last call of `changes`. */
   private reported = new Map<Timer, Reported>();
   private started = 0;
 
@@ -31,7 +34,7 @@ export class PartyTimers {
     this.lengthInModel = lengthInModel;
   }
 
-  /** Since the last call. */
+  /** Returns the timers that were started and cancelled since the last call. */
   changes(): NonNullable<PartyReaction['timers']> {
     const before = this.reported;
     const start: { id: string; ms: number }[] = [];
@@ -53,7 +56,7 @@ export class PartyTimers {
     return { start, cancel };
   }
 
-  /** The model chooses the order of timers, so no other one fires, even if it is overdue. */
+  /** Fires one timer. The model chooses the order of timers, so no other one fires, even if it is overdue. */
   fire(id: string): void {
     const [timer, reported] = [...this.reported].find(([, each]) => each.id === id) ?? [];
     if (timer === undefined || reported === undefined) throw new Error(`there is no running timer "${id}"`);
@@ -77,7 +80,7 @@ export class PartyTimers {
     return true;
   }
 
-  /** In the order of their starts. */
+  /** Returns the clock's timers in the order of their starts. */
   private pending(): readonly Timer[] {
     return [...(this.clock.timers?.values() ?? [])].sort((a, b) => Number(a.order) - Number(b.order));
   }

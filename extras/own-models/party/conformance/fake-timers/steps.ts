@@ -1,4 +1,7 @@
-/** Runs one event of a party until its code has nothing left to do but wait, and collects what it has done as a reaction. */
+/**
+ * Runs the steps of a party under `withFakeTimers`. A step handles one event until the party's code has nothing left to do but wait. What the code
+ * has sent, started and cancelled meanwhile is collected as its reaction.
+ */
 import { within, yieldToEventLoop } from '../../../../../conformance/io/clock.ts';
 import { onClock, routeClocks } from '../../../../../conformance/io/clock-routing.ts';
 import { cloneInOurRealm } from '../../../../../conformance/io/realms.ts';
@@ -10,7 +13,7 @@ import type { PartyTimers } from './party-timers.ts';
 /** More callbacks of `setImmediate` in one step are taken for a loop that polls. */
 const MAX_IMMEDIATES = 1_000;
 
-/** While a party is being created, it is looked at so often. After so many looks with a timer running, it is taken to await that. */
+/** The creation of a party is polled every `lookMs`. After `mostLooks` polls with a fake timer running, it is taken to await that timer. */
 const CREATION = { lookMs: 10, mostLooks: 500 };
 
 /**
@@ -25,7 +28,7 @@ export class Steps {
   /** True if the party has left the message of the present step in the network. */
   private waits = false;
   private readonly sends: { readonly to: string; readonly event: PartyEvent }[] = [];
-  /** Of the promises that the party's methods have returned. */
+  /** The errors with which promises that the party's methods returned have been rejected. Each fails a step. */
   private readonly rejections: unknown[] = [];
 
   constructor(timers: PartyTimers) {
@@ -41,7 +44,7 @@ export class Steps {
     this.waits = true;
   }
 
-  /** Runs code of the party on its clock. */
+  /** Runs code of the party on its fake clock. `routeClocks` makes the global timer functions use that clock. */
   run<Result>(code: () => Result): Result {
     routeClocks();
     return onClock(this.timers.clock, code);
@@ -66,7 +69,7 @@ export class Steps {
 
   private async takeNow(react: () => unknown, stateOf: () => PartyReaction['state']): Promise<PartyReaction> {
     this.waits = false;
-    /** What it returns may wait for a timer, which fires only in a later step. */
+    /** The result is not awaited, since it may wait for a timer, which fires only in a later step. */
     this.run(() => Promise.resolve(react()).catch((error: unknown) => this.rejections.push(error)));
     await this.settle();
     if (this.rejections.length > 0) throw this.rejections.shift();
@@ -80,7 +83,7 @@ export class Steps {
     };
   }
 
-  /** A turn of the event loop runs all callbacks of promises and of `process.nextTick`. */
+  /** Waits until the party is idle. Each turn of the event loop runs all callbacks of promises and of `process.nextTick`. */
   private async settle(): Promise<void> {
     for (let count = 0; count <= MAX_IMMEDIATES; count++) {
       await yieldToEventLoop();
