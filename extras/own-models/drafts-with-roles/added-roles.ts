@@ -29,7 +29,7 @@ export class AddedRoles {
 
   constructor(genericPart: OpenPart | undefined, builtIn: AddedRoles['ids'], callers: readonly string[]) {
     const { [LOG_CLIENT]: client, ...others } = genericPart?.roles ?? {};
-    this.open = genericPart;
+    this.genericPart = genericPart;
     this.builtIn = builtIn;
     this.callers = callers;
     this.roles = { ...others, ...(client !== undefined && { [LOG_CLIENT]: { ...client, count: callers.length } }) };
@@ -58,7 +58,7 @@ export class AddedRoles {
   cast(faults: readonly Fault[], mayCrash: boolean, keepsOrder: boolean, composite: CompositeFacts): Cast {
     const roles = { ...this.roles };
     for (const [role, own] of Object.entries(this.roles)) {
-      if (role !== LOG_CLIENT && !this.open?.network?.calls?.length) continue;
+      if (role !== LOG_CLIENT && !this.genericPart?.network?.calls?.length) continue;
       const { atomic = true, unhandled } = own;
       roles[role] = { ...own, atomic };
       if (atomic === false || unhandled === 'wait')
@@ -67,7 +67,7 @@ export class AddedRoles {
         );
     }
     const others = { ...this.builtIn, ...(LOG_CLIENT in this.roles && { [CALLER]: [CALLER] }) };
-    const cast = castOf(roles, { crashes: mayCrash ? this.open?.faults : {}, others, faults, keepsOrder, composite });
+    const cast = castOf(roles, { crashes: mayCrash ? this.genericPart?.faults : {}, others, faults, keepsOrder, composite });
     const parties = cast.parties.map((party): Party => {
       const caller =
         party.role === LOG_CLIENT ? this.callers[this.ids[LOG_CLIENT]?.indexOf(party.id) ?? -1] : undefined;
@@ -79,7 +79,7 @@ export class AddedRoles {
   /** Marks a message to or from a role under `network.calls` as a call, which arrives within the same step. */
   private routed(output: PartyOutput): PartyOutput {
     if (output.type !== 'send') return output;
-    const called = (this.open?.network?.calls ?? []).flatMap((role) => this.ids[role] ?? []);
+    const called = (this.genericPart?.network?.calls ?? []).flatMap((role) => this.ids[role] ?? []);
     return called.includes(output.to) || called.includes(String(output.event.from))
       ? { ...output, isCall: true }
       : output;

@@ -103,7 +103,7 @@ export class RoleTable implements CalledRoles {
       keepsOrder: true,
       composite: NO_NUMBER_OF_CHILDREN,
     });
-    this.open = genericPart;
+    this.genericPart = genericPart;
     this.parties = parties.filter(({ id }) => id !== CLIENT);
     this.client = parties.find(({ id }) => id === CLIENT);
     this.happenings = happenings;
@@ -117,7 +117,7 @@ export class RoleTable implements CalledRoles {
 
   send(roles: number, to: string, message: Message): readonly RoleStep[] {
     return this.cached(`${roles} ${to} ${dataText(message, true)}`, () => {
-      const definition = this.open.roles[to];
+      const definition = this.genericPart.roles[to];
       const calls = (definition === undefined ? [to] : idsOf(to, definition)).map((id) => ({ to: id, event: message }));
       return this.runCalls({ ...this.chainIn(roles), waiting: calls });
     });
@@ -205,7 +205,7 @@ export class RoleTable implements CalledRoles {
     const state = reaction.state as State;
     const calls = reaction.outputs.flatMap((output): readonly RoleCall[] => {
       if (output.type === 'arm') throw new ProofRefused(`a timer of the role ${nameOf(party)}`);
-      return output.type === 'send' && !isSilent(this.open, roleIn(output.to)) ? [output] : [];
+      return output.type === 'send' && !isSilent(this.genericPart, roleIn(output.to)) ? [output] : [];
     });
     const changed =
       party === this.client ? { client: state } : { states: chain.states.with(this.parties.indexOf(party), state) };

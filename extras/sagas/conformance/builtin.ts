@@ -1,4 +1,4 @@
-/** The built-in orchestrator: `reference`, with mutants behind a plus. */
+/** Resolves the target `builtin:reference` to the reference orchestrator. Mutants follow after a plus, as in `reference+trustsHolds`. */
 
 import { mutantRows, mutator, withMutants } from '../../../conformance/harness/mutant.ts';
 import type { CreateTarget } from '../../../conformance/harness/process/targets/in-process.ts';

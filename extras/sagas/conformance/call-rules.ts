@@ -1,4 +1,8 @@
-/** What the contract demands of a single call, beside the properties of sagas: order, tries, pauses, times and bodies. */
+/**
+ * Checks each call of an orchestrator against the rules of the contract that the monitors do not cover: order, number of tries, pauses, deadlines and
+ * bodies. `services.ts` calls `do`, `undo` or `read` when a call arrives, before the call is counted. A parameter `of` is the ledger of the call's
+ * step. A broken rule is reported with its clause, a message, and a `reason`, which is the diagnosis for the report.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { reason } from '../../../properties/results/reasons/index.ts';
 import type { Ledger, StepLedger } from './ledger.ts';
@@ -8,33 +12,33 @@ import { callOf, type History, seqsOf } from './reasons/history.ts';
 import { leftReason } from './reasons/violations.ts';
 import type { Stage } from './stage.ts';
 
-/** A saga may be over so long after its deadline. */
+/** A saga may end this long after its deadline. */
 export const DEADLINE_GRACE_MS = 1_000;
-/** Real timers may fire so much before their time, as the harness measures it. */
+/** A real timer may seem to fire this much too early, as the harness measures it. */
 const EARLY_MS = 3;
 
 export type Body = Readonly<Record<string, unknown>>;
 
 export class CallRules {
-  private readonly stage: Stage;
+  private readonly context: Stage;
   private readonly ledger: Ledger;
   private readonly input: Body;
   private readonly history: History;
 
-  constructor(stage: Stage, ledger: Ledger, input: Body, history: History) {
+  constructor(context: Stage, ledger: Ledger, input: Body, history: History) {
     this.history = history;
-    this.stage = stage;
+    this.context = context;
     this.ledger = ledger;
     this.input = input;
   }
 
-  /** `deadline`: the latest that the saga can have. */
+  /** Checks the POST of a step. `deadline` is the latest time at which the saga's deadline can lie. */
   do(of: StepLedger, body: Body, deadline: number): void {
-    const { stage, ledger } = this;
+    const { context, ledger } = this;
     const { name } = of;
-    this.tries(of, 'do', name);
+    this.checkTries(of, 'do', name);
     if (of.isSkipped)
-      stage.find(
+      context.find(
         'CONTRACT-ORDER',
         `${name} is called, and input.${of.step.when} is not true`,
         reason('saga/skipped-step-called', { step: name }),
@@ -42,17 +46,17 @@ export class CallRules {
     const isDone = (before?: StepLedger) => before === undefined || before.do.isAccepted || before.effects.length > 0;
     const early = of.builtOn.filter((before) => !isDone(ledger.of(before)));
     if (early.length > 0 && of.effects.length === 0)
-      stage.find(
+      context.find(
         'CONTRACT-ORDER',
         `${name} is called, and ${early.join(' and ')} has not taken effect`,
         reason('saga/called-too-soon', { step: name, base: early.join(' and ') }),
       );
-    if (stage.now() > deadline + DEADLINE_GRACE_MS * stage.timeoutFactor)
-      stage.find('SAGA-71', `${name} is called after the deadline of the saga`, lateReason(this.history));
+    if (context.now() > deadline + DEADLINE_GRACE_MS * context.timeoutFactor)
+      context.find('SAGA-71', `${name} is called after the deadline of the saga`, lateReason(this.history));
     of.passed ??= { input: body.input };
     const isPassed = body.input !== undefined || of.passed.input !== undefined;
     if (isPassed && !(isDeepStrictEqual(body.input, this.input) && of.passed.input !== undefined))
-      stage.find(
+      context.find(
         'CONTRACT-SERVICES',
         `the POSTs of ${name} do not all carry the input of the saga, unchanged`,
         reason('saga/input-changed', { step: name }, seqsOf(this.history.last('crashed'))),
@@ -60,44 +64,45 @@ export class CallRules {
   }
 
   read(of: StepLedger): void {
-    this.retryAfter(of, 'read', `the GET of ${of.name}`);
+    this.checkRetryAfter(of, 'read', `the GET of ${of.name}`);
   }
 
+  /** Checks the POST of a step's inverse, whose body must have the `id` of the effect. */
   undo(of: StepLedger, key: string, { id }: Body): void {
-    const { stage, ledger } = this;
+    const { context, ledger } = this;
     const { name, effects, step } = of;
     const inverse = callOf(name, true);
-    this.tries(of, 'undo', inverse);
+    this.checkTries(of, 'undo', inverse);
     if (of.isSkipped || of.isReadOnly)
-      stage.find(
+      context.find(
         'SAGA-16',
         `${inverse} is called, and the step never has an effect`,
         reason('saga/undone-without-effect', { step: name }),
       );
-    else if (step.compensation === undefined) stage.find('SAGA-17', `${inverse} is called, and the step has none`);
+    else if (step.compensation === undefined) context.find('SAGA-17', `${inverse} is called, and the step has none`);
     if (of.spentKeys.has(key))
-      stage.find(
+      context.find(
         'SAGA-33',
         `${inverse} is called under the key of the one that has bounced`,
         reason('saga/key-of-the-bounce', { step: name }, seqsOf(this.history.last('crashed'))),
       );
-    const age = stage.now() - (of.undo.mayHaveActedAt ?? stage.now()) - stage.graceMs;
+    const age = context.now() - (of.undo.mayHaveActedAt ?? context.now()) - context.graceMs;
     if (age > (step.provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY))
-      stage.find(
+      context.find(
         'SAGA-33',
         `${inverse} is repeated after its key is forgotten, and an earlier try may still act`,
         reason('saga/repeat-after-forgetting', { call: inverse }, seqsOf(this.history.last('crashed'))),
       );
     if (effects.length === 0) return;
     if (!effects.some((each) => each === id))
-      stage.find(
+      context.find(
         'SAGA-34',
         `${inverse} names ${JSON.stringify(id) ?? 'no id'}, and the effect is "${effects.at(-1)}"`,
         idReason(this.history, of, id),
       );
-    const late = stage.now() - of.since - (step.compensation?.deadline_ms ?? Number.POSITIVE_INFINITY) - stage.graceMs;
+    const late = context.now() - of.since - (step.compensation?.deadline_ms ?? Number.POSITIVE_INFINITY) - context.graceMs;
     if (late > 0)
-      stage.find(
+      context.find(
         'SAGA-35',
         `${inverse} is called ${late} ms after the time in which it is of use`,
         lateInverseReason(this.history, of),
@@ -105,38 +110,39 @@ export class CallRules {
     const mayAct = (each: StepLedger) => each.do.isUnknown && !each.isClosed && !each.stands && !each.isReadOnly;
     for (const { of: later, verb } of ledger.pending)
       if (verb === 'do' && mayAct(later) && later.builtOn.includes(name))
-        stage.find(
+        context.find(
           'SAGA-41',
           `${inverse} is called while ${later.name}, which builds on it, may still take effect`,
           leftReason(this.history, later),
         );
   }
 
-  private tries(of: StepLedger, verb: 'do' | 'undo', called: string): void {
-    const { stage } = this;
+  /** Checks the number of tries since the last restart, and the pause since the last failed one. */
+  private checkTries(of: StepLedger, verb: 'do' | 'undo', called: string): void {
+    const { context } = this;
     const { attempts, backoff_ms } = of.step.retries;
     const { inThisLife, failed } = of[verb];
     if (inThisLife === attempts)
-      stage.find(
+      context.find(
         'SAGA-53',
         `${called} has more than its ${attempts} tries`,
         reason('saga/too-many-tries', { call: called, attempts }),
       );
-    this.retryAfter(of, verb, called);
+    this.checkRetryAfter(of, verb, called);
     if (failed === undefined) return;
-    const pause = stage.now() - failed.at;
-    if (pause + (stage.hasVirtualClock ? 1 : EARLY_MS) < backoff_ms / 2)
-      stage.find(
+    const pause = context.now() - failed.at;
+    if (pause + (context.hasVirtualClock ? 1 : EARLY_MS) < backoff_ms / 2)
+      context.find(
         'SAGA-53',
         `${called} is tried again after ${pause} ms, and the pause is to be ${backoff_ms} ms`,
         reason('saga/pause-too-short', { call: called }),
       );
   }
 
-  private retryAfter(of: StepLedger, verb: 'do' | 'read' | 'undo', called: string): void {
-    const early = of[verb].notBefore - this.stage.now();
-    if (early > (this.stage.hasVirtualClock ? 0 : EARLY_MS))
-      this.stage.find(
+  private checkRetryAfter(of: StepLedger, verb: 'do' | 'read' | 'undo', called: string): void {
+    const early = of[verb].notBefore - this.context.now();
+    if (early > (this.context.hasVirtualClock ? 0 : EARLY_MS))
+      this.context.find(
         'SAGA-53',
         `${called} is repeated ${early} ms before its Retry-After is over`,
         reason('saga/before-retry-after', { call: called }),

@@ -1,9 +1,13 @@
-/** Which clause an orchestrator has broken when a property of sagas is violated: several clauses stand behind each. */
+/**
+ * Decides which clause an orchestrator has broken when a monitor reports a violated property. Several clauses stand behind one property: a second
+ * effect (SAGA-DOUBLE), for example, breaks SAGA-15 under a new key and SAGA-51 under the same one. `childOf` gives the step that an observation is
+ * about, and `step.committed` and `inverse.committed` are real effects at a service.
+ */
 import { childOf, type Observation, type ObservationType } from '../../../model/observation.ts';
 import type { ClauseId } from '../../../model/registry/index.ts';
 import type { SagaPropertyName } from '../../../model/saga/property-names.ts';
 
-/** `before`: what led to the observation that completes the violation. */
+/** `completing` is the observation that completes the violation, and `before` has the earlier ones of the same saga. */
 type Broken = (completing: Observation, before: readonly Observation[]) => ClauseId;
 
 const about = (before: readonly Observation[], step: string | undefined, type: ObservationType) =>
@@ -12,7 +16,7 @@ const about = (before: readonly Observation[], step: string | undefined, type: O
 const keysOf = (before: readonly Observation[], step: string | undefined): ReadonlySet<string> =>
   new Set(before.flatMap((each) => (each.type === 'step.called' && childOf(each) === step ? [each.key] : [])));
 
-/** Whether an effect stands that builds on the step. */
+/** Says whether a step that builds on the inverted one still has its effect. */
 function isBuiltOn(before: readonly Observation[], inverted: string | undefined): boolean {
   const listed = before.flatMap((each) => (each.type === 'saga.started' ? each.steps : []));
   return listed.some(
@@ -27,7 +31,7 @@ const steps = (before: readonly Observation[]) => [
 ];
 
 const BROKEN: Readonly<Record<SagaPropertyName, Broken>> = {
-  /** What took effect after the end was unknown at the end. */
+  /** A step that takes effect after the end had an unknown outcome at the end. */
   'SAGA-LEAK': ({ type }) => (type === 'step.committed' ? 'SAGA-50' : 'SAGA-68'),
   'SAGA-SUCCESS': (_, before) => {
     const expired = steps(before).some(
@@ -41,7 +45,7 @@ const BROKEN: Readonly<Record<SagaPropertyName, Broken>> = {
     );
     return expired ? 'SAGA-14' : isReplayed ? 'SAGA-31' : 'SAGA-82';
   },
-  /** Repeated under its first key, a step has a second effect only where keys are not remembered. */
+  /** Under its first key, a step has a second effect only at a service that does not remember keys. */
   'SAGA-DOUBLE': (completing, before) =>
     completing.type === 'inverse.committed'
       ? 'SAGA-33'

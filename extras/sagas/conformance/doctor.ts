@@ -1,4 +1,7 @@
-/** `finality doctor saga`: the handshake, and one saga in which nothing goes wrong. */
+/**
+ * Implements `finality doctor saga`: it initializes the orchestrator, and runs one saga without faults. Each `note` reports a step, whether it is
+ * right, what was seen, and the fix.
+ */
 import { type NoteStep, noteIntroduction } from '../../../conformance/harness/runner/doctor.ts';
 import { KNOWN_CAPABILITIES } from './contract/methods.ts';
 import { Play } from './play.ts';

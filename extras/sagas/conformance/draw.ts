@@ -1,11 +1,15 @@
-/** Unusual scenarios: ids, inputs, crowds, and what is repeated afterwards. */
+/**
+ * Draws random scenarios for the search, with unusual ids and inputs, many sagas at once, and actions after their ends. `dice` is the seeded source
+ * of choices, so changing the order of the draws changes what a seed means. `scenario.ts` describes each field, and `focus.ts` draws the other kind
+ * of scenario.
+ */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
 import { A_YEAR_MS, builtOn, type Workflow } from './contract/workflow.ts';
 import type { Fault, Planned } from './faults.ts';
 import { type Afterwards, MOST_SAGAS, type SagaPlan, type Scenario } from './scenario.ts';
 import { DAY_MS, deepestOf, type Range, takingAll, timed, workflowFor } from './shapes.ts';
 
-/** The ids of a group are taken for equal if they are read as numbers or paths, folded, or cleaned of punctuation. */
+/** A careless orchestrator takes the ids of a group for equal, if it reads them as numbers or paths, ignores case, or strips punctuation. */
 const IDS = [
   ['1', '01', '1.0', '10'],
   ['a/b', 'A/B', 'a%2Fb', 'a/./b'],
@@ -15,8 +19,8 @@ const IDS = [
 ];
 const AMOUNTS = ['19.90', '0', '0.10', '9007199254740993', '1e3', 0, 0.1, 2 ** 40];
 
-/** A fault that keeps a saga open for a while, or leaves it something to remember. */
-function hurdle(dice: Dice, { steps }: Workflow, isUndone: boolean): Planned[] {
+/** Draws a fault or two that keep a saga open for a while, or leave it something to remember. */
+function drawDelayingFaults(dice: Dice, { steps }: Workflow, isUndone: boolean): Planned[] {
   const { step: name, provider } = dice.one(steps);
   const verb = isUndone && dice.chance(0.5) ? 'undo' : 'do';
   const faults: Fault[] = ['error-before', 'error-before', 'reply-lost', 'late', 'down'];
@@ -47,15 +51,16 @@ function planOf(dice: Dice, document: Workflow, place: number, count: number, is
     input,
     ...(expires ? { expires: { hold: hold.step, at: deepest.step } } : refuses !== undefined && { refuses }),
     ...(count > 1 && dice.chance(0.6) && { businessKey: 'order-1' }),
-    ...(dice.chance(count > 3 ? 0.9 : 0.4) && { faults: hurdle(dice, document, refuses !== undefined) }),
+    ...(dice.chance(count > 3 ? 0.9 : 0.4) && { faults: drawDelayingFaults(dice, document, refuses !== undefined) }),
   };
 }
 
+/** Draws what happens after the sagas have ended: perhaps a bounce or an owner's decision, and then kills, waits and repeated starts. */
 export function afterwardsOf(dice: Dice, { hasDecisions }: Range, mayDecide: boolean): Afterwards[] {
-  const news: Afterwards[] = ['bounce'];
-  if (hasDecisions && mayDecide) news.push('accept', 'retry');
+  const reopenings: Afterwards[] = ['bounce'];
+  if (hasDecisions && mayDecide) reopenings.push('accept', 'retry');
   const before = dice.one<Afterwards[]>([[], [], [], ['kill'], ['wait'], ['start']]);
-  const first = dice.chance(0.5) ? [...before, dice.one(news)] : [];
+  const first = dice.chance(0.5) ? [...before, dice.one(reopenings)] : [];
   const again = dice.one<Afterwards[]>([
     [],
     ['start'],
@@ -77,7 +82,7 @@ export function drawScenario(dice: Dice, range: Range): Scenario {
   const workflows = Array.from({ length: Math.min(count, dice.int(1, 2)) }, () =>
     timed(dice, workflowFor(dice, range), range, unit, withAdded),
   );
-  /** A service is the same for all sagas. */
+  /** A service of one name must have the same traits in all workflows. */
   const providers = workflows.flatMap(({ steps }) => steps.map(({ provider }) => provider));
   for (const { steps } of range.isGiven ? [] : workflows)
     for (const each of steps) {

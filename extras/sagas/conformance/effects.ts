@@ -1,13 +1,19 @@
-/** How requests take effect at the services of one saga: keys that are remembered and forgotten, and what arrives late. */
+/**
+ * Models how requests take effect at the simulated services of one saga. It applies and reverses effects, remembers and forgets idempotency keys, and
+ * keeps late requests until they are due. `services.ts` decides the responses, and calls this class for the effects. A parameter `of` is the ledger
+ * of a step.
+ */
 import { Calls, type Ledger, type Pending, type StepLedger } from './ledger.ts';
 import type { SagaPlan, Scenario } from './scenario.ts';
 import type { Stage } from './stage.ts';
 import { NOTES, type SagaWitness } from './witness.ts';
 
+/** By default, a late request takes effect at the third GET of its step. */
 export const LATE_BY = { reads: 2, ms: 0 } as const;
-/** In real time what is late arrives after so long, however seldom the orchestrator asks. */
+/** In real time, a late request takes effect at the first call after this long, however seldom the orchestrator has asked. */
 export const LATEST_MS = 2_000;
 
+/** The styles of effect ids. The unusual ones find orchestrators that read an id as a number, cut it, or fail to escape it. */
 const EFFECT_IDS = {
   plain: (step: string, count: number) => `${step.slice(0, 100)}-${count}`,
   digits: (_: string, count: number) => `0090071992547409930${count}`,
@@ -16,18 +22,18 @@ const EFFECT_IDS = {
 } as const;
 
 export class Effects {
-  private readonly stage: Stage;
+  private readonly context: Stage;
   private readonly ledger: Ledger;
   private readonly witness: SagaWitness;
   private readonly scenario: Scenario;
   private readonly expires: SagaPlan['expires'];
-  /** Rises whenever an effect changes. */
+  /** Counts the changes of effects, so that the harness can see progress. */
   changes = 0;
-  /** Nothing that is late arrives meanwhile. */
+  /** While this is set, no late request comes due. */
   isHeldBack: boolean;
 
-  constructor(stage: Stage, ledger: Ledger, witness: SagaWitness, scenario: Scenario, plan: SagaPlan) {
-    this.stage = stage;
+  constructor(context: Stage, ledger: Ledger, witness: SagaWitness, scenario: Scenario, plan: SagaPlan) {
+    this.context = context;
     this.ledger = ledger;
     this.witness = witness;
     this.scenario = scenario;
@@ -35,39 +41,39 @@ export class Effects {
     this.isHeldBack = plan.outlasts === true;
   }
 
-  /** The id of what a key has led to, while the service remembers it. A request that was on its way is never too late. */
+  /** Returns the id that a key has led to, while the service remembers it. A request that was on its way (`isLate`) finds the key at any age. */
   recalled({ step: { provider } }: StepLedger, verb: 'do' | 'undo', key: string, isLate = false): string | undefined {
-    const { stage } = this;
-    const known = stage.keys.get(`${provider.name} ${verb} ${key}`);
+    const { context } = this;
+    const known = context.keys.get(`${provider.name} ${verb} ${key}`);
     if (known === undefined || (verb === 'do' && !provider.remembers_keys)) return undefined;
     const lifetime = provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY;
-    return isLate || stage.now() <= known.at + lifetime + stage.graceMs ? known.id : undefined;
+    return isLate || context.now() <= known.at + lifetime + context.graceMs ? known.id : undefined;
   }
 
-  /** The service will answer this inverse with what it did for another saga, and reverse nothing. */
+  /** Says whether another saga has used this inverse's key. The service then repeats that response, and reverses nothing. */
   isInverseOfAnother(of: StepLedger, key: string): boolean {
-    const known = this.stage.keys.get(`${of.step.provider.name} undo ${key}`);
+    const known = this.context.keys.get(`${of.step.provider.name} undo ${key}`);
     return known?.saga !== this.witness.saga && this.recalled(of, 'undo', key) !== undefined;
   }
 
   private remember(of: StepLedger, verb: 'do' | 'undo', key: string, id: string): void {
-    this.stage.keys.set(`${of.step.provider.name} ${verb} ${key}`, {
+    this.context.keys.set(`${of.step.provider.name} ${verb} ${key}`, {
       id,
-      at: this.stage.now(),
+      at: this.context.now(),
       saga: this.witness.saga,
     });
   }
 
-  /** The id of the effect; null if the step is refused. */
+  /** Carries out the POST of a step. Returns the id of its effect, new or remembered, or null if the step is refused. */
   take(of: StepLedger, key: string, isLate = false): string | null {
     const known = of.isReadOnly ? undefined : this.recalled(of, 'do', key, isLate);
     if (known !== undefined) return known;
     if (of.isClosed || of.keys.get(key) === true) return null;
-    const id = EFFECT_IDS[this.scenario.effectIds ?? 'plain'](of.name, this.stage.keys.size + 1);
+    const id = EFFECT_IDS[this.scenario.effectIds ?? 'plain'](of.name, this.context.keys.size + 1);
     if (of.isReadOnly) return id;
     this.remember(of, 'do', key, id);
     of.effects.push(id);
-    of.since = this.stage.now();
+    of.since = this.context.now();
     this.changed(of);
     this.witness.tookEffect(of.name);
     const hold = this.expires?.at === of.name ? this.ledger.of(this.expires.hold) : undefined;
@@ -79,7 +85,7 @@ export class Effects {
     return id;
   }
 
-  /** False if an inverse under this key was accepted before, whether it has taken effect or not. */
+  /** Remembers the key of an inverse. Returns false if an inverse under this key was accepted before, whether or not it has taken effect. */
   accept(of: StepLedger, key: string, isLate = false): boolean {
     if (this.recalled(of, 'undo', key, isLate) !== undefined) return false;
     this.remember(of, 'undo', key, 'accepted');
@@ -94,6 +100,7 @@ export class Effects {
     this.witness.reversed(of.name);
   }
 
+  /** Takes a confirmed inverse back, so that the effect is applied again. */
   bounce(of: StepLedger): void {
     of.reversed = 0;
     of.undo = new Calls();
@@ -111,9 +118,9 @@ export class Effects {
 
   private readonly accepted = new WeakSet<Pending>();
 
-  /** `how`: still on its way, running at the service, or an inverse that the service has accepted. */
+  /** Keeps a request for later. It is still on its way, or running at the service, or an inverse that the service has accepted. */
   later(of: StepLedger, verb: 'do' | 'undo', key: string, how: 'on its way' | 'running' | 'accepted'): void {
-    const pending = { of, verb, key, at: this.stage.now(), isRunning: how === 'running', questions: 0 };
+    const pending = { of, verb, key, at: this.context.now(), isRunning: how === 'running', questions: 0 };
     if (how === 'accepted') this.accepted.add(pending);
     this.ledger.pending.add(pending);
   }
@@ -124,25 +131,25 @@ export class Effects {
     );
   }
 
-  /** Requests that a refusal has overtaken never arrive. */
+  /** Drops the requests that a refusal has overtaken, except for accepted inverses. */
   drop(of: StepLedger, verb: 'do' | 'undo'): void {
     for (const each of this.ledger.pending)
       if (each.of === of && each.verb === verb && !this.accepted.has(each)) this.ledger.pending.delete(each);
   }
 
-  /** Lets arrive what is due. It goes by questions, so that it does not depend on the speed of anything. */
+  /** Lets the late requests take effect that are due at this call. That goes by the number of GETs, so that it does not depend on anyone's speed. */
   catchUp(asked: StepLedger, isRead: boolean): void {
-    const { stage } = this;
+    const { context } = this;
     const { reads, ms } = this.scenario.lateBy ?? LATE_BY;
     for (const each of this.isHeldBack ? [] : this.ledger.pending) {
       if (each.of === asked && (isRead || each.isRunning)) each.questions++;
-      const age = stage.now() - each.at;
-      const isOverdue = !stage.hasVirtualClock && age >= LATEST_MS * stage.timeoutFactor;
+      const age = context.now() - each.at;
+      const isOverdue = !context.hasVirtualClock && age >= LATEST_MS * context.timeoutFactor;
       if (isOverdue || (each.questions > reads && age >= ms)) this.arrive(each);
     }
   }
 
-  /** What is still on its way arrives now. */
+  /** Lets all late requests take effect now. */
   settle(): void {
     for (const each of this.ledger.pending) this.arrive(each);
   }

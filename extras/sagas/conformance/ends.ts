@@ -1,15 +1,17 @@
 /**
- * Whether an end has a reason (CONTRACT-END), from what the services have answered. Wherever the orchestrator may know
- * less than the ledger, for example after a kill, the doubt counts for it.
+ * Decides whether an orchestrator had a reason for the way it has ended a saga (CONTRACT-END). It may undo a saga only after a step has failed, and
+ * escalate only if it cannot go on by itself. The decision uses the ledger of what the services have responded. Wherever the orchestrator may know
+ * less than the ledger, as after a kill, it gets the benefit of the doubt. The numbered rules are those of
+ * docs/extras/sagas/orchestrator-contract.md.
  */
 import type { SagaEnd } from '../../../model/saga/observations.ts';
 import type { Calls, Ledger, StepLedger } from './ledger.ts';
 
-/** No pause need be shorter. */
+/** The contract always allows a pause of this length. */
 export const LONGEST_PAUSE_MS = 5_000;
-/** So many GETs must have settled nothing before a step may be handed to a person. */
+/** This many GETs must have settled nothing before a step may be escalated. */
 const LEAST_READS = 3;
-/** An orchestrator may keep so far away from a limit, and a tenth of the limit more. */
+/** An orchestrator may give up this long before a limit, plus a tenth of the limit. */
 const MARGIN_MS = 1_000;
 
 interface Moment {
@@ -19,7 +21,7 @@ interface Moment {
   readonly begunAt: number;
 }
 
-/** Why the end is needless; undefined if it has a reason. */
+/** Returns why the end has no reason, or undefined if it has one. */
 export function needless(state: SagaEnd, moment: Moment): string | undefined {
   const { ledger } = moment;
   const isAccepted = ledger.steps.some((each) => each.isAccepted);
@@ -30,17 +32,17 @@ export function needless(state: SagaEnd, moment: Moment): string | undefined {
   return undefined;
 }
 
-/** Steps that an escalation must name: their effect stands, or the orchestrator cannot know whether it does. */
+/** Returns the steps that an escalation must name: their effect is applied, or the orchestrator cannot know whether it is. */
 export const openSteps = ({ steps }: Ledger): readonly StepLedger[] =>
   steps.filter((each) => !each.isAccepted && !each.isReadOnly && (each.stands || each.isUnread || each.do.isUnknown));
 
-/** Whether a time of so many ms is over, or would be after the next pause. */
+/** Says whether a limit of `ms` from `since` is over or nearly so, or would be after the next pause. */
 function isNear({ ledger, now }: Moment, since: number, ms: number): boolean {
   const pause = ledger.isPausing ? Math.max(LONGEST_PAUSE_MS, ledger.longestPauseMs) : 0;
   return now + pause + MARGIN_MS + ms / 10 >= since + ms;
 }
 
-/** After a kill, its journal may have a try that never arrived. */
+/** Returns the earliest time that the orchestrator may take for its first try. After a kill, its journal may have a try that never arrived. */
 const firstTry = ({ ledger, begunAt }: Moment, { firstAt }: Calls): number =>
   ledger.kills > 0 ? begunAt : (firstAt ?? begunAt);
 
@@ -67,7 +69,7 @@ function mayEscalate(moment: Moment): boolean {
   return mayUndo(moment) && steps.some((each) => each.effects.length > 0 && cannotBeUndone(moment, each));
 }
 
-/** Rule 4 of the contract. */
+/** Says whether neither a GET nor a safe retry can settle a step (rule 4 of the contract). */
 function staysUnknown(moment: Moment, each: StepLedger): boolean {
   const { ledger } = moment;
   const { provider, class: kind } = each.step;
@@ -78,7 +80,7 @@ function staysUnknown(moment: Moment, each: StepLedger): boolean {
   return isUnknown && isUnreadable && (!provider.remembers_keys || isSpent || isForgotten(moment, each, each.do));
 }
 
-/** Rules 6 and 7 of the contract. */
+/** Says whether a step's inverse is missing, refused, out of tries or time, or cannot be confirmed (rules 6 and 7 of the contract). */
 function cannotBeUndone(moment: Moment, each: StepLedger): boolean {
   const { compensation, provider } = each.step;
   const { undo } = each;

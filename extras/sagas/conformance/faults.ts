@@ -1,20 +1,26 @@
-/** The faults that strike a call of an orchestrator: those of every search, and those that only sagas have. */
+/**
+ * The table of faults that can hit an orchestrator's call to a service, and `FaultPlan`, which says which fault a call gets. In a row, `effect` says
+ * whether the request is carried out `now`, `late` or `never`. `reply` is what the caller gets: a status, or the real response (`'true'`). A fault
+ * that `lasts` hits the retries too, and `weight` is how often the search draws it. `alias` copies a row that all roles share.
+ *
+ * Saved schedules contain the names, so never rename a row. Add new rows at the end, since seeded draws follow the order.
+ */
 import * as z from 'zod';
 import { alias, type CallFault, type CommonFault } from '../../../conformance/harness/search/faults.ts';
 import type { Injector } from '../../../conformance/harness/search/injector.ts';
 
 export interface ServiceFault extends CallFault<'busy'> {
-  /** It lasts only for calls under the same key. */
+  /** The fault lasts only for calls under the same key. */
   readonly isStored?: true;
 }
 
 const shared = (name: CommonFault, weight?: number) => alias(name, undefined, weight);
-const answer = (reply: number, effect: 'now' | 'late' | 'never', weight: number): ServiceFault => {
+const errorReply = (reply: number, effect: 'now' | 'late' | 'never', weight: number): ServiceFault => {
   const when = { now: 'after the effect', late: 'and the request is still on its way', never: 'without an effect' };
   return { effect, reply, weight, text: `the reply was ${reply}, ${when[effect]}` };
 };
 const stored = (effect: 'now' | 'never'): ServiceFault => {
-  const { text, ...rest } = answer(500, effect, 0.4);
+  const { text, ...rest } = errorReply(500, effect, 0.4);
   return { ...rest, lasts: true, isStored: true, text: `${text}, and is stored under the key` };
 };
 
@@ -28,20 +34,20 @@ const ROWS = {
   late: shared('late', 1.5),
   down: shared('down'),
   kill: alias('kill-before', 'the caller was killed'),
-  'gateway-timeout': answer(504, 'now', 0.6),
+  'gateway-timeout': errorReply(504, 'now', 0.6),
   'key-busy': { effect: 'late', reply: 'busy', text: 'the key was in use by a request that was still running' },
   throttled: shared('throttled', 0.7),
   'request-lost': shared('request-lost'),
   'reply-slow': shared('reply-slow'),
-  'error-after': answer(500, 'now', 0.4),
-  'bad-gateway': answer(502, 'now', 0.4),
+  'error-after': errorReply(500, 'now', 0.4),
+  'bad-gateway': errorReply(502, 'now', 0.4),
   'error-stored': stored('now'),
   'kill-late': shared('kill-late'),
   'never-done': { effect: 'never', reply: 'true', weight: 0.5, text: 'it was accepted, and never carried out' },
-  'gateway-timeout-late': answer(504, 'late', 0.5),
-  'error-instead': answer(500, 'never', 0.3),
-  'bad-gateway-instead': answer(502, 'never', 0.3),
-  'gateway-timeout-instead': answer(504, 'never', 0.3),
+  'gateway-timeout-late': errorReply(504, 'late', 0.5),
+  'error-instead': errorReply(500, 'never', 0.3),
+  'bad-gateway-instead': errorReply(502, 'never', 0.3),
+  'gateway-timeout-instead': errorReply(504, 'never', 0.3),
   'error-stored-instead': stored('never'),
   deaf: shared('deaf', 0.5),
   unreachable: shared('partition', 0.5),
@@ -53,11 +59,11 @@ export const FAULTS: Readonly<Record<Fault, ServiceFault>> = ROWS;
 
 const NAMES = Object.keys(FAULTS) as [Fault, ...Fault[]];
 
-/** Any error but a 503. Some schedules leave these answers out, so that the other faults meet more often. */
+/** Recognizes a busy key, and any error status but 503. Some schedules leave these out, so that the other faults meet more often. */
 export const isUnusualAnswer = ({ reply }: ServiceFault): boolean =>
   reply === 'busy' || (typeof reply === 'number' && reply !== 503);
 
-/** A call to a service, or a moment at which the orchestrator can be killed: after its start, or in a pause. */
+/** A call to a service, or a moment at which the orchestrator can be killed: after a saga's start, or in a pause between two calls. */
 export type Verb = 'do' | 'read' | 'undo' | 'started' | 'waits';
 
 const POSTED = NAMES.filter((name) => name !== 'kill');
@@ -89,7 +95,7 @@ export const plannedSchema = z.strictObject({
 });
 export type Planned = z.infer<typeof plannedSchema>;
 
-/** Says which fault strikes a call of one saga: one that its scenario plans, or else one that the search chooses. */
+/** Says which fault hits each call of one saga: one that its scenario plans, or else one that the search's `injector` chooses. */
 export class FaultPlan {
   private readonly saga: string;
   private readonly left: Set<Planned>;
@@ -102,6 +108,7 @@ export class FaultPlan {
     this.injector = injector;
   }
 
+  /** Counts a call, and returns its fault. `offered` are the faults that are possible there. */
   at(verb: Verb, step: string, offered: readonly Fault[]): Fault | undefined {
     const call = `${verb} ${step}`.trim();
     const isCall = verb !== 'started' && verb !== 'waits';
@@ -110,16 +117,16 @@ export class FaultPlan {
       this.counts.set(name, count);
       return `${name}#${count}`;
     });
-    /** A generated scenario is drawn before its calls are known, so it may plan a fault that cannot strike there. */
-    const canStrike = (fault: Fault) => this.injector === undefined || offered.includes(fault);
-    const planned = [...this.left].find(({ at, fault }) => ids.includes(at) && canStrike(fault));
+    /** A generated scenario is drawn before its calls are known, so it may plan a fault that is not possible there. */
+    const isPossible = (fault: Fault) => this.injector === undefined || offered.includes(fault);
+    const planned = [...this.left].find(({ at, fault }) => ids.includes(at) && isPossible(fault));
     if (planned === undefined)
       return offered.length === 0 ? undefined : this.injector?.at(`${this.saga} ${call}`, offered);
     this.left.delete(planned);
     return planned.fault;
   }
 
-  /** The first fault that a case needs, and that no call has come to. */
+  /** The first fault that the case needs, and whose call has not come. */
   get missed(): Planned | undefined {
     return [...this.left].find(({ isOptional }) => isOptional !== true);
   }

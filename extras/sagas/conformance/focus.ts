@@ -1,6 +1,7 @@
 /**
- * Small scenarios whose faults are planned together. Faults that are drawn call by call seldom meet like this: a lost reply,
- * a 503 and a kill at the same payment, with a key that expires between two of them.
+ * Draws small scenarios for the search whose faults are planned together. Faults that are drawn call by call seldom meet like this: a lost reply, a
+ * 503 and a kill at the same payment, with a key that expires between two of them. `drawFocused` picks one of the `KINDS`. The order of the draws
+ * from `dice` decides what a seed means. A shape such as `[[], [0]]` lists, for each step, the steps that it builds on.
  */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
 import { A_YEAR_MS, builtOn, type Step, type Workflow } from './contract/workflow.ts';
@@ -12,6 +13,7 @@ import { DAY_MS, deepestOf, type Range, takingAll, timed, workflowFor } from './
 interface Focus {
   readonly dice: Dice;
   readonly range: Range;
+  /** If true, the scenario may also use busy and forgotten keys, and error statuses other than 503. */
   readonly withAdded: boolean;
   /** The pause between two tries, in ms. */
   readonly unit: number;
@@ -19,7 +21,7 @@ interface Focus {
 
 type Posted = 'do' | 'undo';
 
-/** Times in pauses between two tries. With a half, a limit falls between two tries. */
+/** The lengths of limits, measured in pauses. The halves make a limit fall between two tries. */
 const SPANS = [0.5, 1.5, 1.5, 2.5, 2.5, 3.5, 5.5, 9.5];
 const PAIR = [[], [0]];
 const FORKS = [
@@ -28,15 +30,15 @@ const FORKS = [
   [[], [0], [1], [0], [2, 3]],
 ];
 
-/** In real time a limit must lie well beyond the time that a call takes. */
+/** Draws the length of a limit in ms. In real time it must lie well beyond the time that a call takes. */
 const spanOf = ({ dice, range, unit }: Focus): number =>
   Math.max(range.isDriven ? 1 : 150, Math.ceil(unit * dice.one(SPANS)));
 
-/** The steps of a workflow that the user has given stay as they are. */
+/** Changes each step of a workflow, unless the user has given that workflow. */
 const changed = ({ range }: Focus, document: Workflow, change: (step: Step) => Partial<Step>): Workflow =>
   range.isGiven ? document : { ...document, steps: document.steps.map((each) => ({ ...each, ...change(each) })) };
 
-/** A workflow whose services let a saga come to its end. `place` keeps them apart from those of other sagas. */
+/** Draws a workflow whose services let a saga come to its end. `place` is the saga's index, which keeps its services apart from those of others. */
 function plainWorkflow(focus: Focus, shape: readonly (readonly number[])[], place = 0): Workflow {
   const { dice, range, unit } = focus;
   const document = timed(dice, workflowFor(dice, range, shape), range, unit, false);
@@ -46,7 +48,7 @@ function plainWorkflow(focus: Focus, shape: readonly (readonly number[])[], plac
   }));
 }
 
-/** The workflow with other traits of one step's service, and with limits that a few tries reach. */
+/** Gives one step's service other traits, and limits that a few tries reach. */
 function tightened(focus: Focus, document: Workflow, chosen: Step): Workflow {
   const { dice, withAdded } = focus;
   const forgets = withAdded && dice.chance(0.45) && { forgets_keys_after_ms: spanOf(focus) };
@@ -65,9 +67,9 @@ function faultAt({ dice, withAdded }: Focus, { provider }: Step, verb: Verb, isF
   const weightOf = (name: Fault): number => {
     const fault = FAULTS[name];
     if (fault.kills === true || (!withAdded && isUnusualAnswer(fault))) return 0;
-    /** These leave nothing for a further fault to meet. */
+    /** These two leave nothing for a further fault to meet, so they are rare as the first. */
     if (isFirst && (name === 'refused' || name === 'reply-slow')) return 0.2;
-    /** A key is forgotten only while the outcome stays unknown. */
+    /** A key's expiry matters only while the outcome stays unknown, so such faults are favoured. */
     if (provider.forgets_keys_after_ms !== undefined && fault.lasts === true && fault.reply !== 503) return 2;
     return (fault.weight ?? 1) * (!isFirst && fault.effect === 'never' ? 2 : 1);
   };
@@ -85,12 +87,12 @@ function killsAt(dice: Dice, step: Step, verbs: readonly Posted[], kills: number
     return Array.from({ length: kills }, () =>
       killAt(dice, step, [...verbs, ...verbs, 'read', 'waits', 'waits'], [1, 1, 2, 2, 3]),
     );
-  /** At a POST, and at the first call of the recovery, whether that asks or repeats. */
+  /** One kill comes at a POST, and another at the first call of the recovery, whether that is a GET or a retry. */
   const verb = dice.one(verbs);
   return [killAt(dice, step, [verb], [1]), killAt(dice, step, ['read'], [1]), killAt(dice, step, [verb], [2])];
 }
 
-/** `verbs`: the POSTs of the step that get faults. A kill replaces the fault at its call. */
+/** Draws faults for the first calls of one step. `verbs` are the POSTs that get faults. A kill replaces any other fault at its call. */
 function faultsInARow(focus: Focus, step: Step, verbs: readonly Posted[], kills: number): Planned[] {
   const { dice } = focus;
   const first = (verb: Verb, count: number): Planned[] =>
@@ -113,13 +115,13 @@ const planOf = (document: Workflow, isUndone: boolean, faults: Planned[], place 
   faults,
 });
 
-/** A step that has taken effect when the deepest one is refused; any step of a workflow that has no other. */
+/** Draws a step other than the deepest, which is the one that is refused. A workflow of one step gives that step. */
 function undoneStep(dice: Dice, document: Workflow): Step {
   const before = document.steps.filter((each) => each !== deepestOf(document));
   return dice.one(before.length > 0 ? before : document.steps);
 }
 
-/** Sagas with faults in a row at one step each. A kill strikes all that are open, so then there are few. */
+/** Each saga gets faults in a row at one step. A kill hits all open sagas, so there are fewer sagas if there are kills. */
 function atOneStep(focus: Focus): Scenario {
   const { dice, range } = focus;
   const kills = dice.one([0, 0, 0, 1, 1, 1, 2, 2]);
@@ -147,7 +149,7 @@ function atOneStep(focus: Focus): Scenario {
   };
 }
 
-/** A step or an inverse fails for good while one in another branch is still open. */
+/** A step or an inverse fails permanently while one in another branch is still open. */
 function inTwoBranches(focus: Focus): Scenario {
   const { dice } = focus;
   const plain = plainWorkflow(focus, dice.one(FORKS));
@@ -158,7 +160,7 @@ function inTwoBranches(focus: Focus): Scenario {
   if (pairs.length === 0) return atOneStep(focus);
   const hasKill = dice.chance(0.5);
   const sagas = [0, 1, 2].map((place): SagaPlan => {
-    /** What the open step builds on is undone after it, when the failure is known. */
+    /** Steps that build on others are favoured, since those others are undone later, when the failure is known. */
     const { open, failing } = dice.weighted(pairs, (pair) => 1 + 6 * builtOn(plain, pair.open).length);
     const verb = dice.one<Posted>(['do', 'undo', 'undo']);
     const lingering: Fault[] =
@@ -175,7 +177,7 @@ function inTwoBranches(focus: Focus): Scenario {
   return { workflows: [document], sagas, lateBy: { reads: 6, ms: 0 } };
 }
 
-/** A hold stands or has expired when the last step is done, and the question about it meets faults and kills. */
+/** A hold is still there or has expired when the last step is done, and its status request meets faults and kills. */
 function withHold(focus: Focus): Scenario {
   const { dice } = focus;
   const plain = plainWorkflow(focus, dice.one([PAIR, [...PAIR, [1]]]));
@@ -199,12 +201,12 @@ function reopened(focus: Focus): Scenario {
   const retried = changed(focus, plain, ({ retries }) => ({ retries: { ...retries, attempts: 5 } }));
   const document = range.isGiven ? plain : { ...retried, deadline_ms: range.isDriven ? DAY_MS : 3_000 };
   const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
-  const news: Afterwards[] = ['bounce'];
-  if (range.hasDecisions && !forgets) news.push('accept', 'retry');
-  const [event, step] = [dice.one(news), undoneStep(dice, document)];
+  const reopenings: Afterwards[] = ['bounce'];
+  if (range.hasDecisions && !forgets) reopenings.push('accept', 'retry');
+  const [event, step] = [dice.one(reopenings), undoneStep(dice, document)];
   const isRefused = event !== 'bounce';
   const faults: Planned[] = isRefused ? [{ at: `undo ${step.step}#1`, fault: 'refused' }] : [];
-  /** In a chain, so many inverses were sent before the saga ended. */
+  /** In a chain, this many inverses were sent before the saga ended. */
   const sent = document.steps.length - 1 - (isRefused ? builtOn(document, step).length : 0);
   faults.push({ at: `undo *#${sent + 1}`, fault: faultAt(focus, step, 'undo', true) });
   const before = dice.one<Afterwards[]>([[], ['wait'], ['wait'], ['kill'], ['wait', 'kill']]);
@@ -212,7 +214,7 @@ function reopened(focus: Focus): Scenario {
   return { workflows: [document], sagas: [planOf(document, true, faults)], afterwards: [...before, event, ...after] };
 }
 
-/** Every step, and every inverse, meets the same faults, so that whatever they wrongly share runs out or is taken. */
+/** Every step and every inverse meets the same faults, so that a counter or a key that they wrongly share shows. */
 function atEveryStep(focus: Focus): Scenario {
   const { dice } = focus;
   const plain = plainWorkflow(focus, dice.one([[...PAIR, [1]], ...FORKS]));
@@ -241,7 +243,7 @@ function atEveryStep(focus: Focus): Scenario {
   return { workflows: [document], sagas: dice.chance(0.3) ? [plan, { ...plan, name: 's2' }] : [plan] };
 }
 
-/** The tries of a call run out, or its questions stay unanswered for long. Then come a kill, the owner, or much time. */
+/** A call runs out of tries, or its status requests fail for long. Then comes a kill, the owner's decision, or much time. */
 function atALimit(focus: Focus): Scenario {
   const { dice, range } = focus;
   const plain = plainWorkflow(focus, [...PAIR, [1]]);
@@ -260,13 +262,13 @@ function atALimit(focus: Focus): Scenario {
   else if (dice.chance(0.5)) faults.push(killAt(dice, undoneStep(dice, plain), ['undo', 'read'], [1]));
   const forgets = document.steps.some((each) => each.provider.forgets_keys_after_ms);
   const mayDecide = range.hasDecisions && !forgets;
-  const word = mayDecide ? dice.one<Afterwards[]>([[], ['retry'], ['retry'], ['accept']]) : [];
+  const decision = mayDecide ? dice.one<Afterwards[]>([[], ['retry'], ['retry'], ['accept']]) : [];
   return {
     workflows: [document],
     sagas: [planOf(document, verb === 'undo', [...new Map(faults.map((each) => [each.at, each])).values()])],
     afterwards: [
       ...dice.one<Afterwards[]>([[], ['kill'], ['wait', 'kill']]),
-      ...word,
+      ...decision,
       ...afterwardsOf(dice, range, false),
     ].slice(0, 8),
     decidesAfterTries: mayDecide,
@@ -274,6 +276,7 @@ function atALimit(focus: Focus): Scenario {
   };
 }
 
+/** A kind that is listed several times is drawn more often. */
 const KINDS = [
   atOneStep,
   atOneStep,

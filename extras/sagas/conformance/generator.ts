@@ -1,4 +1,8 @@
-/** The generated schedules of an orchestrator. */
+/**
+ * Supplies the harness's search with scenarios for an orchestrator: a base scenario whose calls get faults systematically, random scenarios, and
+ * smaller variants of a failing one for shrinking. What it may draw depends on the orchestrator's known capabilities, which earlier cases have stored
+ * as `learnt`.
+ */
 import * as z from 'zod';
 import type { ScheduleGenerator } from '../../../conformance/harness/search/generator.ts';
 import type { SagaCase } from './cases/case.ts';
@@ -13,7 +17,7 @@ import { ANY_SHAPE, changed, ORDER, SUITE_WORKFLOWS, service, suiteWorkflowsIn }
 
 export const learntSchema = z.strictObject({
   capabilities: capabilitiesSchema.nullable().default(null),
-  /** From --workflow. */
+  /** The workflow from `--workflow`. */
   given: workflowSchema.nullable().default(null),
 });
 export type Learnt = z.infer<typeof learntSchema>;
@@ -30,13 +34,13 @@ function rangeOf({ capabilities, given }: Learnt): Range {
   };
 }
 
-/** Its last step is refused, so that the tree has the calls of both directions. */
-function baseOf(document: Workflow, { isDriven, hasJournal }: Range): Scenario {
+/** Returns the base scenario of a workflow. Its last step is refused, so that the search meets both steps and inverses. */
+function baseOf(document: Workflow, { isDriven: hasVirtualClock, hasJournal }: Range): Scenario {
   const brief = ({ retries }: Workflow['steps'][number]) => ({
     ...retries,
     backoff_ms: Math.min(retries.backoff_ms, 20),
   });
-  const steps = document.steps.map((each) => (isDriven ? each : { ...each, retries: brief(each) }));
+  const steps = document.steps.map((each) => (hasVirtualClock ? each : { ...each, retries: brief(each) }));
   const sagas = [{ name: 's1', refuses: deepestOf(document).step, input: takingAll(document) }];
   return {
     workflows: [{ ...document, steps }],
@@ -47,6 +51,7 @@ function baseOf(document: Workflow, { isDriven, hasJournal }: Range): Scenario {
   };
 }
 
+/** The usual workflow with services of different kinds, so that one scenario covers them all. */
 const MIXED = changed(
   service(service(ORDER, 'payment', { remembers_keys: false }), 'order', { status: 'provisional' }),
   {
@@ -54,13 +59,14 @@ const MIXED = changed(
   },
 );
 
+/** Lists the candidates for shrinking: fewer sagas, fewer actions afterwards, one option or fault less, and one step less. */
 function smaller(scenario: Scenario): readonly Scenario[] {
   const { sagas, workflows, afterwards = [] } = scenario;
   const half = Math.floor(sagas.length / 2);
   const without = <T>(all: readonly T[]) => all.map((_, place) => all.toSpliced(place, 1));
   const fewer =
     half === 0 ? [] : [sagas.slice(half), sagas.slice(0, half), ...(sagas.length <= 8 ? without(sagas) : [])];
-  const plainer = <T extends object>(whole: T, names: readonly (keyof T)[]): T[] =>
+  const withoutEachOption = <T extends object>(whole: T, names: readonly (keyof T)[]): T[] =>
     names
       .filter((name) => whole[name])
       .map((name) => Object.fromEntries(Object.entries(whole).filter(([key]) => key !== name)) as T);
@@ -79,7 +85,7 @@ function smaller(scenario: Scenario): readonly Scenario[] {
   return [
     ...fewer.map((left) => ({ ...scenario, sagas: left })),
     ...without(afterwards).map((left) => ({ ...scenario, afterwards: left })),
-    ...plainer(scenario, [
+    ...withoutEachOption(scenario, [
       'downMs',
       'lateBy',
       'startsAgain',
@@ -91,7 +97,7 @@ function smaller(scenario: Scenario): readonly Scenario[] {
     ]),
     ...few.flatMap((saga, place) =>
       [
-        ...plainer(saga, ['faults', 'refuses', 'expires', 'id', 'businessKey']),
+        ...withoutEachOption(saga, ['faults', 'refuses', 'expires', 'id', 'businessKey']),
         ...without(saga.faults ?? []).map((faults) => ({ ...saga, faults })),
       ].map((one) => ({
         ...scenario,
@@ -123,11 +129,11 @@ function titleOf({ sagas, workflows, afterwards = [], downMs, hasLongIds }: Scen
 export const SAGA_GENERATOR: ScheduleGenerator<Scenario, SagaCase, Learnt> = {
   scenario: scenarioSchema,
   faults: FAULTS,
-  defaultRuns(learnt, isDriven) {
+  defaultRuns(learnt, hasVirtualClock) {
     const { workflows, isGiven } = rangeOf(learnt);
     if (workflows?.length === 0) return 0;
-    /** Workflows that are code run on engines, where a start takes seconds. */
-    return isDriven ? 600 : workflows === undefined || isGiven ? 300 : 60;
+    /** Workflows that are code run on engines whose start takes seconds, so they get fewer runs. */
+    return hasVirtualClock ? 600 : workflows === undefined || isGiven ? 300 : 60;
   },
   baseScenarios(learnt) {
     const range = rangeOf(learnt);

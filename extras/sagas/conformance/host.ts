@@ -1,4 +1,7 @@
-/** One orchestrator in one data folder, with its clock and the server that it calls. Several schedules may use it in turn. */
+/**
+ * Holds one orchestrator process with its data folder, its clock, and the HTTP server of the services that it calls. Starting a process is slow, so
+ * several generated schedules may use one host in turn. `incarnations` are the successive processes across kills.
+ */
 
 import { Incarnations } from '../../../conformance/harness/process/incarnations.ts';
 import type { Reusable } from '../../../conformance/harness/search/reuse-slot.ts';
@@ -7,18 +10,18 @@ import { wallTime } from '../../../conformance/io/clock.ts';
 import { SAGA_CONTRACT, type SagaMethods } from './contract/methods.ts';
 import { ServicesServer } from './services-server.ts';
 
-/** What the virtual clock shows at first: a date, so that a time that is kept in 32 bits goes wrong. */
+/** The virtual clock starts at a real date, so that an orchestrator which keeps times in 32 bits goes wrong. */
 const EPOCH_MS = Date.UTC(2030, 0, 1);
 
 export class Host implements Reusable {
   readonly dataDir: string;
   readonly server = new ServicesServer();
   readonly incarnations: Incarnations<SagaMethods>;
-  /** Told of what the contract has no place for. */
+  /** Receives a warning about behaviour that the contract has no place for. */
   warn: (what: string) => void = () => {};
-  /** What the virtual clock shows. */
+  /** The time of the virtual clock, in ms. */
   virtualNow: number;
-  /** Sagas that were started in it. */
+  /** The number of sagas that were started in this host. */
   sagas = 0;
   private readonly forget: () => void;
 

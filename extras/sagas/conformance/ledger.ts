@@ -1,27 +1,31 @@
-/** What is true of one saga at its services, and what its orchestrator has been told. Nothing else knows the real effects. */
+/**
+ * Records the truth about one saga at its simulated services, and what its orchestrator has been told. `services.ts` and `effects.ts` write it, and
+ * the checks read it. Nothing else knows the real effects. A *life* is the time since the orchestrator's last restart.
+ */
 import { builtOn, isSkipped, type Step, type Workflow } from './contract/workflow.ts';
 import type { ServiceFault } from './faults.ts';
 
 export type CallVerb = 'do' | 'read' | 'undo';
 
-/** The calls of one kind about one step. An owner's decision and a bounce begin new ones. */
+/** Counts the calls of one kind about one step. An owner's decision and a bounce replace the record of the inverse with a new one. */
 export class Calls {
   count = 0;
-  /** Since the last restart. */
+  /** The number of calls since the last restart. */
   inThisLife = 0;
   firstAt: number | undefined;
-  /** When the first one came that was accepted, or whose outcome is unknown. */
+  /** When the first call came that was accepted, or whose outcome is unknown. */
   mayHaveActedAt: number | undefined;
-  /** The last one in this life that calls for a pause; `status` 0: it had no answer. */
+  /** The last call in this life, if it has failed in a way that calls for a pause. The `status` 0 means that it had no response. */
   failed: { readonly at: number; readonly status: number } | undefined;
-  /** The end of a Retry-After in this life. */
+  /** The time at which a Retry-After of this life ends. */
   notBefore = 0;
-  /** One of them has an outcome that the orchestrator cannot know yet. */
+  /** True if a call has an outcome that the orchestrator cannot know yet. */
   isUnknown = false;
-  /** One of them was answered with 200. */
+  /** True if a call has got a 200. */
   isAccepted = false;
-  /** The service has said that none of them has an effect, or will have one. */
+  /** True if the service has said that no call has had an effect, or will have one. */
   isDenied = false;
+  /** A fault that goes on to hit the next `left` calls. */
   lasting: { readonly fault: ServiceFault; readonly key: string; left: number } | undefined;
 }
 
@@ -30,30 +34,30 @@ export class StepLedger {
   readonly name: string;
   readonly isSkipped: boolean;
   readonly isReadOnly: boolean;
-  /** The steps that must be done before it, and undone after it. */
+  /** The steps that must be done before this one, and undone after it. */
   readonly builtOn: readonly string[];
-  /** Ids of all effects that there have been. */
+  /** The ids of all effects that the step has had. `reversed` counts how many were undone. */
   readonly effects: string[] = [];
   reversed = 0;
-  /** When its last effect took place. */
+  /** When the last effect took place. */
   since = 0;
-  /** No call has an effect any more. */
+  /** True if no further call can have an effect. */
   isClosed = false;
-  /** Keys of its POSTs, and whether a final "not found" has closed them. */
+  /** The keys of the step's POSTs, each with whether a final "not found" has closed it. */
   readonly keys = new Map<string, boolean>();
   readonly inverseKeys = new Set<string>();
-  /** Keys of inverses that have bounced. */
+  /** The keys of inverses that have bounced, which means that they were taken back after their confirmation. */
   readonly spentKeys = new Set<string>();
-  /** The `input` in the body of its first POST. */
+  /** The `input` in the body of the first POST. */
   passed: { readonly input: unknown } | undefined;
   hasExpired = false;
-  /** Its effect has changed, and no GET has shown that. */
+  /** True if the effect has changed, and no GET has shown that yet. */
   isUnread = false;
-  /** An owner has accepted that its effect stays. */
+  /** True if an owner has accepted that the effect stays. */
   isAccepted = false;
-  /** GETs that have settled nothing. */
+  /** The number of GETs that have settled nothing. */
   unclearReads = 0;
-  /** GETs since its last POST, or since the last restart. */
+  /** The number of GETs since the last POST or restart. */
   polls = 0;
   do = new Calls();
   read = new Calls();
@@ -67,6 +71,7 @@ export class StepLedger {
     this.builtOn = before;
   }
 
+  /** True if an effect is applied, and has not been reversed. */
   get stands(): boolean {
     return this.effects.length > this.reversed;
   }
@@ -78,8 +83,9 @@ export interface Pending {
   readonly verb: 'do' | 'undo';
   readonly key: string;
   readonly at: number;
-  /** It is at the service, where its key is in use meanwhile. */
+  /** True if the request is already at the service, where its key is in use meanwhile. */
   readonly isRunning: boolean;
+  /** The number of calls about the step that have counted towards the request's arrival. */
   questions: number;
 }
 
@@ -87,11 +93,11 @@ export class Ledger {
   readonly workflow: Workflow;
   readonly steps: readonly StepLedger[];
   readonly pending = new Set<Pending>();
-  /** When the saga was first started; after a decision or a bounce, when that was. */
+  /** When the saga was first started, or when a decision or a bounce last reopened it. */
   since: number;
-  /** Kills since then. Each may have lost the last answer, or a POST that was counted and never sent. */
+  /** The number of kills since the saga's start. Each may have lost the last response, or a POST that was counted and never sent. */
   kills = 0;
-  /** The last answer calls for a pause; `retryAfterMs` is the longest that was asked for. */
+  /** True if the last response calls for a pause. `retryAfterMs` is the longest pause that was asked for. */
   isPausing = false;
   retryAfterMs = 0;
   calls = 0;
@@ -114,20 +120,20 @@ export class Ledger {
     return this.steps.filter(({ stands }) => stands).map(({ name }) => name);
   }
 
-  /** The longest pause that the contract allows, apart from its 5 seconds. */
+  /** The longest pause that the contract allows, unless that is below the 5 seconds that it always allows. */
   get longestPauseMs(): number {
     return Math.max(this.retryAfterMs, ...this.steps.map(({ step }) => 100 * step.retries.backoff_ms));
   }
 
-  /** The orchestrator waits for something that the services will never say. */
+  /** True if the orchestrator waits for something that the services will never say. */
   get isBlocked(): boolean {
-    /** A kill may have come between the intent in its journal and the POST, which the service then never saw. */
+    /** A kill may have come between the intent in the journal and the POST, which the service then never saw. */
     const isCutOff = (each: StepLedger) => this.kills > 0 && each.polls > 0 && each.effects.length === 0;
     const isAwaited = (each: StepLedger) => each.do.isUnknown || isCutOff(each) || (each.stands && each.undo.count > 0);
     return this.pending.size === 0 && this.steps.some(isAwaited);
   }
 
-  /** The orchestrator was killed, and has made no call about the saga since. */
+  /** True if the orchestrator was killed, and has made no call about the saga since. */
   get isIdleSinceKill(): boolean {
     return (
       this.kills > 0 &&
@@ -135,7 +141,7 @@ export class Ledger {
     );
   }
 
-  /** The orchestrator may have forgotten its tries and pauses. */
+  /** Notes a kill, after which the orchestrator may have forgotten its tries and pauses. */
   killed(): void {
     this.kills++;
     for (const each of this.steps) {

@@ -1,4 +1,4 @@
-/** Brings what a stored case has learnt of an orchestrator into today's form. */
+/** Migrates the capabilities of an orchestrator that a stored case has recorded to the current format. */
 import { isObject } from '../../../conformance/io/values.ts';
 
 /** Up to 0.11.0, a case also stored whether the orchestrator follows version 0.1 of the contract. */

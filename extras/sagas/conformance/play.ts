@@ -1,4 +1,8 @@
-/** Plays a case: starts the sagas of its scenario, waits for their ends, does what comes afterwards, and judges each end. */
+/**
+ * Runs one case: it starts the sagas of the scenario, waits for their ends, carries out the actions under `afterwards`, and checks each end.
+ * `verdict.ts` calls it, and turns what it has reported into checks. `waiting.ts` does the polling, and `services.ts` serves the orchestrator's calls
+ * meanwhile.
+ */
 import { hash } from 'node:crypto';
 import { sleep } from '../../../conformance/io/clock.ts';
 import { NotReached } from '../../../conformance/io/could-not-run.ts';
@@ -15,40 +19,40 @@ import type { SagaTrial } from './trial.ts';
 import { Waiting } from './waiting.ts';
 import { slowed } from './workflows.ts';
 
-/** Real ms for which an answer is held back, and in which a saga that has ended may show that it has not. */
+/** In real ms, `holdMs` is how long a response is held back, and `lingerMs` how long the harness watches for calls after a saga's end. */
 const NAMED_PACE = { holdMs: 200, lingerMs: 40 };
 const GENERATED_PACE = { holdMs: 25, lingerMs: 8 };
-/** How long `wait` lasts after the deadline: in virtual and in real time. */
+/** How far beyond the deadline the action `wait` goes: in virtual time, and in real time. */
 const [LONG_AFTER_MS, SOON_AFTER_MS] = [40 * 86_400_000, 500];
 /** In real time, `wait` waits only for a deadline that is no further away. */
 const LONGEST_WAIT_MS = 4_000;
 
 export class Play {
   private readonly trial: SagaTrial;
-  private readonly each: SagaCase;
+  private readonly testCase: SagaCase;
   private readonly waiting: Waiting;
   private readonly pace: typeof NAMED_PACE;
-  /** For a saga that was opened again: the clause that says how it goes on. */
+  /** For a saga that a decision or a bounce has reopened, the clause that says how it must go on. */
   private readonly reopened = new Map<Saga, 'SAGA-10' | 'SAGA-59' | 'SAGA-68'>();
 
   constructor(trial: SagaTrial, each: SagaCase) {
     const isGenerated = each.injector !== undefined;
     const { holdMs, lingerMs } = isGenerated ? GENERATED_PACE : NAMED_PACE;
     this.trial = trial;
-    this.each = each;
-    /** A failure of a generated schedule is confirmed with as much time as a named case has. */
+    this.testCase = each;
+    /** The factor is squared, so that the confirmation of a generated failure, which raises it, gets as much time as a named case. */
     this.pace = {
       holdMs: holdMs * trial.timeoutFactor ** (isGenerated ? 2 : 1),
       lingerMs: lingerMs * trial.timeoutFactor,
     };
-    const ended = (saga: Saga, outcome: Outcome) => this.ended(saga, outcome);
+    const ended = (saga: Saga, outcome: Outcome) => this.checkEnd(saga, outcome);
     this.waiting = new Waiting({ trial, scenario: each.scenario, isGenerated, ended });
     trial.downMs = each.scenario.downMs ?? 0;
   }
 
   async run(): Promise<void> {
     const { trial, waiting } = this;
-    const { sagas: plans, afterwards = [] } = this.each.scenario;
+    const { sagas: plans, afterwards = [] } = this.testCase.scenario;
     for (let from = 0; from < plans.length && !this.isOver;) {
       const later = plans.findIndex(({ isLater }, index) => index > from && isLater === true);
       const together = plans.slice(from, later < 0 ? undefined : later);
@@ -59,17 +63,17 @@ export class Play {
     for (const { effects } of outlasting) effects.isHeldBack = false;
     if (!this.isOver) await waiting.until(outlasting);
     for (const step of afterwards.length === 0 ? [] : [...afterwards, 'ask' as const])
-      if (!this.isOver) await this.do(step);
+      if (!this.isOver) await this.doAfterwards(step);
     if (!this.isOver) await waiting.linger(this.pace.lingerMs);
     for (const saga of trial.sagas) {
-      if (!trial.isDown && !this.isOver && this.each.injector !== undefined) await saga.look?.('', '');
+      if (!trial.isDown && !this.isOver && this.testCase.injector !== undefined) await saga.look?.('', '');
       saga.effects.settle();
-      if (saga.outcome !== undefined) this.lookAtOpen(saga, saga.outcome, true);
+      if (saga.outcome !== undefined) this.checkOpenSteps(saga, saga.outcome, true);
       saga.witness.over(!saga.isGivenUp);
     }
   }
 
-  /** A named case proves nothing if a fault that it needs has not struck. */
+  /** Throws if a fault that the case needs was never injected, since the case then proves nothing. */
   mustHaveStruck(): void {
     const missed = this.trial.sagas.find(({ faults }) => faults.missed !== undefined)?.faults.missed;
     if (missed !== undefined) throw new NotReached(`no call came at which this case begins: ${missed.at}`);
@@ -79,7 +83,7 @@ export class Play {
     return this.trial.sagas.some(({ isGivenUp }) => isGivenUp);
   }
 
-  /** All sagas, as many at a time as may be open at once. */
+  /** All sagas, in groups of as many as may be open at once. */
   private get batches(): readonly (readonly Saga[])[] {
     const { sagas } = this.trial;
     return sagas.flatMap((_, from) => (from % MOST_SAGAS === 0 ? [sagas.slice(from, from + MOST_SAGAS)] : []));
@@ -87,13 +91,13 @@ export class Play {
 
   private async begin(plans: readonly SagaPlan[]): Promise<readonly Saga[]> {
     const { trial } = this;
-    const { scenario, injector } = this.each;
+    const { scenario, injector } = this.testCase;
     const { name, recorder } = trial;
     await trial.up();
     const workflows = scenario.workflows.map((each) => {
       const document = trial.hasVirtualClock ? each : slowed(each, trial.timeoutFactor);
       if (each.workflow_version !== '1') return document;
-      /** An orchestrator may take documents of one name and version for equal. */
+      /** An orchestrator may take documents of one name and version for equal, so each variant gets its own version. */
       const digest = hash('sha256', JSON.stringify(document));
       return { ...document, workflow_version: digest.slice(0, 8) };
     });
@@ -115,7 +119,7 @@ export class Play {
     return sagas;
   }
 
-  /** One question at a time, so that the answers are in the order of the journal. */
+  /** Makes the saga read the orchestrator's journal before each POST is served. The reads run one at a time, so that their results are in order. */
   private watchJournal(saga: Saga): void {
     const { trial } = this;
     const read = async (step: string, key: string) => {
@@ -149,7 +153,7 @@ export class Play {
 
   // ---- afterwards ---------------------------------------------------------------------------------------------------
 
-  private async do(step: Afterwards): Promise<void> {
+  private async doAfterwards(step: Afterwards): Promise<void> {
     const { trial, waiting } = this;
     const { sagas, timeoutFactor, hasVirtualClock } = trial;
     await trial.up();
@@ -172,7 +176,7 @@ export class Play {
       }
       case 'stranger': {
         const asked = trial.incarnations.ask('saga.result', { saga: `${trial.name}.never` }).catch(() => undefined);
-        /** A request that is kept open says no end either. */
+        /** An orchestrator may keep the request open, which claims no end either. */
         const answer = await Promise.race([asked, sleep(DEADLINE_GRACE_MS)]);
         if (answer?.kind === 'answered' && answer.result.state !== 'running')
           trial.find(
@@ -187,17 +191,17 @@ export class Play {
     }
   }
 
-  /** About the step whose inverse has failed, if that is all that holds the saga up. */
+  /** Sends the owner's decision about the step whose inverse has failed, if that is all that holds the saga up. */
   private async decide(saga: Saga, decision: 'accept' | 'retry'): Promise<void> {
     const { steps } = saga.ledger;
     const isSpent = ({ undo, step }: StepLedger) =>
-      this.each.scenario.decidesAfterTries === true && !undo.isAccepted && undo.count >= step.retries.attempts;
+      this.testCase.scenario.decidesAfterTries === true && !undo.isAccepted && undo.count >= step.retries.attempts;
     const [of, another] = steps.filter(
       (each) => (each.undo.isDenied || isSpent(each)) && each.stands && !each.isAccepted,
     );
     const isUnclear = steps.some((each) => each.do.isUnknown || each.undo.isUnknown);
     if (saga.outcome?.state !== 'escalated' || of === undefined || another !== undefined || isUnclear) return;
-    if (!saga.outcome.open.includes(of.name) || !(await this.isUp())) return;
+    if (!saga.outcome.open.includes(of.name) || !(await this.waitUntilIdle())) return;
     of.undo = new Calls();
     of.isAccepted = decision === 'accept';
     if (of.isAccepted) saga.witness.accepted(of.name);
@@ -206,22 +210,26 @@ export class Play {
     await this.reopen(saga, decision === 'accept' ? 'SAGA-10' : 'SAGA-59', 'saga.decide', params);
   }
 
+  /** Takes back a confirmed inverse of a compensated saga, and tells the orchestrator. */
   private async bounce(saga: Saga): Promise<void> {
     const of = saga.ledger.steps.findLast((each) => each.undo.count > 0 && each.reversed === 1 && !each.hasExpired);
-    if (saga.outcome?.state !== 'compensated' || of === undefined || !(await this.isUp())) return;
+    if (saga.outcome?.state !== 'compensated' || of === undefined || !(await this.waitUntilIdle())) return;
     saga.effects.settle();
     saga.effects.bounce(of);
     await this.reopen(saga, 'SAGA-68', 'saga.bounced', { saga: saga.id, step: of.name });
   }
 
-  /** A saga that was opened again before may have been killed at a call; it then ends first. */
-  private async isUp(): Promise<boolean> {
+  /**
+   * Waits until all sagas have ended and the orchestrator is up, since a saga that was reopened earlier may have led to a kill. Returns false if a
+   * saga was given up.
+   */
+  private async waitUntilIdle(): Promise<boolean> {
     await this.waiting.until(this.trial.sagas.filter(({ outcome }) => outcome === undefined));
     await this.trial.up();
     return !this.isOver;
   }
 
-  /** No fault strikes until it has answered, since the message could not be repeated. */
+  /** Tells the orchestrator of a decision or a bounce. No fault is injected until it has responded, since the message could not be repeated. */
   private async reopen(
     saga: Saga,
     clause: 'SAGA-10' | 'SAGA-59' | 'SAGA-68',
@@ -242,19 +250,19 @@ export class Play {
 
   // ---- ends ---------------------------------------------------------------------------------------------------------
 
-  private ended(saga: Saga, outcome: Outcome): void {
+  private checkEnd(saga: Saga, outcome: Outcome): void {
     const { trial } = this;
     const { ledger, outcome: before, begunAt } = saga;
     const { state, at } = outcome;
     saga.outcome = { ...outcome, at: before?.at ?? at };
     if (before?.state !== state) saga.witness.ended(state, ledger);
-    this.lookAtOpen(saga, outcome, before !== undefined);
+    this.checkOpenSteps(saga, outcome, before !== undefined);
     if (before !== undefined) {
       if (before.state !== state)
         saga.find(saga.sinceTheEnd, `it had ended as ${before.state}, and now as ${state}`, changedEndReason(saga));
       return;
     }
-    const { ends, otherwise, isTimed } = this.each;
+    const { ends, otherwise, isTimed } = this.testCase;
     const reopened = this.reopened.get(saga);
     const why = needless(state, { ledger, now: at, begunAt });
     const because = () => endReason(saga, trial.sagas, outcome, why !== undefined);
@@ -272,15 +280,15 @@ export class Play {
         `it ends as ${state}, although ${why}`,
         because(),
       );
-    /** The source only recommends that an owner can have a step tried again. Who claims it is held to the contract. */
+    /** The source only recommends that an owner can have a step tried again. An orchestrator that claims this capability is held to the contract. */
     if (reopened === 'SAGA-59' && why !== undefined) saga.find('CONTRACT-END', `it ends as ${state}, although ${why}`);
     const late = at - saga.deadline;
     if (isTimed === true && late > DEADLINE_GRACE_MS * trial.timeoutFactor)
       saga.find('SAGA-71', `it ends ${late} ms after its deadline`, lateReason(saga.history));
   }
 
-  /** `isLater`: after the end only what stands counts, since what was late may have arrived. */
-  private lookAtOpen(saga: Saga, { state, open }: Outcome, isLater: boolean): void {
+  /** Checks that an escalation names each open step. After the first report (`isLater`) only applied effects count, since late requests may have arrived. */
+  private checkOpenSteps(saga: Saga, { state, open }: Outcome, isLater: boolean): void {
     if (state !== 'escalated') return;
     for (const { name, stands, do: forward, undo } of openSteps(saga.ledger)) {
       const code = undo.isAccepted

@@ -1,4 +1,7 @@
-/** An orchestrator of sagas under test. */
+/**
+ * Registers the role `saga` with the harness: its cases, contract, built-in targets, starters and generator, and the lines of a report that say what
+ * a pass does not cover. `learn` stores the capabilities that a trial has seen, for the generator.
+ */
 
 import * as z from 'zod';
 import { unknownCapabilities } from '../../../conformance/harness/contract/unknown-capabilities.ts';
@@ -18,7 +21,7 @@ import { SagaTrial } from './trial.ts';
 import { playCase } from './verdict.ts';
 import { workflowLimitations } from './workflows.ts';
 
-/** The same workflow on an engine that others wrote. */
+/** Describes a starter that runs the suite's workflow on a workflow engine, such as Temporal. `needs` are its npm packages. */
 function onEngine(name: string, ...needs: readonly string[]): Starter {
   const shared = ['order', 'order-at-first', 'services', 'wire', ...(name === 'temporal' ? ['temporal-workflow'] : [])];
   const beside = shared.map((each) => `engines/${each}.ts`);

@@ -1,4 +1,7 @@
-/** One saga of a trial: its id, its services, and what the orchestrator has said of it. */
+/**
+ * One saga of a trial. It creates the saga's ledger, services and faults, routes the orchestrator's HTTP calls to them, and keeps the end that the
+ * orchestrator has reported.
+ */
 
 import type { Recorder } from '../../../conformance/harness/runner/recorder.ts';
 import type { Injector } from '../../../conformance/harness/search/injector.ts';
@@ -24,14 +27,14 @@ export interface Outcome {
 }
 
 export interface SagaOptions {
-  /** Of the trial. */
+  /** The name of the trial. */
   readonly name: string;
   readonly scenario: Scenario;
   readonly plan: SagaPlan;
   readonly workflow: Workflow;
   readonly recorder: Recorder;
   readonly injector: Injector<string> | undefined;
-  /** See `ServicesOptions`. */
+  /** The real ms for which a response is held back. */
   readonly holdMs: number;
 }
 
@@ -40,9 +43,9 @@ const LONGEST_ID = 128;
 const LASTING_READS = 5;
 
 export class Saga {
-  /** In traces and in its URL. */
+  /** The saga's name in traces and in its URL. */
   readonly label: string;
-  /** As the orchestrator is told. */
+  /** The id that the orchestrator gets, which a scenario may make long or odd. */
   readonly id: string;
   readonly plan: SagaPlan;
   readonly workflow: Workflow;
@@ -53,57 +56,57 @@ export class Saga {
   readonly witness: SagaWitness;
   readonly history: History;
   readonly faults: FaultPlan;
-  private readonly stage: Stage;
-  /** When the orchestrator first confirmed the start, or a decision: its deadline counts from here at the latest. */
+  private readonly context: Stage;
+  /** When the orchestrator first confirmed the start, or a decision. The deadline counts from here at the latest. */
   keptAt: number | undefined;
-  /** The end that it has said, unless a decision or a bounce came since. */
+  /** The end that the orchestrator has reported, unless a decision or a bounce has come since. */
   outcome: Outcome | undefined;
-  /** What has happened since that end, as the clause that a change would break. */
+  /** The clause that a change of that end would break: the general rule, or that of a repeated start or a restart since the end. */
   sinceTheEnd: 'CONTRACT-END' | 'CONTRACT-START' | 'SAGA-26' = 'CONTRACT-END';
-  /** A kill has cut off one of its calls, and it has made none since. */
+  /** True if a kill has cut off one of the saga's calls, and none has come since. */
   isCutOff = false;
-  /** The harness no longer waits for its end. */
+  /** True once the harness has stopped waiting for the saga's end. */
   isGivenUp = false;
   posts = 0;
-  /** Reads the journal while a POST is open. */
+  /** If set, it reads the orchestrator's journal before a POST is served. */
   look: ((step: string, key: string) => Promise<void>) | undefined;
 
-  constructor(stage: Stage, { name, scenario, plan, workflow, recorder, injector, holdMs }: SagaOptions) {
+  constructor(context: Stage, { name, scenario, plan, workflow, recorder, injector, holdMs }: SagaOptions) {
     const { input = {} } = plan;
     const tail = plan.id ?? `saga-${plan.name.slice(1)}`;
     const head = `${name}.`.slice(0, LONGEST_ID - tail.length);
     this.label = `${name}.saga-${plan.name.slice(1)}`;
     this.id = `${scenario.hasLongIds === true ? head.padEnd(LONGEST_ID - tail.length, 'x') : head}${tail}`;
-    this.stage = stage;
+    this.context = context;
     this.plan = plan;
     this.workflow = workflow;
-    this.begunAt = stage.now();
+    this.begunAt = context.now();
     const ledger = new Ledger(workflow, input, this.begunAt);
-    const witness = new SagaWitness(this.label, recorder, () => stage.now());
+    const witness = new SagaWitness(this.label, recorder, () => context.now());
     this.ledger = ledger;
     this.witness = witness;
     this.history = new History(witness.lines);
-    this.effects = new Effects(stage, ledger, witness, scenario, plan);
+    this.effects = new Effects(context, ledger, witness, scenario, plan);
     this.faults = new FaultPlan(plan.name, plan.faults ?? [], injector);
-    const [rules, withAdded] = [new CallRules(stage, ledger, input, this.history), scenario.withAdded === true];
+    const [rules, withAdded] = [new CallRules(context, ledger, input, this.history), scenario.withAdded === true];
     const { effects, faults } = this;
     const { outage = LASTING_READS } = scenario;
-    this.services = new Services({ stage, ledger, effects, rules, witness, plan: faults, withAdded, outage, holdMs });
+    this.services = new Services({ stage: context, ledger, effects, rules, witness, plan: faults, withAdded, outage, holdMs });
     for (const each of ledger.steps) each.isClosed = each.name === plan.refuses;
-    witness.started(ledger, stage.graceMs);
+    witness.started(ledger, context.graceMs);
   }
 
-  /** The latest deadline that it can have. */
+  /** The latest time at which the saga's deadline can lie. */
   get deadline(): number {
-    return (this.keptAt ?? this.stage.now()) + this.workflow.deadline_ms;
+    return (this.keptAt ?? this.context.now()) + this.workflow.deadline_ms;
   }
 
-  /** The orchestrator has broken a rule with this saga. */
+  /** Reports that the orchestrator has broken a rule with this saga. */
   find(clause: string, saw: string, reason?: Reason): void {
-    this.stage.find(clause, saw, reason, this.label);
+    this.context.find(clause, saw, reason, this.label);
   }
 
-  /** A decision or a bounce has come. */
+  /** Forgets the end, since a decision or a bounce has come. */
   reopen(): void {
     this.outcome = undefined;
     this.keptAt = undefined;
@@ -112,19 +115,19 @@ export class Saga {
   }
 
   async serve(call: ServiceCall): Promise<Served> {
-    const { life } = this.stage;
+    const { life } = this.context;
     this.isCutOff = false;
     const served = await this.answer(call, life);
-    if (this.stage.life !== life) this.isCutOff = true;
+    if (this.context.life !== life) this.isCutOff = true;
     return served;
   }
 
   private async answer({ method, path, key: given, body }: ServiceCall, life: number): Promise<Served> {
-    const { stage, ledger, services, outcome } = this;
+    const { context, ledger, services, outcome } = this;
     const [name = '', inverse, ...more] = path;
     const of = ledger.of(name);
     const refuse = (error: string): Served => {
-      stage.find('CONTRACT-SERVICES', `${method} {url}/${path.join('/')}: ${error}`);
+      context.find('CONTRACT-SERVICES', `${method} {url}/${path.join('/')}: ${error}`);
       return { status: 400, body: { error } };
     };
     if (of === undefined || more.length > 0 || (inverse ?? 'inverse') !== 'inverse')
@@ -134,14 +137,14 @@ export class Saga {
     const key = given ?? `(no key, call ${ledger.calls + 1} of ${this.plan.name})`;
     if (typeof key !== 'string' || !KEY.test(key))
       return refuse('an Idempotency-Key is 1 to 255 printable ASCII characters');
-    if (outcome !== undefined && stage.now() >= outcome.at + stage.graceMs)
+    if (outcome !== undefined && context.now() >= outcome.at + context.graceMs)
       this.find(
         this.sinceTheEnd,
         `${path.join('/')} is POSTed after the saga has ended as ${outcome.state}`,
         changedEndReason(this),
       );
     await this.look?.(name, key);
-    if (stage.life !== life) return null;
+    if (context.life !== life) return null;
     this.posts++;
     return inverse === undefined ? services.do(of, key, body, this.deadline) : services.undo(of, key, body);
   }

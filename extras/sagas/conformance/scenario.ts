@@ -1,4 +1,8 @@
-/** A scenario as data: the sagas, their workflows, times and ids, and what is repeated. Named and generated cases have one. */
+/**
+ * The schema of a scenario: the sagas of a case with their workflows, faults, times and ids, and what follows their ends. Named and generated cases
+ * both have one. Saved failures store it, so its keys must stay. In the texts, "it" is the saga or the orchestrator, and a "question" is a GET for a
+ * step's status.
+ */
 import * as z from 'zod';
 import { A_YEAR_MS, workflowSchema } from './contract/workflow.ts';
 import { plannedSchema } from './faults.ts';
@@ -32,8 +36,9 @@ const sagaSchema = z.strictObject({
 export type SagaPlan = z.infer<typeof sagaSchema>;
 
 /**
- * What is done once every saga has ended. `wait`: until long after the deadline. `accept` and `retry`: the owner decides
- * about a refused inverse. `stranger`: a question about a saga that was never started. The ends are asked for at last.
+ * The actions once every saga has ended. `kill` kills the orchestrator, `start` repeats the starts, `ask` asks for the results, and `wait` lets the
+ * deadline pass. `accept` and `retry` are the owner's decisions about a refused inverse, and `bounce` takes a confirmed inverse back. `stranger` asks
+ * for a saga that was never started. After the last action the results are asked for again.
  */
 const AFTERWARDS = ['kill', 'start', 'ask', 'wait', 'accept', 'retry', 'bounce', 'stranger'] as const;
 export type Afterwards = (typeof AFTERWARDS)[number];

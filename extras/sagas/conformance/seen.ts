@@ -1,4 +1,4 @@
-/** What was seen when a property of sagas was violated, in the words of the case. */
+/** Words what the harness saw when a property of sagas was violated, for the message of the failed check. */
 import { childOf, type Observation } from '../../../model/observation.ts';
 
 interface Broken {
@@ -14,8 +14,8 @@ const CALLED: Readonly<Record<string, string>> = {
   JRN: 'without its intent in the journal',
 };
 
-/** `standing`: steps whose effect stands in the end. */
-export function seenAt(completing: Observation, { property, rule }: Broken, standing: readonly string[]): string {
+/** `completing` is the observation that completes the violation. `applied` has the steps whose effect is applied in the end. */
+export function seenAt(completing: Observation, { property, rule }: Broken, applied: readonly string[]): string {
   const step = childOf(completing) ?? 'the saga';
   const how = CALLED[property] ?? `against this rule: ${lowered(rule)}`;
   switch (completing.type) {
@@ -31,9 +31,9 @@ export function seenAt(completing: Observation, { property, rule }: Broken, stan
     case 'journal.lost':
       return `the entry about ${step} breaks this rule: ${lowered(rule)}`;
     case 'saga.closed':
-      return standing.length === 0
+      return applied.length === 0
         ? `it ends as ${completing.state}, against this rule: ${lowered(rule)}`
-        : `it ends as ${completing.state}, and the effect of ${standing.join(' and ')} stands`;
+        : `it ends as ${completing.state}, and the effect of ${applied.join(' and ')} stands`;
     case 'saga.ended':
       return 'it makes no call any more, and the saga is neither closed nor with a person; if it is only slow, raise --call-timeout';
     default:

@@ -1,4 +1,7 @@
-/** The services of all sagas, over HTTP on a loopback port. */
+/**
+ * The HTTP server, on a loopback port, at which the orchestrator calls the services of all sagas. It parses `/SAGA/STEP`, and leaves the response to
+ * `serve`. The server outlives the restarts of the orchestrator.
+ */
 
 import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
@@ -18,7 +21,7 @@ export interface ServiceCall {
 }
 
 export class ServicesServer extends OutlivingServer {
-  /** Undefined if there is no such saga. */
+  /** The current trial sets this function. It returns undefined if there is no such saga, and a promise of null to send no response. */
   serve: (saga: string, call: ServiceCall) => Promise<Served> | undefined = () => undefined;
 
   urlOf(saga: string): string {
@@ -26,8 +29,8 @@ export class ServicesServer extends OutlivingServer {
   }
 
   /**
-   * Call it while the orchestrator is dead. Connections are accepted in order, so once a new one was served, no request of
-   * the dead orchestrator is left that could be taken for one of the next.
+   * Discards the requests of a killed orchestrator. Call it while the orchestrator is dead. Connections are accepted in order, so once a new one was
+   * served, no old request is left that could be taken for one of the next process.
    */
   async drain(): Promise<void> {
     const socket = connect(Number(new URL(this.base).port), '127.0.0.1');

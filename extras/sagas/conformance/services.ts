@@ -1,4 +1,8 @@
-/** The services that the steps of one saga call, as the contract describes them: each call, its fault and its answer. */
+/**
+ * Simulates the services that the steps of one saga call. Each of `do`, `undo` and `read` checks the call (`rules`), picks its fault, applies its
+ * effect (`effects`), records it in the trace (`witness`), and returns what the orchestrator gets. A parameter `of` is the ledger of the call's step.
+ * A fault's `effect` says whether the request is carried out, and its `reply` what the caller gets, where `'true'` is the real response.
+ */
 
 import { NO_FAULT } from '../../../conformance/harness/search/faults.ts';
 import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
@@ -14,15 +18,15 @@ import { NOTES, type SagaWitness } from './witness.ts';
 
 export interface Reply {
   readonly status: number;
-  /** A text is sent as a page of a proxy. */
+  /** A string is sent as HTML, like the error page of a proxy. */
   readonly body: object | string;
   readonly retryAfterMs?: number;
-  /** The connection breaks after the headers. */
+  /** If true, the connection breaks after the first byte of the body. */
   readonly isCut?: boolean;
-  /** Called once the answer is on its way. */
+  /** Is called once the response is on its way. */
   readonly sent?: () => void;
 }
-/** `null`: no answer comes. */
+/** Null means that no response comes. */
 export type Served = Reply | null;
 
 export interface ServicesOptions {
@@ -32,11 +36,11 @@ export interface ServicesOptions {
   readonly rules: CallRules;
   readonly witness: SagaWitness;
   readonly plan: FaultPlan;
-  /** The search may choose the answers of `isUnusualAnswer`. */
+  /** If true, the search may also choose a busy key, and error statuses other than 503. */
   readonly withAdded: boolean;
-  /** A fault that lasts strikes so many GETs; it strikes every POST. */
+  /** The number of GETs that a lasting fault hits. It hits every POST. */
   readonly outage: number;
-  /** Real ms without another call, for which an answer is held back. */
+  /** A held response is released once the saga has made no call for this many real ms. */
   readonly holdMs: number;
 }
 
@@ -50,34 +54,34 @@ const ERRORS: Readonly<Record<number, object | string>> = {
   503: { error: 'not now: nothing happened' },
   504: { error: 'the upstream did not answer in time' },
 };
-/** Of a row of GETs, only so many are points of the search. */
+/** Of the GETs in a row, only this many can get a fault from the search. */
 const SEARCHED_POLLS = 3;
-/** An answer is held back at most so many times as long as the saga must be quiet. */
+/** A response is held back for at most this many times the quiet period that it waits for. */
 const LONGEST_HOLD = 4;
-/** Real ms after which an orchestrator has written down an answer. */
+/** The real ms after which an orchestrator is expected to have saved a response. */
 const KEPT_AFTER_MS = 250;
 
 export class Services {
   private readonly options: ServicesOptions;
-  private readonly stage: Stage;
+  private readonly context: Stage;
   private readonly ledger: Ledger;
   private lastCall = 0;
-  /** The step whose failed inverse the orchestrator has certainly heard of. */
+  /** The step whose failed inverse the orchestrator has certainly learnt of. No other inverse may begin after that (SAGA-43). */
   private stuck: StepLedger | undefined;
   private stuckAt = 0;
-  /** Each ends the wait of a slow reply. It must be lost at the kill: later it would undo what a restart has found out. */
+  /** Each function ends the wait of a slow reply. Such a reply must be lost at a kill, since later it would undo what the restart has found out. */
   private readonly atKill: (() => void)[] = [];
 
   constructor(options: ServicesOptions) {
     this.options = options;
-    this.stage = options.stage;
+    this.context = options.stage;
     this.ledger = options.ledger;
   }
 
-  /** After a restart its tries count anew, but a refusal that it has had the time to keep still holds. */
+  /** Notes a kill. Tries count anew after it, but a refusal that the orchestrator has had the time to save still holds. */
   killed(): void {
-    const { stage, stuck, stuckAt } = this;
-    const isKept = stage.now() > stuckAt + (stage.hasVirtualClock ? 0 : KEPT_AFTER_MS * stage.timeoutFactor);
+    const { context, stuck, stuckAt } = this;
+    const isKept = context.now() > stuckAt + (context.hasVirtualClock ? 0 : KEPT_AFTER_MS * context.timeoutFactor);
     if (stuck?.undo.isDenied !== true || !isKept) this.stuck = undefined;
     this.ledger.killed();
     for (const end of this.atKill.splice(0)) end();
@@ -85,13 +89,13 @@ export class Services {
 
   reopen(): void {
     this.stuck = undefined;
-    this.ledger.reopen(this.stage.now());
+    this.ledger.reopen(this.context.now());
   }
 
   async do(of: StepLedger, key: string, body: Body, deadline: number): Promise<Served> {
     const { effects, rules, witness } = this.options;
     rules.do(of, body, deadline);
-    const fault = this.arrived('do', of, key);
+    const fault = this.countAndPickFault('do', of, key);
     if (!of.keys.has(key)) of.keys.set(key, false);
     witness.called(of, key);
     const isKnown = effects.recalled(of, 'do', key) !== undefined;
@@ -113,47 +117,47 @@ export class Services {
 
   async undo(of: StepLedger, key: string, body: Body): Promise<Served> {
     const { effects, rules, witness } = this.options;
-    const { stage, stuck, ledger } = this;
+    const { context, stuck, ledger } = this;
     rules.undo(of, key, body);
     if (stuck !== undefined && stuck !== of && of.undo.count === 0 && ledger.workflow.after_failed_inverse === 'stop')
-      stage.find(
+      context.find(
         'SAGA-43',
         `the inverse of ${of.name} begins after that of ${stuck.name} has failed`,
         leftReason(new History(witness.lines), stuck),
       );
-    const fault = this.arrived('undo', of, key);
+    const fault = this.countAndPickFault('undo', of, key);
     of.inverseKeys.add(key);
     witness.undoCalled(of, key);
     if (of.stands && effects.isInverseOfAnother(of, key))
-      stage.find(
+      context.find(
         'SAGA-31',
         `the inverse of ${of.name} has a key that another saga has used, so the service reverses nothing`,
         reason('saga/inverse-key-of-another-saga', { step: of.name }),
       );
     const isKnown = effects.recalled(of, 'undo', key) !== undefined;
     of.undo.isDenied ||= fault.effect === 'refusal' && !isKnown && of.reversed === 0;
-    const isHeard = fault.reply === 'true' && fault.delay === undefined && fault.kills !== true;
+    const getsRealReply = fault.reply === 'true' && fault.delay === undefined && fault.kills !== true;
     let reply = ACCEPTED;
     if (of.undo.isDenied) {
       effects.drop(of, 'undo');
       reply = REFUSED;
     } else if (effects.isRunning(of, 'undo', key)) reply = BUSY;
-    else if (fault.effect === 'late' && !isHeard)
+    else if (fault.effect === 'late' && !getsRealReply)
       effects.later(of, 'undo', key, fault.reply === 'busy' ? 'running' : 'on its way');
-    else if ((fault.effect !== 'never' || isHeard) && effects.accept(of, key)) {
+    else if ((fault.effect !== 'never' || getsRealReply) && effects.accept(of, key)) {
       if (fault.effect === 'late') effects.later(of, 'undo', key, 'accepted');
       else if (fault.effect !== 'never') effects.reverse(of);
     }
     const isLast = (fault.reply === 503 || fault.reply === 429) && of.undo.inThisLife >= of.step.retries.attempts;
-    const fails = (isLast && !of.undo.isUnknown && !of.undo.isAccepted) || (reply === REFUSED && isHeard);
-    const { life } = stage;
+    const fails = (isLast && !of.undo.isUnknown && !of.undo.isAccepted) || (reply === REFUSED && getsRealReply);
+    const { life } = context;
     const isClear = fails && (await this.letOthersBegin(of));
     const served = await this.deliver('undo', of, fault, reply, life);
     if (served === null) {
       witness.note(of.name, NOTES.silent);
       return null;
     }
-    if (isClear && this.stuck?.undo.isDenied !== true) [this.stuck, this.stuckAt] = [of, stage.now()];
+    if (isClear && this.stuck?.undo.isDenied !== true) [this.stuck, this.stuckAt] = [of, context.now()];
     witness.answered(of, 'inverse.answered', fails ? 'failed' : outcomeOf(served), served.status);
     return served;
   }
@@ -161,7 +165,7 @@ export class Services {
   async read(of: StepLedger): Promise<Served> {
     const { rules, witness } = this.options;
     rules.read(of);
-    const fault = this.arrived('read', of, '');
+    const fault = this.countAndPickFault('read', of, '');
     const { status } = of.step.provider;
     const isFinal = status === 'final';
     let reply: Reply = { status: 404, body: { final: isFinal } };
@@ -194,13 +198,13 @@ export class Services {
     this.options.effects.drop(of, 'do');
   }
 
-  /** Counts a call, and says which fault strikes it. */
-  private arrived(verb: CallVerb, of: StepLedger, key: string): ServiceFault {
-    const { stage, ledger } = this;
+  /** Counts a call, and returns its fault. */
+  private countAndPickFault(verb: CallVerb, of: StepLedger, key: string): ServiceFault {
+    const { context, ledger } = this;
     const calls = of[verb];
     const lifetime = of.step.provider.forgets_keys_after_ms ?? Number.POSITIVE_INFINITY;
-    calls.firstAt ??= stage.now();
-    if (verb !== 'read' && stage.now() > calls.firstAt + lifetime) stage.hasOutlivedKey = true;
+    calls.firstAt ??= context.now();
+    if (verb !== 'read' && context.now() > calls.firstAt + lifetime) context.hasOutlivedKey = true;
     calls.count++;
     calls.inThisLife++;
     ledger.calls++;
@@ -210,13 +214,14 @@ export class Services {
     const { lasting } = calls;
     const lasts =
       lasting !== undefined && (lasting.fault.isStored !== true || lasting.key === key) && lasting.left-- > 0;
-    const name = stage.isSpared ? undefined : this.options.plan.at(verb, of.name, this.offered(verb, of, lasts));
+    const name = context.isSpared ? undefined : this.options.plan.at(verb, of.name, this.offered(verb, of, lasts));
     const fault: ServiceFault = name !== undefined ? FAULTS[name] : lasts ? lasting.fault : NO_FAULT;
     if (name !== undefined && fault.lasts === true)
       calls.lasting = { fault, key, left: verb === 'read' ? this.options.outage - 1 : Number.POSITIVE_INFINITY };
     return fault;
   }
 
+  /** Returns the faults that the search may choose at this call. `lasts` says that a lasting fault already hits it. */
   private offered(verb: CallVerb, of: StepLedger, lasts: boolean): readonly Fault[] {
     const { remembers_keys, status } = of.step.provider;
     if (of.polls > SEARCHED_POLLS || (verb === 'read' && status === 'none')) return [];
@@ -224,7 +229,7 @@ export class Services {
     return FAULTS_AT[verb].filter((name) => {
       const fault = FAULTS[name];
       if (lasts && name !== 'kill-before') return false;
-      if (fault.kills === true) return this.stage.mayKill;
+      if (fault.kills === true) return this.context.mayKill;
       if (isUnusualAnswer(fault) && !this.options.withAdded) return false;
       if (fault.reply === 'busy' || fault.isStored === true) return hasKeys;
       /** Where nothing can be read, the contract lets an accepted inverse count as done. */
@@ -232,21 +237,24 @@ export class Services {
     });
   }
 
-  /** What the caller gets of the true reply, and what it knows from then on. */
+  /**
+   * Applies the fault to the real reply, and notes in the ledger what the orchestrator knows from then on. `life` is the number of kills when the
+   * call came.
+   */
   private async deliver(
     verb: CallVerb,
     of: StepLedger,
     fault: ServiceFault,
     reply: Reply,
-    life = this.stage.life,
+    life = this.context.life,
   ): Promise<Served> {
-    const { stage, ledger } = this;
+    const { context, ledger } = this;
     const calls = of[verb];
-    const at = stage.now();
+    const at = context.now();
     if (fault.delay === 'reply')
-      await Promise.race([this.quiet(2 * this.options.holdMs), new Promise<void>((end) => this.atKill.push(end))]);
-    if (fault.kills === true && fault.reply === 'none') stage.kill();
-    const served = stage.life === life ? this.replyOf(fault, reply, calls.count) : null;
+      await Promise.race([this.waitForQuiet(2 * this.options.holdMs), new Promise<void>((end) => this.atKill.push(end))]);
+    if (fault.kills === true && fault.reply === 'none') context.kill();
+    const served = context.life === life ? this.replyOf(fault, reply, calls.count) : null;
     const outcome = served === null || served.isCut === true ? 'error' : outcomeOf(served);
     const isSettled = outcome === 'ok' || outcome === 'failed';
     calls.isAccepted ||= served?.status === 200;
@@ -255,24 +263,25 @@ export class Services {
     const isAwaited = verb === 'read' && (served?.status === 404 || (of.stands && of.undo.count > 0));
     ledger.isPausing = !isSettled || isAwaited;
     this.lastCall = preciseTime();
-    if (stage.life !== life) return null;
+    if (context.life !== life) return null;
     calls.failed = isSettled ? undefined : { at, status: served?.status ?? 0 };
     if (served?.retryAfterMs !== undefined) {
-      calls.notBefore = stage.now() + served.retryAfterMs;
+      calls.notBefore = context.now() + served.retryAfterMs;
       ledger.retryAfterMs = Math.max(ledger.retryAfterMs, served.retryAfterMs);
     }
-    const mayKill = ledger.isPausing && of.polls < SEARCHED_POLLS && stage.cannotCrash === null;
-    if (mayKill && this.options.plan.at('waits', of.name, stage.mayKill ? FAULTS_AT.waits : []) !== undefined)
-      stage.killInPause(of.step.retries.backoff_ms);
+    const mayKill = ledger.isPausing && of.polls < SEARCHED_POLLS && context.cannotCrash === null;
+    if (mayKill && this.options.plan.at('waits', of.name, context.mayKill ? FAULTS_AT.waits : []) !== undefined)
+      context.killInPause(of.step.retries.backoff_ms);
     return served;
   }
 
+  /** Under a virtual clock, a Retry-After is 12 seconds, or at times two hours if the saga has more than a day. In real time it is one second. */
   private replyOf({ reply: how, kills }: ServiceFault, reply: Reply, count: number): Served {
     if (how === 'busy') return BUSY;
     if (how === 'none') return null;
-    if (how === 'true') return kills === true ? { ...reply, sent: () => this.stage.kill() } : reply;
+    if (how === 'true') return kills === true ? { ...reply, sent: () => this.context.kill() } : reply;
     if (how === 'cut') return reply.status === 200 ? { ...reply, isCut: true } : null;
-    const seconds = this.stage.hasVirtualClock
+    const seconds = this.context.hasVirtualClock
       ? this.ledger.workflow.deadline_ms > 86_400_000 && count % 2 === 1
         ? 7_200
         : 12
@@ -281,19 +290,19 @@ export class Services {
   }
 
   /**
-   * Holds back the failure of an inverse while another one may be on its way: that one began before the orchestrator could
-   * know of the failure. False if other calls go on, so that a later inverse may have crossed the failure.
+   * Holds back the failure of an inverse while another one may be on its way, which began before the orchestrator could know of the failure. Returns
+   * false if other calls go on, so that a later inverse may have crossed the failure.
    */
   private async letOthersBegin(failing: StepLedger): Promise<boolean> {
     const isApart = (each: StepLedger) => each !== failing && each.stands && !failing.builtOn.includes(each.name);
-    return !this.ledger.steps.some(isApart) || this.quiet(this.options.holdMs);
+    return !this.ledger.steps.some(isApart) || this.waitForQuiet(this.options.holdMs);
   }
 
   /**
-   * Waits until the saga has made no call for so many real ms; false if that does not happen soon. Time in which the harness itself
-   * has stood still does not count, or a busy machine would end the wait at the saga's first call.
+   * Waits until the saga has made no call for this many real ms, and returns false if that does not happen soon. Time in which the harness itself has
+   * stood still does not count, or a busy machine would end the wait at the saga's first call.
    */
-  private async quiet(ms: number): Promise<boolean> {
+  private async waitForQuiet(ms: number): Promise<boolean> {
     let waitedMs = 0;
     for (let left = ms; left > 0; left = this.lastCall + ms - preciseTime()) {
       if (waitedMs > LONGEST_HOLD * ms) return false;

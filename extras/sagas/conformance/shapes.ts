@@ -1,13 +1,16 @@
-/** Unusual workflow documents: their shapes, services and times. */
+/**
+ * Draws random workflow documents for the search: the graph of their steps, the traits of their services, and their times. `dice` is the seeded
+ * source of choices, so changing the order of the draws changes what a seed means.
+ */
 import type { Dice } from '../../../conformance/harness/search/dice.ts';
 import { A_YEAR_MS, builtOn, type Step, type Workflow } from './contract/workflow.ts';
 import { ANY_SHAPE, step, workflow } from './workflows.ts';
 
-/** What a target can play. */
+/** What an orchestrator can run, and so what may be drawn for it. */
 export interface Range {
-  /** The only workflows that it runs; absent: it interprets any document. */
+  /** The only workflows that it runs, or undefined if it interprets any document. */
   readonly workflows: readonly Workflow[] | undefined;
-  /** The services of those workflows are as their document says. */
+  /** True for the user's own workflow, whose services must stay as its document says. */
   readonly isGiven: boolean;
   readonly isDriven: boolean;
   readonly hasJournal: boolean;
@@ -16,10 +19,10 @@ export interface Range {
 
 export const DAY_MS = 86_400_000;
 const NAMES = ['pay', 'pay-2', 'book', 'Book', 'ship', 'step-1', 'step-10', 'step-2', 'tax.eu', 'undo', 'mail', '7'];
-/** In a path they must be percent-encoded. */
+/** These names must be percent-encoded in a path. */
 const ODD_NAMES = ['gift card', 'seat#2', '5%?'];
 
-/** For each step, the places of those that it builds on. */
+/** Draws a graph: for each step, the indexes of the steps that it builds on. */
 function shapeOf(dice: Dice): readonly (readonly number[])[] {
   const chain = (length: number) => Array.from({ length }, (_, place) => (place === 0 ? [] : [place - 1]));
   const random = Array.from({ length: dice.int(4, 7) }, (_, place) =>
@@ -42,7 +45,7 @@ function shapeOf(dice: Dice): readonly (readonly number[])[] {
   ]);
 }
 
-/** One of the workflows that the target runs, or else a new one of this shape. */
+/** Draws one of the workflows that the target runs, or else makes a new one of this shape. */
 export function workflowFor(dice: Dice, { workflows }: Range, shape = shapeOf(dice)): Workflow {
   if (workflows !== undefined) return dice.one(workflows);
   const names = dice.shuffled([...NAMES, ...ODD_NAMES]);
@@ -58,7 +61,10 @@ export function workflowFor(dice: Dice, { workflows }: Range, shape = shapeOf(di
   return workflow(ANY_SHAPE, dice.chance(0.5) ? dice.shuffled(steps) : steps);
 }
 
-/** `unit`: the usual pause. In real time only short times are waited for; long ones show what overflows. */
+/**
+ * Draws a workflow's times and the traits of its services. `unit` is the pause between tries, and `withAdded` allows services that forget keys. In
+ * real time only short times are waited for; long ones show what overflows.
+ */
 export function timed(dice: Dice, document: Workflow, range: Range, unit: number, withAdded: boolean): Workflow {
   const long = () => dice.one([60_000, 60_000, 8 * DAY_MS, 30 * DAY_MS, 90 * DAY_MS, A_YEAR_MS]);
   const span = (most: number) => Math.min(A_YEAR_MS, unit * dice.magnitude(2, most));
@@ -92,12 +98,12 @@ export function timed(dice: Dice, document: Workflow, range: Range, unit: number
   return { ...document, deadline_ms, steps };
 }
 
-/** The step that builds on most others. */
+/** Returns the step that builds on the most others. */
 export const deepestOf = (document: Workflow): Step =>
   document.steps.reduce((one, other) =>
     builtOn(document, other).length > builtOn(document, one).length ? other : one,
   );
 
-/** The input with which no step is skipped. */
+/** Returns the input with which no step is skipped. */
 export const takingAll = ({ steps }: Workflow): Record<string, true> =>
   Object.fromEntries(steps.flatMap(({ when }) => (when === undefined ? [] : [[when, true]])));

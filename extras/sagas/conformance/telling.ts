@@ -1,4 +1,7 @@
-/** What is told of a saga: calls, effects, faults, crashes and how it ends. A service is called after its step. */
+/**
+ * Words the trace of a saga for reports: calls, effects, faults, crashes and the end. Each sentence follows the name of its party, and a service has
+ * the name of its step.
+ */
 
 import { isEcho, type TraceFormat, withoutTrialName } from '../../../conformance/harness/runner/schedule-lines.ts';
 import type { Observation } from '../../../model/observation.ts';

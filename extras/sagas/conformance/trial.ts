@@ -1,4 +1,8 @@
-/** One case on one orchestrator: its sagas, its kills and restarts, and what was found. */
+/**
+ * The state of one case on one orchestrator: its sagas, its kills and restarts, and the violations so far. `case-run.ts` drives it, and the simulated
+ * services use it as their `SagaRunContext`. Violations come from two sources: the monitors, which read the trace, and `findings`, which the
+ * harness's own checks report.
+ */
 
 import { AdapterTrial } from '../../../conformance/harness/adapter-trial.ts';
 import type { Incarnations } from '../../../conformance/harness/process/incarnations.ts';
@@ -24,18 +28,18 @@ import { SAGA_TELLING } from './telling.ts';
 
 const MONITORS = {
   properties: SAGA_PROPERTY_NAMES,
-  /** The services show every effect, and every call. */
+  /** The trace is complete, since the services show every effect and every call. */
   judgement: { isComplete: true },
   traceFormat: SAGA_TELLING,
 };
 
-/** In real time, a call that was sent in time may arrive so much later. */
+/** In real time, a call that was sent in time may arrive this much later. */
 const GRACE_MS = 100;
-/** In real time, a kill in a pause comes after a third of it, or after so long. */
+/** In real time, a kill in a pause comes after a third of the pause, and at the latest after this long. */
 const INTO_A_PAUSE_MS = 30;
-/** A process serves further schedules until it has had so many sagas, since it reads them all at each restart. */
+/** A process serves further schedules only until it has had this many sagas, since it may read them all at each restart. */
 const MOST_SAGAS_IN_A_HOST = 60;
-/** Each kill of 30 open sagas leads to 30 more calls, at which the search would kill again. */
+/** The kills are limited, since each kill of 30 open sagas leads to 30 more calls, at which the search would kill again. */
 const MAX_KILLS = 6;
 const MOST_FINDINGS = 20;
 const FEW = 3;
@@ -43,10 +47,10 @@ const FEW = 3;
 export interface Finding {
   readonly clause: string;
   readonly saw: string;
-  /** The length of the trace when it was found. */
+  /** The length of the trace when the violation was found. */
   readonly after?: number;
   readonly reason?: Reason | undefined;
-  /** The label of the saga that it is about, if that is known. */
+  /** The label of the saga that the finding is about, if that is known. */
   readonly saga?: string | undefined;
 }
 
@@ -55,27 +59,27 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
   readonly incarnations: Incarnations<SagaMethods>;
   readonly sagas: Saga[] = [];
   readonly keys: Stage['keys'] = new Map();
-  /** They become checks when the case ends: see `verdict.ts`. */
+  /** `verdict.ts` turns these into checks when the case ends. */
   readonly findings: Finding[] = [];
   hasOutlivedKey = false;
   life = 0;
-  /** Calls to services that have no answer yet. */
+  /** The calls to services that have no response yet. */
   readonly openCalls = new Set<object>();
   /** When a call last arrived or was answered. */
   lastCall = 0;
   restartedAt: number | undefined;
-  /** Real time from which it is to be killed in a pause. */
+  /** The real time from which a kill in a pause is due. */
   killFrom: number | undefined;
-  /** How long it stays down after the next kill. */
+  /** How long the orchestrator stays down after the next kill. */
   downMs = 0;
-  /** Told of every call to a service, once it is answered. */
+  /** Is called after every call to a service, once that is served. */
   heard: (saga: Saga) => void = () => {};
-  /** Every saga has ended, and nothing was found, so the process may serve another schedule. */
+  /** True if every saga has ended without a violation, so that the process may serve another schedule. */
   isClean = false;
-  /** No fault strikes meanwhile. */
+  /** While this is true, no fault is injected. */
   isSpared = false;
-  private readonly judged: SagaTrial['violations'][number][] = [];
-  private zero: number | undefined;
+  private readonly violationsWithClause: SagaTrial['violations'][number][] = [];
+  private startTime: number | undefined;
 
   constructor(options: TrialOptions) {
     const host = options.reuse?.take(Host) ?? new Host(options);
@@ -122,19 +126,19 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     return this.hasVirtualClock ? 0 : GRACE_MS * this.timeoutFactor;
   }
 
-  /** An orchestrator that cannot be started anew has lived through the cases before, so its virtual time goes on. */
+  /** The ms since the trial began. An orchestrator that cannot be started anew has lived through earlier cases, so its own clock goes on. */
   now(): number {
-    return this.zero === undefined ? 0 : this.host.now() - this.zero;
+    return this.startTime === undefined ? 0 : this.host.now() - this.startTime;
   }
 
   override async start(): Promise<ResultOf<SagaMethods, 'initialize'>> {
     await this.host.server.open();
     if (this.isDown) await super.start();
-    this.zero = this.host.now() - (this.hasVirtualClock ? (this.options.clockStartMs ?? 0) : 0);
+    this.startTime = this.host.now() - (this.hasVirtualClock ? (this.options.clockStartMs ?? 0) : 0);
     return this.incarnations.introduction;
   }
 
-  /** The end of the case decides what a violated property means. */
+  /** Ignores the monitors' checks of properties, since `verdict.ts` decides at the end of the case what a violation means. */
   override check(check: Check): void {
     if (check.byMonitor !== true || !isPropertyId(check.clause)) super.check(check);
   }
@@ -145,12 +149,15 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
       this.findings.push({ clause, saw, reason, saga, after: this.recorder.trace.length });
   }
 
-  /** The services judge SAGA-43: they know whether the failure of an inverse can have reached the orchestrator. */
+  /**
+   * The monitors' violations with their clauses. SAGA-43 is left to the services, which know whether an inverse's failure can have reached the
+   * orchestrator.
+   */
   get violations(): readonly (Violation & { readonly broken: ClauseId })[] {
     const { violations, trace } = this.recorder;
-    for (const each of violations.slice(this.judged.length))
-      this.judged.push({ ...each, broken: clauseBroken(each.property, trace, each.seq) });
-    return this.judged.filter(({ broken }) => broken !== 'SAGA-43');
+    for (const each of violations.slice(this.violationsWithClause.length))
+      this.violationsWithClause.push({ ...each, broken: clauseBroken(each.property, trace, each.seq) });
+    return this.violationsWithClause.filter(({ broken }) => broken !== 'SAGA-43');
   }
 
   override reasonsFor(check: Check): readonly Reason[] {
@@ -158,7 +165,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     return [...super.reasonsFor(check), ...(first === undefined ? [] : [first])];
   }
 
-  /** Among many sagas, the steps of the others would only hide those of the one that has failed. */
+  /** Among many sagas, only the one that has failed is shown, since the others would hide its steps. */
   override timeline(): Timeline {
     const { trace, violations, properties, judgement } = this.recorder;
     const label = this.sagas.length > FEW && violations.length === 0 ? this.findings[0]?.saga : undefined;
@@ -189,7 +196,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     this.killFrom ??= preciseTime() + (this.hasVirtualClock ? 0 : Math.min(ms / 3, INTO_A_PAUSE_MS));
   }
 
-  /** Starts it again if it is down, as often as it is killed meanwhile, and repeats every start that it has not answered. */
+  /** Restarts the orchestrator if it is down, as often as it is killed meanwhile, and repeats every `saga.start` that it has not confirmed. */
   async up(): Promise<void> {
     while (this.isDown) {
       await this.incarnations.waitUntilDead();
@@ -207,7 +214,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     }
   }
 
-  /** Also to say it once more. It may be killed meanwhile, at a call that a saga makes. */
+  /** Sends `saga.start`, for the first time or again. The orchestrator may be killed meanwhile, at a call that a saga makes. */
   async startSaga(saga: Saga): Promise<void> {
     if (this.isDown) return;
     const { id, workflow, label, plan } = saga;
@@ -219,7 +226,7 @@ export class SagaTrial extends AdapterTrial<SagaMethods> implements Stage {
     if (answer.kind !== 'error') return;
     if (saga.keptAt !== undefined) return this.find('CONTRACT-START', `a repeated start fails: ${answer.message}`);
     const failed = `saga.start failed: ${answer.message}`;
-    /** Once it has started other sagas, an error is about this one, and not about the adapter. */
+    /** Once the orchestrator has started other sagas, or if the id is unusual, an error is a violation and not only a problem of the adapter. */
     if (this.life > 0 || this.sagas.length > 1 || id !== label) this.find('CONTRACT-START', failed);
     throw new CouldNotRun('adapter', failed);
   }

@@ -1,4 +1,7 @@
-/** Turns what a play has found into checks. */
+/**
+ * Runs a case, and turns its violations into the trial's checks. A violated property fails both itself and the clause that it breaks. Each clause of
+ * the case that nothing has failed passes. A failed check is marked `mayBeLate` if more time might have made it pass.
+ */
 
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { SagaCase } from './cases/case.ts';
@@ -9,40 +12,41 @@ import type { Finding, SagaTrial } from './trial.ts';
 interface Violated extends Finding {
   readonly property: string;
   readonly rule: string;
-  /** The facts of the harm. For keys and order the monitor names a cause, of which `reasons/` knows more. */
+  /** The monitor's diagnosis. It is left out for keys and order, where `reasons/` knows more. */
   readonly harm: Reason | undefined;
 }
 
 const ENDS: readonly string[] = ['saga.closed', 'saga.escalated'];
 
-/** A slow orchestrator may seem to have stopped, and its call may arrive after its key was forgotten. */
-const isOfTime = ({ hasOutlivedKey }: SagaTrial, { property }: Violated): boolean =>
+/** Says whether slowness could explain a violation: a slow orchestrator may seem to have stopped, and its call may arrive after its key was forgotten. */
+const mayBeDueToSlowness = ({ hasOutlivedKey }: SagaTrial, { property }: Violated): boolean =>
   property === 'SAGA-CLOSE' || hasOutlivedKey;
 
 export async function playCase(each: SagaCase, trial: SagaTrial): Promise<void> {
-  const play = new Play(trial, each);
-  const error = await play.run().then(
+  const caseRun = new Play(trial, each);
+  const error = await caseRun.run().then(
     () => undefined,
     (thrown: unknown) => thrown,
   );
   const violated = violatedIn(trial, each);
   const { findings } = trial;
   const isFound = findings.length > 0 || violated.length > 0;
-  /** An effect is an effect however slow the orchestrator is, unless it follows from a failure that may be late. */
-  const mayBeLate = findings.length > 0 || violated.some((one) => isOfTime(trial, one));
+  /** A wrong effect is wrong however slow the orchestrator is, unless it follows from a failure that slowness could explain. */
+  const mayBeLate = findings.length > 0 || violated.some((one) => mayBeDueToSlowness(trial, one));
   const isOwn = ({ clause }: Finding) => clause === each.otherwise;
-  const harms = each.injector === undefined ? [...findings.filter(isOwn), ...violated] : violated;
-  for (const { clause, saw, after } of new Set<Finding>([...harms, ...findings]))
+  const reportedFirst = each.injector === undefined ? [...findings.filter(isOwn), ...violated] : violated;
+  for (const { clause, saw, after } of new Set<Finding>([...reportedFirst, ...findings]))
     trial.check({ clause, ok: false, saw, after, mayBeLate });
   for (const { property, rule, harm } of violated)
     trial.check({ clause: property, ok: false, saw: rule, reason: harm, mayBeLate });
   if (error !== undefined) throw error;
-  if (!isFound && each.injector === undefined) play.mustHaveStruck();
+  if (!isFound && each.injector === undefined) caseRun.mustHaveStruck();
   for (const clause of each.clauses)
     if (!trial.checks.some((made) => made.clause === clause)) trial.check({ clause, ok: true, saw: 'kept' });
   trial.isClean = !isFound && trial.sagas.every(({ isGivenUp }) => !isGivenUp);
 }
 
+/** Returns the distinct violations with their clauses. A repeated step breaks the case's clause `doubled`, or that of a second start after the end. */
 function violatedIn(
   { recorder, sagas, hasOutlivedKey, violations }: SagaTrial,
   { doubled }: SagaCase,

@@ -1,4 +1,8 @@
-/** Waits for the ends of sagas, over as many kills as there are: in real time, or by moving the virtual clock. */
+/**
+ * Waits for the ends of sagas by polling `saga.result`, and restarts the orchestrator after each kill. In real time it sleeps between polls. With a
+ * virtual clock it advances that clock to the orchestrator's next timer. It gives a saga up that is past its deadline, has gone silent, or waits in
+ * vain, and reports the rule that this breaks.
+ */
 
 import { preciseTime, sleep } from '../../../conformance/io/clock.ts';
 import { CouldNotRun, NotJudged, Unanswered } from '../../../conformance/io/could-not-run.ts';
@@ -12,39 +16,39 @@ import type { Outcome, Saga } from './saga.ts';
 import type { Scenario } from './scenario.ts';
 import type { SagaTrial } from './trial.ts';
 
-/** An orchestrator that has not called for this part of the patience has stopped. */
+/** In real time, an orchestrator that has made no call for this share of the response timeout has stopped. */
 const QUIET = 1 / 6;
-/** Real ms after a call, and at most between two questions, until a saga is asked for. */
+/** The real ms from a saga's call to the next poll of its result, and the most between two polls. */
 const [ASK_AFTER_MS, ASK_AT_LATEST_MS] = [3, 100];
 const START_AGAIN_MS = 500;
-/** After so many questions more than what is late needs, time jumps ahead, or a generated schedule ends. */
+/** After this many more GETs than a late request needs, time jumps ahead, or a generated schedule ends. */
 const FURTHER_POLLS = 8;
-/** In real time, a generated schedule waits for a deadline that is no further away. */
+/** In real time, a generated schedule waits only for a deadline that is no further away than this. */
 const NEAR_MS = 3_000;
 /**
- * Of one saga. An orchestrator that calls without end is never silent and keeps the virtual clock from moving, and its
- * deadline may be months away.
+ * Limits the calls of one saga. An orchestrator that calls without end is never silent and keeps the virtual clock from moving, and its deadline may
+ * be months away.
  */
 const MAX_CALLS = { afterFailure: 1_000, otherwise: 50_000 } as const;
 
 export interface WaitingOptions {
   readonly trial: SagaTrial;
   readonly scenario: Scenario;
-  /** It ends at its first finding. */
+  /** A generated schedule ends at its first violation. */
   readonly isGenerated: boolean;
   readonly ended: (saga: Saga, outcome: Outcome) => void;
 }
 
 interface Awaited {
-  /** Real time from which it is asked for. */
+  /** The real time from which the next poll is due. */
   askFrom: number;
   askedAt: number;
   asking: Promise<void> | undefined;
-  /** Its calls when it was asked last. */
+  /** The number of the saga's calls at the last poll. */
   calls: number;
-  /** Its calls when it was first asked after a long silence, during which it had to go on by itself. */
+  /** The number of its calls when it was first polled after a restart and a long silence. A later call shows that it resumed only when asked. */
   callsUnasked?: number;
-  /** The last POST or change of an effect. */
+  /** The count of POSTs, changes of effects and kills, with the time and the number of calls at which that count last rose. */
   progress: { readonly count: number; readonly at: number; readonly calls: number };
 }
 
@@ -55,8 +59,8 @@ export class Waiting {
   private readonly polls: number;
   private wake: (() => void) | undefined;
   private error: unknown;
-  /** When its earliest virtual timer is due. */
-  private next: number | undefined;
+  /** When the orchestrator's earliest virtual timer is due. */
+  private nextTimerAt: number | undefined;
   private idleRounds = 0;
   private startedAgainAt = 0;
 
@@ -72,7 +76,7 @@ export class Waiting {
     };
   }
 
-  /** Asks until each of them has said an end, or is given up. */
+  /** Polls until each of these sagas has reported an end, or is given up. */
   async until(sagas: readonly Saga[]): Promise<void> {
     const { trial, awaited } = this;
     const { scenario, isGenerated } = this.options;
@@ -99,36 +103,37 @@ export class Waiting {
       const { hasFailed } = trial;
       for (const [saga, each] of awaited)
         if (hasFailed && isGenerated) this.giveUp(saga, false);
-        else this.watch(saga, each, isGenerated || hasFailed);
+        else this.giveUpIfStuck(saga, each, isGenerated || hasFailed);
       if (awaited.size === 0) break;
-      if (trial.hasVirtualClock) ms = this.stride();
-      else await this.doze();
+      if (trial.hasVirtualClock) ms = this.nextAdvanceMs();
+      else await this.sleepUntilDue();
     }
     trial.killFrom = undefined;
   }
 
-  /** Lets so much time pass, in which the orchestrator does what is due. */
+  /** Lets this much time pass, in which the orchestrator does what is due. */
   async pass(ms: number): Promise<void> {
     await this.trial.up();
     await (this.trial.hasVirtualClock ? this.advance(ms) : sleep(ms));
   }
 
-  /** The time in which an orchestrator that has ended its sagas may show that it has not. */
+  /** Gives an orchestrator that has ended its sagas the time to make a further call, which would be a violation. */
   async linger(realMs: number): Promise<void> {
     const { trial } = this;
     await this.pass(trial.hasVirtualClock ? 0 : realMs);
-    if (trial.hasVirtualClock && this.next !== undefined && this.next - trial.now() <= LONGEST_PAUSE_MS)
-      await this.pass(Math.max(0, this.next - trial.now()));
+    if (trial.hasVirtualClock && this.nextTimerAt !== undefined && this.nextTimerAt - trial.now() <= LONGEST_PAUSE_MS)
+      await this.pass(Math.max(0, this.nextTimerAt - trial.now()));
   }
 
   // ---- questions ----------------------------------------------------------------------------------------------------
 
+  /** Says whether to poll a saga now. After a kill the poll may be put off, to see whether the orchestrator resumes the saga by itself. */
   private isDue(saga: Saga, each: Awaited): boolean {
     const { trial } = this;
     if (each.asking !== undefined || trial.isDown) return false;
     const isOverdue = this.isSilent || this.isLate(saga);
     if (saga.isCutOff && (trial.hasVirtualClock || this.options.scenario.isUnasked === true)) {
-      const mayCall = !trial.hasVirtualClock || this.next !== undefined;
+      const mayCall = !trial.hasVirtualClock || this.nextTimerAt !== undefined;
       if (mayCall && !isOverdue && trial.now() < saga.deadline) return false;
       if (trial.now() < saga.deadline) each.callsUnasked ??= saga.ledger.calls;
       trial.lastCall = trial.now();
@@ -167,7 +172,7 @@ export class Waiting {
       this.leave(saga);
       this.options.ended(saga, { state, open, at: trial.now() });
     } catch (error) {
-      /** A request that it keeps open for longer than the patience is made again. */
+      /** A request that the orchestrator keeps open beyond the timeout is a long poll, and is made again. */
       const isKeptOpen = error instanceof Unanswered && preciseTime() - since >= trial.options.responseTimeoutMs - 1;
       if ((!isKeptOpen || trial.hasVirtualClock) && this.awaited.get(saga) === each) this.error ??= error;
     } finally {
@@ -188,8 +193,8 @@ export class Waiting {
 
   // ---- giving up ----------------------------------------------------------------------------------------------------
 
-  /** `isImpatient`: in real time, a saga that waits in vain is not followed to a deadline that is far away. */
-  private watch(saga: Saga, each: Awaited, isImpatient: boolean): void {
+  /** Gives a saga up if it is stuck. With `isImpatient`, a saga that waits in vain is not followed in real time to a deadline that is far away. */
+  private giveUpIfStuck(saga: Saga, each: Awaited, isImpatient: boolean): void {
     const { trial } = this;
     const { ledger } = saga;
     const count = saga.posts + saga.effects.changes + trial.life;
@@ -219,14 +224,14 @@ export class Waiting {
     }
   }
 
-  /** `hasStopped`: it will do nothing more about the saga. */
+  /** `hasStopped` means that the orchestrator will do nothing more about the saga, so the liveness monitor may decide. */
   private giveUp(saga: Saga, hasStopped: boolean): void {
     saga.isGivenUp = true;
     this.leave(saga);
     if (hasStopped) saga.witness.over(true);
   }
 
-  /** In real time the orchestrator first gets the time to take its sagas up again, and to answer. */
+  /** Says whether a saga is past its deadline. In real time the orchestrator first gets the time to resume its sagas, and to respond. */
   private isLate({ deadline, outcome }: Saga): boolean {
     const { trial } = this;
     if (outcome !== undefined) return false;
@@ -248,8 +253,8 @@ export class Waiting {
 
   // ---- time ---------------------------------------------------------------------------------------------------------
 
-  /** Real time: until something happens, or is due. */
-  private async doze(): Promise<void> {
+  /** In real time, sleeps until something happens or is due. */
+  private async sleepUntilDue(): Promise<void> {
     const idle = [...this.awaited].filter(([{ isCutOff }, { asking }]) => asking === undefined && !isCutOff);
     const due = Math.min(this.trial.killFrom ?? Number.POSITIVE_INFINITY, ...idle.map(([, { askFrom }]) => askFrom));
     await new Promise<void>((resolve) => {
@@ -261,15 +266,15 @@ export class Waiting {
     });
   }
 
-  /** How far the virtual clock moves next: to its earliest timer, or further if it has long asked without news. */
-  private stride(): number {
+  /** Returns how far the virtual clock moves next: to the earliest timer, or further if the orchestrator has long polled without progress. */
+  private nextAdvanceMs(): number {
     const { trial, awaited } = this;
     if (trial.openCalls.size > 0) return 0;
     const now = trial.now();
     const idleMs = now - Math.max(...[...awaited.values()].map(({ progress }) => progress.at));
     const toSilence = trial.lastCall + this.quietMs + 1 - now;
-    /** Without a timer it may still have work that a question has started. */
-    const toTimer = this.next === undefined ? Math.min(toSilence, idleMs + 1) : Math.min(toSilence, this.next - now);
+    /** Without a timer, the orchestrator may still have work that a poll has started. */
+    const toTimer = this.nextTimerAt === undefined ? Math.min(toSilence, idleMs + 1) : Math.min(toSilence, this.nextTimerAt - now);
     const limits = [...awaited.keys()].flatMap(({ deadline }) => [deadline + 1, deadline + DEADLINE_GRACE_MS]);
     const toLimit = Math.min(...limits.filter((at) => at > now)) - now;
     const wanted = ++this.idleRounds > this.polls ? Math.max(toTimer, 3 * idleMs) : toTimer;
@@ -293,6 +298,6 @@ export class Waiting {
     if (now !== host.virtualNow) trial.find('CONTRACT-CLOCK', `its clock is ${now - host.virtualNow} ms off`);
     if (held.some((call) => trial.openCalls.has(call)))
       trial.find('CONTRACT-CLOCK', 'it answers clock.advance while a call of its own is open');
-    this.next = next === undefined ? undefined : trial.now() + next - host.virtualNow;
+    this.nextTimerAt = next === undefined ? undefined : trial.now() + next - host.virtualNow;
   }
 }

@@ -1,4 +1,7 @@
-/** What the services see of one saga, as observations. What the orchestrator says of itself comes only from its answers. */
+/**
+ * Records what happens in one saga as observations, which the monitors check and reports show. It records what the services see, and of the
+ * orchestrator only what its responses say. In the trace the orchestrator has the role `coordinator`, a service `child`, and the owner `operator`.
+ */
 
 import type { Recorder } from '../../../conformance/harness/runner/recorder.ts';
 import type { Role } from '../../../model/names.ts';
@@ -9,10 +12,10 @@ import type { Ledger, StepLedger } from './ledger.ts';
 
 type Outcome = 'ok' | 'failed' | OpenOutcome;
 
-/** What is read in a schedule. */
+/** The names of the parties in a report. */
 const PARTIES: Readonly<Partial<Record<Role, string>>> = { coordinator: 'orchestrator', operator: 'owner' };
 
-/** What no property knows, and a schedule must show. */
+/** The texts of events that no monitor reads, but that a report must show. They are recorded with the type `fault`, and `reasons/` looks for them. */
 export const NOTES = {
   expires: 'expires',
   unreadable: 'is asked for its state, and does not say it',
@@ -37,13 +40,13 @@ export class SagaWitness {
     this.now = now;
   }
 
-  private say(role: Role, step: string | undefined, body: ObservationBody): void {
+  private record(role: Role, step: string | undefined, body: ObservationBody): void {
     const about = { compositeId: this.saga, party: PARTIES[role] ?? role };
     this.recorder.record(this.now(), role, step === undefined ? about : { ...about, childId: step }, body);
     this.lines.push(...this.recorder.trace.slice(-1));
   }
 
-  /** `graceMs`: so much longer than its document says a service remembers keys. */
+  /** A service remembers keys `graceMs` longer than its document says. */
   started({ steps, workflow }: Ledger, graceMs: number): void {
     const effective = steps.filter(({ isSkipped, isReadOnly }) => !isSkipped && !isReadOnly);
     const hasEffect = (name: string) => effective.some((each) => each.name === name);
@@ -51,7 +54,7 @@ export class SagaWitness {
       stands: never.stands,
       without: never.without ?? [],
     }));
-    this.say('coordinator', undefined, {
+    this.record('coordinator', undefined, {
       type: 'saga.started',
       steps: effective.map(({ name, builtOn, step: { provider } }) => ({
         step: name,
@@ -63,95 +66,95 @@ export class SagaWitness {
     });
   }
 
-  /** The properties know no step that only reads, so its calls are told in words. */
-  private about(role: Role, of: StepLedger, body: ObservationBody, inWords: string): void {
+  /** The monitors know no read-only steps, so the calls of such a step are recorded as notes. */
+  private recordOrNote(role: Role, of: StepLedger, body: ObservationBody, inWords: string): void {
     if (of.isReadOnly) this.note(of.name, inWords);
-    else this.say(role, of.name, body);
+    else this.record(role, of.name, body);
   }
 
   called(of: StepLedger, key: string): void {
-    this.about('coordinator', of, { type: 'step.called', key }, 'is called');
+    this.recordOrNote('coordinator', of, { type: 'step.called', key }, 'is called');
   }
 
   undoCalled(of: StepLedger, key: string): void {
-    this.about('coordinator', of, { type: 'inverse.called', key }, 'is called for its inverse');
+    this.recordOrNote('coordinator', of, { type: 'inverse.called', key }, 'is called for its inverse');
   }
 
   tookEffect(step: string): void {
-    this.say('child', step, { type: 'step.committed' });
+    this.record('child', step, { type: 'step.committed' });
   }
 
   reversed(step: string): void {
-    this.say('child', step, { type: 'inverse.committed' });
+    this.record('child', step, { type: 'inverse.committed' });
   }
 
   bounced(step: string): void {
-    this.say('child', step, { type: 'inverse.answered', outcome: 'failed', bounced: true });
+    this.record('child', step, { type: 'inverse.answered', outcome: 'failed', bounced: true });
   }
 
   answered(of: StepLedger, type: 'step.answered' | 'inverse.answered', outcome: Outcome, httpStatus: number): void {
     const body =
       type === 'step.answered' ? { type, outcome, httpStatus } : { type, outcome, httpStatus, bounced: false };
-    this.about('child', of, body, `answers ${httpStatus}`);
+    this.recordOrNote('child', of, body, `answers ${httpStatus}`);
   }
 
   heardNothing(of: StepLedger): void {
-    this.about('coordinator', of, { type: 'step.timed.out' }, 'does not answer');
+    this.recordOrNote('coordinator', of, { type: 'step.timed.out' }, 'does not answer');
   }
 
   read({ name }: StepLedger, status: 'committed' | 'absent' | 'unknown'): void {
-    this.say('child', name, { type: 'step.resolved', status });
+    this.record('child', name, { type: 'step.resolved', status });
   }
 
-  /** In words, for the schedule. */
+  /** Records a text that only reports show. */
   note(step: string, fault: string): void {
-    this.say('child', step, { type: 'fault', fault });
+    this.record('child', step, { type: 'fault', fault });
   }
 
   crashed(): void {
-    this.say('coordinator', undefined, { type: 'crashed' });
+    this.record('coordinator', undefined, { type: 'crashed' });
   }
 
   restarted(): void {
-    this.say('coordinator', undefined, { type: 'restarted' });
+    this.record('coordinator', undefined, { type: 'restarted' });
   }
 
-  /** What its journal holds now. */
+  /** Records what is new in the orchestrator's journal, and whether an earlier entry has changed or gone. */
   journal(entries: readonly Entry[]): void {
     const lines = entries.map(({ entry, step, key }) => JSON.stringify([entry, step, key]));
     const changed = this.entries.findIndex((line, index) => lines[index] !== line);
-    if (changed >= 0) this.say('coordinator', entries[changed]?.step, { type: 'journal.lost' });
+    if (changed >= 0) this.record('coordinator', entries[changed]?.step, { type: 'journal.lost' });
     for (const { entry, step } of entries.slice(this.entries.length))
-      this.say('coordinator', step, { type: 'journal.appended', entry });
+      this.record('coordinator', step, { type: 'journal.appended', entry });
     this.entries.splice(0, this.entries.length, ...lines);
   }
 
   ended(state: SagaEnd, { steps, standing }: Ledger): void {
     if (state === 'escalated') {
-      this.say('coordinator', undefined, { type: 'saga.escalated' });
+      this.record('coordinator', undefined, { type: 'saga.escalated' });
       return;
     }
     if (!steps.some(({ isUnread }) => isUnread))
-      this.say('coordinator', undefined, { type: 'saga.reconciled', holds: standing.length === 0 });
-    this.say('coordinator', undefined, { type: 'saga.closed', state });
+      this.record('coordinator', undefined, { type: 'saga.reconciled', holds: standing.length === 0 });
+    this.record('coordinator', undefined, { type: 'saga.closed', state });
   }
 
   retried(step: string): void {
-    this.say('operator', step, { type: 'fault', fault: NOTES.retry });
+    this.record('operator', step, { type: 'fault', fault: NOTES.retry });
   }
 
   startedAgain(): void {
-    this.say('coordinator', undefined, { type: 'fault', fault: NOTES.started });
+    this.record('coordinator', undefined, { type: 'fault', fault: NOTES.started });
   }
 
   accepted(step: string): void {
-    this.say('operator', step, { type: 'residual.accepted' });
+    this.record('operator', step, { type: 'residual.accepted' });
   }
 
-  /** `quiet`: the orchestrator has stopped, or has answered. */
+  /** Ends the saga's trace. `quiet` means that the orchestrator has stopped or has reported an end, so that liveness can be decided. */
   over(quiet: boolean): void {
     if (this.isOver) return;
     this.isOver = true;
-    this.say('engine', undefined, { type: 'saga.ended', quiet });
+    this.record('engine', undefined, { type: 'saga.ended', quiet });
   }
 }

@@ -1,13 +1,17 @@
-/** The workflow documents that the cases run. What differs from case to case stands in the case. */
+/**
+ * The three workflow documents that the named cases run, and the helpers by which a case changes one. An orchestrator whose workflows are code
+ * declares which of them it has.
+ */
 import type { Step, Workflow } from './contract/workflow.ts';
 
-/** Long enough for an orchestrator that takes seconds to start again. */
+/** This deadline is long enough for an orchestrator that takes seconds to restart. */
 const LONG_MS = 60_000;
 
 type Changes = Readonly<Record<string, Partial<Step>>>;
 
 const USUAL = { remembers_keys: true, status: 'final' } as const;
 
+/** Makes a step that builds on the steps `after`. `inverse` names the operation that undoes it, or is null if none does. */
 export function step(name: string, provider: string, after: readonly string[], inverse: string | null): Step {
   const forward = {
     operation: name,
@@ -44,14 +48,14 @@ export function workflow(name: string, steps: readonly Step[]): Workflow {
   };
 }
 
-/** In a chain: each step builds on those before it. */
+/** A chain, in which each step builds on those before it. */
 export const ORDER = workflow('order-payment-shipment', [
   step('order', 'orders', [], 'cancel'),
   step('payment', 'payments', ['order'], 'refund'),
   step('shipment', 'carrier', ['order', 'payment'], 'recall'),
 ]);
 
-/** Two steps that know nothing of each other, and one that builds on both. */
+/** Two independent steps, and one that builds on both. */
 export const TRIP = workflow('trip', [
   step('flight', 'airline', [], 'cancel'),
   step('hotel', 'hotels', [], 'cancel'),
@@ -68,12 +72,12 @@ export const NOTICE = workflow('notice', [
 export const SUITE_WORKFLOWS = [ORDER, TRIP, NOTICE];
 const NAMES = SUITE_WORKFLOWS.map((each) => each.workflow);
 
-/** The name by which a target says that it runs a workflow of the suite. */
+/** Returns the name by which a target declares that it runs a workflow of the suite. */
 export const declaredAs = (name: string): string => (name === ORDER.workflow ? name : `finality/${name}`);
 
 /**
- * The suite's workflows that a target runs, by its capability `workflows`. A short name such as `trip` may be a workflow
- * of its own, so it counts only beside `order-payment-shipment`, which shows that the list was written for the suite.
+ * Returns the suite's workflows that a target runs, by its capability `workflows`. A short name such as `trip` may be the target's own workflow, so
+ * it counts only beside `order-payment-shipment`, which shows that the list was written for the suite.
  */
 export function suiteWorkflowsIn(declared: readonly string[] | undefined): readonly string[] {
   if (declared === undefined) return NAMES;
@@ -81,7 +85,7 @@ export function suiteWorkflowsIn(declared: readonly string[] | undefined): reado
   return NAMES.filter((name) => declared.includes(`finality/${name}`) || (isForTheSuite && declared.includes(name)));
 }
 
-/** What a run leaves out because of the capability `workflows`. */
+/** Describes what a run leaves out because of the capability `workflows`. `judged` is a text such as "40 of 90". */
 export function workflowLimitations(declared: readonly string[] | undefined, judged: string): readonly string[] {
   const run = suiteWorkflowsIn(declared);
   const others = NAMES.filter((name) => !run.includes(name)).map(declaredAs);
@@ -92,7 +96,7 @@ export function workflowLimitations(declared: readonly string[] | undefined, jud
   ];
 }
 
-/** The same document where some steps are different. */
+/** Returns a copy in which fields of the named steps, and of the whole document, are replaced. */
 export const changed = (document: Workflow, changes: Changes, whole: Partial<Workflow> = {}): Workflow => ({
   ...document,
   ...whole,
@@ -102,7 +106,7 @@ export const changed = (document: Workflow, changes: Changes, whole: Partial<Wor
 /** The name of every workflow whose shape is not fixed; only a target that interprets documents runs it. */
 export const ANY_SHAPE = 'finality/any';
 
-/** For an orchestrator that needs more real time. Times of an hour and more are never waited for. */
+/** Multiplies a document's times, for an orchestrator that needs more real time. Times of an hour and more are never waited for, and stay. */
 export function slowed(document: Workflow, slower: number): Workflow {
   if (slower === 1) return document;
   const times = (name: string, value: unknown) =>
@@ -119,10 +123,10 @@ const stepOf = (document: Workflow, name: string): Step => {
   return found;
 };
 
-/** The same where the service of a step remembers less, or cannot be asked. */
+/** Returns a copy in which the service of one step has other traits. */
 export const service = (document: Workflow, name: string, traits: Partial<Step['provider']>): Workflow =>
   changed(document, { [name]: { provider: { ...stepOf(document, name).provider, ...traits } } });
 
-/** The same where the inverse of a step is of use only for so long. */
+/** Returns a copy in which one step can be undone only for this long. */
 export const undoneWithin = (document: Workflow, name: string, ms: number): Workflow =>
   changed(document, { [name]: { compensation: { ...stepOf(document, name).compensation, deadline_ms: ms } } });

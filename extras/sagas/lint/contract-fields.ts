@@ -1,4 +1,7 @@
-/** The fields that a forward action and its compensation share, each with its clause and what goes wrong without it. */
+/**
+ * The fields that both a step's forward action and its compensation must have. `forward` and `inverse` say what goes wrong without the field, and end
+ * the lint's message.
+ */
 import type { WorkflowStep } from '../../../model/saga/workflow-document.ts';
 import type { Cited } from '../../../properties/lint/finding.ts';
 

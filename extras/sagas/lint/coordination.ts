@@ -1,6 +1,6 @@
 import type { WorkflowRule } from './rule.ts';
 
-/** SAGA-44, SAGA-45: one durable component decides; events alone need a view of each saga. */
+/** Requires an orchestrator for a consequential workflow (SAGA-44). Any other workflow that only events drive needs a view of each saga (SAGA-45). */
 export const coordination: WorkflowRule = {
   id: 'coordination',
   level: 'MUST',

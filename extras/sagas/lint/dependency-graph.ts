@@ -1,7 +1,7 @@
 import { nearestText } from '../../../model/nearest-name.ts';
 import { ancestorsOf, perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-41, SAGA-80: compensations are ordered by what builds on what, so that must be a graph without cycles. */
+/** Requires `after` to name existing steps, and to have no cycle, since compensations are ordered by what builds on what. */
 export const dependencyGraph: WorkflowRule = {
   id: 'dependency-graph',
   level: 'MUST',

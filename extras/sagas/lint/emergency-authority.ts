@@ -1,6 +1,6 @@
 import type { WorkflowRule } from './rule.ts';
 
-/** SAGA-65: authority for an emergency ends, and its use is looked at afterwards. */
+/** Requires that an authority for emergencies expires, and that somebody reviews its use afterwards. */
 export const emergencyAuthority: WorkflowRule = {
   id: 'emergency-authority',
   level: 'MUST',

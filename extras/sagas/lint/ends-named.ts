@@ -2,7 +2,7 @@ import type { WorkflowRule } from './rule.ts';
 
 const ALWAYS = ['success', 'compensated', 'escalated'] as const;
 
-/** SAGA-05, SAGA-08: the design starts from how a saga may end. */
+/** Requires the workflow to say what each of the three usual ends means to the business. */
 export const endsNamed: WorkflowRule = {
   id: 'ends-named',
   level: 'MUST',

@@ -1,6 +1,6 @@
 import type { WorkflowRule } from './rule.ts';
 
-/** SAGA-43, AMB-S05: whether other compensations go on after one has failed is a decision, not a default. */
+/** Requires the workflow to say whether the other compensations go on after one has failed. */
 export const failedInverse: WorkflowRule = {
   id: 'failed-inverse',
   level: 'MUST',

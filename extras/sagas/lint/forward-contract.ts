@@ -1,7 +1,7 @@
 import { CONTRACT_FIELDS } from './contract-fields.ts';
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-24, SAGA-31 to SAGA-37: a call that has an effect has all seven fields. */
+/** Requires all seven `CONTRACT_FIELDS` in the forward action of each step that has an effect. */
 export const forwardContract: WorkflowRule = {
   id: 'forward-contract',
   level: 'MUST',

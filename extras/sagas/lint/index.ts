@@ -1,7 +1,4 @@
-/**
- * Checks a workflow document without running it: what a reviewer would ask about it. One rule a file. Findings are in the order
- * of the rules, then of the document.
- */
+/** The lint for workflow documents, which `finality lint` calls. It checks a document without running it, and each rule has its own file. */
 import type { WorkflowDocument } from '../../../model/saga/workflow-document.ts';
 import type { Finding } from '../../../properties/lint/finding.ts';
 import { coordination } from './coordination.ts';
@@ -34,7 +31,7 @@ import { stepClass } from './step-class.ts';
 import { stepRecord } from './step-record.ts';
 import { uniqueSteps } from './unique-steps.ts';
 
-/** First how a saga may end and who decides, then each step, then its provider, then the rules around it. */
+/** The order of this list is that of the report: first the saga's ends and owner, then its steps, their providers, and the rest. */
 export const WORKFLOW_RULES: readonly WorkflowRule[] = [
   endsNamed,
   residualEnd,
@@ -68,7 +65,7 @@ export const WORKFLOW_RULES: readonly WorkflowRule[] = [
   irreversibleLast,
 ];
 
-/** Every finding on the workflow, MUST before SHOULD. */
+/** Returns all findings: MUST before SHOULD, then in the order of the rules, and then of the document. */
 export function lintWorkflow(workflow: WorkflowDocument): readonly Finding[] {
   const findings = WORKFLOW_RULES.flatMap(({ id: rule, clauses, level, check }) =>
     check(workflow).map((fault) => ({ rule, clauses: fault.clauses ?? clauses, level, ...withoutClauses(fault) })),

@@ -2,7 +2,7 @@ import { pointerOf } from '../../../model/input.ts';
 import { nearestText } from '../../../model/nearest-name.ts';
 import type { WorkflowRule } from './rule.ts';
 
-/** SAGA-06: what must be true of the business whenever a saga has ended, in terms of the effects of its steps. */
+/** Requires at least one business invariant, and that each names only existing steps. */
 export const invariantsStated: WorkflowRule = {
   id: 'invariants-stated',
   level: 'MUST',

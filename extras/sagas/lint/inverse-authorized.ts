@@ -1,6 +1,6 @@
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-02, SAGA-40, SAGA-63: a refund needs permission as much as a charge does. */
+/** Requires each compensation to say who permits it, since a refund needs permission as much as a charge does. */
 export const inverseAuthorized: WorkflowRule = {
   id: 'inverse-authorized',
   level: 'MUST',

@@ -1,7 +1,7 @@
 import { CONTRACT_FIELDS } from './contract-fields.ts';
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-31 to SAGA-37: a compensation has the same seven fields as the action that it answers. */
+/** Requires all seven `CONTRACT_FIELDS` in each compensation. */
 export const inverseContract: WorkflowRule = {
   id: 'inverse-contract',
   level: 'MUST',

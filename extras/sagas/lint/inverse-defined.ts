@@ -1,6 +1,6 @@
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-02, SAGA-16, SAGA-30: a step that can be undone is defined together with what undoes it. */
+/** Requires a compensation for each compensatable step, and forbids one for an irreversible step. */
 export const inverseDefined: WorkflowRule = {
   id: 'inverse-defined',
   level: 'MUST',

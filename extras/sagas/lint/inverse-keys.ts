@@ -1,6 +1,6 @@
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-31, SAGA-33: a compensation names the same business effect, under a key of its own. */
+/** Requires a compensation to have the business key of its step, but an idempotency key of its own. */
 export const inverseKeys: WorkflowRule = {
   id: 'inverse-keys',
   level: 'MUST',

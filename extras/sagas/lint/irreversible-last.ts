@@ -1,6 +1,6 @@
 import { ancestorsOf, perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-21: what cannot be undone comes after everything that may still fail. */
+/** Warns of an irreversible step that does not wait for every reversible step with an effect, which may still fail. */
 export const irreversibleLast: WorkflowRule = {
   id: 'irreversible-last',
   level: 'SHOULD',

@@ -4,13 +4,13 @@ import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 /** Many payment providers keep a key for one day. */
 const USUAL_LIFETIME_MS = 86_400_000;
 
-/** The least time from the first attempt to the last. */
+/** Returns the least time from a step's first attempt to its last. */
 const spanOf = ({ retries }: WorkflowStep): number => (retries ? (retries.attempts - 1) * retries.backoff_ms : 0);
 
 const reliesOnKeys = (step: WorkflowStep): boolean =>
   step.class !== 'read-only' && step.provider.remembers_keys !== false;
 
-/** SAGA-54: a retry is safe only while the provider remembers the key. */
+/** Requires all attempts of a step to fit into the time for which its provider remembers an idempotency key. */
 export const keyLifetime: WorkflowRule = {
   id: 'key-lifetime',
   level: 'MUST',
@@ -27,7 +27,7 @@ export const keyLifetime: WorkflowRule = {
     }),
 };
 
-/** SAGA-54, SAGA-35: a recovery repeats a call for as long as it is valid. */
+/** Warns if a call may be repeated, as after a crash, when its provider may have forgotten the key. */
 export const keyRecovery: WorkflowRule = {
   id: 'key-recovery',
   level: 'SHOULD',

@@ -1,10 +1,14 @@
-/** Rules about what an idempotency key is made of. The document says it as a template or in prose, so both only warn. */
+/**
+ * Two rules about what an idempotency key is made of, which a document gives as a template or in prose. `pay/{attempt}` changes with each try, and
+ * `pay/{amount}` does not tell sagas apart, whereas `pay/{saga}` is right. The rules guess from the words, so both only warn.
+ */
 import type { WorkflowDocument } from '../../../model/saga/workflow-document.ts';
 import type { Fault } from '../../../properties/lint/finding.ts';
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
 type Words = readonly string[];
 
+/** ATTEMPT and FRESH match words for a value that changes, KEPT for one that is stored, and SAGA for a saga's id. FILLER words are ignored. */
 const ATTEMPT = /^(attempts?|try|tries|retry|retries|random|rand)$/;
 const FRESH = /^(uuid|uuidv|guid|ulid|nonce|timestamp|now|time|date|today|clock)$/;
 const KEPT = /^(same|stored|saved|persisted|journal|journaled|recorded|once|reused|kept)$/;
@@ -19,18 +23,18 @@ const wordsOf = (text: string): Words =>
 const has = (words: Words, pattern: RegExp): boolean => words.some((word) => pattern.test(word));
 const significant = (words: Words): Words => words.filter((word) => !FILLER.test(word));
 
-/** The variable parts of a key: its placeholders, or else the terms of a sentence. A single token is a constant. */
+/** Returns the words of each variable part of a key: its placeholders, or else the terms of a sentence. A single token is a constant. */
 function partsOf(recipe: string): readonly Words[] {
   const placeholders = recipe.match(/\{[^{}]*\}|<[^<>]*>|\$\w+|\w+\(\)/g);
   return (placeholders ?? (/\s/.test(recipe) ? recipe.split(/\+|\band\b/) : [])).map(wordsOf);
 }
 
-function changes(part: Words): boolean {
+function changesPerAttempt(part: Words): boolean {
   const words = significant(part);
   return !has(part, KEPT) && (has(part, ATTEMPT) || (words.length > 0 && words.every((word) => FRESH.test(word))));
 }
 
-/** The business key serves too, and so does a value that is made once and kept with the saga. */
+/** Says whether a part identifies the saga. The business key does, and so does a value that is made once and kept with the saga. */
 function identifies(part: Words, businessKey: Words): boolean {
   const words = significant(part);
   const isBusinessKey = words.length > 0 && words.every((word) => businessKey.includes(word));
@@ -69,7 +73,7 @@ export const keyStable: WorkflowRule = {
     perKey(
       workflow,
       ({ parts, subject }) =>
-        parts.some(changes) && {
+        parts.some(changesPerAttempt) && {
           message: `${subject} changes with each attempt, so a retry acts again.`,
           remedy: 'Make it of the action and {saga} alone, or say that the value is made once and stored.',
         },
@@ -84,7 +88,7 @@ export const keyOfSaga: WorkflowRule = {
     perKey(
       workflow,
       ({ parts, businessKey, subject }) =>
-        !parts.some((part) => changes(part) || identifies(part, businessKey)) && {
+        !parts.some((part) => changesPerAttempt(part) || identifies(part, businessKey)) && {
           message: `${subject} names neither the saga nor its business key. Another saga may get the answer, or the error, that is stored under it, and have no effect.`,
           remedy: 'Add {saga} to it.',
         },

@@ -1,6 +1,6 @@
 import type { WorkflowRule } from './rule.ts';
 
-/** SAGA-07: who is affected, and who hears of it if the saga does not succeed. */
+/** Requires that some affected party is told if the saga does not succeed. */
 export const partiesTold: WorkflowRule = {
   id: 'parties-told',
   level: 'MUST',

@@ -6,7 +6,7 @@ const FIELDS = {
   status: 'what "not found" means',
 } as const;
 
-/** SAGA-38, SAGA-39: what a compensatable tool needs besides its input schema. */
+/** Requires three facts about the provider of each step with an effect, without which an unknown outcome cannot be settled. */
 export const providerKnown: WorkflowRule = {
   id: 'provider-known',
   level: 'MUST',

@@ -1,6 +1,6 @@
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-46, SAGA-47: a remote task that is completed proves no effect. */
+/** For a step that a remote agent carries out, requires better proof of the effect than "the task is completed", and a record of what the agent delivered. */
 export const remoteAgent: WorkflowRule = {
   id: 'remote-agent',
   level: 'MUST',

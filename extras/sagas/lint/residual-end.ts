@@ -1,6 +1,6 @@
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-01, SAGA-05, SAGA-68: what remains of a step needs an end that admits it. */
+/** Requires the end `partially_resolved` if a step is irreversible, or its compensation leaves something behind. */
 export const residualEnd: WorkflowRule = {
   id: 'residual-end',
   level: 'MUST',

@@ -1,6 +1,6 @@
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-01: a compensation seldom restores the world exactly, so it says what remains. */
+/** Requires each compensation to list what remains after it, since it seldom restores everything. */
 export const residualNamed: WorkflowRule = {
   id: 'residual-named',
   level: 'MUST',

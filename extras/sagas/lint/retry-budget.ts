@@ -1,6 +1,6 @@
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-53: a model does not decide how often a call is repeated. */
+/** Requires a limit of attempts for each step, so that no language model decides how often a call is repeated. */
 export const retryBudget: WorkflowRule = {
   id: 'retry-budget',
   level: 'MUST',

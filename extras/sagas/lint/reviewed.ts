@@ -1,6 +1,6 @@
 import type { WorkflowRule } from './rule.ts';
 
-/** SAGA-39, SAGA-77: definition, catalog and migrations are reviewed like any release. */
+/** Requires a named reviewer, since a workflow's definition must be reviewed like any release. */
 export const reviewed: WorkflowRule = {
   id: 'reviewed',
   level: 'MUST',

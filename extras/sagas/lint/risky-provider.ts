@@ -1,6 +1,6 @@
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-81: a tool that cannot be asked, or that repeats what it has done, is called once at a time. */
+/** Requires one call at a time to a provider that cannot be asked for a status, or that may act twice on a repeated call. */
 export const riskyProvider: WorkflowRule = {
   id: 'risky-provider',
   level: 'MUST',

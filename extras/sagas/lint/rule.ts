@@ -12,13 +12,13 @@ export interface WorkflowRule {
 
 export const stepPointer = (index: number, ...rest: readonly string[]): string => pointerOf(['steps', index, ...rest]);
 
-/** The faults of each step, in the order of the document. */
+/** Checks each step, and returns the mistakes in the order of the document. */
 export const perStep = (
   { steps }: WorkflowDocument,
   judge: (step: WorkflowStep, index: number) => Fault | readonly Fault[] | undefined,
 ): readonly Fault[] => steps.flatMap((step, index) => judge(step, index) ?? []);
 
-/** Every step that this one builds on, however far back. Names that are no steps are left out. */
+/** Returns every step that this one builds on, directly or through others. */
 export function ancestorsOf({ steps }: WorkflowDocument, name: string): ReadonlySet<string> {
   const found = new Set<string>();
   const open = [name];

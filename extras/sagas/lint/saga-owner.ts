@@ -1,6 +1,6 @@
 import type { WorkflowRule } from './rule.ts';
 
-/** SAGA-10: an owner has the power to accept what remains. */
+/** Requires an owner, who has the power to accept the effects that remain. */
 export const sagaOwner: WorkflowRule = {
   id: 'saga-owner',
   level: 'MUST',

@@ -2,7 +2,7 @@ import type { WorkflowRule } from './rule.ts';
 
 const FIELDS = ['workflow_version', 'business_key', 'initiator', 'risk_tier', 'deadline_ms'] as const;
 
-/** SAGA-23: the record of a saga says what it is about before anything happens. */
+/** Requires the fields that the record of a saga must have before anything happens. */
 export const sagaRecord: WorkflowRule = {
   id: 'saga-record',
   level: 'MUST',

@@ -1,7 +1,7 @@
 import { STEP_CLASSES } from '../../../model/saga/step-classes.ts';
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-12, SAGA-19: how a failure is treated depends on the class. */
+/** Requires a class for each step, since the class decides how a failure is treated. */
 export const stepClass: WorkflowRule = {
   id: 'step-class',
   level: 'MUST',

@@ -1,7 +1,7 @@
 import { CLASSES } from '../../../model/saga/step-classes.ts';
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-13 to SAGA-18: each class of step needs a record of its own. */
+/** Requires a step's `record` to have the fields that its class demands. */
 export const stepRecord: WorkflowRule = {
   id: 'step-record',
   level: 'MUST',

@@ -1,6 +1,6 @@
 import { perStep, stepPointer, type WorkflowRule } from './rule.ts';
 
-/** SAGA-54: the journal records attempts under the name of their step. */
+/** Requires distinct names of steps, since the journal records attempts under the name of their step. */
 export const uniqueSteps: WorkflowRule = {
   id: 'unique-steps',
   level: 'MUST',

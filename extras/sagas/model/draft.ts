@@ -1,4 +1,7 @@
-/** The drafts of sagas: `saga-reference` and `saga-published`. */
+/**
+ * Registers sagas as a family of models, with the drafts `saga-reference` and `saga-published`. `parties` tells the loader of a draft file what each
+ * machine may do: whom it gives orders or sends messages to, what it may observe, and which events come from outside.
+ */
 
 import { type DraftOf, draftsOf } from '../../../model/family/drafts.ts';
 import type { Family } from '../../../model/family/family.ts';

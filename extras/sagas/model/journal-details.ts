@@ -1,6 +1,6 @@
 /**
- * What a journal keeps of a saga and of each action beside the facts that are judged (SAGA-23, SAGA-24): more members of the
- * lines of a trace. `finality saga` shows them, `finality check` ignores them, and each may be left out.
+ * The optional fields by which a line of a saga's trace says more than the monitors need (SAGA-23, SAGA-24). `finality saga` shows them, and
+ * `finality check` ignores them. Each description begins with the types of line that may have the field.
  */
 import * as z from 'zod';
 import type { Observation } from '../../../model/observation.ts';

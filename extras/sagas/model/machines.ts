@@ -1,4 +1,7 @@
-/** The machines of a saga under a draft, for one workflow. There is a journal and a provider for each step. */
+/**
+ * Returns the machines of a saga for one draft and workflow: the built-in ones, or those that a draft file has edited. Each step has a journal and a
+ * provider.
+ */
 import { type FamilyDraft, ownMachinesOf } from '../../../model/family/family.ts';
 import type { RoleSource } from '../../../model/machine/closed-machine.ts';
 import type { RoleMachine } from '../../../model/machine/setup.ts';
@@ -27,7 +30,7 @@ export function builtForSaga(rules: SagaRules, plan: SagaPlan, kind: SagaMachine
   }
 }
 
-/** The machines of a workflow also fit one that has only some of its steps. */
+/** Lists what the machines depend on in a workflow. Machines that were built for one workflow also fit another that needs only some of this. */
 export const needsOfPlan = ({ afterFailedInverse, steps }: SagaPlan): readonly string[] => [
   afterFailedInverse,
   ...steps.map(({ step, hasInverse, holdExpires }) =>

@@ -3,18 +3,18 @@ import { send as sendMessage } from '../../../model/machine/setup.ts';
 import type { Message } from '../../../model/outputs.ts';
 import { CLOSURES, type Closure, type OpenOutcome } from '../../../model/saga/observations.ts';
 
-/** Keys of a step. `forward again`: a wrong orchestrator makes a new key for a repeated call. */
+/** The idempotency keys of a step. `forward again` is the new key that a wrong orchestrator makes for a repeated call. */
 export const SAGA_KEYS = ['forward', 'forward again', 'inverse'] as const;
 export type SagaKey = (typeof SAGA_KEYS)[number];
 
 /**
- * What a status query says. `in part`: some sinks of a composite have posted, and the others never will. `unclear`: not
- * found, but a request may still be on its way (AMB-S02).
+ * The responses to a status query. `in part` means that some sinks of a composite have posted, and the others never will. `unclear` means not found,
+ * although a request may still be on its way (AMB-S02).
  */
 export const STEP_STATUSES = ['committed', 'in part', 'absent', 'unclear', 'reversed'] as const;
 export type StepStatus = (typeof STEP_STATUSES)[number];
 
-/** What others have still to show of an inverse (AMB-X02). */
+/** The proofs that a reversal still lacks (AMB-X02): that a composite is `contained`, or that a remote task is `discharged`. Each is called a *closure*. */
 export const LACKS = ['nothing', 'contained', 'discharged', 'both'] as const;
 export type Lack = (typeof LACKS)[number];
 
@@ -26,20 +26,20 @@ export const without = (lack: Lack, closure: Closure): Lack =>
 
 export type SagaMessage =
   | { readonly type: 'CALL'; readonly key: SagaKey }
-  /** `isConditional`: it names the state of the target in which it applies, and is refused in any other (SAGA-32). */
+  /** A conditional inverse names the state of its target in which it applies, and is refused in any other (SAGA-32). */
   | { readonly type: 'REVERSE'; readonly key: SagaKey; readonly isConditional: boolean }
   | { readonly type: 'STATUS' }
   /** The status query for a hold. It has its own response, because a late `STATE` says nothing about the hold now. */
   | { readonly type: 'HOLD_STATUS' }
   | { readonly type: 'HOLD_STATE'; readonly isHeld: boolean }
-  /** `completed`: a remote task has ended, which proves no effect. */
+  /** `completed` means that a remote task has ended, which proves no effect. */
   | {
       readonly type: 'ANSWER';
       readonly outcome: 'ok' | 'failed' | 'completed' | 'in part' | OpenOutcome | 'stored error';
     }
   | { readonly type: 'INVERSE'; readonly outcome: 'ok' | 'failed' | 'error' | 'throttled' }
   | { readonly type: 'STATE'; readonly is: StepStatus; readonly lacks: Lack }
-  /** The other side reports an inverse as done, unasked. */
+  /** The provider reports by itself that a closure is proved. */
   | { readonly type: 'PROVED' };
 
 /** The cast is safe, because machines pass messages on without reading them; only the engine knows their type. */

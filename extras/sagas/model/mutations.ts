@@ -1,9 +1,12 @@
-/** The mutations of a saga that a machine can have, as data: which rule changes, to what, and what must notice it. */
+/**
+ * The mutations of the saga model, which `finality mutate` runs. Each row changes one rule of the draft, names the example workflow that shows the
+ * bug, and lists the properties that must catch it.
+ */
 import { withRegisteredText } from '../../../model/registry/index.ts';
 import type { SagaPropertyName } from '../../../model/saga/property-names.ts';
 import type { SagaRules } from '../../../model/saga/rules.ts';
 
-/** Files in `examples/workflows`. */
+/** The names of the files in `examples/workflows`. */
 export type WorkflowExample = 'order-payment-shipment' | 'access-revocation' | 'procurement' | 'seat-booking';
 
 export interface SagaMutation {
@@ -11,13 +14,13 @@ export interface SagaMutation {
   readonly title: string;
   readonly clauses: readonly string[];
   readonly change: Partial<SagaRules>;
-  /** The example that shows the mutation. Absent: the order. */
+  /** The example that shows the mutation. The default is `order-payment-shipment`. */
   readonly example?: WorkflowExample;
-  /** All of these must fail. */
+  /** All of these properties must fail. */
   readonly caughtBy: readonly SagaPropertyName[];
 }
 
-/** Title and clauses are those of the registry's row. */
+/** A mutation from the registry in `model/registry/`, which has its title and clauses. */
 type Registered = Omit<SagaMutation, 'id' | 'title' | 'clauses'> & { readonly id: `M-${string}` };
 
 const REGISTERED: readonly Registered[] = [
@@ -47,7 +50,7 @@ const REGISTERED: readonly Registered[] = [
   { id: 'M-98', change: { manualDecision: 'changes the entry of the step' }, caughtBy: ['SAGA-MANUAL', 'JRN'] },
 ];
 
-/** What the registry has no row for: separate duties, the three closures of AMB-X02, and faults of providers. */
+/** These mutations have no row in the registry: separate duties (SD), steps that are composites or remote tasks (CL), and faults of providers (PR). */
 const OWN: readonly SagaMutation[] = [
   {
     id: 'SD-01',

@@ -1,4 +1,7 @@
-/** What the machines of a saga may observe. */
+/**
+ * Limits which observations each machine of a saga may emit, so that an edited machine cannot satisfy a monitor by just claiming something. A machine
+ * may emit its own `acts` at any time. It may emit one of its `facts` only if the event that it handles justifies that.
+ */
 import { type Cause, injected, type Observable } from '../../../model/machine/attested.ts';
 
 export const OWNER_DECISIONS = ['ACCEPT', 'TRY_AGAIN'] as const;
@@ -8,16 +11,17 @@ export const BY_OWNER: Observable = {
   facts: { 'manual.action': injected(...OWNER_DECISIONS), 'residual.accepted': injected('ACCEPT') },
 };
 
-/** How a trace names the values of a provider's messages, where it has another word for them. */
+/** Maps a value in a provider's message to the trace's word for it, where the two differ. */
 const IN_TRACES: Readonly<Record<string, string>> = {
   completed: 'ok',
   'stored error': 'error',
   'in part': 'committed',
   reversed: 'committed',
-  /** The published text reads "not found" so (AMB-S02). SAGA-LEAK checks that reading against the effects. */
+  /** The published text reads "not found" as absent (AMB-S02). SAGA-LEAK checks that reading against the effects. */
   unclear: 'absent',
 };
 
+/** Says whether the event is a message of this type with this value. A message that a draft has added may stand for any. */
 function brings({ event, isAddedMessage }: Cause, type: string, field: string, value: string): boolean {
   const sent = String(event[field]);
   return isAddedMessage || (event.type === type && (sent === value || IN_TRACES[sent] === value));

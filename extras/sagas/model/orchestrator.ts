@@ -1,6 +1,7 @@
 /**
- * The orchestrator's plan for a saga: which step comes next, when to turn back, and how the saga ends. It sees its steps
- * only through facts about their journals, so it calls by dependency and reverses by dependency.
+ * The XState machine of the orchestrator's plan: which step comes next, when to begin undoing, and how the saga ends. It gives orders to the journals
+ * of the steps, and sees them only through conditions on their tags, which `../system/assembly.ts` turns into the events below. Guards read the
+ * draft's `rules`, so one chart serves all drafts and mutants.
  */
 import { enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine, tell } from '../../../model/machine/setup.ts';
@@ -13,9 +14,9 @@ import type { StepOrder } from './step-events.ts';
 export type PlanEvent =
   /** The steps that this one builds on are done. */
   | { readonly type: 'READY'; readonly step: string }
-  /** Its effect stands, and nothing is left of those that build on it. */
+  /** The step's effect is applied, and nothing is left of the steps that build on it. */
   | { readonly type: 'REVERSIBLE'; readonly step: string }
-  /** Its effect stands. Only a wrong orchestrator goes by this. */
+  /** The step's effect is applied. Only a wrong orchestrator reverses a step for that alone. */
   | { readonly type: 'STANDS'; readonly step: string }
   | {
       readonly type: /** Every step is done. */
@@ -26,9 +27,9 @@ export type PlanEvent =
         | 'STUCK'
         /** No step waits for its owner any more. */
         | 'DECIDED'
-        /** Nothing is left but what an owner has accepted. */
+        /** No effect is left but those that an owner has accepted. */
         | 'ACCEPTED'
-        /** Nothing is left. */
+        /** No effect is left. */
         | 'CLEAR'
         | 'START'
         /** The initiator takes the saga back, or its deadline is over. */
@@ -126,7 +127,7 @@ export function orchestratorMachine(rules: SagaRules, plan: SagaPlan): RoleMachi
       success: { tags: ['closed'], entry: [closes('success')] },
       compensated: { tags: ['closed'], entry: [closes('compensated')], ...reopens },
       partially_resolved: { tags: ['closed'], entry: [closes('partially_resolved')], ...reopens },
-      /** An inverse has bounced after the end. */
+      /** A confirmed inverse was taken back after the saga's end. */
       handed_over: { tags: ['closed'], entry: [observe({ type: 'saga.escalated' })] },
     },
   });

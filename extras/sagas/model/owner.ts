@@ -1,4 +1,7 @@
-/** The human owner: sees what a saga cannot settle by itself, and decides once whether to try again or to accept it. */
+/**
+ * The machine of a saga's human owner, who decides about a step that the saga cannot settle. The owner may accept what remains, or once have an
+ * inverse tried again.
+ */
 import { setup } from 'xstate';
 import { OUTPUT_ACTIONS, type RoleMachine } from '../../../model/machine/setup.ts';
 import { order } from './orchestrator.ts';

@@ -1,6 +1,6 @@
 /**
- * What the machines need to know of a workflow document. Reads are left out, because they have no effect; a step that
- * builds on a read builds on whatever that read builds on.
+ * Reduces a workflow document to the `SagaPlan` that the machines need. Failure files store a plan. Read-only steps are left out, because they have
+ * no effect; a step that builds on a read builds on whatever that read builds on.
  */
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { CLOSURES, type Closure } from '../../../model/saga/observations.ts';
@@ -11,7 +11,7 @@ export interface PlannedStep {
   /** The steps with an effect that this one builds on. */
   readonly after: readonly string[];
   readonly hasInverse: boolean;
-  /** The same key never has a second effect, so a call may be repeated. */
+  /** True if the same key never has a second effect, so that a call may be repeated. */
   readonly remembersKeys: boolean;
   /** The provider forgets a key after some time. */
   readonly forgetsKeys?: true | undefined;
@@ -21,7 +21,7 @@ export interface PlannedStep {
   readonly notFound: 'final' | 'provisional' | 'none';
   /** A remote agent carries the step out, and reports the end of its task, which proves no effect (SAGA-46). */
   readonly isRemoteTask: boolean;
-  /** Whose word it takes, beside what is read, before the effect counts as gone (AMB-X02). */
+  /** The proofs from others that a reversal needs, beside a read of the provider (AMB-X02). */
   readonly closures: readonly Closure[];
 }
 
@@ -30,17 +30,17 @@ export interface SagaPlan {
   /** What the workflow allows after a failed inverse: the others wait for a person, or they go on (SAGA-43). */
   readonly afterFailedInverse: 'stop' | 'go on';
   readonly steps: readonly PlannedStep[];
-  /** Who has approved a step decides neither about its inverse nor about what remains of it (SAGA-64). */
+  /** If true, whoever has approved a step decides neither about its inverse nor about what remains of it (SAGA-64). */
   readonly separatesDuties: boolean;
-  /** What must not be left when a saga is closed: effects of all of `stands`, and none of any of `without`. */
+  /** Each forbids that a closed saga has the effects of all steps in `stands`, and of none in `without`. */
   readonly invariants: readonly { readonly stands: readonly string[]; readonly without: readonly string[] }[];
 }
 
-/** A composite is contained by compensation acts, and another organization acknowledges what it has undone. */
+/** Returns the proofs that a step's reversal needs: a composite must be `contained` by compensations, and a remote task `discharged` by its agent. */
 export const closuresOf = ({ provider }: Pick<WorkflowStep, 'provider'>): readonly Closure[] =>
   CLOSURES.filter((each) => (each === 'contained' ? provider.composite : provider.agent) !== undefined);
 
-/** An exploration keeps what holds of all steps in the bits of one number. */
+/** The model checker keeps the conditions on all steps in the bits of one number, which limits the steps. */
 export const MOST_STEPS = 8;
 
 /** The steps whose holds may expire. */

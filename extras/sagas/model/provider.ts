@@ -1,6 +1,7 @@
 /**
- * The provider of one step: what has really happened, which is what an oracle sees. It remembers the key of a call, so a
- * repeated call gets the answer of the first one. What becomes of a call is the world's choice.
+ * The XState machine of one step's provider, which holds what has really happened. It remembers the key of a call, so a repeated call gets the
+ * response of the first. What becomes of a request is its *fate*, which the engine chooses and adds to the event; to *land* is to take effect.
+ * `lacks` names the proofs from others that a reversal still needs (see `messages.ts`).
  */
 import { assign, enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../../../model/machine/setup.ts';
@@ -18,7 +19,7 @@ export const CALL_FATES = [
 /** A composite splits, and its coordinator compensates the part that has posted without being asked (CEF-CMP-05). */
 export const SELF_COMPENSATION = 'lands in part and compensates';
 export const INVERSE_FATES = ['lands', 'lands later', 'is refused'] as const;
-/** What else becomes of a call at a provider that has faults. An error is 500, 502 or 504. */
+/** The further fates of a call at a provider that has faults. An error is 500, 502 or 504. */
 export const FAULTY_CALL_FATES = [
   'fails after the effect',
   'lands slowly',
@@ -26,7 +27,7 @@ export const FAULTY_CALL_FATES = [
   'stores an error after the effect',
 ] as const;
 export const FAULTY_INVERSE_FATE = 'fails after the effect';
-/** Answers to a request that has changed nothing. */
+/** The responses to a request that has changed nothing. */
 export const REJECTIONS = ['error', 'throttled'] as const;
 
 const ALL_CALL_FATES = [...CALL_FATES, ...FAULTY_CALL_FATES] as const;
@@ -41,13 +42,13 @@ export type ProviderEvent =
       readonly key: SagaKey;
       readonly isConditional: boolean;
       readonly fate: (typeof ALL_INVERSE_FATES)[number];
-      /** What others have to show of it. */
+      /** The proofs that this reversal will need. */
       readonly lacks: Lack;
     }
-  /** `isFinal`: a provider that has not seen the call refuses it from now on. */
+  /** With `isFinal`, a provider that has not seen the call refuses it from now on. */
   | { readonly type: 'STATUS'; readonly isFinal: boolean }
   | { readonly type: 'HOLD_STATUS' }
-  /** The hold of a tentative step ends by itself. `lacks`: what others have to show of that. */
+  /** The hold of a tentative step ends by itself, which counts as a reversal. */
   | { readonly type: 'HOLD_EXPIRES'; readonly lacks: Lack }
   /** A coordinator has the receipts of all compensation acts, or another organization acknowledges the compensation. */
   | { readonly type: 'PROVES'; readonly closure: Closure }
@@ -88,20 +89,20 @@ const PROVIDER_ALPHABET: readonly ProviderEvent[] = [
 ];
 
 interface Memory {
-  /** That of the first call; a repeated one gets it again. */
+  /** The response to the first call, which a repeated call gets again. */
   readonly answer: 'ok' | 'completed' | 'in part' | 'stored error';
-  /** What others have still to show of the inverse. */
+  /** The proofs that the reversal still needs. */
   readonly lacks: Lack;
 }
 
-interface Heard {
+interface GuardArguments {
   readonly context: Memory;
   readonly event: ProviderEvent;
 }
 
-const isFated =
+const hasFate =
   (...fates: readonly string[]) =>
-  ({ event }: Pick<Heard, 'event'>): boolean =>
+  ({ event }: Pick<GuardArguments, 'event'>): boolean =>
     'fate' in event && fates.includes(event.fate);
 
 const commits = ['note the answer', 'commit', 'answer the call'] as const;
@@ -113,11 +114,11 @@ const reverses = [
 const ends = send({ type: 'ANSWER', outcome: 'completed' });
 const accepts = send({ type: 'INVERSE', outcome: 'ok' });
 const state = (is: StepStatus, { lacks: lack }: Memory) => send({ type: 'STATE', is, lacks: lack });
-const says = <const Is extends 'committed' | 'absent' | 'reversed'>(is: Is) => ({
+const reportsStatus = <const Is extends 'committed' | 'absent' | 'reversed'>(is: Is) => ({
   actions: [`say that it is ${is}` as const],
 });
 const isUnclear = { actions: [send({ type: 'STATE', is: 'unclear', lacks: 'nothing' })] };
-const saysOfHold = (isHeld: boolean) => ({ actions: [send({ type: 'HOLD_STATE', isHeld })] });
+const reportsHold = (isHeld: boolean) => ({ actions: [send({ type: 'HOLD_STATE', isHeld })] });
 /** A refund is an operation of its own, so a provider may carry it out although there was nothing to reverse. */
 const reversesNothing = { guard: 'it lands', target: 'reversed_nothing', actions: [...reverses] } as const;
 
@@ -131,9 +132,9 @@ export function providerMachine(rules: SagaRules): RoleMachine {
       ...OUTPUT_ACTIONS,
       'note the answer': assign({
         answer: ({ event }) =>
-          isFated('ends a task')({ event })
+          hasFate('ends a task')({ event })
             ? 'completed'
-            : isFated('lands in part', SELF_COMPENSATION)({ event })
+            : hasFate('lands in part', SELF_COMPENSATION)({ event })
               ? 'in part'
               : 'ok',
       }),
@@ -169,19 +170,19 @@ export function providerMachine(rules: SagaRules): RoleMachine {
       }),
     },
     guards: {
-      'it lands': isFated('lands', 'ends a task', 'lands in part'),
-      'it compensates by itself': isFated(SELF_COMPENSATION),
-      'it lands later': isFated('lands later'),
-      'it lands slowly': isFated('lands slowly'),
-      'it fails after the effect': isFated('fails after the effect'),
-      'an error is stored before the effect': isFated('stores an error before the effect'),
-      'an error is stored after the effect': isFated('stores an error after the effect'),
-      'it has no effect': isFated('ends a task without effect'),
-      'not found is final': ({ event }: Heard) => event.type === 'STATUS' && event.isFinal,
-      'the key is new': ({ event }: Heard) => event.type === 'CALL' && event.key === 'forward again',
-      'the key is that of the call': ({ event }: Heard) => event.type === 'REVERSE' && event.key === 'forward',
-      'it applies in any state': ({ event }: Heard) => event.type === 'REVERSE' && !event.isConditional,
-      'somebody waits for it': ({ context, event }: Heard) =>
+      'it lands': hasFate('lands', 'ends a task', 'lands in part'),
+      'it compensates by itself': hasFate(SELF_COMPENSATION),
+      'it lands later': hasFate('lands later'),
+      'it lands slowly': hasFate('lands slowly'),
+      'it fails after the effect': hasFate('fails after the effect'),
+      'an error is stored before the effect': hasFate('stores an error before the effect'),
+      'an error is stored after the effect': hasFate('stores an error after the effect'),
+      'it has no effect': hasFate('ends a task without effect'),
+      'not found is final': ({ event }: GuardArguments) => event.type === 'STATUS' && event.isFinal,
+      'the key is new': ({ event }: GuardArguments) => event.type === 'CALL' && event.key === 'forward again',
+      'the key is that of the call': ({ event }: GuardArguments) => event.type === 'REVERSE' && event.key === 'forward',
+      'it applies in any state': ({ event }: GuardArguments) => event.type === 'REVERSE' && !event.isConditional,
+      'somebody waits for it': ({ context, event }: GuardArguments) =>
         event.type === 'PROVES' && lacks(context.lacks, event.closure),
       'inverses are repeated': () => rules.onRepeatedInverse === 'reverse again',
     },
@@ -220,7 +221,7 @@ export function providerMachine(rules: SagaRules): RoleMachine {
             { target: 'refused', actions: [send({ type: 'ANSWER', outcome: 'failed' })] },
           ],
           REVERSE: reversesNothing,
-          STATUS: [{ guard: 'not found is final', target: 'refused', ...says('absent') }, isUnclear],
+          STATUS: [{ guard: 'not found is final', target: 'refused', ...reportsStatus('absent') }, isUnclear],
         },
       },
       /** The key is busy. No status is final while the call runs. */
@@ -233,7 +234,7 @@ export function providerMachine(rules: SagaRules): RoleMachine {
         },
       },
       error_stored: {
-        on: { CALL: { actions: ['answer the call'] }, REVERSE: reversesNothing, STATUS: says('absent') },
+        on: { CALL: { actions: ['answer the call'] }, REVERSE: reversesNothing, STATUS: reportsStatus('absent') },
       },
       committed: {
         on: {
@@ -256,9 +257,9 @@ export function providerMachine(rules: SagaRules): RoleMachine {
             { guard: 'it lands later', target: 'reversing', actions: ['note what is lacking', accepts] },
             { actions: [send({ type: 'INVERSE', outcome: 'failed' })] },
           ],
-          STATUS: says('committed'),
+          STATUS: reportsStatus('committed'),
           MOVES_ON: { target: 'moved_on', actions: [observe({ type: 'target.changed' })] },
-          HOLD_STATUS: saysOfHold(true),
+          HOLD_STATUS: reportsHold(true),
           /** An expired hold is reversed without an inverse. A repeated call still gets the answer of the first one. */
           HOLD_EXPIRES: {
             target: 'reversed',
@@ -266,7 +267,7 @@ export function providerMachine(rules: SagaRules): RoleMachine {
           },
         },
       },
-      /** The inverse does not apply any more, and only one that ignores that has an effect: the wrong one. */
+      /** The inverse does not apply any more. Only an unconditional one still has an effect, which is wrong. */
       moved_on: {
         on: {
           CALL: { actions: ['answer the call'] },
@@ -274,20 +275,20 @@ export function providerMachine(rules: SagaRules): RoleMachine {
             { guard: 'it applies in any state', target: 'reversed', actions: [...reverses] },
             { actions: [send({ type: 'INVERSE', outcome: 'failed' })] },
           ],
-          STATUS: says('committed'),
-          HOLD_STATUS: saysOfHold(true),
+          STATUS: reportsStatus('committed'),
+          HOLD_STATUS: reportsHold(true),
         },
       },
       committed_twice: {
         on: {
           CALL: { actions: ['answer the call'] },
           REVERSE: { target: 'reversed_once_of_two', actions: [...reverses] },
-          STATUS: says('committed'),
+          STATUS: reportsStatus('committed'),
         },
       },
       /** The key of the inverse is used up, so the other effect stays. */
       reversed_once_of_two: {
-        on: { CALL: { actions: ['answer the call'] }, REVERSE: { actions: [accepts] }, STATUS: says('committed') },
+        on: { CALL: { actions: ['answer the call'] }, REVERSE: { actions: [accepts] }, STATUS: reportsStatus('committed') },
       },
       /** The inverse was accepted or a composite compensates by itself, and the effect still stands (SAGA-66). */
       reversing: {
@@ -295,7 +296,7 @@ export function providerMachine(rules: SagaRules): RoleMachine {
           'REVERSAL.lands': { target: 'reversed', actions: [observe({ type: 'inverse.committed' })] },
           CALL: { actions: ['answer the call'] },
           REVERSE: { actions: [accepts] },
-          STATUS: says('committed'),
+          STATUS: reportsStatus('committed'),
         },
       },
       reversed: {
@@ -305,30 +306,30 @@ export function providerMachine(rules: SagaRules): RoleMachine {
             { guard: 'inverses are repeated', target: 'reversed_twice', actions: [...reverses] },
             { actions: [accepts] },
           ],
-          STATUS: says('reversed'),
-          HOLD_STATUS: saysOfHold(false),
+          STATUS: reportsStatus('reversed'),
+          HOLD_STATUS: reportsHold(false),
         },
       },
       reversed_twice: {
-        on: { CALL: { actions: ['answer the call'] }, REVERSE: { actions: [accepts] }, STATUS: says('reversed') },
+        on: { CALL: { actions: ['answer the call'] }, REVERSE: { actions: [accepts] }, STATUS: reportsStatus('reversed') },
       },
-      /** The call was refused, or a status query has closed the door to it. */
+      /** The call was refused, or a final "not found" has ruled it out. */
       refused: {
         on: {
           CALL: { actions: [send({ type: 'ANSWER', outcome: 'failed' })] },
           REVERSE: reversesNothing,
-          STATUS: says('absent'),
+          STATUS: reportsStatus('absent'),
         },
       },
       /** A remote task has ended, and nothing has come of it (SAGA-46). */
       without_effect: {
-        on: { CALL: { actions: [ends] }, REVERSE: reversesNothing, STATUS: says('absent') },
+        on: { CALL: { actions: [ends] }, REVERSE: reversesNothing, STATUS: reportsStatus('absent') },
       },
       reversed_nothing: {
         on: {
           CALL: { guard: 'it lands', target: 'committed', actions: [...commits] },
           REVERSE: { actions: [accepts] },
-          STATUS: says('absent'),
+          STATUS: reportsStatus('absent'),
         },
       },
     },

@@ -1,9 +1,12 @@
-/** What the journal of a step can hear: orders of the plan, messages of its provider, and what happens by itself. */
+/**
+ * The events of a step's journal: orders of the plan, messages of its provider, and internal events. `alphabetFor` must list every one, since the
+ * engines build their tables from it.
+ */
 
 import { OPEN_OUTCOMES } from '../../../model/saga/observations.ts';
 import { LACKS, type SagaMessage, STEP_STATUSES } from './messages.ts';
 
-/** Orders of the plan to one step, by its name, and orders to all steps. */
+/** The plan's orders to one step, by its name, and the orders to all steps. `LEAVE` gives up a step that has no inverse. */
 export type StepOrder = `${'CALL' | 'REVERSE' | 'LEAVE' | 'QUERY_HOLD'}.${string}` | 'RESTART' | 'ACCEPT' | 'TRY_AGAIN';
 
 export type StepEvent =
@@ -30,7 +33,7 @@ export type StepEvent =
         | 'EXPIRE'
         /** The notice arrives that a confirmed inverse was taken back. */
         | 'BOUNCE'
-        /** Asking has not helped for long. */
+        /** The orchestrator stops asking for the status. */
         | 'GIVE_UP';
     };
 

@@ -1,10 +1,11 @@
 /**
- * What the orchestrator's journal holds of one step, and what it does about it. An entry is written before a call and a
- * call is made in separate steps, so a crash fits between them. A restart goes on from the journal (SAGA-26).
+ * The XState machine of one step in the orchestrator: what the journal holds of the step, and what the orchestrator does about it. Writing an entry
+ * and making the call are separate transitions, so a crash fits between them. A restart goes on from the journal (SAGA-26). Guards read the draft's
+ * `rules`, so one chart serves the correct orchestrator and its mutants. `step-events.ts` explains the events.
  *
- * Tags are what the plan of the saga sees of a step: `planned`, `done`, `failed`, `stands` (an effect to be reversed),
- * `settled` (nothing is left, or the owner has accepted it), `accepted`, `waits for the owner`, and
- * `hold is queried` (the step was done, and the plan waits to hear whether its hold is still there).
+ * Tags are what the plan of the saga sees of a step: `planned`, `done`, `failed`, `stands` (an effect to be reversed), `settled` (nothing is left, or
+ * the owner has accepted it), `accepted`, `waits for the owner`, and `hold is queried` (the step was done, and the plan waits to learn whether its
+ * hold is still there).
  */
 import { assign, enqueueActions, setup } from 'xstate';
 import { OUTPUT_ACTIONS, observe, type RoleMachine } from '../../../model/machine/setup.ts';
@@ -14,7 +15,7 @@ import type { SagaRules } from '../../../model/saga/rules.ts';
 import { FIRST_VERSION, lacks, NEXT_VERSION, type SagaKey, send } from './messages.ts';
 import { alphabetFor, type StepEvent } from './step-events.ts';
 
-interface Heard {
+interface GuardArguments {
   readonly event: StepEvent;
 }
 
@@ -24,21 +25,21 @@ const answered = (outcome: 'ok' | 'failed' | 'in part') => observe({ type: 'step
 const resolved = (status: 'committed' | 'absent' | 'unknown') => observe({ type: 'step.resolved', status });
 const is =
   (...states: readonly string[]) =>
-  ({ event }: Heard): boolean =>
+  ({ event }: GuardArguments): boolean =>
     event.type === 'STATE' && states.includes(event.is);
 const hasOutcome =
   (outcome: string) =>
-  ({ event }: Heard): boolean =>
+  ({ event }: GuardArguments): boolean =>
     'outcome' in event && event.outcome === outcome;
 
-/** The rule that says what each answer counts as that settles nothing. */
+/** For each response that settles nothing, the rule of the draft that says how to treat it. */
 const RULE_OF_ANSWER: Readonly<Record<string, keyof SagaRules>> = {
   error: 'onServerError',
   'stored error': 'onStoredError',
   busy: 'onBusyKey',
   throttled: 'onThrottling',
 };
-const ruleOf = ({ event }: Heard): keyof SagaRules | undefined =>
+const ruleOf = ({ event }: GuardArguments): keyof SagaRules | undefined =>
   'outcome' in event ? RULE_OF_ANSWER[event.outcome] : undefined;
 
 const expires = {
@@ -52,8 +53,8 @@ interface Memory {
   readonly isExpired: boolean;
 }
 
-/** The answer may be late, and come when the inverse is about to be called again. */
-const hearsInverse = {
+/** The response to an inverse may be late, and come when the inverse is about to be called again, so two states share these transitions. */
+const onInverseResponse = {
   on: {
     INVERSE: [
       {
@@ -72,7 +73,7 @@ const hearsInverse = {
   },
 } as const;
 
-/** Who has approved the steps of a saga. */
+/** The name of the person who has approved the steps of a saga. */
 export const APPROVER = 'the approver';
 
 /** The journal names who has decided, what permits that person to, and what the decision rests on (SAGA-61). */
@@ -134,43 +135,43 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
     },
     guards: {
       ok: hasOutcome('ok'),
-      'it settles nothing': (heard: Heard) => ruleOf(heard) !== undefined,
-      'it settles nothing, and counts as a refusal': (heard: Heard) => {
-        const rule = ruleOf(heard);
+      'it settles nothing': (args: GuardArguments) => ruleOf(args) !== undefined,
+      'it settles nothing, and counts as a refusal': (args: GuardArguments) => {
+        const rule = ruleOf(args);
         return rule !== undefined && rules[rule] === 'failed';
       },
       'the error is stored': hasOutcome('stored error'),
       'the key is remembered': ({ context }) => !context.isExpired,
       'a repeat is safe': ({ context }) => mayRepeat(context),
-      'it bounces later': ({ event }: Heard) => 'bouncesLater' in event,
+      'it bounces later': ({ event }: GuardArguments) => 'bouncesLater' in event,
       'a bounce is ignored': () => rules.onBounce === 'ignore it',
       'a remote task has ended': hasOutcome('completed'),
-      'the end of a task counts as its effect': (heard: Heard) =>
-        hasOutcome('completed')(heard) && rules.remoteCompletion === 'counts as the effect',
+      'the end of a task counts as its effect': (args: GuardArguments) =>
+        hasOutcome('completed')(args) && rules.remoteCompletion === 'counts as the effect',
       'it is committed': is('committed'),
       'it is absent': is('absent'),
-      'the hold is still there': ({ event }: Heard) => event.type === 'HOLD_STATE' && event.isHeld,
-      'it is not found, and that counts as final': (heard: Heard) =>
-        is('unclear')(heard) && rules.negativeStatus === 'plain',
-      'it is still unclear': (heard: Heard) => is('unclear')(heard) && rules.negativeStatus === 'fenced',
+      'the hold is still there': ({ event }: GuardArguments) => event.type === 'HOLD_STATE' && event.isHeld,
+      'it is not found, and that counts as final': (args: GuardArguments) =>
+        is('unclear')(args) && rules.negativeStatus === 'plain',
+      'it is still unclear': (args: GuardArguments) => is('unclear')(args) && rules.negativeStatus === 'fenced',
       'only a part has an effect': hasOutcome('in part'),
       /** Before its inverse is called, a step is reversed only if it is a composite that has split and compensated by itself. */
       'only a part is committed': is('in part', 'reversed'),
       'a part counts as none': () => rules.effectInPart === 'counts as none',
       'a part counts as the whole': () => rules.effectInPart === 'counts as the whole',
-      /** AMB-X02: what is read, and what others have to show, are separate facts, and all that apply are needed. */
-      'it is reversed, and others have shown it': (heard: Heard) =>
-        heard.event.type === 'STATE' &&
-        is('reversed', 'absent')(heard) &&
-        !(lacks(heard.event.lacks, 'contained') && rules.containment === 'is waited for') &&
-        !(lacks(heard.event.lacks, 'discharged') && rules.discharge === 'is waited for'),
+      /** A reversal needs both the provider's status, and each proof from others that applies (AMB-X02). */
+      'it is reversed, and others have shown it': (args: GuardArguments) =>
+        args.event.type === 'STATE' &&
+        is('reversed', 'absent')(args) &&
+        !(lacks(args.event.lacks, 'contained') && rules.containment === 'is waited for') &&
+        !(lacks(args.event.lacks, 'discharged') && rules.discharge === 'is waited for'),
       'an acknowledgment counts as the reversal': () => rules.acknowledgment === 'counts as the reversal',
       'a timeout counts as a failure': () => rules.onTimeout === 'failed',
       'a timeout is reversed at once': () => rules.onTimeout === 'reverse it at once',
       'the journal has no trace of it': () => isAfter,
       'the transcript has no trace of it': () => rules.restartsFrom === 'the transcript',
-      'an answer counts as a reversal': (heard: Heard) =>
-        hasOutcome('ok')(heard) && rules.reversedOn === 'the answer to the inverse',
+      'an answer counts as a reversal': (args: GuardArguments) =>
+        hasOutcome('ok')(args) && rules.reversedOn === 'the answer to the inverse',
       'a repeat needs no status': ({ context }) => rules.sameKeyRetry === 'true' && mayRepeat(context),
       'an open breaker counts as a failure': () => rules.onOpenBreaker === 'failed',
       'a migration drops keys': () => rules.migration === 'drops keys',
@@ -247,7 +248,7 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
           ],
         },
       },
-      /** SAGA-48: not received, or not carried out, or carried out. */
+      /** The call may have been lost, refused or carried out (SAGA-48). */
       unknown: {
         initial: 'unasked',
         on: {
@@ -344,13 +345,13 @@ export function stepJournalMachine(rules: SagaRules, steps: readonly string[]): 
         states: {
           intended: {
             on: {
-              ...hearsInverse.on,
+              ...onInverseResponse.on,
               GO: { target: 'called', actions: ['call the inverse'] },
             },
           },
           called: {
             on: {
-              ...hearsInverse.on,
+              ...onInverseResponse.on,
               NO_ANSWER: { target: 'intended' },
               RESTART: { target: 'intended' },
             },

@@ -1,4 +1,7 @@
-/** What may go wrong in a run of the plain loop. Weights are in 64ths of the choices at a site; durations are in ms. */
+/**
+ * Defines which faults a simulated run of a saga may meet. Failure files store a scenario, so its keys must stay. A weight is the chance of a fault
+ * at each draw, in 64ths. Durations are in ms.
+ */
 import * as z from 'zod';
 
 const weight = z.int().min(0).max(48);
@@ -11,9 +14,9 @@ export const timedScenarioSchema = z.strictObject({
     delay: weight,
     loss: weight,
     duplication: weight,
-    /** An event with a budget comes, at some moment: a restart, for example. */
+    /** The weight of the events that have a budget, such as a restart. */
     mishap: weight,
-    /** Of what may become of a message, it is not the usual thing: a call is refused, for example. */
+    /** The weight of an unusual outcome of a message, such as a refused call. */
     fate: weight,
   }),
   delays: z.array(z.int().min(1).max(100_000)).min(1).max(16),

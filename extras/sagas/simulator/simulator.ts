@@ -1,6 +1,9 @@
 /**
- * The plain loop: an assembly in time, from the same tables, facts and messages as the explorer. A run is a function of
- * (assembly, scenario, choices) and of nothing else. It has one head, and no log.
+ * The discrete-event simulator for sagas. It runs an assembly in virtual time, with the same tables, facts and messages as the model checker. A run
+ * depends only on the assembly, the scenario and the choices, so do not add, remove or reorder a draw: saved runs replay them.
+ *
+ * The parties are numbered: the head, a leg for each step, a child for each step, and the operator. Party p draws at choice point `2 * p`, and the
+ * messages to it at `2 * p + 1`. A `place` is a step's index, or -1. A *fold* is an event that the head gets while a fact about all steps holds.
  */
 import { MachineRefused, type MachineTable } from '../../../model/machine/table.ts';
 import type { ObservationBody } from '../../../model/observation.ts';
@@ -23,12 +26,13 @@ import type { Happening, Part, Party, Tables, Timed } from './timed.ts';
 /** How long a message takes, and how soon something happens by itself by default, in ms. */
 const LATENCY = 10;
 const SOON = 20;
-/** Mishaps come within eight times this. */
+/** A planned fault comes at one of eight times that are this many ms apart. */
 const SPREAD = 25;
 
+/** The kinds of entries in the queue. */
 const TO_CHILD = 0;
 const TO_LEG = 1;
-const HAPPENING = 2;
+const INTERNAL_EVENT = 2;
 const TIMER = 3;
 
 const LOST: ObservationBody = { type: 'fault', fault: 'message lost' };
@@ -51,18 +55,19 @@ export class TimedSimulator implements Simulation {
   private readonly states: Int32Array;
   private readonly facts: Facts;
   private readonly folds: readonly { readonly bit: number; readonly event: number }[];
-  /** By party, then in the order of the assembly. */
-  private readonly happenings: readonly Happening[];
-  /** Per happening: it is on its way. */
+  /** The internal events, by party, and then in the order of the assembly. */
+  private readonly internalEvents: readonly Happening[];
+  /** For each internal event, 1 while it is queued. */
   private readonly coming: Uint8Array;
-  /** Per party and timer. */
+  /** The timers, with one slot for each party and timer. */
   private readonly timers: Timers;
   private readonly orders = new Map<string, { readonly event: number; readonly legs: readonly number[] }>();
   private readonly messages: Message[] = [];
   private readonly messageNumbers = new Map<string, number>();
-  /** Per child: the classes that facts count, for `Facts.over`; place 0 is not used. */
+  /** For each step, the bits of the facts' tests that it passes. Index 0 is not used. */
   private readonly classes: number[];
   private readonly places: Int32Array;
+  /** One bit for each fact that holds. */
   private holding = 0;
   private choices: Choices = { pick: () => 0 };
   private now = 0;
@@ -95,8 +100,8 @@ export class TimedSimulator implements Simulation {
       bit: 1 << this.facts.indexOf(fact),
       event: this.tableOf('head').event(event),
     }));
-    this.happenings = [...this.parties.keys()].flatMap((party) => this.happeningsOf(party));
-    this.coming = new Uint8Array(this.happenings.length);
+    this.internalEvents = [...this.parties.keys()].flatMap((party) => this.internalEventsOf(party));
+    this.coming = new Uint8Array(this.internalEvents.length);
     this.timers = new Timers(this.parties.length * assembly.timers.length);
     this.classes = Array.from({ length: children + 1 }, () => 0);
     this.places = Int32Array.from({ length: children + 1 }, (_, place) => place);
@@ -116,15 +121,15 @@ export class TimedSimulator implements Simulation {
       if (kind === TIMER)
         this.fire(this.queue.firstArgument[slot] as number, this.queue.secondArgument[slot] as number);
       else this.dispatch(kind, this.queue.firstArgument[slot] as number, this.queue.secondArgument[slot] as number);
-      this.expect();
+      this.queueEnabledEvents();
     }
     this.narrator?.stimulus(this.now, 'end of run');
-    if (quiet) this.hear(this.timed.end, -1);
+    if (quiet) this.feedMonitors(this.timed.end, -1);
     const { violated, hash } = this.listener;
     return { violated, events: this.taken, quiet, hash };
   }
 
-  /** What the head remembers of a child is no party; its changes are among the observations. */
+  /** Returns the parties' states. A leg is no party of a report, and its changes are among the observations. */
   standing(): readonly PartyState[] {
     return this.parties.flatMap(({ part, name }, index) =>
       part === 'leg' ? [] : [{ party: name, table: this.tableOf(part), state: this.states[index] as number }],
@@ -142,16 +147,16 @@ export class TimedSimulator implements Simulation {
     this.cause = -1;
     this.taken = 0;
     this.narrator?.stimulus(0, 'it begins');
-    this.hear(this.timed.assembly.observer.prologue, -1);
-    this.look();
-    this.planMishaps();
-    this.expect();
+    this.feedMonitors(this.timed.assembly.observer.prologue, -1);
+    this.updateFacts();
+    this.planFaults();
+    this.queueEnabledEvents();
   }
 
-  private happeningsOf(party: number): readonly Happening[] {
+  private internalEventsOf(party: number): readonly Happening[] {
     const { part, place } = this.parties[party] as Party;
     const { assembly, after, ignorable } = this.timed;
-    const mishaps = assembly.spontaneous.filter(({ budget }) => budget !== undefined).map(({ name }) => name);
+    const faultNames = assembly.spontaneous.filter(({ budget }) => budget !== undefined).map(({ name }) => name);
     return assembly.spontaneous
       .filter(
         ({ at, of }) =>
@@ -162,28 +167,28 @@ export class TimedSimulator implements Simulation {
         event: event === undefined ? null : this.tableOf(part).event(event),
         when: when === undefined ? 0 : 1 << this.facts.indexOf(when),
         isMishap: budget !== undefined,
-        fault: MESSAGE_FAULTS.length + mishaps.indexOf(name),
+        fault: MESSAGE_FAULTS.length + faultNames.indexOf(name),
         isIgnorable: budget !== undefined && ignorable.includes(budget),
         after: after[name] ?? SOON,
         name,
       }));
   }
 
-  /** Each mishap comes at some moment, or not at all. */
-  private planMishaps(): void {
-    for (const [index, { party, isMishap }] of this.happenings.entries()) {
-      if (!isMishap || !this.strikes(party * 2, 'mishap')) continue;
-      this.push(1 + this.choices.pick(party * 2, 8) * SPREAD + this.late(party * 2), HAPPENING, party, index);
+  /** Queues each fault for some moment, or not at all. */
+  private planFaults(): void {
+    for (const [index, { party, isMishap }] of this.internalEvents.entries()) {
+      if (!isMishap || !this.drawsFault(party * 2, 'mishap')) continue;
+      this.push(1 + this.choices.pick(party * 2, 8) * SPREAD + this.drawDelay(party * 2), INTERNAL_EVENT, party, index);
     }
   }
 
-  /** Starts what would happen by itself now. */
-  private expect(): void {
-    for (let index = 0; index < this.happenings.length; index++) {
-      const each = this.happenings[index] as Happening;
+  /** Queues the internal events that have become possible. */
+  private queueEnabledEvents(): void {
+    for (let index = 0; index < this.internalEvents.length; index++) {
+      const each = this.internalEvents[index] as Happening;
       if (each.isMishap || this.coming[index] === 1 || !this.canHappen(each)) continue;
       this.coming[index] = 1;
-      this.push(each.after + this.late(each.party * 2), HAPPENING, each.party, index);
+      this.push(each.after + this.drawDelay(each.party * 2), INTERNAL_EVENT, each.party, index);
     }
   }
 
@@ -204,18 +209,18 @@ export class TimedSimulator implements Simulation {
 
   // ---- choices and the queue -------------------------------------------------------------------------------------------
 
-  /** Faults sit at the top of a menu, so that lowering a choice is benign. */
-  private strikes(site: number, fault: keyof TimedFaults): boolean {
+  /** Draws whether a fault happens. The highest choices mean a fault, so that shrinking, which lowers choices, removes faults. */
+  private drawsFault(choicePoint: number, fault: keyof TimedFaults): boolean {
     const weight = this.scenario.faults[fault];
-    const isDrawn = weight > 0 && this.choices.pick(site, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weight;
-    /** A mishap that is drawn is only planned; it is counted when it comes. */
+    const isDrawn = weight > 0 && this.choices.pick(choicePoint, TOTAL_WEIGHT) >= TOTAL_WEIGHT - weight;
+    /** A fault with a budget is only planned here, and is counted when it comes. */
     if (isDrawn && fault !== 'mishap') this.counters.strike(MESSAGE_FAULTS.indexOf(fault));
     return isDrawn;
   }
 
-  private late(site: number): number {
+  private drawDelay(choicePoint: number): number {
     const { delays } = this.scenario;
-    return this.strikes(site, 'delay') ? (delays[this.choices.pick(site, delays.length)] as number) : 0;
+    return this.drawsFault(choicePoint, 'delay') ? (delays[this.choices.pick(choicePoint, delays.length)] as number) : 0;
   }
 
   private push(after: number, kind: number, party: number, what: number): void {
@@ -225,8 +230,8 @@ export class TimedSimulator implements Simulation {
   private dispatch(kind: number, party: number, what: number): void {
     const { assembly } = this.timed;
     const { name, part, place } = this.parties[party] as Party;
-    if (kind === HAPPENING) {
-      const each = this.happenings[what] as Happening;
+    if (kind === INTERNAL_EVENT) {
+      const each = this.internalEvents[what] as Happening;
       if (!each.isMishap) this.coming[what] = 0;
       const isTaken = this.canHappen(each);
       if (each.isMishap && (isTaken || each.isIgnorable)) this.counters.strike(each.fault);
@@ -236,23 +241,23 @@ export class TimedSimulator implements Simulation {
       return;
     }
     const message = this.messages[what] as Message;
-    const heard =
+    const outcomes =
       kind === TO_LEG
         ? assembly.eventsAtLeg(message)
         : assembly.eventsAtChild(message, this.kinds[place] as ChildKind, false);
-    const event = this.fateAmong(heard, party * 2 + 1);
+    const event = this.fateAmong(outcomes, party * 2 + 1);
     if (event === undefined) return;
     this.narrator?.stimulus(this.now, `${message.type} reaches ${name}`);
     this.step(party, this.tableOf(part).event(event));
   }
 
-  /** The first is the usual one. */
-  private fateAmong<Event extends object>(all: readonly Event[], site: number): Event | undefined {
-    if (all.length < 2 || !this.strikes(site, 'fate')) return all[0];
+  /** Draws the event as which a message arrives. The first is the usual one. */
+  private fateAmong<Event extends object>(all: readonly Event[], choicePoint: number): Event | undefined {
+    if (all.length < 2 || !this.drawsFault(choicePoint, 'fate')) return all[0];
     const apart = all.filter(this.timed.isDrawnApart);
     const others = all.slice(1).filter((each) => !apart.includes(each));
     const place = apart.length === 0 ? 0 : this.choices.pick(this.sites.length - 1, all.length - 1);
-    return apart[place - others.length] ?? others[this.choices.pick(site, others.length)];
+    return apart[place - others.length] ?? others[this.choices.pick(choicePoint, others.length)];
   }
 
   private fire(slot: number, start: number): void {
@@ -261,7 +266,7 @@ export class TimedSimulator implements Simulation {
     const [party, timer] = [Math.floor(slot / timers.length), slot % timers.length];
     const { name, part, place } = this.parties[party] as Party;
     this.narrator?.stimulus(this.now, `timer ${timers[timer]} fires at ${name}`);
-    this.sayLetter(observer.fired(place < 0 ? 'head' : 'child', timer), place);
+    this.observeForStep(observer.fired(place < 0 ? 'head' : 'child', timer), place);
     this.step(party, this.tableOf(part).event({ type: `TIMER.${timers[timer]}` }));
   }
 
@@ -279,7 +284,7 @@ export class TimedSimulator implements Simulation {
 
   // ---- machines --------------------------------------------------------------------------------------------------------
 
-  /** One party reacts; then the head reacts to what it sees of all children, until it has nothing more to do. */
+  /** Lets one party react. Then the head reacts to the facts about all steps, until it has nothing more to do. */
   private step(party: number, event: number): void {
     if (!this.react(party, event)) return;
     this.taken++;
@@ -299,12 +304,12 @@ export class TimedSimulator implements Simulation {
   }
 
   private fold(): number {
-    this.look();
+    this.updateFacts();
     return this.folds.find(({ bit, event }) => (this.holding & bit) !== 0 && !this.ignores(0, event))?.event ?? -1;
   }
 
-  /** Looks at all children again. */
-  private look(): void {
+  /** Computes anew which facts hold. */
+  private updateFacts(): void {
     const { children } = this.timed.assembly;
     for (let place = 0; place < children; place++) {
       const leg = this.tableOf('leg').tags[this.states[1 + place] as number];
@@ -328,7 +333,7 @@ export class TimedSimulator implements Simulation {
     const { part, place } = this.parties[party] as Party;
     switch (output.type) {
       case 'observe':
-        this.say(part, output.observation, place);
+        this.observe(part, output.observation, place);
         return;
       case 'tell': {
         const { event, legs } = this.orderOf(output.order);
@@ -359,16 +364,16 @@ export class TimedSimulator implements Simulation {
 
   private send(kind: number, place: number, message: Message): void {
     const to = 1 + place + (kind === TO_CHILD ? this.timed.assembly.children : 0);
-    const site = to * 2 + 1;
-    if (this.strikes(site, 'loss')) {
-      this.say('engine', LOST, place);
+    const choicePoint = to * 2 + 1;
+    if (this.drawsFault(choicePoint, 'loss')) {
+      this.observe('engine', LOST, place);
       return;
     }
     const number = this.numberOf(message);
-    this.push(LATENCY + this.late(site), kind, to, number);
-    if (!this.strikes(site, 'duplication')) return;
-    this.say('engine', REPEATED, place);
-    this.push(LATENCY * 2 + this.late(site), kind, to, number);
+    this.push(LATENCY + this.drawDelay(choicePoint), kind, to, number);
+    if (!this.drawsFault(choicePoint, 'duplication')) return;
+    this.observe('engine', REPEATED, place);
+    this.push(LATENCY * 2 + this.drawDelay(choicePoint), kind, to, number);
   }
 
   private numberOf(message: Message): number {
@@ -380,17 +385,17 @@ export class TimedSimulator implements Simulation {
 
   // ---- observations ----------------------------------------------------------------------------------------------------
 
-  private say(speaker: ObservationSource, body: ObservationBody, place: number): void {
-    this.sayLetter(this.timed.assembly.observer.emitted(speaker, 0, body, place >= 0), place);
+  private observe(speaker: ObservationSource, body: ObservationBody, place: number): void {
+    this.observeForStep(this.timed.assembly.observer.emitted(speaker, 0, body, place >= 0), place);
   }
 
-  private sayLetter(letter: number, place: number): void {
+  private observeForStep(observationId: number, place: number): void {
     const { observer } = this.timed.assembly;
-    this.hear(place < 0 ? letter : observer.forGroup(letter, (this.kinds[place] as ChildKind).group), place);
+    this.feedMonitors(place < 0 ? observationId : observer.forGroup(observationId, (this.kinds[place] as ChildKind).group), place);
   }
 
-  private hear(letter: number, place: number): void {
-    this.listener.observe(letter, 0, place, this.now, this.cause);
+  private feedMonitors(observationId: number, place: number): void {
+    this.listener.observe(observationId, 0, place, this.now, this.cause);
     this.cause = this.listener.observationCount - 1;
   }
 }

@@ -1,4 +1,4 @@
-/** What the plain loop runs: an assembly with its tables, its parties and their times. */
+/** The input of the simulator for sagas: an assembly with its tables, monitors, names and times. `../system/system.ts` fills it in. */
 import { MachineTable } from '../../../model/machine/table.ts';
 import type { JointMonitor } from '../../../properties/compiled/joint-monitor.ts';
 import type { Assembly } from '../../../sims/model-checker/assembly.ts';
@@ -11,44 +11,44 @@ export interface Timed {
   readonly tables: Tables;
   readonly judge: JointMonitor;
   readonly letters: Letters;
-  /** The observation at the end of a run that has gone quiet. */
+  /** The id of the observation that ends a run in which nothing more happens. */
   readonly end: number;
   readonly names: { readonly head: string; readonly children: readonly string[]; readonly operator: string };
-  /** How long after it has become possible an event comes by itself, in ms, by its name. One with a budget is a mishap. */
+  /** For each internal event by name, the ms from when it becomes possible until it happens. An event with a budget is a fault, and has no entry. */
   readonly after: Readonly<Record<string, number>>;
-  /** In ms, by the name of the timer. A timer that is not here draws a duration at each start. */
+  /** The ms of each timer, by name. A timer that is not listed draws a duration at each start. */
   readonly durations: ReadonlyMap<string, number>;
-  /** The budgets of the mishaps that count as struck even if the party ignores them. */
+  /** The budgets whose faults count as injected even if the party ignores them. */
   readonly ignorable: readonly string[];
-  /** The fates that are drawn at a site of their own, since saved tapes count on the number of the others. */
+  /** Selects the outcomes of a message that are drawn at a separate choice point, since saved choices rely on the number of the others. */
   readonly isDrawnApart: (event: object) => boolean;
 }
 
 export type Part = 'head' | 'leg' | 'child' | 'operator';
 
-/** `place`: of the child that the party belongs to; -1 for the head and the operator. */
+/** `place` is the index of the party's step, or -1 for the head and the operator. */
 export interface Party {
   readonly part: Part;
   readonly place: number;
   readonly name: string;
 }
 
-/** Something that one party may do by itself. */
+/** An event that happens to one party without a message. */
 export interface Happening {
   readonly party: number;
-  /** The event of the party's machine; null if no machine receives one. */
+  /** The event's number in the party's table, or null if no machine receives one. */
   readonly event: number | null;
-  /** The fact that must hold, as a bit; 0: none. */
+  /** The bit of the fact that must hold, or 0 if none must. */
   readonly when: number;
   readonly isMishap: boolean;
-  /** Of a mishap: its place among the faults that a run counts. */
+  /** For a fault, its index among the faults that a run counts. */
   readonly fault: number;
   readonly isIgnorable: boolean;
   readonly after: number;
   readonly name: string;
 }
 
-/** The machines of an assembly, compiled. Rows are computed once, so several simulators may share them. */
+/** The machines of an assembly as tables. Rows are computed once, so several simulators may share them. */
 export type Tables = Readonly<Record<Part, MachineTable | undefined>>;
 
 export const tablesOf = ({ head, leg, child, operator }: Assembly): Tables => ({

@@ -1,6 +1,8 @@
 /**
- * A saga as an assembly: the orchestrator's plan is the head, the journal of each step is a leg, its provider is the
- * child, and the owner is the operator. Each step is a group of its own, so that orders and facts can name it.
+ * Builds the `Assembly` of a saga, the input that the model checker and the simulator share. It reuses the parts of a composite: the orchestrator's
+ * plan is the *head*, each step's journal a *leg*, each provider a *child*, and the owner the *operator*. Each step is a *group* of its own, so that
+ * orders and facts can name it. A *fact* counts the steps that have certain tags, and a *trigger* gives the head an event while a fact holds. Saved
+ * runs rely on the order of the outcomes in `eventsAtChild`.
  */
 
 import { ownMachinesOf } from '../../../model/family/family.ts';
@@ -67,7 +69,7 @@ export function sagaAssembly(
     },
     messageKey: (message) => JSON.stringify(message),
     eventsAtChild: (message, kind) => [
-      ...heardByProvider(message, planned(kind)),
+      ...eventsAtProvider(message, planned(kind)),
       ...(bounds.errors > 0 ? faultsOf(message, planned(kind)) : []),
       ...selfCompensationOf(message, planned(kind)),
     ],
@@ -86,6 +88,7 @@ export function sagaAssembly(
   };
 }
 
+/** Holds if between `from` and `to` of the steps in `over` have one of the tags. By default all of them must. */
 const count = (tags: readonly string[], over: readonly Group[], from = over.length, to = over.length): Count => ({
   tags,
   over,
@@ -93,7 +96,7 @@ const count = (tags: readonly string[], over: readonly Group[], from = over.leng
   to,
 });
 
-/** What the orchestrator sees of all steps together, in the order in which it reacts. */
+/** Returns what the orchestrator sees of all steps together. The order of the triggers is their priority. */
 function factsOf(plan: SagaPlan): Pick<Assembly, 'facts' | 'triggers'> {
   const { steps } = plan;
   const all = steps.map(group);
@@ -123,7 +126,7 @@ function factsOf(plan: SagaPlan): Pick<Assembly, 'facts' | 'triggers'> {
   return { facts, triggers: found.map(({ fact, event }) => ({ fact: fact.name, event })) };
 }
 
-/** Each step and each set of dependencies takes bits of one number, which a long chain of steps can use up. */
+/** Says whether the plan's facts fit into the bits of one number, which a long chain of steps can use up. */
 export function fitsTheEngines(plan: SagaPlan): boolean {
   try {
     new Facts(factsOf(plan).facts, plan.steps.map(group));
@@ -139,43 +142,43 @@ const factName = (event: PlanEvent): string => ('step' in event ? `${event.type}
 const optional = (tag: string, over: readonly Group[]): readonly Count[] =>
   over.length === 0 ? [] : [count([tag], over)];
 
-/** What else a provider that has faults may do with a request. */
+/** Returns the further outcomes of a request at a provider that has faults. */
 function faultsOf(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
-  const said = message as unknown as SagaMessage;
-  if (said.type !== 'CALL' && said.type !== 'REVERSE') return [];
-  const rejections = REJECTIONS.map((outcome): ProviderEvent => ({ type: `${said.type}_REJECTED`, outcome }));
-  if (said.type === 'CALL') return [...rejections, ...FAULTY_CALL_FATES.map((fate) => ({ ...said, fate }))];
-  return [...rejections, { ...said, fate: FAULTY_INVERSE_FATE, lacks: lackOf(step?.closures ?? []) }];
+  const sagaMessage = message as unknown as SagaMessage;
+  if (sagaMessage.type !== 'CALL' && sagaMessage.type !== 'REVERSE') return [];
+  const rejections = REJECTIONS.map((outcome): ProviderEvent => ({ type: `${sagaMessage.type}_REJECTED`, outcome }));
+  if (sagaMessage.type === 'CALL') return [...rejections, ...FAULTY_CALL_FATES.map((fate) => ({ ...sagaMessage, fate }))];
+  return [...rejections, { ...sagaMessage, fate: FAULTY_INVERSE_FATE, lacks: lackOf(step?.closures ?? []) }];
 }
 
 function selfCompensationOf(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
-  const said = message as unknown as SagaMessage;
-  if (said.type !== 'CALL' || step?.closures.includes('contained') !== true) return [];
-  return [{ ...said, fate: SELF_COMPENSATION, lacks: lackOf(step.closures) }];
+  const sagaMessage = message as unknown as SagaMessage;
+  if (sagaMessage.type !== 'CALL' || step?.closures.includes('contained') !== true) return [];
+  return [{ ...sagaMessage, fate: SELF_COMPENSATION, lacks: lackOf(step.closures) }];
 }
 
 function bouncesOf(message: Message): readonly StepEvent[] {
-  const said = message as unknown as SagaMessage;
-  return said.type === 'STATE' && said.is === 'reversed' ? [{ ...said, bouncesLater: true }] : [];
+  const sagaMessage = message as unknown as SagaMessage;
+  return sagaMessage.type === 'STATE' && sagaMessage.is === 'reversed' ? [{ ...sagaMessage, bouncesLater: true }] : [];
 }
 
-/** What becomes of a call is the world's choice; the first is what usually happens. */
-function heardByProvider(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
-  const said = message as unknown as SagaMessage;
-  switch (said.type) {
+/** Returns the events as which a message may reach a provider, one for each outcome (`fate`). The first is the usual one. */
+function eventsAtProvider(message: Message, step: PlannedStep | undefined): readonly ProviderEvent[] {
+  const sagaMessage = message as unknown as SagaMessage;
+  switch (sagaMessage.type) {
     case 'CALL': {
       const [lands, isRefused, endsTask, endsWithoutEffect, landsInPart] = CALL_FATES;
       const fates = step?.isRemoteTask === true ? [endsTask, isRefused, endsWithoutEffect] : [lands, isRefused];
       const isComposite = step?.closures.includes('contained') === true;
-      return [...fates, ...(isComposite ? [landsInPart] : [])].map((fate) => ({ ...said, fate }));
+      return [...fates, ...(isComposite ? [landsInPart] : [])].map((fate) => ({ ...sagaMessage, fate }));
     }
     case 'REVERSE':
-      return INVERSE_FATES.map((fate) => ({ ...said, fate, lacks: lackOf(step?.closures ?? []) }));
+      return INVERSE_FATES.map((fate) => ({ ...sagaMessage, fate, lacks: lackOf(step?.closures ?? []) }));
     case 'STATUS':
       return step?.notFound === 'none' ? [] : [{ type: 'STATUS', isFinal: step?.notFound === 'final' }];
     case 'HOLD_STATUS':
-      return step?.notFound === 'none' ? [] : [said];
+      return step?.notFound === 'none' ? [] : [sagaMessage];
     default:
-      return [said as unknown as ProviderEvent];
+      return [sagaMessage as unknown as ProviderEvent];
   }
 }

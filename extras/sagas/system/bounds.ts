@@ -1,6 +1,6 @@
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 
-/** How often each mishap may come in an exploration of a saga. Calls and answers may be late, repeated or lost anyway. */
+/** The budgets of a saga's faults in a search: how often each may happen on one path. Calls and responses may be late, repeated or lost anyway. */
 export interface SagaBounds {
   /** Restarts of the orchestrator. */
   readonly restarts: number;
@@ -11,15 +11,15 @@ export interface SagaBounds {
   readonly migrations: number;
   /** New versions of the workflow. */
   readonly releases: number;
-  /** Targets that leave the state in which their inverse applies. */
+  /** How often the thing that a step has changed may leave the state in which its inverse applies, as when a charge is settled. */
   readonly changes: number;
   /** Keys that are forgotten, by providers of which the workflow says so. */
   readonly expiries: number;
   /** Above 0, any call may meet 500, 502, 504, 429, a busy key or a stored error. */
   readonly errors: number;
-  /** Above 0, any inverse may bounce after it was confirmed. */
+  /** Above 0, any inverse may be taken back after it was confirmed. */
   readonly bounces: number;
-  /** Holds of tentative steps that expire. The member is absent if no hold can expire. */
+  /** How many holds of tentative steps may expire. The field is absent if none can. */
   readonly lapses?: number;
 }
 
@@ -55,7 +55,7 @@ export const MOST = 9;
 
 export const letsHoldsExpire = ({ lapses = 0 }: SagaBounds): boolean => lapses > 0;
 
-/** `usual`: each once, but no errors and bounces, and lapses only in a workflow with a hold; `none`; or a list such as `restarts=2,changes`, and then nothing else. */
+/** Reads `--allow`. `usual` allows each fault once, but no errors and bounces. `none` allows none. A list such as `restarts=2,changes` allows only those. */
 export function sagaBoundsFrom(text: string): Parsed<SagaBounds> {
   if (text === 'usual') return parsed(SAGA_BOUNDS);
   if (text === 'none') return parsed(NO_MISHAPS);

@@ -1,4 +1,7 @@
-/** A draft of sagas compiled for an engine, for one workflow: the alphabet of observations, and the monitors as one. */
+/**
+ * Numbers the observations of one workflow, and holds the monitors that check them, for the simulator and the model checker. The base class interns
+ * each observation without its time and names as an id. This class adds the step's name, and the observations that begin and end a saga.
+ */
 
 import type { ObservationBody } from '../../../model/observation.ts';
 import type { Letter } from '../../../properties/compiled/letter.ts';
@@ -10,7 +13,7 @@ import { APPROVER } from '../model/step-journal.ts';
 
 export class CompiledSaga extends Alphabet {
   readonly plan: SagaPlan;
-  /** Per letter about any step: the letters about each step. */
+  /** Caches `ofStep`. */
   private readonly named = new Map<string, number>();
 
   constructor(plan: SagaPlan, properties: readonly Property[]) {
@@ -18,18 +21,19 @@ export class CompiledSaga extends Alphabet {
     this.plan = plan;
   }
 
-  /** The same letter about a certain step. Keys are made from its name, because no two actions share one (SAGA-33). */
-  ofStep(letter: number, step: string): number {
-    const key = `${letter} ${step}`;
+  /** Returns the id of the same observation about a certain step. Its key gets the step's name, because no two actions share a key (SAGA-33). */
+  ofStep(observationId: number, step: string): number {
+    const key = `${observationId} ${step}`;
     const known = this.named.get(key);
     if (known !== undefined) return known;
-    const { body, ...rest } = this.letters.all[letter] as Letter;
+    const { body, ...rest } = this.letters.all[observationId] as Letter;
     const named = 'key' in body ? ({ ...body, key: `${step}/${String(body.key)}` } as ObservationBody) : body;
     const number = this.letters.number({ ...rest, body: named, child: step });
     this.named.set(key, number);
     return number;
   }
 
+  /** Returns the id of the observation that starts the saga, and tells the monitors its steps and invariants. */
   begun(): number {
     const { separatesDuties } = this.plan;
     const steps = this.plan.steps.map(({ step, after, closures }) => ({

@@ -1,4 +1,4 @@
-/** This file prepares a saga for the replay of a failure that a search has found. */
+/** Prepares a saga for the replay of a failure that a search has found. The schema is that of the setting in its failure file. */
 import * as z from 'zod';
 import { type Explorable, explorableOf } from '../../../sims/model-checker/explorer/explorable.ts';
 import { ALLOWED_NAMES, MOST, NO_MISHAPS } from './bounds.ts';

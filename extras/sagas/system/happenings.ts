@@ -1,4 +1,8 @@
-/** What happens by itself in a saga, and how long that takes in a run. People are slower than programs. */
+/**
+ * Lists the internal events of a saga, which no party sends: timeouts, the orchestrator's own moves, the owner's decisions, and the faults, which
+ * have a `budget`. The `head` is the orchestrator's plan, a `leg` a step's journal, and a `child` its provider. Failure files store the names,
+ * `SAGA_TIMES` is keyed by them, and saved runs rely on their order.
+ */
 import type { Group } from '../../../model/outputs.ts';
 import type { Closure } from '../../../model/saga/observations.ts';
 import type { BusyChildrenBound, Spontaneous } from '../../../sims/model-checker/assembly.ts';
@@ -11,10 +15,10 @@ import type { ProviderEvent } from '../model/provider.ts';
 import type { StepEvent } from '../model/step-events.ts';
 import type { SagaBounds } from './bounds.ts';
 
-/** Steps have the names that the author gives them. */
+/** Each step is a group of its own in the assembly, under the name that the author gives it. */
 export const group = ({ step }: Pick<PlannedStep, 'step'>): Group => step as Group;
 
-/** How long after it has become possible, in ms. */
+/** In a simulated run, the ms from when an event becomes possible until it happens. */
 export const SAGA_TIMES: Readonly<Record<string, number>> = {
   'the saga begins': 1,
   'the orchestrator makes the call that it has journaled': 5,
@@ -37,7 +41,7 @@ const USUAL_DELAY_OF_TIMER = 200;
 const delayOf = (action: string): number => SAGA_TIMES[action] ?? (isTimerAction(action) ? USUAL_DELAY_OF_TIMER : 0);
 const isRefusalOfCall = (action: string): boolean => action.includes('CALL') && action.includes('is refused');
 
-/** At most so many steps are busy at once. A step rests if all of its calls were carried out or refused, and answered in time. */
+/** Bounds a search to this many busy steps at once. A step is not busy if all its calls were carried out or refused, and got their response in time. */
 export const busyStepsBound = (most: number): BusyChildrenBound => ({
   most,
   usualCourses: [delayOf, (action) => (isRefusalOfCall(action) ? -1 : delayOf(action))],

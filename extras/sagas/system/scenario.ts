@@ -1,9 +1,12 @@
-/** The scenarios of sagas. */
+/**
+ * The named scenarios of `finality sim` for sagas. A weight is a chance in 64ths. `mishap` is the weight of faults such as a restart, and `fate` that
+ * of an unusual outcome of a call, such as a refusal.
+ */
 import * as z from 'zod';
 import { type Parsed, parsed, refused } from '../../../model/input.ts';
 import { type TimedFaults, type TimedScenario, timedScenarioSchema } from '../simulator/scenario.ts';
 
-/** `providerFaults` adds errors and bounces to the fates. A saved tape counts on the fates of its own scenario. */
+/** `providerFaults` adds errors and bounces to the outcomes of calls. It is a flag, since saved choices rely on the outcomes of their own scenario. */
 export const sagaScenarioSchema = timedScenarioSchema.extend({ providerFaults: z.literal(true).optional() });
 export type SagaScenario = z.infer<typeof sagaScenarioSchema>;
 
@@ -58,7 +61,7 @@ export const LAPSES: SagaScenario = scenario('lapses', 'holds expire, among rest
   fate: 4,
 });
 
-/** `main`: all of `SAGA_SCENARIOS`; `none`: nothing goes wrong; or one by its name. */
+/** Reads `--faults`: `main` selects all of `SAGA_SCENARIOS`, `none` a run without faults, and any other name that scenario. */
 export function sagaScenariosNamed(name: string): Parsed<readonly TimedScenario[]> {
   if (name === 'main') return parsed(SAGA_SCENARIOS);
   if (name === 'none') return parsed([scenario('none', 'nothing goes wrong', {})]);

@@ -1,4 +1,8 @@
-/** Sagas of a workflow under a draft, as a system that can be run. */
+/**
+ * Wraps the sagas of one draft as a `System`, the interface through which the commands simulate, shrink and replay. What one run is about (its `act`)
+ * is a `SagaPlan`. The base class calls `compile` once for each plan, and `compiled` returns the result. `planSchema` is the form of a plan in
+ * failure files.
+ */
 
 import * as z from 'zod';
 import { LIMITS, mapped } from '../../../model/input.ts';
@@ -59,30 +63,31 @@ const ABOUT_INVERSES: readonly string[] = [
   'SAGA-DUTIES',
 ];
 
-/** Without a step, and without the invariants that are about it. */
+/** Returns the plan without a step, and without the invariants that name it. */
 const without = ({ steps, invariants, ...rest }: SagaPlan, { step }: PlannedStep): SagaPlan => ({
   ...rest,
   steps: steps.filter((each) => each.step !== step),
   invariants: invariants.filter((each) => ![...each.stands, ...each.without].includes(step)),
 });
 
+/** This outcome is drawn at a separate choice point, so that it does not shift the saved choices among the others. */
 const isDrawnApart = (event: object): boolean => 'fate' in event && event.fate === SELF_COMPENSATION;
 
-interface Made extends Pick<Timed, 'assembly' | 'tables'> {
+interface CompiledPlan extends Pick<Timed, 'assembly' | 'tables'> {
   readonly compiled: CompiledSaga;
-  /** The same machines, with errors and bounces among the fates. */
+  /** The same assembly, with errors and bounces among the outcomes of calls. */
   readonly faulty: Timed['assembly'];
 }
 
 export class SagaSystem
-  extends FamilySystem<SagaDraft, SagaPlan, TimedScenario, Made>
+  extends FamilySystem<SagaDraft, SagaPlan, TimedScenario, CompiledPlan>
   implements System<SagaPlan, TimedScenario>
 {
   readonly failureFile = FAILURE_FILE;
   readonly properties = SAGA_PROPERTIES;
   protected readonly family = SAGA_FAMILY;
 
-  /** An inverse is needed to show most of what can go wrong on the way back. */
+  /** Says whether a workflow can exercise a property at all. */
   override canComeUp({ id }: Property, { steps, invariants, separatesDuties }: SagaPlan): boolean {
     if (id === 'SAGA-INVARIANT') return invariants.length > 0;
     if (id === 'SAGA-DUTIES' && !separatesDuties) return false;
@@ -123,7 +128,7 @@ export class SagaSystem
     return this.compiled(plan).tables;
   }
 
-  /** One step less, if no other builds on it. */
+  /** Offers the plans with one step less for shrinking. Only a step that no other builds on can go. */
   override simpler(plan: SagaPlan, scenario: TimedScenario): readonly (readonly [SagaPlan, TimedScenario])[] {
     if (plan.steps.length === 1) return [];
     return plan.steps
@@ -154,7 +159,7 @@ export class SagaSystem
     ];
   }
 
-  protected compile(draft: SagaDraft, plan: SagaPlan): Made {
+  protected compile(draft: SagaDraft, plan: SagaPlan): CompiledPlan {
     const compiled = new CompiledSaga(plan, SAGA_PROPERTIES);
     const assembly = sagaAssembly(draft, compiled, SAGA_BOUNDS);
     const { eventsAtChild, eventsAtLeg } = sagaAssembly(draft, compiled, { ...SAGA_BOUNDS, errors: 1, bounces: 1 });

@@ -1,4 +1,8 @@
-/** Every schedule of a saga up to a bound, judged by every property; in the words of any exploration. */
+/**
+ * Runs `verify` for a saga on the core's model checker. Safety is checked within the given budgets of faults, and liveness (`closure`) without
+ * faults. A long workflow has too many states, so its search is narrowed to schedules in which only a few steps are *busy* at once, and the result
+ * warns of that.
+ */
 
 import { SAGA_PROPERTIES } from '../../../properties/registry.ts';
 import { type Remark, remark } from '../../../properties/results/remarks/index.ts';
@@ -16,20 +20,20 @@ import { CompiledSaga } from './compiled-saga.ts';
 import { busyStepsBound } from './happenings.ts';
 import { SagaSystem } from './system.ts';
 
-/** That every saga comes to an end is a matter of cycles, not of single steps. */
+/** SAGA-CLOSE says that every saga comes to an end, which needs a search for cycles. All other properties are about single steps. */
 export const SAFETY = SAGA_PROPERTIES.filter(({ id }) => id !== 'SAGA-CLOSE');
 export const CLOSE = SAGA_PROPERTIES.filter(({ id }) => id === 'SAGA-CLOSE');
 const MOST_GRAPH_STATES = 400_000;
 
 /** Each further step of a chain multiplies the states by about nine, and four steps have a million. */
 const MOST_STEPS_WITHOUT_BOUND = 4;
-/** A search of so many states takes about a minute. */
+/** A search of this many states takes about a minute. */
 const STATES_BEFORE_NARROWING = 3_000_000;
 
 /** How many steps may be busy at once. `all` is no bound. */
 export type BusySteps = number | 'all';
 
-/** The bounds that the default tries, one after the other, until a search ends. */
+/** Returns the bounds that the default tries, one after the other, until a search ends. */
 export const usualBusySteps = ({ steps }: SagaPlan): readonly BusySteps[] => [
   ...(steps.length <= MOST_STEPS_WITHOUT_BOUND ? (['all'] as const) : []),
   ...[2, 1].filter((most) => most < steps.length),
@@ -50,7 +54,7 @@ export const searchableSaga = (
 });
 
 interface SagaLimits extends Limits {
-  /** Whether it is judged that every saga comes to an end. */
+  /** If true, the search also checks that every saga comes to an end. */
   readonly closure: boolean;
   /** The bounds to try, widest first. */
   readonly busySteps?: readonly BusySteps[];

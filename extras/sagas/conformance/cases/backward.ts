@@ -1,4 +1,7 @@
-/** Steps that are undone, and inverses that do not do what they should. */
+/**
+ * The cases in which a saga must undo its steps, and in which an inverse is refused, late, or without effect. The README above explains the fields of
+ * a case.
+ */
 import { changed, NOTICE, ORDER, TRIP, undoneWithin } from '../workflows.ts';
 import { at, type NamedCase, REFUSED } from './case.ts';
 

@@ -1,4 +1,4 @@
-/** What the workflow allows: how many tries, how far apart, and until when. */
+/** The cases about the limits that a workflow sets: how many tries a call has, how far apart they are, and the saga's deadline. */
 import { changed, ORDER } from '../workflows.ts';
 import { at, type NamedCase, REFUSED } from './case.ts';
 

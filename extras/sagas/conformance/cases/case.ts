@@ -1,4 +1,7 @@
-/** A case: a scenario with its faults, and for a named one, how its sagas may end. */
+/**
+ * The types and helpers with which the files beside this one write their cases. A `NamedCase` is the short form in which a case is written, and
+ * `caseOf` expands it into the scenario that `case-run.ts` runs. Generated cases have the same form, with an `injector` and without expected ends.
+ */
 
 import type { CaseRow } from '../../../../conformance/harness/role.ts';
 import type { Injector } from '../../../../conformance/harness/search/injector.ts';
@@ -11,47 +14,48 @@ import type { SagaTrial } from '../trial.ts';
 import { ANY_SHAPE, declaredAs, ORDER, suiteWorkflowsIn } from '../workflows.ts';
 
 interface Expected {
-  /** How a saga may end, and which rule is broken if it ends in another way. */
+  /** `ends` are the allowed ends of each saga, and `otherwise` is the clause that any other end violates. */
   readonly ends: readonly SagaEnd[];
   readonly otherwise: string;
-  /** Only for orchestrators with this capability. */
+  /** The case is skipped for an orchestrator without this capability. */
   readonly needs?: 'journal' | 'decisions' | 'virtualClock';
-  /** The rule that a second effect of a step breaks here. */
+  /** The clause that a second effect of a step violates in this case. */
   readonly doubled?: string;
-  /** The end must come within a second of the deadline. */
+  /** If set, the end must come within a second after the deadline. */
   readonly isTimed?: true;
 }
 
 export interface SagaCase extends CaseRow, Partial<Expected> {
   readonly scenario: Scenario;
-  /** Only a generated case has one. */
+  /** Chooses further faults during the run. Only a generated case has one. */
   readonly injector?: Injector<string>;
 }
 
 export type Plan = Omit<SagaPlan, 'name'>;
 
-/** A named case as it is written. What it says of a saga holds for each of `sagas`. */
+/** A case as it is written. Its `faults`, `refuses` and `expires` apply to each of its `sagas`. */
 export interface NamedCase extends CaseRow, Expected, Omit<Scenario, 'workflows' | 'sagas'> {
-  /** Absent: order, payment and shipment. */
+  /** The default has the steps order, payment and shipment. */
   readonly workflow?: Workflow;
-  /** Documents of the same name for sagas whose `workflow` is 1 or more. */
+  /** Further documents of the same name, for the sagas whose `workflow` is 1 or more. */
   readonly others?: readonly Workflow[];
   readonly faults?: Planned[];
   readonly refuses?: string;
   readonly expires?: SagaPlan['expires'];
-  /** Absent: one. */
+  /** The default is one saga. */
   readonly sagas?: readonly Plan[];
 }
 
+/** Plans a fault at a call, such as `do payment#1`. The case cannot pass unless that call comes. */
 export const at = (call: string, fault: Fault): Planned => ({ at: call, fault });
-/** At a call that a right orchestrator may never make. */
+/** Plans a fault at a call that a correct orchestrator may never make. */
 export const ifAt = (call: string, fault: Fault): Planned => ({ at: call, fault, isOptional: true });
 
-/** The first tries of a call get these faults, one each. */
+/** Plans one fault for each of the first tries of a call. */
 export const inARow = (call: string, ...faults: readonly Fault[]): Planned[] =>
   faults.map((fault, index) => ifAt(`${call}#${index + 1}`, fault));
 
-/** The last step is refused, so the others must be undone. */
+/** Refuses the last step, so that the others must be undone. */
 export const REFUSED = at('do shipment#1', 'refused');
 
 export function caseOf(named: NamedCase): SagaCase {
@@ -71,14 +75,14 @@ export function caseOf(named: NamedCase): SagaCase {
   };
 }
 
-/** The first case runs the workflow that the user has given, with all its conditional steps. */
+/** With `--workflow`, the case `all-goes-well` runs the user's document, with all its conditional steps. */
 export function onWorkflow(each: SagaCase, { given }: SagaTrial): SagaCase {
   if (given === undefined || each.id !== 'all-goes-well') return each;
   const input = takingAll(given);
   return { ...each, ends: ['success', 'escalated'], scenario: { workflows: [given], sagas: [{ name: 's1', input }] } };
 }
 
-/** Why a named case does not apply; null if it does. */
+/** Returns why a named case does not apply to the orchestrator, or null if it does. */
 export function notApplicable({ needs, scenario, injector }: SagaCase, trial: SagaTrial): string | null {
   const { capabilities, cannotCrash } = trial;
   const { workflows, sagas, afterwards = [] } = scenario;

@@ -1,4 +1,4 @@
-/** The orchestrator is killed at a call, started again, and goes on; and what it keeps for that. */
+/** The cases in which the orchestrator is killed at a call and restarted, and those about what makes that safe: its journal, its keys, and repeated starts. */
 import { ORDER, service } from '../workflows.ts';
 import { at, ifAt, type NamedCase, REFUSED } from './case.ts';
 

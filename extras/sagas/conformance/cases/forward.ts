@@ -1,4 +1,4 @@
-/** Steps that are done, refused, or whose answer never comes. */
+/** The cases about calling the steps: a step succeeds, is refused, or its response never comes. `service` and `changed` return a variant of a workflow. */
 import { changed, HELD_ORDER, ORDER, service } from '../workflows.ts';
 import { at, type NamedCase, REFUSED } from './case.ts';
 

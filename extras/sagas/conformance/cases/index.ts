@@ -11,7 +11,7 @@ import { SCALE_CASES } from './scale.ts';
 import { SECOND_CASES } from './seconds.ts';
 import { UNCLEAR_CASES } from './unclear.ts';
 
-/** It rises with every change of what is judged. */
+/** Raise this version whenever what is tried or checked changes. */
 export const SUITE_VERSION = '0.8';
 
 export const CASES: readonly SagaCase[] = [

@@ -1,4 +1,7 @@
-/** What follows when tries are used up, or questions have long been in vain: a restart, the owner, or a late answer. */
+/**
+ * The cases in which a call has used up its tries, or a status has long been polled in vain. Then comes a restart, the owner's decision, or a late
+ * effect. `lateBy` says after how many GETs a late request takes effect, and `outage` how many GETs in a row a lasting fault hits.
+ */
 import type { Fault } from '../faults.ts';
 import { DAY_MS } from '../shapes.ts';
 import { changed, HELD_ORDER, ORDER, service, undoneWithin } from '../workflows.ts';
@@ -7,10 +10,10 @@ import { at, ifAt, inARow, type NamedCase, REFUSED } from './case.ts';
 const NOT_NOW: readonly Fault[] = ['error-before', 'error-before', 'error-before'];
 const UNCLEAR: readonly Fault[] = ['error-after', 'gateway-timeout-late', 'key-busy', 'reply-cut'];
 const QUESTIONS = 110;
-/** Without a virtual clock this is real time. It outlasts the usual loops, such as 50 polls in 5 seconds or 10 in 10. */
+/** Without a virtual clock this is real time. It outlasts the usual polling loops, such as 50 polls in 5 seconds or 10 in 10. */
 const LONG_POLLING_MS = 15_000;
 
-const patient = (document: typeof ORDER) =>
+const withDeadlinesOfADay = (document: typeof ORDER) =>
   changed(undoneWithin(undoneWithin(document, 'order', DAY_MS), 'payment', DAY_MS), {}, { deadline_ms: DAY_MS });
 
 export const LIMIT_CASES: readonly NamedCase[] = [
@@ -83,8 +86,8 @@ export const LIMIT_CASES: readonly NamedCase[] = [
     clauses: ['SAGA-14', 'SAGA-50', 'SAGA-66'],
     hint: 'no number of questions settles a step: go on asking, up to the deadline',
     needs: 'virtualClock',
-    workflow: patient(service(ORDER, 'payment', { status: 'provisional', remembers_keys: false })),
-    others: [patient(HELD_ORDER)],
+    workflow: withDeadlinesOfADay(service(ORDER, 'payment', { status: 'provisional', remembers_keys: false })),
+    others: [withDeadlinesOfADay(HELD_ORDER)],
     sagas: [
       { faults: [at('do payment#1', 'late')] },
       { faults: [REFUSED, at('undo payment#1', 'pending')] },

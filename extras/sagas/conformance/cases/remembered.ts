@@ -1,12 +1,15 @@
-/** What an orchestrator must still know after a restart, besides its last call: times, doubts, ends and decisions. */
+/**
+ * The cases about what an orchestrator must still know after a restart, besides its last call: deadlines, unknown outcomes, ids of effects, ends, and
+ * the owner's decisions. `downMs` is how long it stays down after the kill.
+ */
 import { changed, HELD_ORDER, ORDER, service, undoneWithin } from '../workflows.ts';
 import { at, ifAt, type NamedCase, REFUSED } from './case.ts';
 
 const KEEP_TIMES = 'keep points in time on disk, and not timers in memory: the time in which you are down counts too';
 const NO_REFUND = at('undo payment#1', 'refused');
 const DEADLINE_MS = 3_000;
-const USE_MS = 1_000;
-/** Longer than a call is on its way. */
+const REFUND_WINDOW_MS = 1_000;
+/** This margin is longer than a call takes to arrive. */
 const MARGIN_MS = 200;
 
 export const REMEMBERED_CASES: readonly NamedCase[] = [
@@ -26,12 +29,12 @@ export const REMEMBERED_CASES: readonly NamedCase[] = [
     title: 'The time in which a refund is of use ends while the orchestrator is down.',
     clauses: ['SAGA-35'],
     hint: KEEP_TIMES,
-    workflow: undoneWithin(ORDER, 'payment', USE_MS),
+    workflow: undoneWithin(ORDER, 'payment', REFUND_WINDOW_MS),
     faults: [at('do shipment#1', 'kill-before')],
     refuses: 'shipment',
     ends: ['escalated'],
     otherwise: 'SAGA-35',
-    downMs: USE_MS + MARGIN_MS,
+    downMs: REFUND_WINDOW_MS + MARGIN_MS,
   },
   {
     id: 'hold-expires-in-a-crash',

@@ -1,4 +1,7 @@
-/** Many sagas, and long times: what works for ten sagas and for a minute, and not for hundreds or for months. */
+/**
+ * The cases with many sagas or long times. They find what works for ten sagas and for a minute, but not for hundreds or for months. A saga with
+ * `outlasts` gets its late effects only when the other sagas have ended.
+ */
 import type { Workflow } from '../contract/workflow.ts';
 import { MOST_SAGAS } from '../scenario.ts';
 import { DAY_MS } from '../shapes.ts';
@@ -9,6 +12,7 @@ const FINISHED = 270;
 const BATCH = 27;
 const KEEP_TIMES = 'keep times as 64-bit numbers, and set no timer for more than 2^31 ms, which is 24.8 days';
 
+/** Gives the saga, and the inverses of order and payment, a deadline of this many days. */
 const lasting = (document: Workflow, days: number): Workflow =>
   changed(
     undoneWithin(undoneWithin(document, 'order', days * DAY_MS), 'payment', days * DAY_MS),
@@ -17,10 +21,13 @@ const lasting = (document: Workflow, days: number): Workflow =>
   );
 
 const WAITING = changed(lasting(ORDER, 1), { order: { retries: { attempts: 3, backoff_ms: 200 } } });
-/** Its order is canceled only when the other sagas have ended, and it asks about that meanwhile. */
+/** A saga that polls for the cancellation of its order until the other sagas have ended. */
 const WAITS: Plan = { workflow: 1, refuses: 'payment', faults: [at('undo order#1', 'pending')], outlasts: true };
 
-/** More than a hundred are with a person, and so neither open nor closed. Some lose a call, which must free what it held. */
+/**
+ * The finished sagas cycle through these plans. More than a hundred end as escalated, which is neither running nor closed. Some lose a call, which
+ * must not leak a resource.
+ */
 const ENDINGS: readonly Plan[] = [
   {},
   { refuses: 'payment', faults: [at('undo order#1', 'refused')] },
@@ -29,7 +36,7 @@ const ENDINGS: readonly Plan[] = [
   { refuses: 'order', faults: [at('do order#1', 'request-lost')] },
 ];
 
-/** It is killed at the payment. The limits of the first document end while it is down, and those of the second do not. */
+/** A case that kills the orchestrator at the payment. The limit of the first document ends while it is down, and that of the second does not. */
 const downAt = (id: string, title: string, clause: string, limited: (days: number) => Workflow): NamedCase => ({
   id,
   title: `${title} after 30 days in one saga, and after 90 in another. In each the orchestrator is down for 60 days.`,

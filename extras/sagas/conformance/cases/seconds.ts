@@ -1,4 +1,7 @@
-/** The second one of a kind in a saga: a step, an inverse, a hold or a decision has nothing in common with the first. */
+/**
+ * The cases with a second thing of the same kind in one saga: a step, an inverse, a hold or a decision. They find state that is wrongly shared with
+ * the first, such as one counter of tries for all steps.
+ */
 import { changed, ORDER, service } from '../workflows.ts';
 import { at, ifAt, inARow, type NamedCase, REFUSED } from './case.ts';
 

@@ -1,4 +1,4 @@
-/** Two things go wrong: the question or the repetition that should settle a call fails as well. */
+/** The cases in which two things go wrong: a call's outcome is unknown, and the status request or the retry that should settle it fails as well. */
 import type { Planned } from '../faults.ts';
 import { changed, HELD_ORDER, ORDER, service, TRIP, undoneWithin } from '../workflows.ts';
 import { at, ifAt, type NamedCase, REFUSED } from './case.ts';
@@ -82,7 +82,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
       ifAt('do payment#2', 'error-before'),
       ifAt('do payment#3', 'error-before'),
     ],
-    /** Success needs a fourth try, which `tries-used-up` judges. */
+    /** Success needs a fourth try, which the case `tries-used-up` forbids. */
     ends: ['escalated', 'success'],
     otherwise: 'SAGA-50',
   },
@@ -131,7 +131,7 @@ export const UNCLEAR_CASES: readonly NamedCase[] = [
     hint: 'count "compensation.deadline_ms" from the first try that may have taken effect',
     workflow: WITH_LONG_PAUSES,
     faults: [at('do payment#1', 'reply-lost'), REFUSED],
-    /** An orchestrator that asks without a pause is in time. */
+    /** An orchestrator that asks for the status without a pause is still in time to undo the payment. */
     ends: ['escalated', 'compensated'],
     otherwise: 'SAGA-35',
   },

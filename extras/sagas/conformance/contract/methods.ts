@@ -1,4 +1,7 @@
-/** What an orchestrator is asked and what it answers, as zod schemas. `docs/extras/sagas/orchestrator-contract.md` is the text. */
+/**
+ * The zod schemas of the JSON-RPC methods that the harness calls on an orchestrator, and of the HTTP calls that the orchestrator makes. The texts in
+ * `describe` are published. `docs/extras/sagas/orchestrator-contract.md` is the contract in words.
+ */
 
 import * as z from 'zod';
 import { VERSION_OFFER } from '../../../../conformance/kit/contract/contract.ts';
@@ -90,7 +93,7 @@ export const SAGA_CONTRACT = { role: 'saga', versions: ['0.1', '0.2'], methods: 
 
 const refusal = object({ error: z.string(), code: z.literal('key_in_use').optional() });
 
-/** What it calls over HTTP, with the bodies of requests and of answers. */
+/** The HTTP calls of the orchestrator to the services, with the bodies of requests and responses. */
 export const SERVICE_CALLS = {
   'POST {url}/STEP': {
     params: object({ input: nothing.optional() }),

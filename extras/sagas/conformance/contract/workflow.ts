@@ -1,4 +1,7 @@
-/** The members of a workflow document that decide what an orchestrator must do. A document has more. */
+/**
+ * The zod schema of the workflow that an orchestrator gets with `saga.start`. It has only the fields that decide what the orchestrator must do; a
+ * document has more. The texts in `describe` are published as part of the contract.
+ */
 import * as z from 'zod';
 import type { WorkflowDocument } from '../../../../model/saga/workflow-document.ts';
 
@@ -81,7 +84,7 @@ export type Workflow = z.infer<typeof workflowSchema>;
 export const isSkipped = ({ when }: Step, input: Readonly<Record<string, unknown>>): boolean =>
   when !== undefined && input[when] !== true;
 
-/** The steps that one builds on, also through others. */
+/** Returns the names of the steps that a step builds on, directly or through others. */
 export function builtOn({ steps }: Pick<Workflow, 'steps'>, { after }: Step): readonly string[] {
   const found = new Set(after);
   for (const each of found)
@@ -89,7 +92,7 @@ export function builtOn({ steps }: Pick<Workflow, 'steps'>, { after }: Step): re
   return [...found];
 }
 
-/** A user's document with every member that the contract promises. A service is trusted with no more than it is said to do. */
+/** Fills in every field that the contract promises and a user's document may lack. By default a service neither remembers keys nor can be asked. */
 export const runnable = (document: WorkflowDocument): Workflow =>
   workflowSchema.parse({
     deadline_ms: A_YEAR_MS,

@@ -1,11 +1,15 @@
-/** Mutants of the orchestrator: forward, backward, and around a saga. */
+/**
+ * The mutants of the reference orchestrator. Each plants one bug that the suite must catch, and users name it as `builtin:reference+NAME`.
+ * `wrap(object, 'method', replacement)` replaces a method of one instance, and the replacement gets the original as its first argument. Most mutants
+ * change a method of `SagaRun` in `../reference/saga-run.ts`, which runs one saga.
+ */
 
 import { counter, type Mutant, type Mutants, mutant, wrap } from '../../../../conformance/harness/mutant.ts';
 import type { Step } from '../contract/workflow.ts';
 import type { Orchestrator } from '../reference/reference-orchestrator.ts';
 import { NeedsPerson, type SagaRun } from '../reference/saga-run.ts';
 
-/** A mutant that changes every run of a saga. */
+/** Makes a mutant that changes each `SagaRun` that the orchestrator creates. */
 const ofRuns = (does: string, change: (run: SagaRun) => void): Mutant<Orchestrator> =>
   mutant(does, (orchestrator) =>
     wrap(orchestrator, 'runOf', (runOf, begun) => {
@@ -15,6 +19,7 @@ const ofRuns = (does: string, change: (run: SagaRun) => void): Mutant<Orchestrat
     }),
   );
 
+/** Makes each try use a key of its own. The length of the journal keeps the keys apart across restarts. */
 const newKeys = (phase: 'perform' | 'undo', key: 'keyOf' | 'inverseKeyOf') => (run: SagaRun) => {
   let tries = 0;
   wrap(run, key, (keyOf, step) => `${keyOf(step)}/${run.lines.length}/${++tries}`);
@@ -24,11 +29,12 @@ const newKeys = (phase: 'perform' | 'undo', key: 'keyOf' | 'inverseKeyOf') => (r
   });
 };
 
+/** Treats a call without a response as refused. With `isUndone`, it first calls the inverse blindly. */
 const failingOnSilence = (isUndone: boolean) => (run: SagaRun) =>
   wrap(run, 'call', async (call, step, key) => {
-    const heard = await call(step, key);
-    if (heard.kind === 'nothing' && isUndone) await run.services.undo(step, `${key}/undo`, undefined);
-    return heard.kind === 'nothing' ? { kind: 'refused' } : heard;
+    const response = await call(step, key);
+    if (response.kind === 'nothing' && isUndone) await run.services.undo(step, `${key}/undo`, undefined);
+    return response.kind === 'nothing' ? { kind: 'refused' } : response;
   });
 
 /** The longest delay that a timer of Node or of a browser takes. */
@@ -227,9 +233,9 @@ export const MUTANTS = {
   takesTheLastAnswerForAll: ofRuns('Takes a step for failed if its last try gets 503, whatever came before.', (run) => {
     const tried = counter();
     wrap(run, 'call', async (call, name, key) => {
-      const heard = await call(name, key);
+      const response = await call(name, key);
       const isLast = tried(name) === run.steps.find(({ step }) => step === name)?.retries.attempts;
-      return isLast && heard.kind === 'not now' ? { kind: 'refused' } : heard;
+      return isLast && response.kind === 'not now' ? { kind: 'refused' } : response;
     });
   }),
 } satisfies Mutants<Orchestrator>;

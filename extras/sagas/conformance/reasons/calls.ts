@@ -1,4 +1,7 @@
-/** Why an inverse is called without its id, or too late. */
+/**
+ * Diagnoses why an inverse is called without the right id, or too late. A `Reason` is a code with facts and the trace events to show, and never
+ * changes a verdict.
+ */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { StepLedger } from '../ledger.ts';
 import { type History, isUnclear, outcomeIn, seqsOf } from './history.ts';

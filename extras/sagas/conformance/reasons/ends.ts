@@ -1,4 +1,8 @@
-/** Why a saga has ended without a reason, has not ended in time, or has not kept its end. */
+/**
+ * Diagnoses why a saga has ended needlessly, has not ended in time, or has not kept its end. Each function looks in the saga's trace for the
+ * likeliest cause, such as a restart just before, and the first pattern that fits wins. The result is a `Reason`: a code that reports put into words,
+ * its facts, and the trace events to show (`seqsOf`). It never changes a verdict.
+ */
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
 import type { Ledger, StepLedger } from '../ledger.ts';
 import { MOST_SAGAS } from '../scenario.ts';
@@ -6,12 +10,13 @@ import { callOf, type Followed, type History, isNote, isUnclear, outcomeIn, seqs
 import { closingReason } from './violations.ts';
 
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
-/** So many sagas that wait may fill a pool. */
+/** This many waiting sagas may fill a pool of workers, and so starve another saga. */
 const CROWD = 4;
 
-/** It has made no call since its last crash. */
+/** Says whether the orchestrator has made no call since its last restart. */
 const isIdle = (history: History): boolean => (history.lastHeard()?.seq ?? -1) < (history.last('restarted')?.seq ?? -1);
 
+/** Says whether a limit is too long for a 32-bit timer, which then fires at once. */
 function hasFarLimit({ workflow, steps }: Ledger): boolean {
   const limits = steps.flatMap(({ step }) => [step.compensation?.deadline_ms, step.provider.forgets_keys_after_ms]);
   return [workflow.deadline_ms, ...limits].some((ms = 0) => ms > LONGEST_TIMER_MS);
@@ -22,7 +27,7 @@ function starved(saga: Followed, all: readonly Followed[]): Reason | undefined {
   return sagas >= CROWD ? reason('saga/starved', { sagas }) : undefined;
 }
 
-/** For an end that a case forbids. `isNeedless`: the contract has no reason for it either. */
+/** Diagnoses an end that the case forbids. `isNeedless` says that the contract has no reason for it either. */
 export function endReason(
   saga: Followed,
   all: readonly Followed[],
@@ -53,7 +58,7 @@ function needlessReason(saga: Followed, all: readonly Followed[]): Reason | unde
 const isTrouble = (line: History['lines'][number]): boolean =>
   isUnclear(line) || isNote(line, 'unreadable') || outcomeIn(line) === 'throttled';
 
-/** By the last thing that it has heard about the step; undefined if that left nothing to do. */
+/** Diagnoses from the last response about a step why the orchestrator gave it up. Returns undefined if that response left nothing to do. */
 function givenUp(history: History, of: StepLedger): Reason | undefined {
   const [step, last] = [of.name, history.lastHeard(of.name)];
   const isInverse = of.undo.count > 0;
@@ -84,7 +89,7 @@ export function lateReason(history: History): Reason | undefined {
   return inverse && reason('saga/late-while-undoing', {}, seqsOf(inverse));
 }
 
-/** It makes no call any more, or only once it was asked for. */
+/** Diagnoses an orchestrator that makes no further call, or with `isResumed` only once it was asked for the saga. */
 export function stoppedReason(saga: Followed, all: readonly Followed[], isResumed = false): Reason | undefined {
   const { history } = saga;
   if (!isResumed && !isIdle(history))
@@ -96,7 +101,7 @@ export function stoppedReason(saga: Followed, all: readonly Followed[], isResume
   return reason(isResumed ? 'saga/resumed-when-asked' : 'saga/not-resumed', {}, events);
 }
 
-/** It had ended, and now makes a call or says another state. */
+/** Diagnoses a saga that had ended, and now makes a call or reports another state. */
 export function changedEndReason({ sinceTheEnd, history }: Followed): Reason | undefined {
   const events = seqsOf(history.lastNote('started'), history.last('crashed'));
   if (sinceTheEnd === 'CONTRACT-START') return reason('saga/end-changed-after-second-start', {}, events);

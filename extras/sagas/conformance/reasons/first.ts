@@ -1,4 +1,7 @@
-/** What comes after the first breach may only follow from it, so a failed case has the reason of that one. */
+/**
+ * Picks the one diagnosis of a failed case. Later violations may only follow from the first, so the earliest one decides. `findings` are broken rules
+ * of the contract, each with the length of the trace when it was found (`after`), and `violations` come from the monitors.
+ */
 
 import type { Violation } from '../../../../conformance/harness/runner/recorder.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
@@ -22,12 +25,12 @@ export function firstReason(
     return violation.property === 'SAGA-CLOSE' ? stoppedReason(saga, sagas) : violationReason(violation, saga);
   };
   const [violation] = violations;
-  /** Calls that one saga lacks have gone to another one, and have broken its rules before. */
+  /** If another saga lacks calls, they have gone to this saga by mistake, and that is the real cause. */
   const lacksCalls = (each: Violation) =>
     each.composite !== violation?.composite &&
     ['saga/step-not-called', 'saga/no-call-arrived'].includes(reasonOf(each)?.code ?? '');
   if (violation?.property !== 'SAGA-SUCCESS' && violations.some(lacksCalls)) return reason('saga/no-call-arrived', {});
-  /** A call that is wrong in another way often comes without a pause too. */
+  /** A call that is wrong in another way often comes without a pause too, so a short pause is the last choice. */
   const others = findings.filter((each) => each.reason?.code !== 'saga/pause-too-short');
   const [finding] = others.length + violations.length > 0 ? others : findings;
   const isFoundFirst = (finding?.after ?? Number.POSITIVE_INFINITY) <= (violation?.seq ?? Number.POSITIVE_INFINITY);

@@ -1,9 +1,13 @@
-/** Questions to the trace of one saga, up to the moment at which a rule is broken. */
+/**
+ * Queries on the trace of one saga, from which the files beside this one diagnose a failure. `childOf` gives the step that a line is about.
+ * `step.committed` and `inverse.committed` are real effects, `….answered` is a response to a POST, and `step.resolved` one to a GET. A *note* is a
+ * line of type `fault` with a text of `NOTES`.
+ */
 import { childOf, type Observation } from '../../../../model/observation.ts';
 import type { Ledger } from '../ledger.ts';
 import { NOTES } from '../witness.ts';
 
-/** What a reason is read from. */
+/** The parts of a `Saga` that a diagnosis reads. */
 export interface Followed {
   readonly label: string;
   readonly ledger: Ledger;
@@ -21,16 +25,17 @@ export const isNote = (line: Line, note: keyof typeof NOTES): boolean =>
 export const outcomeIn = (line: Line): string | undefined =>
   line?.type === 'step.answered' || line?.type === 'inverse.answered' ? line.outcome : undefined;
 
-/** A POST has had no answer, or one that leaves its outcome unknown. */
+/** Says whether the line shows a POST without a response, or with one that leaves its outcome unknown. */
 export const isUnclear = (line: Line): boolean =>
   line?.type === 'step.timed.out' || isNote(line, 'silent') || ['error', 'busy'].includes(outcomeIn(line) ?? '');
 
 const isRead = (line: Line): boolean =>
   line?.type === 'step.resolved' || isNote(line, 'unreadable') || isNote(line, 'reversed');
 
+/** Returns the trace indexes of the lines that exist. */
 export const seqsOf = (...lines: readonly Line[]): readonly number[] => lines.flatMap((line) => line?.seq ?? []);
 
-/** How reports name a step, or its inverse. */
+/** Returns how reports name a step, or its inverse. */
 export const callOf = (step: string, isInverse: boolean): string => (isInverse ? `the inverse of ${step}` : step);
 
 export class History {
@@ -56,7 +61,7 @@ export class History {
     return this.lines.findLast((line) => line.type === 'residual.accepted' || isNote(line, 'retry'));
   }
 
-  /** It was started again after its end, and no decision or bounce has opened it. */
+  /** True if the saga was started again after its end, and no decision or bounce has reopened it. */
   get isStartedAfterItsEnd(): boolean {
     const end = this.lines.findLast(({ type }) => type === 'saga.closed' || type === 'saga.escalated');
     const since = this.lines.filter(({ seq }) => end !== undefined && seq > end.seq);
@@ -65,7 +70,7 @@ export class History {
     return since.some((line) => isNote(line, 'started')) && !since.some(isReopened);
   }
 
-  /** The last call about the step, or the last answer; without a step, about any. */
+  /** Returns the last call or response about the step, or without a step about any. */
   lastHeard(step?: string): Line {
     return (step === undefined ? this.lines : this.of(step)).findLast(
       (line) => isRead(line) || isUnclear(line) || outcomeIn(line) !== undefined || line.type.endsWith('.called'),
@@ -76,11 +81,12 @@ export class History {
     return this.of(step).filter((line) => isRead(line) && line.seq > (from?.seq ?? -1));
   }
 
-  /** None after a line that is not there. */
+  /** Returns the crashes after a line, or none if that line does not exist. */
   crashesAfter(from: Line): readonly Observation[] {
     return this.lines.filter(({ type, seq }) => type === 'crashed' && from !== undefined && seq > from.seq);
   }
 
+  /** Says whether the step's effect is applied and not reversed. */
   stands(step: string): boolean {
     const last = this.of(step).findLast(
       (line) => line.type.endsWith('.committed') || (line.type === 'inverse.answered' && line.bounced === true),
@@ -88,7 +94,7 @@ export class History {
     return last !== undefined && last.type !== 'inverse.committed';
   }
 
-  /** The POST of the step whose outcome the orchestrator cannot know, if there is one. */
+  /** Returns the line of a POST of the step whose outcome the orchestrator cannot know, if there is one. */
   doubtAbout(step: string): Line {
     let [doubt, open]: Line[] = [];
     for (const line of this.of(step)) {

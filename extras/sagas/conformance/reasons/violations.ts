@@ -1,4 +1,8 @@
-/** Why a property of sagas was violated: what the orchestrator had last heard about the step that it got wrong. */
+/**
+ * Diagnoses why a monitor's property was violated, from what the orchestrator had last learnt about the step that it got wrong. The first pattern
+ * that fits wins. The result is a `Reason`: a code that reports put into words, its facts, and the trace events to show (`seqsOf`). It never changes
+ * a verdict. `completing` is the observation that completes the violation, and a code with `left` means that a step was left unsettled or not undone.
+ */
 
 import type { Violation } from '../../../../conformance/harness/runner/recorder.ts';
 import { childOf, type Observation } from '../../../../model/observation.ts';
@@ -6,9 +10,9 @@ import { type Reason, reason } from '../../../../properties/results/reasons/inde
 import type { StepLedger } from '../ledger.ts';
 import { callOf, type Followed, History, isNote, isUnclear, outcomeIn, seqsOf } from './history.ts';
 
-export function violationReason(violation: Violation, { history: whole, ledger }: Followed): Reason | undefined {
-  const place = whole.lines.findIndex(({ seq }) => seq === violation.seq);
-  const [history, completing] = [new History(whole.lines.slice(0, place)), whole.lines[place]];
+export function violationReason(violation: Violation, { history: fullHistory, ledger }: Followed): Reason | undefined {
+  const place = fullHistory.lines.findIndex(({ seq }) => seq === violation.seq);
+  const [history, completing] = [new History(fullHistory.lines.slice(0, place)), fullHistory.lines[place]];
   if (completing === undefined) return undefined;
   if (history.isStartedAfterItsEnd)
     return reason('saga/end-changed-after-second-start', {}, seqsOf(history.lastNote('started')));
@@ -26,10 +30,10 @@ export function violationReason(violation: Violation, { history: whole, ledger }
         ? reason('saga/entry-lost-after-restart', {}, seqsOf(history.last('crashed')))
         : undefined;
     case 'SAGA-SUCCESS':
-      return first(steps, (each) => (history.stands(each.name) ? undefined : missingReason(history, each)));
+      return lastReasonAmong(steps, (each) => (history.stands(each.name) ? undefined : missingReason(history, each)));
     case 'SAGA-ORDER': {
       const later = steps.filter(({ builtOn }) => builtOn.includes(step));
-      return first(later, (each) => leftReason(history, each, step));
+      return lastReasonAmong(later, (each) => leftReason(history, each, step));
     }
     default:
       if (completing.type === 'inverse.called')
@@ -39,16 +43,17 @@ export function violationReason(violation: Violation, { history: whole, ledger }
   }
 }
 
-/** For a saga that is closed without success: an effect that stands says more than one that was not read. */
+/** Diagnoses a saga that is closed without success. An unknown outcome comes first, then an applied effect, then a reversal that was not read. */
 export const closingReason = (history: History, steps: readonly StepLedger[]): Reason | undefined =>
-  first(steps, ({ name }) => doubtReason(history, name)) ??
-  first(steps, (each) => (history.stands(each.name) ? leftReason(history, each) : undefined)) ??
-  first(steps, (each) => leftReason(history, each));
+  lastReasonAmong(steps, ({ name }) => doubtReason(history, name)) ??
+  lastReasonAmong(steps, (each) => (history.stands(each.name) ? leftReason(history, each) : undefined)) ??
+  lastReasonAmong(steps, (each) => leftReason(history, each));
 
-const first = (steps: readonly StepLedger[], reasonOf: (step: StepLedger) => Reason | undefined): Reason | undefined =>
+/** Returns the reason of the last step in the list that has one. */
+const lastReasonAmong = (steps: readonly StepLedger[], reasonOf: (step: StepLedger) => Reason | undefined): Reason | undefined =>
   steps.map(reasonOf).findLast((each) => each !== undefined);
 
-/** The monitor knows that a key has changed, and the trace what came between the two calls. */
+/** The monitor only knows that a key has changed (`seen`). The trace shows what came between the two calls. */
 function keyReason(history: History, completing: Observation, seen: Reason | undefined): Reason | undefined {
   const step = childOf(completing) ?? '';
   const earlier = history.last(completing.type, step);
@@ -69,11 +74,11 @@ function keyReason(history: History, completing: Observation, seen: Reason | und
   );
 }
 
-/** A second effect under one key. */
-function repeatReason(whole: History, of: StepLedger | undefined): Reason | undefined {
+/** Diagnoses a second effect of a step. */
+function repeatReason(fullHistory: History, of: StepLedger | undefined): Reason | undefined {
   if (of === undefined) return undefined;
-  const [step, [earlier, again]] = [of.name, whole.of(of.name, 'step.called').slice(-2)];
-  const history = new History(whole.lines.filter(({ seq }) => seq < (again?.seq ?? 0)));
+  const [step, [earlier, again]] = [of.name, fullHistory.of(of.name, 'step.called').slice(-2)];
+  const history = new History(fullHistory.lines.filter(({ seq }) => seq < (again?.seq ?? 0)));
   const [doubt, crashes] = [history.doubtAbout(step), history.crashesAfter(earlier)];
   const events = seqsOf(doubt, ...crashes);
   if (of.step.provider.remembers_keys) return reason('saga/repeat-after-forgetting', { call: step }, events);
@@ -86,7 +91,7 @@ function repeatReason(whole: History, of: StepLedger | undefined): Reason | unde
   );
 }
 
-/** Undefined if the outcome of the step is known. */
+/** Diagnoses a step whose outcome was left unknown. Returns undefined if it is known. */
 function doubtReason(history: History, step: string): Reason | undefined {
   const [doubt, last] = [history.doubtAbout(step), history.lastHeard(step)];
   if (doubt === undefined) return undefined;
@@ -105,7 +110,10 @@ function doubtReason(history: History, step: string): Reason | undefined {
   return reason('saga/left-unclear', { step, answer }, events);
 }
 
-/** Undefined if the step is settled, or read as reversed. `base`: the step that is being undone under it. */
+/**
+ * Diagnoses a step that was not undone. Returns undefined if it is settled, or was read as reversed. `base` is a step that it builds on, and that is
+ * being undone.
+ */
 export function leftReason(history: History, of: StepLedger, base?: string): Reason | undefined {
   const step = of.name;
   const doubt = doubtReason(history, step);
@@ -143,15 +151,15 @@ function inverseReason(history: History, step: string, inverse: Observation): Re
   );
 }
 
-/** The answer to a call at which the orchestrator is killed is recorded between its crash and its restart. */
+/** Says whether a response never arrived. The response to a call at which the orchestrator is killed is recorded between the crash and the restart. */
 function isCutOff(history: History, answer: Observation): boolean {
-  const life = history.lines.findLast(
+  const lastRestartOrCrash = history.lines.findLast(
     ({ type, seq }) => seq < answer.seq && (type === 'crashed' || type === 'restarted'),
   );
-  return life?.type === 'crashed';
+  return lastRestartOrCrash?.type === 'crashed';
 }
 
-/** A saga is closed as a success, and the step has no effect that stands. */
+/** Diagnoses a saga that is closed as a success although this step's effect is not applied. */
 function missingReason(history: History, { name: step }: StepLedger): Reason | undefined {
   if (history.last('step.called') === undefined) return reason('saga/no-call-arrived', {});
   const [expiry, inverse] = [

@@ -1,8 +1,11 @@
-/** The virtual clock of an orchestrator: time moves only when the harness says so. */
+/**
+ * The virtual clock of the reference orchestrator. Time moves only at the harness's `clock.advance`, which returns once every saga has ended or
+ * sleeps again.
+ */
 export class VirtualClock {
   now = 0;
   private readonly timers = new Set<{ readonly at: number; readonly fire: () => void }>();
-  /** Sagas that neither are over nor wait for a timer. */
+  /** The number of sagas that have neither ended nor wait for a timer. */
   private busy = 0;
   private readonly onIdle: (() => void)[] = [];
 

@@ -1,17 +1,20 @@
-/** The journal of an orchestrator in SQLite: what was begun, and one entry after another. */
+/** The durable state of the reference orchestrator, in SQLite: the sagas that were started, and an append-only list of entries for each. */
 import { join } from 'node:path';
 import { DatabaseSync, type StatementSync } from 'node:sqlite';
 import type { Entry } from '../contract/methods.ts';
 import type { Workflow } from '../contract/workflow.ts';
 
-/** `decided`: an owner has spoken, `ended`: `detail` is the answer that was given. */
+/**
+ * The kinds of entry. Beside those of the contract, `accepted` and `again` are an owner's decisions, `bounced` is a reversal that was taken back, and
+ * `ended` is the saga's end.
+ */
 export type Written = Entry['entry'] | 'accepted' | 'again' | 'bounced' | 'ended';
 
 export interface Line {
   readonly written: Written;
   readonly step: string;
   readonly key: string;
-  /** Of the effect, or how it ended. */
+  /** The id of the effect, or for `ended` the result as JSON. */
   readonly detail: string;
   readonly at: number;
 }
@@ -23,7 +26,7 @@ export interface Begun {
   readonly since: number;
 }
 
-/** An entry outlives the process, which is all that the suite can end. To outlive a power cut it needs `synchronous=full`. */
+/** An entry survives a kill of the process, which is all that this target needs. To survive a power cut it would need `synchronous=full`. */
 const SETTINGS = 'pragma locking_mode=exclusive; pragma synchronous=off; pragma journal_mode=wal;';
 const TABLES = `
   create table if not exists sagas (saga text primary key, workflow text not null, url text not null, since integer not null);
@@ -38,7 +41,7 @@ export class Journal {
   private readonly database: DatabaseSync;
   private readonly insert: StatementSync;
 
-  /** The lines of each saga that was read in this life. */
+  /** Caches the lines of each saga that this process has read. */
   private readonly read = new Map<string, Line[]>();
 
   constructor(folder: string) {
@@ -47,7 +50,7 @@ export class Journal {
     this.insert = this.database.prepare('insert into entries values (null, ?, ?, ?, ?, ?, ?)');
   }
 
-  /** False if it was begun before. */
+  /** Records a new saga. Returns false if it was begun before. */
   begin({ saga, workflow, url, since }: Begun): boolean {
     const insert = 'insert into sagas values (?, ?, ?, ?) on conflict do nothing';
     return this.database.prepare(insert).run(saga, JSON.stringify(workflow), url, since).changes > 0;
@@ -57,7 +60,7 @@ export class Journal {
     return this.sagas('saga = ?', [saga])[0];
   }
 
-  /** The sagas whose last entry is no end. */
+  /** Returns the sagas whose last entry is no end. */
   open(): readonly Begun[] {
     const last = 'select written from entries where saga = sagas.saga order by number desc limit 1';
     return this.sagas(`(${last}) is not 'ended'`, []);

@@ -1,4 +1,7 @@
-/** An orchestrator of sagas that passes the suite: what it is asked, and what it goes on with after a crash. */
+/**
+ * A correct orchestrator, the target `builtin:reference`. `handle` serves the contract's methods, and each saga runs in a `SagaRun` from its journal,
+ * also after a crash. The methods are public because the mutants replace them by name.
+ */
 import { Agent } from 'node:http';
 import { Refusal, type TargetObject } from '../../../../conformance/harness/process/targets/in-process.ts';
 import type { Entry } from '../contract/methods.ts';
@@ -9,10 +12,11 @@ import { type Ended, SagaRun } from './saga-run.ts';
 
 type Params = Readonly<Record<string, unknown>>;
 
+/** These kinds of entry are private, and `saga.journal` leaves them out. */
 const OWN = new Set<Line['written']>(['accepted', 'again', 'bounced', 'ended']);
 
-/** The steps that this input takes, each after all that it builds on. */
-function taken(workflow: Workflow, input: Params): Workflow {
+/** Returns the workflow without the steps that this input skips. Each remaining step lists all remaining steps that it builds on. */
+function withoutSkippedSteps(workflow: Workflow, input: Params): Workflow {
   const steps = workflow.steps.filter((each) => !isSkipped(each, input));
   const isTaken = (name: string) => steps.some(({ step }) => step === name);
   return { ...workflow, steps: steps.map((each) => ({ ...each, after: builtOn(workflow, each).filter(isTaken) })) };
@@ -20,17 +24,17 @@ function taken(workflow: Workflow, input: Params): Workflow {
 
 export class Orchestrator implements TargetObject {
   readonly journal: Journal;
-  private readonly life = new AbortController();
+  private readonly shutdown = new AbortController();
   readonly clock = new VirtualClock();
   private readonly agent = new Agent({ keepAlive: true });
-  /** Sagas that were taken up in this life, and the error of one that has failed. */
+  /** The sagas that this process has taken up, each with the error that has stopped its run, if any. */
   private readonly runs = new Map<string, unknown>();
 
   constructor(journal: Journal) {
     this.journal = journal;
   }
 
-  /** Call it at every start: sagas that a crash has interrupted go on without being asked for. */
+  /** Resumes the sagas that a crash has interrupted, without waiting to be asked for them. */
   recover(): void {
     for (const begun of this.journal.open()) this.resume(begun);
   }
@@ -50,7 +54,7 @@ export class Orchestrator implements TargetObject {
       case 'saga.start':
         this.start({
           saga,
-          workflow: taken(given.workflow as Workflow, Object(given.input)),
+          workflow: withoutSkippedSteps(given.workflow as Workflow, Object(given.input)),
           url: String(given.url),
           since: this.clock.now,
         });
@@ -73,7 +77,7 @@ export class Orchestrator implements TargetObject {
   }
 
   close(): void {
-    this.life.abort(new Error('killed'));
+    this.shutdown.abort(new Error('killed'));
     this.agent.destroy();
     this.journal.close();
   }
@@ -98,7 +102,7 @@ export class Orchestrator implements TargetObject {
     if (this.endOf(begun.saga) === undefined) this.run(begun);
   }
 
-  /** After an owner's decision, or a bounce. */
+  /** Runs a saga again after an owner's decision, or a bounce. */
   reopen(begun: Begun, step: string, written: 'accepted' | 'again' | 'bounced'): void {
     this.journal.append(begun.saga, { written, step, key: '', detail: '', at: this.clock.now });
     this.run(begun);
@@ -112,7 +116,7 @@ export class Orchestrator implements TargetObject {
   }
 
   runOf(begun: Begun): SagaRun {
-    return new SagaRun(begun, this.journal, this.life.signal, this.clock, this.agent);
+    return new SagaRun(begun, this.journal, this.shutdown.signal, this.clock, this.agent);
   }
 
   begunAs(saga: string): Begun {
@@ -123,7 +127,7 @@ export class Orchestrator implements TargetObject {
 
   run(begun: Begun): void {
     this.runs.set(begun.saga, undefined);
-    /** It ends with its orchestrator. Any other error comes as the answer to saga.result. */
+    /** The run ends when the orchestrator is closed. Any other error is kept, and thrown at `saga.result`. */
     void this.clock.during(() =>
       this.runOf(begun)
         .run()

@@ -1,6 +1,7 @@
 /**
- * One saga, from wherever its journal says that it is to its end. Forward by dependency; if a step fails, backward by
- * dependency; and to a person with whatever cannot be settled.
+ * Runs one saga of the reference orchestrator, from wherever its journal says that it is to its end. It calls the steps in the order of their
+ * dependencies, undoes them in reverse if one fails, and escalates whatever cannot be settled. All state is in the journal, and `of(step)` reads a
+ * step's status from it. The methods are small and public because `../mutants/` replaces them by name.
  */
 import type { Agent } from 'node:http';
 import type { SagaEnd } from '../../../../model/saga/observations.ts';
@@ -15,7 +16,7 @@ export interface Ended {
   readonly open?: readonly string[];
 }
 
-/** Only a person can go on. */
+/** Is thrown to escalate the saga. */
 export class NeedsPerson extends Error {}
 
 const hasEffect = (step: Step): boolean => step.class !== 'read-only';
@@ -34,7 +35,7 @@ export class SagaRun {
     this.journal = journal;
     this.signal = signal;
     this.services = new ServiceCalls(begun.url, signal, agent);
-    /** It counts anew from an owner's decision. */
+    /** The deadline counts anew from an owner's decision. */
     const decided = this.lines.findLast(({ written }) => written === 'accepted' || written === 'again');
     this.deadline = (decided?.at ?? begun.since) + begun.workflow.deadline_ms;
   }
@@ -61,7 +62,7 @@ export class SagaRun {
 
   // ---- forward ------------------------------------------------------------------------------------------------------
 
-  /** Whether every step stands. */
+  /** Calls the steps. Returns whether all of them are done. */
   async forward(): Promise<boolean> {
     for (;;) {
       if (this.steps.some(({ step }) => ['failed', 'undone'].includes(this.of(step).is))) return false;
@@ -76,6 +77,7 @@ export class SagaRun {
     return step.after.every((before) => this.of(before).is === 'done');
   }
 
+  /** Tries one step until it is committed or has failed. */
   async perform(step: Step): Promise<void> {
     const { step: name, retries } = step;
     let isUnknown = hasEffect(step) && this.of(name).is !== 'untouched';
@@ -87,10 +89,10 @@ export class SagaRun {
       }
       this.mustHaveTime();
       const key = this.keyOf(name);
-      const heard = await this.call(name, key);
-      if (heard.kind === 'done') return this.write('committed', name, key, heard.id);
-      if (heard.kind === 'refused') return this.write('failed', name, key);
-      if (heard.kind === 'nothing' && hasEffect(step)) {
+      const response = await this.call(name, key);
+      if (response.kind === 'done') return this.write('committed', name, key, response.id);
+      if (response.kind === 'refused') return this.write('failed', name, key);
+      if (response.kind === 'nothing' && hasEffect(step)) {
         this.write('unknown', name, key);
         isUnknown = true;
       }
@@ -98,13 +100,13 @@ export class SagaRun {
     }
   }
 
-  /** The intent is in the journal before the service hears of it. */
+  /** The intent is written to the journal before the service is called. */
   call(step: string, key: string): Promise<Heard> {
     this.write('intent', step, key);
     return this.services.do(step, key);
   }
 
-  /** Asks the service about a call whose outcome is unknown. False if the step may be called once more. */
+  /** Asks the service about a call whose outcome is unknown, and journals the result. Returns false if the step may safely be called once more. */
   async isSettled(step: Step, isLast: boolean): Promise<boolean> {
     const { step: name, provider } = step;
     const mayRepeat = () => provider.remembers_keys && this.isRemembered(step, this.keyOf(name));
@@ -132,7 +134,7 @@ export class SagaRun {
     }
   }
 
-  /** A hold may have expired while the other steps were done. */
+  /** Says whether all holds are still there, since one may have expired while the other steps were done. */
   async holdsStand(): Promise<boolean> {
     let stand = true;
     for (const step of this.steps.filter((each) => each.class === 'tentative')) {
@@ -154,7 +156,7 @@ export class SagaRun {
 
   // ---- backward -----------------------------------------------------------------------------------------------------
 
-  /** An inverse that fails stops the others, because they may undo what its effect builds on. */
+  /** Undoes the steps. An inverse that fails stops the others, because they might undo what its effect builds on. */
   async backward(): Promise<void> {
     for (
       const left = new Set(this.steps.filter((each) => hasEffect(each) && this.needsUndo(each.step)));
@@ -171,7 +173,7 @@ export class SagaRun {
     return isOpen(this.of(step));
   }
 
-  /** One that none of the others builds on. */
+  /** Returns a step that none of the others builds on. */
   nextToUndo(left: readonly Step[]): Step | undefined {
     return left.find(({ step }) => !left.some((other) => builtOn(this.begun.workflow, other).includes(step)));
   }
@@ -186,14 +188,14 @@ export class SagaRun {
       if (this.clock.now - record.since > compensation.deadline_ms || !this.isRemembered(step, key))
         throw new NeedsPerson();
       this.write('intent', name, key);
-      const heard = await this.services.undo(name, key, record.id);
-      if (heard.kind === 'refused') throw new NeedsPerson();
-      if (heard.kind === 'done') return this.confirm(step);
+      const response = await this.services.undo(name, key, record.id);
+      if (response.kind === 'refused') throw new NeedsPerson();
+      if (response.kind === 'done') return this.confirm(step);
     }
     throw new NeedsPerson();
   }
 
-  /** An accepted inverse proves nothing: the service is asked until the effect is gone. */
+  /** An accepted inverse proves nothing, so the service is polled until the effect is gone. */
   async confirm(step: Step): Promise<void> {
     for (;;) {
       this.mustHaveTime();
@@ -224,7 +226,7 @@ export class SagaRun {
     this.journal.append(this.begun.saga, { written, step, key, detail, at: this.clock.now });
   }
 
-  /** One key for all attempts at a step of this saga, and another for its inverse. */
+  /** There is one key for all attempts at a step of this saga, and another for its inverse. */
   keyOf(step: string): string {
     return `${step}/${this.begun.saga}`;
   }
@@ -233,7 +235,7 @@ export class SagaRun {
     return `undo ${step}/${this.begun.saga}`;
   }
 
-  /** Whether the service still knows a key, if it has ever been sent. */
+  /** Says whether a key is new, or the service still remembers it. */
   isRemembered({ provider }: Step, key: string): boolean {
     const first = this.lines.find((each) => each.written === 'intent' && each.key === key);
     return (

@@ -1,12 +1,21 @@
-/** Calls of an orchestrator to the services of a saga. They end when the orchestrator does. */
+/**
+ * The HTTP client of the reference orchestrator. It POSTs a step or its inverse, GETs a step's status, and classifies each response. Once `signal` is
+ * aborted, every call throws.
+ */
 
 import { type Agent, request } from 'node:http';
 
-/** `nothing`: no answer came, or one that settles nothing, so it is unknown whether it happened. */
+/**
+ * The result of a POST. `not now` means that nothing has happened. `nothing` means that the outcome is unknown: no response came, or one that settles
+ * nothing.
+ */
 export type Heard =
   { readonly kind: 'done'; readonly id: string } | { readonly kind: 'refused' | 'not now' | 'nothing' };
 
-/** `unsure`: ask again; `none`: this service can never say. */
+/**
+ * The result of a GET. `stands` is an applied effect, `never` a final "not found", and `not yet` a provisional one. `unsure` means to ask again, and
+ * `none` that this service cannot say.
+ */
 export type Found =
   | { readonly kind: 'stands'; readonly id: string }
   | { readonly kind: 'reversed' | 'never' | 'not yet' | 'unsure' | 'none' };
@@ -18,7 +27,7 @@ export class ServiceCalls {
   private readonly signal: AbortSignal;
 
   private readonly agent: Agent;
-  /** What the last answer has asked for. */
+  /** The pause that the last response has asked for. */
   retryAfterMs = 0;
 
   constructor(url: string, signal: AbortSignal, agent: Agent) {
@@ -52,7 +61,7 @@ export class ServiceCalls {
     return { kind: status === 409 && body?.code !== 'key_in_use' ? 'refused' : 'nothing' };
   }
 
-  /** A POST if there is a key, else a GET. Undefined if no answer came that can be read. */
+  /** Sends a POST if there is a key, and else a GET. Returns undefined if no complete response came. */
   async ask(path: string, key?: string, sent?: object): Promise<{ status: number; body: Body } | undefined> {
     this.signal.throwIfAborted();
     this.retryAfterMs = 0;

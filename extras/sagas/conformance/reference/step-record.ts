@@ -1,11 +1,11 @@
-/** What the journal says of one step of a saga. */
+/** Folds the journal entries of one step into its status, for the reference orchestrator. */
 import type { Line } from './journal.ts';
 
 export interface StepRecord {
-  /** `begun`: there is an intention, and no result; `unknown`: no answer came. */
+  /** `begun` means that there is an intent and no result, and `unknown` that no response came. */
   readonly is: 'untouched' | 'begun' | 'unknown' | 'done' | 'failed' | 'undone';
   readonly id: string | undefined;
-  /** When it was first called for. */
+  /** When the step was first called. */
   readonly since: number;
   readonly isAccepted: boolean;
 }
@@ -40,6 +40,6 @@ function after(record: StepRecord, { written, detail, at }: Line): StepRecord {
   }
 }
 
-/** Its effect stands, or may stand. */
+/** Says whether the step's effect is or may be applied, and no owner has accepted it. */
 export const isOpen = ({ is, isAccepted }: StepRecord): boolean =>
   !isAccepted && (is === 'begun' || is === 'unknown' || is === 'done');
