@@ -60,6 +60,7 @@ export type Stimulus =
   /** Tells a leg that its coordinator has crashed, or restarts. */
   | { readonly type: '$host'; readonly isDown: boolean }
   | { readonly type: '$timer'; readonly timer: string }
+  /** `hearing` is an index among the events as which the message may arrive. `way`, below, is the same for an access at the log. */
   | { readonly type: '$deliver'; readonly message: number; readonly hearing: number }
   | { readonly type: '$lose'; readonly message: number }
   | { readonly type: '$access'; readonly access: LogAccess; readonly outcome: Outcome; readonly way: number }

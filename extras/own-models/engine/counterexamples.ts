@@ -1,7 +1,6 @@
 /**
  * Turns what a search has found into a schedule. A search keeps only states, so a `Walk` takes the real steps again and collects their trace. The
- * result is a summary for the report, and a `SavedPath`, which is the failure file that `finality replay` reads. Throughout, `place` is a property's
- * index in `system.properties`.
+ * result is a summary for the report, and a `SavedPath`, which is the failure file that `finality replay` reads.
  */
 
 import type { Property } from '../../../properties/property.ts';
@@ -30,14 +29,14 @@ export interface Counterexample {
  * Returns when a liveness property becomes due, and when it is met. A monitor's property is always due, and is met wherever the monitor would accept
  * the run's end.
  */
-export function obligationOf(space: Space, place: number): Obligation {
-  const claim = space.conditions.claims.find((each) => each.place === place);
+export function obligationOf(space: Space, propertyIndex: number): Obligation {
+  const claim = space.conditions.claims.find((each) => each.place === propertyIndex);
   if (claim !== undefined)
     return {
       arises: (state) => claim.from?.holds(space.standingsOf(state)) === true,
       isMet: (state) => claim.holds.holds(space.standingsOf(state)),
     };
-  return { arises: () => true, isMet: (state) => !hasProperty(space.ending(state)?.sets.violated ?? 0n, place) };
+  return { arises: () => true, isMet: (state) => !hasProperty(space.ending(state)?.sets.violated ?? 0n, propertyIndex) };
 }
 
 /** Takes the walk along the search's path to a violation of safety, and returns the same walk. */
@@ -48,8 +47,8 @@ export function walkToBreach(walk: Walk, search: Search, { state, step }: Breach
 }
 
 /** Takes the walk along a lasso's stem and once round its cycle, and ends the trace with the violation of the liveness property. */
-export function walkAlongLasso(walk: Walk, search: Search, { stem, cycle }: Lasso, place: number): Walk {
-  const claim = search.space.conditions.claims.find((each) => each.place === place);
+export function walkAlongLasso(walk: Walk, search: Search, { stem, cycle }: Lasso, propertyIndex: number): Walk {
+  const claim = search.space.conditions.claims.find((each) => each.place === propertyIndex);
   walk.follow(search, stem);
   walk.loseAllBut(cycle);
   if (cycle.length > 0) walk.note('The following steps repeat FOR EVER');
@@ -111,9 +110,9 @@ export function counterexampleOf(system: OpenSystem, walk: Walk, property: Prope
 }
 
 /** Finds a path on which a liveness property stays due for ever. `search` must have begun at the walk's current state. */
-export function lassoAfter({ space, owed, state }: Walk, search: Search, place: number): Lasso | undefined {
-  const { arises, isMet } = obligationOf(space, place);
-  const here = [...owed].some((claim) => claim.place === place) ? state.join() : undefined;
+export function lassoAfter({ space, owed, state }: Walk, search: Search, propertyIndex: number): Lasso | undefined {
+  const { arises, isMet } = obligationOf(space, propertyIndex);
+  const here = [...owed].some((claim) => claim.place === propertyIndex) ? state.join() : undefined;
   return finished(owedIn(search, { arises: (each) => arises(each) || each.join() === here, isMet })).lasso;
 }
 
@@ -122,6 +121,6 @@ export const violatedBy = (system: OpenSystem, { violations }: Walk): readonly P
   violations.flatMap(({ property }) => system.properties.filter((each) => each.id === property && system.counts(each)));
 
 /** Says whether an entry of `search.found` for this property is a violation that counts. For a `sometimes`, the entry is its goal instead. */
-export const isBreach = (system: OpenSystem, { conditions }: Space, place: number): boolean =>
-  system.counts(system.properties[place] as Property) &&
-  !conditions.claims.some((claim) => claim.place === place && claim.kind === 'sometimes');
+export const isBreach = (system: OpenSystem, { conditions }: Space, propertyIndex: number): boolean =>
+  system.counts(system.properties[propertyIndex] as Property) &&
+  !conditions.claims.some((claim) => claim.place === propertyIndex && claim.kind === 'sometimes');

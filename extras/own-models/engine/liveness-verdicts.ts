@@ -107,17 +107,17 @@ function* findingsIn(kept: KeptGraph, livenessProperties: readonly Property[], m
 function* verdictOn(kept: KeptGraph, property: Property, { lasso, hasArisen, owers }: Owed): Pausing<Judged> {
   const { system, graph, bounded, remedy } = kept;
   const { space } = graph;
-  const place = system.properties.indexOf(property);
+  const propertyIndex = system.properties.indexOf(property);
   if (lasso !== undefined) {
-    const walk = walkAlongLasso(new Walk(space), graph, lasso, place);
+    const walk = walkAlongLasso(new Walk(space), graph, lasso, propertyIndex);
     return { verdict: 'violated', excuse: null, counterexample: counterexampleOf(system, walk, property) };
   }
   if (bounded !== null)
     return { verdict: 'not judged', excuse: `not violated so far, and its graph is incomplete: ${bounded}${remedy}` };
   const bound = graph.cuts > graph.full ? '`within`' : 'the capacity';
-  const deadline = space.conditions.claims.findIndex((claim) => claim.place === place && claim.within !== undefined);
+  const deadline = space.conditions.claims.findIndex((claim) => claim.place === propertyIndex && claim.within !== undefined);
   const mayBeCutOff = graph.cuts > 0 && system.compiled.monitors.width === 0;
-  if (mayBeCutOff && (yield* isCutOff(graph, owers, obligationOf(space, place))))
+  if (mayBeCutOff && (yield* isCutOff(graph, owers, obligationOf(space, propertyIndex))))
     return {
       verdict: 'not judged',
       excuse: `${bound} cuts every way to its goal from a state that owes it: raise that bound, or let the machine itself give up`,

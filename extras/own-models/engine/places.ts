@@ -1,7 +1,6 @@
 /**
  * Serves `finality explore`, in which a user steps through a model by hand. For a position, it tells what has happened, what may happen next, and the
- * shortest path to a violation. A position is the list `taken`: for each step so far, its index among the steps that `possibleAt` offered. A variable
- * `place` is the index of a property.
+ * shortest path to a violation. A position is the list `taken`: for each step so far, its index among the steps that `possibleAt` offered.
  */
 
 import type { Observation } from '../../../model/observation.ts';
@@ -87,20 +86,20 @@ export class OpenPlaces {
   ahead(taken: readonly number[], mostStates: number): Ahead {
     const { system, space } = this;
     const walk = this.walkAlong(taken) as Walk;
-    const places = [...system.properties.keys()].filter((place) => isBreach(system, space, place));
+    const places = [...system.properties.keys()].filter((propertyIndex) => isBreach(system, space, propertyIndex));
     const search = this.runSearch({ from: walk.state, mostStates, ample: { states: 0, among: propertySet(places) } });
-    const found = (place: number): Ahead => ({
+    const found = (propertyIndex: number): Ahead => ({
       kind: 'found',
       steps: this.numbersOf(walk).slice(taken.length),
-      violates: [(system.properties[place] as Property).id],
+      violates: [(system.properties[propertyIndex] as Property).id],
     });
-    for (const [place, breach] of search.found)
-      if (places.includes(place) && walkToBreach(walk, search, breach)) return found(place);
-    for (const place of places) {
-      const lasso = this.lassoOf(walk, search, place);
+    for (const [propertyIndex, breach] of search.found)
+      if (places.includes(propertyIndex) && walkToBreach(walk, search, breach)) return found(propertyIndex);
+    for (const propertyIndex of places) {
+      const lasso = this.lassoOf(walk, search, propertyIndex);
       if (lasso === undefined || lasso.stem.length < 2) continue;
       walk.follow(search, lasso.stem);
-      return found(place);
+      return found(propertyIndex);
     }
     const { ended, visited, depth } = search;
     return ended === 'complete' ? { kind: 'none', states: visited.size } : { kind: 'unknown', depth };
@@ -157,16 +156,16 @@ export class OpenPlaces {
     const violated = () => violatedBy(this.system, walk);
     if (violated().length > 0) return violated();
     const faultFree = this.runSearch({ calmFrom: walk.state, mostStates: MAX_FAULT_FREE_STATES });
-    for (const place of this.system.properties.keys()) {
-      const lasso = this.lassoOf(walk, faultFree, place);
-      if (lasso?.stem.length === 1 && walkAlongLasso(walk, faultFree, lasso, place)) break;
+    for (const propertyIndex of this.system.properties.keys()) {
+      const lasso = this.lassoOf(walk, faultFree, propertyIndex);
+      if (lasso?.stem.length === 1 && walkAlongLasso(walk, faultFree, lasso, propertyIndex)) break;
     }
     return violated();
   }
 
-  private lassoOf(walk: Walk, search: Search, place: number): Lasso | undefined {
-    const property = this.system.properties[place] as Property;
-    return property.kind === 'liveness' && this.system.counts(property) ? lassoAfter(walk, search, place) : undefined;
+  private lassoOf(walk: Walk, search: Search, propertyIndex: number): Lasso | undefined {
+    const property = this.system.properties[propertyIndex] as Property;
+    return property.kind === 'liveness' && this.system.counts(property) ? lassoAfter(walk, search, propertyIndex) : undefined;
   }
 
   private runSearch(options: Omit<SearchOptions, 'mostBytes'>): Search {
@@ -182,8 +181,8 @@ export class OpenPlaces {
     const untrue = space.conditions.claims.filter(({ kind, holds }, index) =>
       kind === 'always' ? !holds.holds(partyStates) : step.kind === 'late' && step.what === index,
     );
-    const violates = [...broken, ...untrue.map(({ place }) => place)].map(
-      (place) => system.properties[place] as Property,
+    const violates = [...broken, ...untrue.map(({ place: propertyIndex }) => propertyIndex)].map(
+      (propertyIndex) => system.properties[propertyIndex] as Property,
     );
     const party = step.party < 0 ? undefined : space.compiled.tables.idOf(step.party);
     /** The line about the network's fault says no more than the step's name, so it is left out. */

@@ -100,14 +100,14 @@ function continueToViolation(system: OpenSystem, walk: Walk, recorded: Property)
   const isLiveness = recorded.kind === 'liveness';
   const limits = { mostStates: MAX_STATES_AFTERWARDS, mostBytes: Number.POSITIVE_INFINITY };
   const search = finished(new Search(space, { ...limits, calmFrom: state, keepsEdges: isLiveness }).run());
-  const place = system.properties.indexOf(recorded);
-  if (isLiveness && !search.found.has(place)) {
-    const lasso = lassoAfter(walk, search, place);
-    if (lasso !== undefined) return walkAlongLasso(walk, search, lasso, place) === walk;
+  const propertyIndex = system.properties.indexOf(recorded);
+  if (isLiveness && !search.found.has(propertyIndex)) {
+    const lasso = lassoAfter(walk, search, propertyIndex);
+    if (lasso !== undefined) return walkAlongLasso(walk, search, lasso, propertyIndex) === walk;
   }
   const deadlocks = recorded === NO_DEADLOCK ? finished(deadlocksIn(search)) : undefined;
   if (deadlocks !== undefined) return walkToDeadlock(walk, search, deadlocks.nearest) === walk;
-  const violation = search.found.get(place) ?? [...search.found].find(([at]) => isBreach(system, space, at))?.[1];
+  const violation = search.found.get(propertyIndex) ?? [...search.found].find(([at]) => isBreach(system, space, at))?.[1];
   if (violation !== undefined) walkToBreach(walk, search, violation);
   return (!isLiveness && recorded !== NO_DEADLOCK) || search.ended === 'complete';
 }

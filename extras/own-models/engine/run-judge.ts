@@ -1,7 +1,6 @@
 /**
  * Checks the properties during one simulated run. The simulator passes in each line of the trace, for the monitors, and the party states after each
- * step, for the model's claims. The base class keeps the verdicts, the counters and the run's hash. Times (`at`) are in ms, and `claim.place` is a
- * property's index.
+ * step, for the model's claims. The base class keeps the verdicts, the counters and the run's hash. Times (`at`) are in ms.
  */
 
 import type { Counters } from '../../../sims/run/counters.ts';
@@ -91,8 +90,8 @@ export class RunJudge extends RunVerdicts {
     const ending = how === 'quiet' ? this.compiled.ending(partyStates) : undefined;
     if (ending !== undefined) this.hear(ending, at, cause);
     if (how === 'cut')
-      for (const [place, { kind }] of judging.properties.entries())
-        if (kind === 'liveness') this.count('unjudged', place);
+      for (const [propertyIndex, { kind }] of judging.properties.entries())
+        if (kind === 'liveness') this.count('unjudged', propertyIndex);
     for (const [index, claim] of conditions.claims.entries()) {
       if (this.progress[index] === EXERCISED) this.count('exercised', claim.place);
       if (this.progress[index] !== DUE || how === 'outside') continue;

@@ -1,7 +1,7 @@
 /**
  * Runs `verify` on a system of the generic engine, and assembles its result. One search checks safety, and a second one, which keeps its graph,
  * checks liveness. If the network's capacity is only a default and has cut something, smaller searches with more room follow. A pass is then examined
- * for vacuous properties and for handlers that never ran. Throughout, `place` is a property's index.
+ * for vacuous properties and for handlers that never ran.
  */
 
 import { harmlessText } from '../../../model/machine/unreachable.ts';
@@ -74,7 +74,7 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
   if (space.conditions.within?.holds(space.standingsOf(space.start().state)) === false)
     throw new SystemRefused('`within` does not hold in the first state, so there is nothing to explore');
   const isJudged = (each: Property): boolean => system.unjudged(each, 'search') === undefined;
-  const among = propertySet(properties.flatMap((each, place) => (system.counts(each) ? place : [])));
+  const among = propertySet(properties.flatMap((each, propertyIndex) => (system.counts(each) ? propertyIndex : [])));
   const ample = { states: options.ample ?? AMPLE_STATES, among };
   const search = yield* new Search(space, { ...limitsOf(options), ample }).run();
   const isComplete = search.ended === 'complete';
@@ -87,11 +87,11 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
   )
     return yield* searching(system, { ...options, capacity: space.capacity * 2 });
   /** Says whether the safety search decides a property. That includes a deadline, which is missed by a step, unless a bound may have cut that step. */
-  const isOfSteps = (place: number): boolean =>
-    properties[place]?.kind === 'safety' ||
-    (space.conditions.claims.some((each) => each.place === place && each.within !== undefined) &&
-      (search.cuts === 0 || search.found.has(place)));
-  const livenessProperties = properties.filter((each, place) => !isOfSteps(place) && isJudged(each) && options.liveness !== false);
+  const isOfSteps = (propertyIndex: number): boolean =>
+    properties[propertyIndex]?.kind === 'safety' ||
+    (space.conditions.claims.some((each) => each.place === propertyIndex && each.within !== undefined) &&
+      (search.cuts === 0 || search.found.has(propertyIndex)));
+  const livenessProperties = properties.filter((each, propertyIndex) => !isOfSteps(propertyIndex) && isJudged(each) && options.liveness !== false);
   const hasInstants = time?.latency === 0 || compiled.tables.timers.all.some(({ ms, stacks }) => ms === 0 && stacks);
   const mayStandStill = time === undefined ? network.timely : hasInstants || space.full > 0;
   const ends =
@@ -106,9 +106,9 @@ function* searching(system: OpenSystem, options: OpenVerificationOptions): Slice
     search,
     ends,
     deadlocks,
-    verdicts: properties.map((property, place): Judged => {
+    verdicts: properties.map((property, propertyIndex): Judged => {
       if (!isJudged(property)) return { verdict: 'not judged', excuse: system.unjudged(property, 'search') ?? null };
-      if (isOfSteps(place)) return safetyOf(system, search, place);
+      if (isOfSteps(propertyIndex)) return safetyOf(system, search, propertyIndex);
       return ends?.verdicts.get(property) ?? { verdict: 'not judged', excuse: 'liveness was left out' };
     }),
     interrupted: search.ended === 'interrupted' || ends?.isInterrupted === true || deadlocks?.isInterrupted === true,
@@ -139,8 +139,8 @@ function* withMoreRoom(system: OpenSystem, first: Searched, options: OpenVerific
       throw error;
     }
     if (deadlocks?.found === undefined && last.deadlocks?.found !== undefined) deadlocks = last.deadlocks;
-    verdicts = last.verdicts.map((now, place) => {
-      const before = verdicts[place] as Judged;
+    verdicts = last.verdicts.map((now, propertyIndex) => {
+      const before = verdicts[propertyIndex] as Judged;
       const isNews = now.counterexample !== undefined || (before.verdict !== 'held' && now.verdict === 'held');
       return isNews ? { ...now, excuse: `with a capacity of ${capacity}` } : before;
     });
@@ -225,8 +225,8 @@ function* verifying(system: OpenSystem, options: OpenVerificationOptions): Slice
     changingEdges: search.changingEdges,
     depth: search.depth,
     bytes: search.bytes,
-    properties: [...properties, ...(isDeadlockRequired ? [NO_DEADLOCK] : [])].map((property, place) => {
-      const { verdict, excuse } = verdicts[place] as Judged;
+    properties: [...properties, ...(isDeadlockRequired ? [NO_DEADLOCK] : [])].map((property, propertyIndex) => {
+      const { verdict, excuse } = verdicts[propertyIndex] as Judged;
       const required = system.counts(property);
       return { property: property.id, required, excuse: system.excuse(property) ?? excuse, verdict };
     }),
@@ -292,25 +292,25 @@ function* withSpareHandlers(
 
 const limitsOf = ({ mostStates, mostBytes }: Limits): Limits => ({ mostStates, mostBytes });
 
-function safetyOf(system: OpenSystem, search: Search, place: number): Judged {
+function safetyOf(system: OpenSystem, search: Search, propertyIndex: number): Judged {
   const { space, found, ended } = search;
-  const claim = space.conditions.claims.find((each) => each.place === place);
-  const violation = found.get(place);
+  const claim = space.conditions.claims.find((each) => each.place === propertyIndex);
+  const violation = found.get(propertyIndex);
   if (claim?.kind === 'sometimes') {
     if (violation !== undefined)
       return { verdict: 'held', excuse: `after ${search.chain(violation.state).length - 1} steps at the earliest` };
     if (ended === 'complete') return { verdict: 'violated', excuse: 'it holds in no state of any schedule' };
   } else if (violation !== undefined) {
     const walk = walkToBreach(new Walk(space), search, violation);
-    const counterexample = counterexampleOf(system, walk, system.properties[place] as Property);
+    const counterexample = counterexampleOf(system, walk, system.properties[propertyIndex] as Property);
     return { verdict: 'violated', excuse: null, counterexample };
   }
-  if (ended !== 'complete' || hasProperty(space.unjudged, place)) return { verdict: 'not judged', excuse: null };
-  if (claim?.within !== undefined && space.clocks?.arisen.has(place) !== true) return NEVER_ARISES;
+  if (ended !== 'complete' || hasProperty(space.unjudged, propertyIndex)) return { verdict: 'not judged', excuse: null };
+  if (claim?.within !== undefined && space.clocks?.arisen.has(propertyIndex) !== true) return NEVER_ARISES;
   if (claim?.exercisedBy !== undefined && space.compiled.tables.eventsTo(claim.exercisedBy).length === 0)
     return { verdict: 'not exercised', excuse: 'no step causes an event that its observer handles' };
   return {
-    verdict: claim !== undefined || hasProperty(space.exercised, place) ? 'held' : 'not exercised',
+    verdict: claim !== undefined || hasProperty(space.exercised, propertyIndex) ? 'held' : 'not exercised',
     excuse: null,
   };
 }

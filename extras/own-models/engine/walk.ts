@@ -173,7 +173,7 @@ export class Walk {
     const line = this.space.compiled.ending(this.space.standingsOf(this.state));
     if (line === undefined) return;
     this.add(line);
-    for (const place of this.space.ending(this.state)?.violated ?? []) this.violate(place);
+    for (const propertyIndex of this.space.ending(this.state)?.violated ?? []) this.violate(propertyIndex);
   }
 
   /** Returns the steps in the form that a failure file stores. */
@@ -193,7 +193,7 @@ export class Walk {
       line: (line, effect) => {
         if (isStart) this.cause = -1;
         this.add(line);
-        for (const place of effect?.violated ?? []) this.violate(place);
+        for (const propertyIndex of effect?.violated ?? []) this.violate(propertyIndex);
       },
       took: (row) => {
         this.row = row;
@@ -222,8 +222,8 @@ export class Walk {
     }
   }
 
-  private violate(place: number): void {
-    const property = this.space.compiled.properties[place]?.id as PropertyId;
+  private violate(propertyIndex: number): void {
+    const property = this.space.compiled.properties[propertyIndex]?.id as PropertyId;
     if (!this.violations.some((each) => each.property === property))
       this.violations.push({ property, at: this.trace.length - 1 });
   }

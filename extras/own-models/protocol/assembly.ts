@@ -50,7 +50,7 @@ export function protocolAssembly(
   properties: readonly Property[],
   mishaps: 'any number' | 'each once' = 'any number',
 ): Assembly {
-  const happenings = [...protocol.events, ...protocol.mishaps];
+  const internalEvents = [...protocol.events, ...protocol.mishaps];
   const compiled = new (class extends Alphabet {
     protected namesIn({ role }: Letter, { child }: Subject): SubjectNames {
       return { composite: protocol.name, party: role === 'child' ? (child ?? role) : role, child };
@@ -74,7 +74,7 @@ export function protocolAssembly(
       : {},
     /** Without budgets, a loss needs no step, since a message may just never arrive. */
     ...(isCounted && protocol.losesMessages ? { loss: LOSS } : {}),
-    spontaneous: happenings.map((each) =>
+    spontaneous: internalEvents.map((each) =>
       isCounted && protocol.mishaps.includes(each) ? { ...spontaneous(each), budget: each.name } : spontaneous(each),
     ),
     recipientsOf: () => ['preparing'],

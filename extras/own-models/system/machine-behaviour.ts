@@ -58,7 +58,7 @@ const BEGINS: Timer = { type: 'arm', timer: 'its start', ms: 0, event: { type: '
 
 export class MachineBehaviour implements Behaviour<State> {
   private readonly party: MachineParty;
-  private readonly played: PlayedMachine;
+  private readonly recorder: PlayedMachine;
   private readonly checks: ReactionChecks;
   private readonly constants: ConstantObjects;
   private readonly known = new Map<string, State>();
@@ -71,21 +71,21 @@ export class MachineBehaviour implements Behaviour<State> {
 
   constructor(party: MachineParty) {
     this.party = party;
-    this.played = new PlayedMachine(party.chart.machine, party.id, party.input, party.atomic === false);
+    this.recorder = new PlayedMachine(party.chart.machine, party.id, party.input, party.atomic === false);
     this.checks = new ReactionChecks(party.seen);
-    this.constants = new ConstantObjects(party.chart, this.played.firstContext);
-    party.seen.reached.push(this.played.reached);
-    party.seen.fields.beginsWith(this.played.firstContext);
+    this.constants = new ConstantObjects(party.chart, this.recorder.firstContext);
+    party.seen.reached.push(this.recorder.reached);
+    party.seen.fields.beginsWith(this.recorder.firstContext);
   }
 
   start(): Reaction<State> {
     if (this.first !== undefined) return this.first;
-    const { played } = this;
-    this.first = this.checked(undefined, 'its start', () => this.reactionOf(IDLE, played.begin())) as Reaction<State>;
+    const { recorder } = this;
+    this.first = this.checked(undefined, 'its start', () => this.reactionOf(IDLE, recorder.begin())) as Reaction<State>;
     if (this.party.atomic === true) return this.first;
     this.started = this.first.state;
     const { snapshot } = this.started;
-    const state = this.stateOf({ ...snapshot, context: played.firstContext }, UNSTARTED);
+    const state = this.stateOf({ ...snapshot, context: recorder.firstContext }, UNSTARTED);
     if (this.react(state, BEGINS.event)?.torn !== undefined) this.first = { state, outputs: [BEGINS] };
     return this.first;
   }
@@ -126,13 +126,13 @@ export class MachineBehaviour implements Behaviour<State> {
         return reactionText(result && this.reactionTo(state, event, result)) === reactionText(reaction);
       },
     }));
-    return { steps, wasTaken: (transition) => this.played.reached.has(transition) };
+    return { steps, wasTaken: (transition) => this.recorder.reached.has(transition) };
   }
 
   /** Says whether a message waits. It does if no transition takes it, or only `enqueueActions` that change and send nothing. */
   defers(state: State, event: PartyEvent): boolean {
     if (state.isUnstarted || !this.party.waits) return state.isUnstarted;
-    const { machine } = this.played;
+    const { machine } = this.recorder;
     const reaction = this.react(state, event);
     if (state.snapshot.status !== 'active') return false;
     if (reaction !== undefined && (reaction.state.key !== state.key || reaction.outputs.length > 0)) return false;
@@ -147,19 +147,19 @@ export class MachineBehaviour implements Behaviour<State> {
     const fresh = (this.first as Reaction<State>).state;
     const kept = this.keepsState ? state : fresh;
     /** A machine that resumes does not run its entry actions again, so it has lost what they have assigned. */
-    const reset = this.keepsState ? this.played.firstContext : fresh.snapshot.context;
+    const reset = this.keepsState ? this.recorder.firstContext : fresh.snapshot.context;
     const context = { ...reset, ...this.durableOf(state) };
     return { state: this.stateOf({ ...kept.snapshot, context }, kept), outputs: [] };
   }
 
   /** A machine that has lost its state starts anew, with what is left of its context. Then it gets RESTART. */
   restart(state: State): Reaction<State> {
-    const { played } = this;
+    const { recorder } = this;
     return this.checked(state, RESTART, (given) => {
       const from = withContext(state, given);
       const resumes = this.keepsState && !from.isUnstarted;
-      const context = { ...played.firstContext, ...this.durableOf(from) };
-      const back = resumes ? { snapshot: from.snapshot, actions: [] } : played.begin(this.strictContext(context));
+      const context = { ...recorder.firstContext, ...this.durableOf(from) };
+      const back = resumes ? { snapshot: from.snapshot, actions: [] } : recorder.begin(this.strictContext(context));
       const { snapshot, actions } = this.stepByXState(
         { ...IDLE, snapshot: back.snapshot },
         strict({ type: RESTART }, RESTART),
@@ -174,7 +174,7 @@ export class MachineBehaviour implements Behaviour<State> {
 
   /** The context before any entry action. */
   get firstContext(): object {
-    return this.played.firstContext;
+    return this.recorder.firstContext;
   }
 
   /** Empties the cache of states, between two steps of one long run. States that the caller holds stay valid, but an equal one is then another object. */
@@ -191,12 +191,12 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   coverage(): ReturnType<NonNullable<Behaviour['coverage']>> {
-    const nodes = nodesOf(this.played.machine.root);
+    const nodes = nodesOf(this.recorder.machine.root);
     const states = nodes.slice(1).filter(({ type }) => type !== 'history');
     return {
-      states: new Map(states.map((node) => [pathOf(node), this.played.reached.has(node.id)])),
+      states: new Map(states.map((node) => [pathOf(node), this.recorder.reached.has(node.id)])),
       transitions: new Map(
-        nodes.flatMap(namedTransitions).map(({ name, transition }) => [name, this.played.reached.has(transition)]),
+        nodes.flatMap(namedTransitions).map(({ name, transition }) => [name, this.recorder.reached.has(transition)]),
       ),
     };
   }
@@ -231,9 +231,9 @@ export class MachineBehaviour implements Behaviour<State> {
   }
 
   private resultOf(from: State, context: Context | undefined, event: PartyEvent, needsXState: boolean): StepResult {
-    if (from.isUnstarted) return event.type === BEGINS.event.type ? this.played.begin() : undefined;
+    if (from.isUnstarted) return event.type === BEGINS.event.type ? this.recorder.begin() : undefined;
     const data = { context: context ?? from.snapshot.context, fields: context ?? from.fields };
-    const assigned = needsXState ? undefined : assignedBy(from.snapshot, event, this.played.reached, data);
+    const assigned = needsXState ? undefined : assignedBy(from.snapshot, event, this.recorder.reached, data);
     if (assigned === undefined) return this.stepByXState(withContext(from, context), event);
     return assigned === null ? undefined : { assigned };
   }
@@ -254,8 +254,8 @@ export class MachineBehaviour implements Behaviour<State> {
   private stepByXState({ snapshot, invoked }: Pick<State, 'snapshot' | 'invoked'>, event: PartyEvent): PlayedStep | undefined {
     const ended = endedBy(event);
     if (snapshot.status !== 'active' || (ended !== undefined && !invoked.includes(ended))) return undefined;
-    if (ended !== undefined) refuseGuardOnUnlistedError(this.played.machine, snapshot, event);
-    const step = this.played.take(snapshot, event);
+    if (ended !== undefined) refuseGuardOnUnlistedError(this.recorder.machine, snapshot, event);
+    const step = this.recorder.take(snapshot, event);
     return step.snapshot === snapshot && step.actions.length === 0 && ended === undefined ? undefined : step;
   }
 
@@ -375,7 +375,7 @@ export class MachineBehaviour implements Behaviour<State> {
 
   /** Says whether the order of the context's own keys can vary, as it does with two optional fields, which stand in the order of their assignment. */
   private hasOrderedFields(context: object): boolean {
-    return !this.party.keepsOrder && Object.keys(context).length > Object.keys(this.played.firstContext).length + 1;
+    return !this.party.keepsOrder && Object.keys(context).length > Object.keys(this.recorder.firstContext).length + 1;
   }
 
   private originalsOf({ originals }: State): Context {

@@ -40,7 +40,7 @@ export function walkerOf(
   seen: readonly PartyEvent[],
   unseen: readonly string[],
 ): (madeUp: MadeUp) => boolean {
-  const played = new PlayedMachine(chart.machine, id, undefined, false);
+  const recorder = new PlayedMachine(chart.machine, id, undefined, false);
   const seenTypes = [...new Set(seen.map(({ type }) => type))];
   const byType: readonly (readonly PartyEvent[])[] = [
     ...seenTypes.map((type) => seen.filter((event) => event.type === type)),
@@ -50,15 +50,15 @@ export function walkerOf(
     const event = madeUp.oneOf(madeUp.oneOf(byType));
     const fields = engineFieldsOf(event, roles, madeUp);
     try {
-      if (!changesData) return played.take(snapshot, { ...fields, ...event }).snapshot;
+      if (!changesData) return recorder.take(snapshot, { ...fields, ...event }).snapshot;
       const changed = { ...Object(madeUp.like(event)), ...fields, type: event.type };
-      return played.take({ ...snapshot, context: madeUp.like(snapshot.context) }, changed).snapshot;
+      return recorder.take({ ...snapshot, context: madeUp.like(snapshot.context) }, changed).snapshot;
     } catch {
       /** A made-up event need not be well formed, so an error just skips it. */
       return snapshot;
     }
   };
-  const first = played.begin().snapshot;
+  const first = recorder.begin().snapshot;
   return (madeUp) => {
     let snapshot = first;
     for (let step = 0; step < EVENTS_OF_WALK && byType.length > 0; step++) {

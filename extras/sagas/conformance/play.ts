@@ -35,19 +35,19 @@ export class Play {
   /** For a saga that a decision or a bounce has reopened, the clause that says how it must go on. */
   private readonly reopened = new Map<Saga, 'SAGA-10' | 'SAGA-59' | 'SAGA-68'>();
 
-  constructor(trial: SagaTrial, each: SagaCase) {
-    const isGenerated = each.injector !== undefined;
+  constructor(trial: SagaTrial, testCase: SagaCase) {
+    const isGenerated = testCase.injector !== undefined;
     const { holdMs, lingerMs } = isGenerated ? GENERATED_PACE : NAMED_PACE;
     this.trial = trial;
-    this.testCase = each;
+    this.testCase = testCase;
     /** The factor is squared, so that the confirmation of a generated failure, which raises it, gets as much time as a named case. */
     this.pace = {
       holdMs: holdMs * trial.timeoutFactor ** (isGenerated ? 2 : 1),
       lingerMs: lingerMs * trial.timeoutFactor,
     };
     const ended = (saga: Saga, outcome: Outcome) => this.checkEnd(saga, outcome);
-    this.waiting = new Waiting({ trial, scenario: each.scenario, isGenerated, ended });
-    trial.downMs = each.scenario.downMs ?? 0;
+    this.waiting = new Waiting({ trial, scenario: testCase.scenario, isGenerated, ended });
+    trial.downMs = testCase.scenario.downMs ?? 0;
   }
 
   async run(): Promise<void> {
@@ -141,11 +141,11 @@ export class Play {
     };
     let last = Promise.resolve();
     saga.look = (step, key) => {
-      const { life } = trial;
+      const { life: killsBefore } = trial;
       last = last
-        .then(() => (trial.life === life ? read(step, key) : undefined))
+        .then(() => (trial.life === killsBefore ? read(step, key) : undefined))
         .catch((error: Error) => {
-          if (!trial.isDown && trial.life === life) trial.find('CONTRACT-CAPABILITIES', error.message);
+          if (!trial.isDown && trial.life === killsBefore) trial.find('CONTRACT-CAPABILITIES', error.message);
         });
       return last;
     };

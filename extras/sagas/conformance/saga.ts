@@ -115,14 +115,14 @@ export class Saga {
   }
 
   async serve(call: ServiceCall): Promise<Served> {
-    const { life } = this.context;
+    const { life: killsBefore } = this.context;
     this.isCutOff = false;
-    const served = await this.answer(call, life);
-    if (this.context.life !== life) this.isCutOff = true;
+    const served = await this.answer(call, killsBefore);
+    if (this.context.life !== killsBefore) this.isCutOff = true;
     return served;
   }
 
-  private async answer({ method, path, key: given, body }: ServiceCall, life: number): Promise<Served> {
+  private async answer({ method, path, key: given, body }: ServiceCall, killsBefore: number): Promise<Served> {
     const { context, ledger, services, outcome } = this;
     const [name = '', inverse, ...more] = path;
     const of = ledger.of(name);
@@ -144,7 +144,7 @@ export class Saga {
         changedEndReason(this),
       );
     await this.look?.(name, key);
-    if (context.life !== life) return null;
+    if (context.life !== killsBefore) return null;
     this.posts++;
     return inverse === undefined ? services.do(of, key, body, this.deadline) : services.undo(of, key, body);
   }

@@ -150,9 +150,9 @@ export class Services {
     }
     const isLast = (fault.reply === 503 || fault.reply === 429) && of.undo.inThisLife >= of.step.retries.attempts;
     const fails = (isLast && !of.undo.isUnknown && !of.undo.isAccepted) || (reply === REFUSED && getsRealReply);
-    const { life } = context;
+    const { life: killsBefore } = context;
     const isClear = fails && (await this.letOthersBegin(of));
-    const served = await this.deliver('undo', of, fault, reply, life);
+    const served = await this.deliver('undo', of, fault, reply, killsBefore);
     if (served === null) {
       witness.note(of.name, NOTES.silent);
       return null;
@@ -246,7 +246,7 @@ export class Services {
     of: StepLedger,
     fault: ServiceFault,
     reply: Reply,
-    life = this.context.life,
+    killsBefore = this.context.life,
   ): Promise<Served> {
     const { context, ledger } = this;
     const calls = of[verb];
@@ -254,7 +254,7 @@ export class Services {
     if (fault.delay === 'reply')
       await Promise.race([this.waitForQuiet(2 * this.options.holdMs), new Promise<void>((end) => this.atKill.push(end))]);
     if (fault.kills === true && fault.reply === 'none') context.kill();
-    const served = context.life === life ? this.replyOf(fault, reply, calls.count) : null;
+    const served = context.life === killsBefore ? this.replyOf(fault, reply, calls.count) : null;
     const outcome = served === null || served.isCut === true ? 'error' : outcomeOf(served);
     const isSettled = outcome === 'ok' || outcome === 'failed';
     calls.isAccepted ||= served?.status === 200;
@@ -263,7 +263,7 @@ export class Services {
     const isAwaited = verb === 'read' && (served?.status === 404 || (of.stands && of.undo.count > 0));
     ledger.isPausing = !isSettled || isAwaited;
     this.lastCall = preciseTime();
-    if (context.life !== life) return null;
+    if (context.life !== killsBefore) return null;
     calls.failed = isSettled ? undefined : { at, status: served?.status ?? 0 };
     if (served?.retryAfterMs !== undefined) {
       calls.notBefore = context.now() + served.retryAfterMs;

@@ -285,11 +285,11 @@ export class Waiting {
     const { trial } = this;
     const { host } = trial;
     const held = [...trial.openCalls];
-    const { life } = trial;
+    const { life: killsBefore } = trial;
     if (trial.isDown) return;
     host.virtualNow += ms;
     const answer = await trial.incarnations.ask('clock.advance', { ms });
-    if (answer.kind === 'crashed' || trial.life !== life) return;
+    if (answer.kind === 'crashed' || trial.life !== killsBefore) return;
     if (answer.kind === 'error') {
       trial.find('CONTRACT-CAPABILITIES', `it claims virtualClock, and clock.advance fails: ${answer.message}`);
       throw new CouldNotRun('adapter', `clock.advance failed: ${answer.message}`);

@@ -55,7 +55,10 @@ export const MOST = 9;
 
 export const letsHoldsExpire = ({ lapses = 0 }: SagaBounds): boolean => lapses > 0;
 
-/** Reads `--allow`. `usual` allows each fault once, but no errors and bounces. `none` allows none. A list such as `restarts=2,changes` allows only those. */
+/**
+ * Reads `--allow`. `usual` allows each fault once, but no errors and bounces, and `lapses` only in a workflow with a hold. `none` allows none.
+ * A list such as `restarts=2,changes` allows only those.
+ */
 export function sagaBoundsFrom(text: string): Parsed<SagaBounds> {
   if (text === 'usual') return parsed(SAGA_BOUNDS);
   if (text === 'none') return parsed(NO_MISHAPS);

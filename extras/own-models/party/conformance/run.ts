@@ -45,7 +45,7 @@ const NOT_RESET =
 export class PartyRun {
   private readonly tested: TestedRole;
   private readonly settings: PartySettings;
-  private readonly player: Player;
+  private readonly runner: Player;
   private readonly power: PowerCoverage | undefined;
   private readonly passed: Path[] = [];
   private readonly schedules: ReturnType<typeof savedFailure>[] = [];
@@ -58,11 +58,11 @@ export class PartyRun {
     this.settings = settings;
     this.power = settings.cutsPower === true ? new PowerCoverage() : undefined;
     const powerLoss = this.power && powerLossFor(settings.target, this.power);
-    this.player = new Player(tested, { ...settings, powerLoss });
+    this.runner = new Player(tested, { ...settings, powerLoss });
   }
 
   async suite(): Promise<PartyResult> {
-    const { tested, settings, player } = this;
+    const { tested, settings, runner } = this;
     const { suite, searched } = tested;
     const stages: readonly (readonly [CaseId, readonly Path[]])[] = [
       ['transitions', suite.covering],
@@ -70,7 +70,7 @@ export class PartyRun {
     ];
     const cases: CaseResult[] = [];
     for (const [id, paths] of stages) cases.push(resultIfBlocked(cases, id) ?? (await this.runTests(id, paths)));
-    const fields = verdictOnFields(player.hiddenFields, tested.readFields());
+    const fields = verdictOnFields(runner.hiddenFields, tested.readFields());
     cases.push(resultIfBlocked(cases, 'state-reported') ?? caseWith('state-reported', fields));
     const coverage = suite.coverageOf(this.passed);
     const isPassed = cases.every(({ verdict }) => verdict.verdict === 'passed');
@@ -84,7 +84,7 @@ export class PartyRun {
     const bounds = boundsOf(tested);
     const search = { isExhaustive, systemStates: graph.size, seededRuns, seed: settings.seed, ...coverage, bounds };
     return this.resultOf([...cases, ...this.powerCaseAfter(cases)], { search }, [
-      ...hiddenFieldsNote(player.hiddenFields),
+      ...hiddenFieldsNote(runner.hiddenFields),
       ...crashNotes(tested),
       ...peerNotes(tested),
       ...this.powerNotes(cases),
@@ -94,15 +94,15 @@ export class PartyRun {
   }
 
   async replay(test: PartyTest): Promise<PartyResult> {
-    const played = await this.player.play(test);
-    if (hasPassed(played)) this.count(played.steps.length);
+    const testResult = await this.runner.play(test);
+    if (hasPassed(testResult)) this.count(testResult.steps.length);
     /** A program that stops reporting the field which has differed is not repaired by that. */
-    const verdict = hasPassed(played)
-      ? verdictOnFields(this.player.hiddenFields, this.tested.readFields())
-      : played.result.verdict;
-    const each = hasFailed(played)
-      ? await this.saveAndReport('saved-failure', played, [1, 1])
-      : this.caseWithoutFailure('saved-failure', played, verdict);
+    const verdict = hasPassed(testResult)
+      ? verdictOnFields(this.runner.hiddenFields, this.tested.readFields())
+      : testResult.result.verdict;
+    const each = hasFailed(testResult)
+      ? await this.saveAndReport('saved-failure', testResult, [1, 1])
+      : this.caseWithoutFailure('saved-failure', testResult, verdict);
     return this.resultOf([each, ...(hasCrash(test) ? this.powerCaseAfter([each]) : [])], { isReplay: true }, []);
   }
 
@@ -134,13 +134,13 @@ export class PartyRun {
       await yieldToEventLoop();
       if (isOver) return;
       settings.progress?.(`${id}: test ${index + 1} of ${paths.length}`);
-      const played = await this.player.play(tested.testOf(path));
-      const { verdict } = played.result;
+      const testResult = await this.runner.play(tested.testOf(path));
+      const { verdict } = testResult.result;
       /** A test that a limit prevents, such as a crash of an object that cannot crash, does not stop the other tests. */
       const goesOn = verdict.verdict === 'passed' || (isLimit(verdict) && settings.signal?.aborted !== true);
       isOver ||= !goesOn;
-      if (hasPassed(played)) eventsOfPassed[index] = played.steps.length;
-      else outcomes[index] = played;
+      if (hasPassed(testResult)) eventsOfPassed[index] = testResult.steps.length;
+      else outcomes[index] = testResult;
     };
     await pooled([...paths.entries()], settings.target.severalAtOnce ? settings.jobs : 1, runOne);
     const failing = outcomes.findIndex((each) => each !== undefined && hasFailed(each));
@@ -160,18 +160,18 @@ export class PartyRun {
   /** Shrinks a failure and runs it again. A wrong reaction counts even if it is seen only once. A missing response may be the fault of a busy machine. */
   private async shrinkAndConfirm(id: CaseId, first: Failed): Promise<CaseResult> {
     this.settings.progress?.('a test has failed; looking for a shorter one');
-    const { path, played } = await shortest(this.tested, this.player, first);
+    const { path, played: testResult } = await shortest(this.tested, this.runner, first);
     const hasPassedBefore = [...this.passed, first.path.before].some((each) => beginsWith(each, path));
     if (hasPassedBefore && this.settings.target.cannotCrash !== null)
-      return this.caseWithoutFailure(id, played, { verdict: 'could not run', fault: 'target', why: NOT_RESET });
-    const isUnanswered = played.steps.at(-1)?.differences.length === 0;
-    const isSeenTwice = played !== first.played && isUnanswered;
-    const again = isSeenTwice ? played : await this.player.play(played.test);
-    if (hasFailed(again)) return this.saveAndReport(id, played, [2, 2], hasPassedBefore);
-    if (again.result.verdict.verdict !== 'passed') return this.saveAndReport(id, played, [1, 1], hasPassedBefore);
-    if (!isUnanswered) return this.saveAndReport(id, played, [1, 2], true);
-    const why = `${played.result.failed[0]?.saw}; that did not happen again with the same events`;
-    return this.caseWithoutFailure(id, played, { verdict: 'could not run', fault: 'target', why });
+      return this.caseWithoutFailure(id, testResult, { verdict: 'could not run', fault: 'target', why: NOT_RESET });
+    const isUnanswered = testResult.steps.at(-1)?.differences.length === 0;
+    const isSeenTwice = testResult !== first.played && isUnanswered;
+    const again = isSeenTwice ? testResult : await this.runner.play(testResult.test);
+    if (hasFailed(again)) return this.saveAndReport(id, testResult, [2, 2], hasPassedBefore);
+    if (again.result.verdict.verdict !== 'passed') return this.saveAndReport(id, testResult, [1, 1], hasPassedBefore);
+    if (!isUnanswered) return this.saveAndReport(id, testResult, [1, 2], true);
+    const why = `${testResult.result.failed[0]?.saw}; that did not happen again with the same events`;
+    return this.caseWithoutFailure(id, testResult, { verdict: 'could not run', fault: 'target', why });
   }
 
   /** Saves a failure, and returns its case. `reproduced` says how many runs of it have failed, and how many there were. */
@@ -181,10 +181,10 @@ export class PartyRun {
     reproduced: readonly [number, number],
     isInconsistent = false,
   ): Promise<CaseResult> {
-    const played = await this.player.withMissingSync(failure);
-    if (!hasFailed(played)) return this.caseWithoutFailure(id, played, played.result.verdict);
-    const { test, steps, result, transcript } = played;
-    const needsPowerLoss = played.power !== undefined && hasCrash(test);
+    const testResult = await this.runner.withMissingSync(failure);
+    if (!hasFailed(testResult)) return this.caseWithoutFailure(id, testResult, testResult.result.verdict);
+    const { test, steps, result, transcript } = testResult;
+    const needsPowerLoss = testResult.power !== undefined && hasCrash(test);
     const saved = savedFailure({ ...this.settings.origin, ...(needsPowerLoss && { options: '--power-loss' }) }, test);
     this.schedules.push(saved);
     if (transcript !== undefined) this.logs.push({ id: saved.id, ...transcript });
@@ -207,14 +207,14 @@ export class PartyRun {
   }
 
   private resultOf(cases: readonly CaseResult[], more: object, unseen: readonly string[]): PartyResult {
-    const { tested, settings, player, schedules, logs, tests, events } = this;
+    const { tested, settings, runner, schedules, logs, tests, events } = this;
     const { target, system } = settings.origin;
     const parties = tested.seats.map(({ id }) => id);
     const result = resultWith({
       target,
-      sink: player.state.facts.identity,
+      sink: runner.state.facts.identity,
       cases,
-      remarks: [...sortedRemarks(player.state.facts), ...unknownFieldNotes(player.unknownFields)],
+      remarks: [...sortedRemarks(runner.state.facts), ...unknownFieldNotes(runner.unknownFields)],
       unseen,
       party: { system, role: tested.name, parties, tests, events, ...more },
     });

@@ -15,23 +15,23 @@ export interface Failed {
 }
 
 /** Cuts a path and its test after the step that has failed. */
-export function upToFailure(tested: TestedRole, path: Path, played: Played): Failed {
-  const { length } = played.steps;
+export function upToFailure(tested: TestedRole, path: Path, testResult: Played): Failed {
+  const { length } = testResult.steps;
   let shorter = path;
   while (shorter.before !== undefined && tested.testOf(shorter.before).stimuli.length >= length)
     shorter = shorter.before;
-  const test = { ...played.test, stimuli: played.test.stimuli.slice(0, length) };
-  return { path: shorter, played: { ...played, test } };
+  const test = { ...testResult.test, stimuli: testResult.test.stimuli.slice(0, length) };
+  return { path: shorter, played: { ...testResult, test } };
 }
 
-export async function shortest(tested: TestedRole, player: Player, first: Failed): Promise<Failed> {
+export async function shortest(tested: TestedRole, runner: Player, first: Failed): Promise<Failed> {
   const { suite } = tested;
   const tried = new Set<string>();
   const attempt = async (path: Path | undefined): Promise<Failed | undefined> => {
     if (path === undefined || tried.has(suite.keyOf(path))) return undefined;
     tried.add(suite.keyOf(path));
-    const played = await player.play(tested.testOf(path));
-    return hasFailed(played) ? upToFailure(tested, path, played) : undefined;
+    const testResult = await runner.play(tested.testOf(path));
+    return hasFailed(testResult) ? upToFailure(tested, path, testResult) : undefined;
   };
   const firstFailing = async (paths: readonly Path[], than: Failed): Promise<Failed> => {
     for (const path of paths.filter(({ length }) => length < than.path.length).slice(0, MAX_TRIES)) {

@@ -14,7 +14,7 @@ const ofParticipants = z.union([
   z.strictObject({ of: z.literal('at least'), least: z.int().min(1).max(8), tag: name }),
 ]);
 const condition = z.union([z.strictObject({ of: z.literal('coordinator'), tag: name }), ofParticipants]);
-const happening = z.strictObject({
+const internalEvent = z.strictObject({
   name,
   to: z.enum(PARTS),
   event: name,
@@ -41,8 +41,8 @@ export const definitionSchema = z.strictObject({
   coordinator: chart,
   memory: chart,
   participant: chart,
-  events: z.array(happening).min(1).max(64),
-  faults: z.array(happening).max(64).optional(),
+  events: z.array(internalEvent).min(1).max(64),
+  faults: z.array(internalEvent).max(64).optional(),
   losesMessages: z.literal(true).optional(),
   timers: z.record(name, z.int().min(1).max(1_000_000)).optional(),
   unreachable: unreachableSchema.optional(),
