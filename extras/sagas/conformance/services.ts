@@ -238,7 +238,7 @@ export class Services {
   }
 
   /**
-   * Applies the fault to the real reply, and notes in the ledger what the orchestrator knows from then on. `life` is the number of kills when the
+   * Applies the fault to the real reply, and notes in the ledger what the orchestrator knows from then on. `killsBefore` is the number of kills when the
    * call came.
    */
   private async deliver(

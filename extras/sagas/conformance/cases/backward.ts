@@ -1,7 +1,4 @@
-/**
- * The cases in which a saga must undo its steps, and in which an inverse is refused, late, or without effect. The README above explains the fields of
- * a case.
- */
+/** The cases in which a saga must undo its steps, and in which an inverse is refused, late, or without effect. */
 import { changed, NOTICE, ORDER, TRIP, undoneWithin } from '../workflows.ts';
 import { at, type NamedCase, REFUSED } from './case.ts';
 
