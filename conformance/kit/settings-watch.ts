@@ -1,27 +1,29 @@
 /**
- * Keeps a sink or a coordinator from promising on a store whose settings can lose an acknowledged write, such as `fsync = off`.
- * The settings are those that `finality doctor log` shows. An administrator or a failover may change them, so a reading ages.
+ * Keeps a sink or a coordinator from promising on a store whose settings can lose an acknowledged write, such as `fsync = off`. The caller awaits
+ * `check` before each new promise, and refuses if that returns an *objection*: a message that names the unsafe settings. The settings are those that
+ * `finality doctor log` shows. An administrator or a failover may change them, so they are read again after `FRESH_MS`.
  */
 import { isObject } from '../io/values.ts';
 import type { Setting } from './contract/decision-log.ts';
 import { ERROR_CODES } from './contract/errors.ts';
 
+/** The reason code of the refusal and of the alert. */
 export const UNSAFE_SETTING = 'UNSAFE_SETTING';
 const FRESH_MS = 5_000;
 
 export interface WatchPorts {
-  /** What a message calls the store: `the log`. */
+  /** What a message calls the store, such as `the log`. */
   readonly store: string;
   /** The names of the settings whose risk the operator accepts. */
   readonly accepted: readonly string[];
   read(): Promise<readonly Setting[]>;
   now(): number;
-  /** It is called once for each new objection. */
+  /** Is called once for each new objection. */
   alert(message: string): void;
   warn(what: string, error: unknown): void;
 }
 
-/** The settings in a response to `log.settings`. A log that lacks this optional method has none. */
+/** Returns the settings in a response to `log.settings`. A log that lacks this optional method has none. */
 export function settingsOver(response: Promise<unknown>): Promise<readonly Setting[]> {
   return response.then(
     (result) => (isObject(result) && Array.isArray(result.settings) ? result.settings.filter(isSetting) : []),
@@ -32,11 +34,12 @@ export function settingsOver(response: Promise<unknown>): Promise<readonly Setti
 const isSetting = (value: unknown): value is Setting => isObject(value) && typeof value.name === 'string';
 
 export class SettingsWatch {
-  /** Why nothing new may be promised, by the latest reading. It stays while the store cannot be reached. */
+  /** Why nothing new may be promised, by the latest reading. An objection stays while the store cannot be reached. */
   objection: string | undefined;
   private readonly ports: WatchPorts;
-  /** Undefined until the store has responded once. */
+  /** When the settings were last read. It is undefined until the store has responded once. */
   private readAt: number | undefined;
+  /** The read that is under way, which concurrent checks share. */
   private reading: Promise<void> | undefined;
   private readonly warned = new Set<string>();
 
@@ -47,6 +50,7 @@ export class SettingsWatch {
   /** Reads the settings unless the latest reading is fresh, and returns the objection. It never rejects. */
   async check(): Promise<string | undefined> {
     const age = this.ports.now() - (this.readAt ?? -Infinity);
+    // A negative age means that the clock was set back.
     if (age >= 0 && age < FRESH_MS) return this.objection;
     this.reading ??= this.read().finally(() => {
       this.reading = undefined;

@@ -1,12 +1,12 @@
 /**
- * Bounds the calls that are open at one party. A call gets its slot before its timeout begins, so that it cannot time
- * out in a queue, and a party that has fallen behind is never given more than it can answer in time.
+ * A counting semaphore that bounds the calls which are open at one party, such as the log. A call gets its slot before its timeout begins, so it
+ * cannot time out in a queue. And a party that has fallen behind is never given more calls than it can serve in time.
  */
 export class Slots {
-  /** It may be changed at any time. Calls that are open keep their slots. */
+  /** The number of slots. It may be changed at any time, and calls that are open keep their slots. */
   limit: number;
   private taken = 0;
-  /** The oldest first. */
+  /** The callers that wait for a slot, the oldest first. */
   private readonly waiting = new Set<(hasSlot: boolean) => void>();
 
   constructor(limit: number) {
@@ -20,11 +20,12 @@ export class Slots {
     return true;
   }
 
-  /** Waits for a slot, after `tryTake` has failed. It resolves with false if the caller is turned away. */
+  /** Waits for a slot, after `tryTake` has failed. It resolves with false after `turnAwayWaiting`. */
   wait(): Promise<boolean> {
     return new Promise((resolve) => this.waiting.add(resolve));
   }
 
+  /** Gives a slot back, and hands the free slots to the callers that have waited longest. */
   free(): void {
     this.taken--;
     for (const admit of this.waiting) {

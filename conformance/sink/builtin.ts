@@ -53,7 +53,7 @@ export function referenceSink(...names: readonly SinkMutant[]): CreateTarget {
   return (host) => mutate(new ReferenceSink({ ...host }));
 }
 
-/** A sink that cannot prepare, as one that sends mail: it can only post, and look a post up. No mutant of it changes the host. */
+/** Creates a post-only sink, such as one that sends mail: it can only post, and look a post up. None of its mutants changes the host. */
 export function mailSink(...names: readonly MailMutant[]): CreateTarget {
   const mutate = mutator<ReferenceSink, MailMutant>(MAIL_MUTANTS, names);
   return (host) => {
@@ -62,6 +62,7 @@ export function mailSink(...names: readonly MailMutant[]): CreateTarget {
   };
 }
 
+/** Resolves what follows `builtin:` in a target, such as `reference+releasesByTimer`. An unknown name gives an error for the user. */
 export function builtinSink(name: string): Parsed<CreateTarget> {
   const [base, ...names] = name.split('+');
   if (base === 'reference') return withMutants(MUTANTS, names, 'the built-in sink', referenceSink);

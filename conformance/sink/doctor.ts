@@ -1,4 +1,9 @@
-/** `finality doctor` for a sink: takes one composite from the prepare to its effect, and notes what each step shows. */
+/**
+ * Implements `finality doctor` for a sink, the quick check that a user runs before the suite. It takes one composite from the prepare to its effect,
+ * and stops at the first step without which it cannot go on.
+ *
+ * Each call of `note(name, isRight, message, fix)` prints one line for the user. The fix is printed only if the step is wrong.
+ */
 
 import { type NoteStep, noteIntroduction } from '../harness/runner/doctor.ts';
 import { KNOWN_CAPABILITIES } from '../kit/contract/sink-methods.ts';
@@ -8,14 +13,14 @@ import { runSinkCase } from './cases/steps/sink-case.ts';
 import { answerOf, codeOf, TestContext } from './cases/test-context.ts';
 import type { Trial } from './trial.ts';
 
-/** Runs the cases that try the declared capabilities, and notes each failure, or that the case has passed. */
+/** Runs the cases that try the declared capabilities. It prints each failure of the case itself, or one line if the case has none. */
 async function checkCapabilities(trial: Trial, note: NoteStep): Promise<void> {
   for (const testCase of CAPABILITY_CASES.filter(({ id }) => HARMLESS_CASES.includes(id))) {
     if (whyNotMet(trial, testCase.needs) !== null) continue;
     const before = trial.failures.length;
     await runSinkCase(testCase, trial);
     const broken = trial.failures.slice(before).filter(({ byMonitor }) => byMonitor !== true);
-    for (const { saw } of broken) note('claim', false, saw, testCase.hint);
+    for (const { saw: message } of broken) note('claim', false, message, testCase.hint);
     if (broken.length === 0) note('claims', true, testCase.title);
   }
 }
@@ -54,6 +59,7 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
     'sink.prepare',
     answerOf(prepared) === 'PREPARED',
     `it answers ${answerOf(prepared)}${prepared.kind === 'answered' && prepared.result.reasonCode !== undefined ? ` ${prepared.result.reasonCode}` : ''}`,
+    // EF-023 says that the sink computes another digest for the act. EF-040 says that it finds the handle invalid.
     codeOf(prepared) === 'EF-023'
       ? `its digest is ${child.handle.actDigest}: "sha256:" and the hex of SHA-256 over the RFC 8785 JSON of ${JSON.stringify(child.act)}`
       : 'a good handle must be PREPARED: EF-040 is its signature (over the RFC 8785 JSON of the handle without signature) or what it binds; see docs/adapter.md',
@@ -70,6 +76,7 @@ export async function sinkDoctor(trial: Trial, note: NoteStep): Promise<void> {
   );
   trial.driver.decide(child, 'COMMIT');
   const answer = answerOf(await trial.driver.commit(child));
+  // `settle` lets time pass until the sink has no work left for the child, since a sink may post after its response.
   if (answer !== 'EFFECTUATED') await context.settle(child);
   const postsLater = answer !== 'EFFECTUATED' && (await trial.driver.status(child)).state === 'EFFECTUATED';
   note(

@@ -1,4 +1,7 @@
-/** Calls a sink as its coordinator would, kills it, and injects faults. It records all of that in the trace, and judges nothing. */
+/**
+ * The driver is the coordinator of a sink under test. Cases use it to send requests, to kill the sink, and to inject faults. It records all of that
+ * in the trace, and checks nothing. Each trial (one attempt at a case) has one driver.
+ */
 
 import type { Decision } from '../../model/names.ts';
 import type { Incarnations, Surroundings } from '../harness/process/incarnations.ts';
@@ -37,15 +40,17 @@ import type { Variant } from './variant.ts';
 export interface DriverContext {
   readonly options: TrialOptions;
   readonly variant: Variant;
-  /** It begins every id that is issued. */
+  /** The name of the trial. Every id that is issued begins with it. */
   readonly name: string;
   readonly timeoutFactor: number;
   readonly dataDir: string;
   readonly recorder: Recorder;
-  /** The driver's `observer` shows it every response, in the moment in which that arrives. */
+  /** The driver's `observer` shows this monitor every response, in the moment in which the response arrives. */
   readonly monitor: ResponseMonitor;
+  /** Prepares the connection to the sink. `Incarnations` starts and kills the sink's successive processes, and sends requests to them. */
   connect(surroundings: Partial<Surroundings<SinkMethods>>): Incarnations<SinkMethods>;
   warn(what: string): void;
+  /** Reports an effect or a reservation for a child that the harness has not issued. */
   readonly reportUnissued: TraceWriter['reportUnissued'];
 }
 
@@ -61,18 +66,17 @@ export class SinkDriver {
   readonly time: TrialTime;
   /** The mock log and provider. */
   readonly service: Service;
-  /** It writes the trace. */
   readonly traceWriter: TraceWriter;
-  /** It observes effects and reservations. */
+  /** Observes the sink's effects and reservations. */
   readonly observer: EffectObserver;
-  /** Every call in either direction, from which a failure is diagnosed. */
+  /** Records every call in either direction, so that a failure can be diagnosed. */
   readonly exchanges: Exchanges;
   private readonly context: DriverContext;
-  /** What is staged, revoked or switched off at the sink. From that follows what its check of a handle must find. */
+  /** What is staged, revoked or switched off at the sink. The expected result of each verification of a handle is computed from this. */
   private readonly setup = new SinkSetup();
   /** The children whose revocation a kill has interrupted. The sink may or may not have stored it. */
   private readonly unconfirmedRevocations = new Set<IssuedChild>();
-  /** It is made at the first start, since it needs the sink's id and algorithm. */
+  /** The issuer is created at the first start, since it needs the sink's id and signature algorithm. */
   private issuer: Issuer | undefined;
 
   constructor(context: DriverContext) {
@@ -115,6 +119,7 @@ export class SinkDriver {
 
   // ---- the process --------------------------------------------------------------------------------------------------
 
+  /** Starts the sink, and returns its response to `initialize`. A sink without a virtual clock is restarted on the wall clock. */
   async start(): Promise<SinkResult<'initialize'>> {
     const { incarnations, time } = this;
     const { options, name, variant, dataDir } = this.context;
@@ -125,7 +130,7 @@ export class SinkDriver {
       sink = await incarnations.start(time.sinkTime());
     }
     if (sink.capabilities.virtualClock !== true && time.hasVirtualClock) {
-      /** The sink was told the time of a clock that it does not follow. */
+      // The sink was given a virtual time, which it does not follow.
       time.switchToWallClock();
       await incarnations.stopForRestart();
       return this.start();
@@ -137,11 +142,12 @@ export class SinkDriver {
       throw new CouldNotRun('adapter', why);
     }
     this.issuer ??= new Issuer(sink.sinkId, name, algorithm, options.compositeCache, variant.firstTurn);
+    // `open` returns how many ms an effect takes to become visible, and the trial's waits grow by that time.
     time.allowForSettling(await this.observer.open({ ...options, dataDir }));
     return sink;
   }
 
-  /** Kills the sink with SIGKILL, or with what comes nearest to that. */
+  /** Kills the sink with SIGKILL, or by the closest means that the target has, and waits until it is dead. */
   async crash(): Promise<void> {
     this.traceWriter.killTarget();
     await this.incarnations.waitUntilDead();
@@ -162,7 +168,7 @@ export class SinkDriver {
     return sink;
   }
 
-  /** Makes a call that is no step of a composite. The case judges the response. */
+  /** Sends any request, and adds no event of the protocol to the trace. The case checks the response. */
   call<M extends SinkMethod>(method: M, params: SinkParams<M>): Promise<SinkAnswer<M>> {
     return this.incarnations.ask(method, params);
   }
@@ -174,9 +180,10 @@ export class SinkDriver {
     return this.issuer;
   }
 
-  issue(wanted: CompositeOptions = {}): IssuedComposite {
-    const ttlMs = this.time.ttlMs(this.capabilities, wanted.ttlMs);
-    const composite = this.issuing.composite(this.time.sinkTime(), { ...wanted, ttlMs });
+  /** Issues a new composite with signed handles, and records it in the trace. The sink is not told of it yet. */
+  issue(compositeOptions: CompositeOptions = {}): IssuedComposite {
+    const ttlMs = this.time.ttlMs(this.capabilities, compositeOptions.ttlMs);
+    const composite = this.issuing.composite(this.time.sinkTime(), { ...compositeOptions, ttlMs });
     this.traceWriter.children.issued.push(...composite.children);
     this.context.recorder.record(this.time.now(), 'engine', composite, {
       type: 'composite.issued',
@@ -193,13 +200,13 @@ export class SinkDriver {
     if (!this.hasPromised(child)) this.setup.stage(child, act);
   }
 
-  /** `instead` has the fields that are sent in place of the child's own. */
-  async prepare(child: IssuedChild, instead: Presented = {}): Promise<SinkAnswer<'sink.prepare'>> {
+  /** Sends a prepare. The fields of `overrides` replace the right ones. The trace gets the result that a correct verification has (`truth`). */
+  async prepare(child: IssuedChild, overrides: Presented = {}): Promise<SinkAnswer<'sink.prepare'>> {
     const { traceWriter, time } = this;
     const params = {
-      ...identifying(child, instead),
-      hint: 'hint' in instead ? instead.hint : this.issuing.hintFor(child),
-      ttlMs: instead.ttlMs ?? child.ttlMs,
+      ...identifyingFields(child, overrides),
+      hint: 'hint' in overrides ? overrides.hint : this.issuing.hintFor(child),
+      ttlMs: overrides.ttlMs ?? child.ttlMs,
     };
     const handleId = handleIdOf(params.handle);
     const knownToSink = this.setup.asKnownTo(this.incarnations.introduction.sinkId, time.sinkTime());
@@ -216,7 +223,7 @@ export class SinkDriver {
     return response;
   }
 
-  /** Writes a decision to the log, as the coordinator does. It returns what the log holds afterwards. */
+  /** Writes a decision to the log, as the coordinator does. Returns what the log holds afterwards, which may be an earlier decision. */
   decide(composite: Pick<IssuedComposite, 'compositeId' | 'compositeDigest'>, value: Decision): Decision {
     const register = this.service.log.register(composite.compositeId, composite.compositeDigest);
     const outcome = this.service.decide(register, value);
@@ -224,27 +231,27 @@ export class SinkDriver {
     return register.value as Decision;
   }
 
-  commit(child: IssuedChild, instead: Presented = {}): Promise<SinkAnswer<'sink.commit'>> {
-    return this.sendDecision(child, 'sink.commit', 'COMMIT', instead);
+  commit(child: IssuedChild, overrides: Presented = {}): Promise<SinkAnswer<'sink.commit'>> {
+    return this.sendDecision(child, 'sink.commit', 'COMMIT', overrides);
   }
 
-  abort(child: IssuedChild, instead: Presented = {}): Promise<SinkAnswer<'sink.abort'>> {
-    return this.sendDecision(child, 'sink.abort', 'ABORT', instead);
+  abort(child: IssuedChild, overrides: Presented = {}): Promise<SinkAnswer<'sink.abort'>> {
+    return this.sendDecision(child, 'sink.abort', 'ABORT', overrides);
   }
 
   private async sendDecision<M extends 'sink.commit' | 'sink.abort'>(
     child: IssuedChild,
     method: M,
     value: Decision,
-    instead: Presented,
+    overrides: Presented,
   ): Promise<SinkAnswer<M>> {
     const { traceWriter, time } = this;
     const { compositeId, childId } = child;
     traceWriter.children.presented.add(child);
     this.context.recorder.record(time.now(), 'coordinator', { compositeId, childId }, { type: 'decision.sent', value });
     traceWriter.record(child, { type: 'decision.received', value });
-    const evidence = instead.evidence === undefined ? {} : { decisionEvidence: instead.evidence };
-    const params = { ...identifying(child, instead), ...evidence };
+    const evidence = overrides.evidence === undefined ? {} : { decisionEvidence: overrides.evidence };
+    const params = { ...identifyingFields(child, overrides), ...evidence };
     const response = await this.incarnations.ask(method, params as SinkParams<M>, (arrived) => {
       if (arrived.kind !== 'answered') return;
       const { decision, reasonCode } = arrived.result as SinkResult<'sink.commit'>;
@@ -271,7 +278,7 @@ export class SinkDriver {
 
   // ---- faults, and what the provider does by itself -----------------------------------------------------------------
 
-  /** Makes the log or the provider treat the next `times` calls of a method in another way. */
+  /** Injects a fault into the next `times` calls of a method of the log or the provider. `composite` limits it to the calls for that id. */
   inject(method: ScriptedFault['method'], behaviour: Behaviour, times = 1, composite?: string): ScriptedFault {
     const rule = new ScriptedFault(method, behaviour, times, composite);
     this.service.faults.push(rule);
@@ -298,7 +305,7 @@ export class SinkDriver {
     this.setup.setStore(state);
   }
 
-  /** Sends an event of the provider, at the URL that the sink has named or else over the wire. */
+  /** Sends an event of the provider: to the URL that the sink has declared, or else as the request `world.event`. */
   async sendWebhook(event: SinkParams<'world.event'>): Promise<void> {
     const { webhooks } = this.capabilities;
     if (typeof webhooks === 'string') await postWebhook(webhooks, event);
@@ -318,12 +325,12 @@ export class SinkDriver {
   }
 }
 
-/** The fields by which a prepare or a decision names its child. */
-function identifying(child: IssuedChild, instead: Presented): PresentedHandle {
+/** Returns the fields by which a prepare, a commit or an abort names its child. */
+function identifyingFields(child: IssuedChild, overrides: Presented): PresentedHandle {
   return {
-    compositeId: instead.compositeId ?? child.compositeId,
-    compositeDigest: instead.compositeDigest ?? child.compositeDigest,
-    childId: instead.childId ?? child.childId,
-    handle: instead.handle ?? child.handle,
+    compositeId: overrides.compositeId ?? child.compositeId,
+    compositeDigest: overrides.compositeDigest ?? child.compositeDigest,
+    childId: overrides.childId ?? child.childId,
+    handle: overrides.handle ?? child.handle,
   };
 }

@@ -1,4 +1,7 @@
-/** The oracle for a prepare: the result that a correct sink gets when it verifies the presented handle. */
+/**
+ * Computes the result that a correct sink gets when it verifies the handle of a prepare: `ok`, or an error code such as EF-040. The driver writes
+ * this result into the trace at each prepare, and the monitors compare the sink's response with it.
+ */
 
 import { verifyHandle } from '../../model/composite/handle.ts';
 import type { JsonValue } from '../../model/json/canonical-json.ts';
@@ -11,13 +14,17 @@ import { handleIdOf } from './presented-handle.ts';
 /** What a correct sink knows when it verifies a handle. */
 export interface SinkKnowledge {
   readonly sinkId: string;
-  /** The sink's own time. */
+  /** The time on the sink's clock, in ms. */
   readonly at: number;
+  /** The act that is staged for each child, by `keyOf`. */
   readonly staged: ReadonlyMap<string, Act>;
+  /** The ids of the revoked handles. */
   readonly revoked: ReadonlySet<string>;
+  /** The state of the sink's consume store. */
   readonly store: 'up' | 'down';
 }
 
+/** The fields of a request that name a child and carry its handle. A case may have replaced any of them. */
 export interface PresentedHandle {
   readonly compositeId: string;
   readonly compositeDigest: string;
@@ -33,7 +40,7 @@ export function expectedVerification(
   presented: PresentedHandle,
   known: SinkKnowledge,
 ): Verification {
-  /** This is a fast path. Checking the signature of every unchanged handle would take most of the time of a schedule. */
+  // This is a fast path. Checking the signature of every unchanged handle would take most of the time of a generated test.
   if (isAsIssued(child, presented, known)) return 'ok';
   const { compositeId, compositeDigest, childId, handle } = presented;
   return verifyHandle(
@@ -45,6 +52,7 @@ export function expectedVerification(
       compositeDigest,
       childId,
       at: known.at,
+      // The suite revokes handles only by their id, so the sink's generation (the counter that revokes all older handles) stays 1.
       generation: 1,
       revoked: known.revoked.has(handleIdOf(handle)),
       consumeStore: known.store,
@@ -53,6 +61,7 @@ export function expectedVerification(
   ).verification;
 }
 
+/** Whether the request is exactly as issued, and nothing at the sink makes the handle invalid. Objects are compared by identity. */
 function isAsIssued(
   child: IssuedChild,
   presented: PresentedHandle,

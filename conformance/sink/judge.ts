@@ -1,10 +1,13 @@
-/** What a sink owes when it is restarted and when its clock advances. The rules for responses about a child are in `response-rules.ts`. */
+/**
+ * Checks two duties of a sink for `trial.ts`: it must start again after a crash, and its clock must advance as requested. The rules for responses
+ * about a child are in `response-rules.ts`. In a check, `saw` is the message, and `mayBeLate` says that more time could help.
+ */
 import type { Check } from '../harness/trial.ts';
 import { CouldNotRun } from '../io/could-not-run.ts';
 import type { SinkAnswer } from '../kit/contract/sink-methods.ts';
 import type { Finding } from './response-rules.ts';
 
-/** A sink that does not start again after a crash has lost everything that it promised. */
+/** A sink that does not start again after a crash has lost its promises. Returns that failure, or undefined if the sink is not to blame. */
 export function judgeFailedRestart(error: unknown): Check | undefined {
   const isFaultOfSink = error instanceof CouldNotRun && error.fault === 'target';
   if (!isFaultOfSink) return undefined;
@@ -12,7 +15,7 @@ export function judgeFailedRestart(error: unknown): Check | undefined {
   return { clause: 'CEF-PRE-08', ok: false, saw, mayBeLate: true };
 }
 
-/** After an advance by `ms`, the sink's clock must show `expected`. A sink that was killed meanwhile owes no response. */
+/** After an advance by `ms`, the sink's clock must show `expected`. A sink that was killed meanwhile need not respond. */
 export function judgeClock(ms: number, expected: number, response: SinkAnswer<'clock.advance'>): readonly Finding[] {
   if (response.kind === 'crashed') return [];
   const actual = response.kind === 'answered' ? response.result.now : response.message;

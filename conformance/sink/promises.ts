@@ -1,11 +1,14 @@
-/** What a sink has promised, and when the reservation timer of each promise is due. */
+/**
+ * Tracks what a sink has promised, and when the reservation timer of each promise is due. The harness cannot see a timer fire inside the sink, so
+ * `trace-writer.ts` records the event `timer.fired` from these deadlines.
+ */
 import type { IssuedChild } from '../harness/simulated/issuer.ts';
 
 interface Promised {
   readonly handleId: string;
-  /** In ms of the trial. */
+  /** When the reservation timer is due, in ms of the trial's clock. */
   readonly deadline: number;
-  /** A promise is `overdue` once its timer has been recorded, and `ended` once it is posted or dropped. */
+  /** A promise is `overdue` once its timer has been recorded, and `ended` once its reservation has ended, with or without a post. */
   phase: 'running' | 'overdue' | 'ended';
 }
 
@@ -28,7 +31,7 @@ export class Promises {
     return promised !== undefined && promised.handleId !== handleId;
   }
 
-  /** Whether the child has a promise that is neither posted nor dropped. */
+  /** Whether the child has a promise that has not ended. */
   isOpen(child: IssuedChild): boolean {
     const promised = this.byChild.get(child);
     return promised !== undefined && promised.phase !== 'ended';
@@ -39,7 +42,7 @@ export class Promises {
     if (promised !== undefined) promised.phase = 'ended';
   }
 
-  /** The children whose timer fires now. Each of them is returned only once. */
+  /** Returns the children whose timer is due by `now`. Each child is returned only once. */
   takeDue(now: number): readonly IssuedChild[] {
     const due = [...this.byChild].filter(([, { phase, deadline }]) => phase === 'running' && deadline <= now);
     for (const [, promised] of due) promised.phase = 'overdue';

@@ -1,6 +1,6 @@
 /**
- * What a revision of the draft requires of a sink, frozen: a suite may judge more, never less. A new revision gets a
- * list of its own; a test holds the cases to each, and each to its digest.
+ * Selects the list of clauses that the sink suite must test. Each revision of the Internet-Draft has a frozen list in `requirements/`. The cases may
+ * check more clauses, but never fewer. A test verifies that, and pins each list by its digest.
  */
 
 import { DRAFT_01 } from './requirements/draft-das-composite-execution-finality-01.ts';

@@ -19,7 +19,7 @@ import {
 } from './response-rules.ts';
 import { PossibleStates } from './schedules/possible-states.ts';
 
-/** What the harness knows when a response arrives. */
+/** What the harness knows when a response arrives. `observers/effect-observer.ts` builds it. */
 export interface Snapshot {
   readonly sinkId: string;
   /** The sink's virtual time, or null in real time. */
@@ -30,6 +30,7 @@ export interface Snapshot {
   /** The digests of the child's effects at the provider, or null if a new effect could not be seen yet. */
   effects(compositeId: string, childId: string): readonly string[] | null;
   childOf(compositeId: string, childId: string): IssuedChild | undefined;
+  /** Whether the provider has permanently refused the child's post. */
   isRefusedForGood(child: IssuedChild): boolean;
 }
 
@@ -38,7 +39,7 @@ interface ChildIds {
   readonly childId: string;
 }
 
-/** A prepare, a commit or an abort. */
+/** The params of a prepare, a commit or an abort. */
 interface HandleRequest extends ChildIds {
   readonly compositeDigest: string;
   readonly handle?: unknown;
@@ -51,9 +52,9 @@ interface UnverifiedEffect extends ChildIds {
 
 /** What the response to one request may say. */
 interface Expectation {
-  /** Whether its state is compared with the states that the child can be in. */
+  /** Whether the response's state is compared with the states that the child can be in. */
   readonly checksState: boolean;
-  /** Its receipt must have one of these sets of ids. */
+  /** The response's receipt must have one of these sets of ids. */
   readonly receiptIds: readonly ReceiptIds[];
 }
 
@@ -61,7 +62,7 @@ export class ResponseMonitor {
   private readonly report: (finding: Finding) => void;
   private readonly reported = new Set<string>();
   private readonly possible = new PossibleStates();
-  /** For each child, the ids of the handle that it has last promised with. */
+  /** For each child, by `keyOf`, the ids of the handle with which the child has last promised. */
   private readonly promised = new Map<string, ReceiptIds>();
   private unverified: UnverifiedEffect[] = [];
   /** For each child, the sink's time at the first request about it. No receipt for the child can be older. */
@@ -71,6 +72,7 @@ export class ResponseMonitor {
     this.report = report;
   }
 
+  /** The casts narrow `params` and `result` to the method of each branch, which TypeScript cannot infer from `M`. */
   onResponse<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>, snapshot: Snapshot): void {
     switch (method) {
       case 'sink.stage':
@@ -98,8 +100,9 @@ export class ResponseMonitor {
   }
 
   /**
-   * Call this before a poll of the real system, and call the returned function after it. That function fails each effect that was
-   * reported before the poll and is still missing. An effect that is reported during the poll waits for the next one.
+   * If the sink does not call the mock provider, its effects are seen only by polling a probe or the sink itself. Call this before each poll, and
+   * call the returned function after the poll. That function fails each effect that a response has reported before the poll, and that is still
+   * missing. An effect that is reported during the poll waits for the next poll.
    */
   beginPoll(): (snapshot: Snapshot) => void {
     const due = [...this.unverified];

@@ -1,11 +1,14 @@
-/** The pure rules for one response of a sink, each with its clause. `response-monitor.ts` applies them to every response. */
+/**
+ * The rules that one response of a sink must keep, as pure functions. `response-monitor.ts` calls `findingsIn` for every response. For example, the
+ * state EFFECTUATED breaks the clause CEF-COO-12 if the provider has no effect for the child.
+ */
 
 import type { ChildState } from '../../model/names.ts';
 import { type Reason, reason } from '../../properties/results/reasons/index.ts';
 import type { SinkResult } from '../kit/contract/sink-methods.ts';
 import type { Rule } from './contract/rules.ts';
 
-/** A clause that a response breaks. `saw` is the message. */
+/** A clause that a response breaks. `saw` is the message of the failure, and `reason` is its cause, if the rule knows that. */
 export interface Finding {
   readonly clause: Rule;
   readonly saw: string;
@@ -31,11 +34,11 @@ export interface ChildResponse {
   readonly receipt: Receipt | undefined;
 }
 
-/** What the harness knows about the child at that moment. */
+/** What the harness knows about the child when the response arrives. */
 export interface Known {
-  /** Whether the provider has its effect; null if that can be seen only later. */
+  /** Whether the provider has the child's effect. It is null if an effect can be seen only later. */
   readonly hasEffect: boolean | null;
-  /** The states that it may be in; null if its state is not judged at this response. */
+  /** The states that the child may be in. It is null if the state is not checked at this response. */
   readonly possible: readonly ChildState[] | null;
   /** A receipt must have one of these sets of ids. */
   readonly about: readonly ReceiptIds[];
@@ -72,7 +75,7 @@ export function findingsIn(method: string, response: ChildResponse, known: Known
   ];
 }
 
-/** CEF-COD-05: EF-048 means HOLD, and nothing else. */
+/** Checks CEF-COD-05: a sink reports the code EF-048 if and only if the child is in HOLD. */
 function codeFindings(method: string, { state, reasonCode, receipt }: ChildResponse): readonly Finding[] {
   const isWrong = (reasonCode === 'EF-048' || receipt?.reasonCode === 'EF-048') && state !== 'HOLD';
   if (isWrong) return [{ clause: 'CEF-COD-05', saw: `its answer to ${method} reports EF-048 in the state ${state}` }];
@@ -81,14 +84,14 @@ function codeFindings(method: string, { state, reasonCode, receipt }: ChildRespo
   return [];
 }
 
-/** CONTRACT-STATES. An effect that is not there has a clause of its own. */
+/** Checks CONTRACT-STATES: the state must be a possible one. A false EFFECTUATED is left to CEF-COO-12. */
 function stateFindings(method: string, { state }: ChildResponse, { possible }: Known): readonly Finding[] {
   if (possible === null || state === 'EFFECTUATED' || (possible as readonly string[]).includes(state)) return [];
   const saw = `its answer to ${method} says ${state} where only ${[...new Set(possible)].join(', ')} is possible`;
   return [{ clause: 'CONTRACT-STATES', saw }];
 }
 
-/** CONTRACT-RECEIPT: what a receipt says beside the names of the promise. */
+/** Checks CONTRACT-RECEIPT: a receipt must have the state of its response, and a time within the allowed span. */
 function contentFindings(
   method: string,
   state: string,
@@ -97,7 +100,7 @@ function contentFindings(
 ): readonly Finding[] {
   const about = `the receipt in its answer to ${method}`;
   const saw = [
-    /** An effect that is not there has a clause of its own. */
+    // A receipt for an effect that does not exist is left to CEF-COO-12.
     ...(decision === state || (decision === 'EFFECTUATED' && hasEffect === false)
       ? []
       : [`${about} says ${decision}, and the answer says ${state}`]),
@@ -108,7 +111,7 @@ function contentFindings(
   return saw.map((each) => ({ clause: 'CONTRACT-RECEIPT', saw: each }));
 }
 
-/** A receipt agrees with the promise that it is about, or with the call if nothing was promised. */
+/** A receipt must have one of the sets of ids in `about`. If it has none, each field that differs from the first set is reported. */
 function receiptFindings(method: string, receipt: Receipt, about: readonly ReceiptIds[]): readonly Finding[] {
   const fields = Object.keys(BOUND_BY) as (keyof ReceiptIds)[];
   if (about.length === 0 || about.some((names) => fields.every((field) => receipt[field] === names[field]))) return [];

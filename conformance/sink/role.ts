@@ -2,8 +2,9 @@
  * Defines the role "sink". A *role* tells the runner all that it needs to test one kind of program, which is called the *target*.
  * `../harness/role.ts` has the type.
  *
- * For each case the runner calls `open`, starts the sink, and calls `learn`, `notApplicable`, `run`, and `learn` again. At the end of
- * the run it calls `summary`.
+ * For each case the runner calls `open`, which creates a `Trial`: one attempt at the case. It starts the sink, and calls `learn`, `notApplicable`,
+ * `run`, and `learn` again. `learn` returns what the trial has found out about the sink. Later cases get that knowledge, and `learnt` is its schema.
+ * At the end of the run, the runner calls `summary`.
  */
 
 import * as z from 'zod';
@@ -33,8 +34,8 @@ import { Trial } from './trial.ts';
 import { unseenAt, warningsOfClock } from './unseen.ts';
 import type { Variant } from './variant.ts';
 
-/** Why a case for the strict or the mitigation profile does not apply to this sink, or null. A case without a `profile` is strict. */
-function whyOfOtherProfile({ profile }: SinkCase, { prepare }: Capabilities): string | null {
+/** Returns why a case for the strict or the mitigation profile does not apply to this sink, or null. A case without a `profile` is strict. */
+function whyWrongProfile({ profile }: SinkCase, { prepare }: Capabilities): string | null {
   if (profile === 'mitigation' && prepare) return 'only for sinks that cannot reserve';
   if (profile === undefined && !prepare)
     return 'only for sinks that can reserve; this one declares that it cannot prepare (no_prepare)';
@@ -44,10 +45,10 @@ function whyOfOtherProfile({ profile }: SinkCase, { prepare }: Capabilities): st
 /** A sink of either profile may also compensate. */
 function isInProfile(testCase: SinkCase, capabilities: Capabilities): boolean {
   if (testCase.profile === 'compensation') return Boolean(capabilities.compensation);
-  return whyOfOtherProfile(testCase, capabilities) === null;
+  return whyWrongProfile(testCase, capabilities) === null;
 }
 
-/** Why no case can be checked with this way of observing the effects, or null if cases can. */
+/** Returns why the sink's effects cannot be observed, so that no case can be checked. Returns null if they can be. */
 function whyEffectsAreUnusable({ effectSourceName, capabilities, options }: Trial): string | null {
   if (effectSourceName === null)
     return 'its effects cannot be seen: it has no capability world, no probe was given, and it has no sink.effects';
@@ -57,7 +58,7 @@ function whyEffectsAreUnusable({ effectSourceName, capabilities, options }: Tria
 }
 
 export const SINK = defineRole({
-  // What the suite consists of.
+  // These fields say what the suite consists of.
   name: 'sink',
   suite: SUITE_VERSION,
   cases: CASES,
@@ -88,22 +89,22 @@ export const SINK = defineRole({
     typescript: { file: 'sink.ts', run: 'stdio:"node FILE"' },
   },
 
-  // One case.
+  // These fields run one case. The keys of `learnt` are stored, and must not change.
   learnt: z.strictObject({
     capabilities: capabilitiesSchema.nullable().default(null),
-    /** The stored name of `Trial.effectSourceName`. */
+    /** What observes the sink's effects, such as a probe (`Trial.effectSourceName`). */
     sight: z.string().max(65_536).nullable().default(null),
-    /** The stored name of `Trial.needsPlainActs`. */
+    /** True if later cases must use acts without JSON edge cases, since the sink gets their digests wrong (`Trial.needsPlainActs`). */
     isPlain: z.boolean().default(false),
     hasTriedProcessClock: z.boolean().default(false),
   }),
   open(options, { isPlain }, testCase) {
-    // Payments take turns through a list of JSON edge cases, and the id of a case chooses the first. `finality doctor` has no case, and
-    // uses plain payments.
+    // The payments of a case cycle through a list of JSON edge cases. `firstTurn` is the first index, and is derived from the id of the case.
+    // `finality doctor` has no case, and uses plain payments.
     const firstTurn = isPlain || testCase === undefined ? undefined : firstTurnOf(testCase.id);
     // A case also has the settings of its trial, such as `withoutMonitors`.
-    const variant: Variant = { ...testCase, firstTurn };
-    return new Trial(options, variant);
+    const settings: Variant = { ...testCase, firstTurn };
+    return new Trial(options, settings);
   },
   learn: ({ capabilities, effectSourceName, needsPlainActs, hasTriedProcessClock }) => ({
     capabilities,
@@ -112,7 +113,7 @@ export const SINK = defineRole({
     hasTriedProcessClock,
   }),
   notApplicable: (testCase, trial) =>
-    whyOfOtherProfile(testCase, trial.capabilities) ?? whyNotMet(trial, testCase.needs),
+    whyWrongProfile(testCase, trial.capabilities) ?? whyNotMet(trial, testCase.needs),
   async run(testCase, trial) {
     // A `fatalReason` also stops the runner from running the later cases.
     trial.fatalReason = whyEffectsAreUnusable(trial) ?? trial.fatalReason;
@@ -121,12 +122,13 @@ export const SINK = defineRole({
   },
   doctor: sinkDoctor,
 
-  // The result. It lists a case that does not apply, but leaves out one of another profile.
+  // These fields make the result. The result lists a case that does not apply, but leaves out a case of another profile.
   isInProfile: (testCase, { capabilities }) => capabilities === null || isInProfile(testCase, capabilities),
   summary: ({ capabilities, sight, hasTriedProcessClock }, run) => ({
     profile: capabilities === null ? null : capabilities.prepare ? 'strict' : 'mitigation',
     // `judged` has the cases that have passed or failed.
     coverage: pathCoverage(run.judged),
+    // `remarks` are the warnings and notes of the report, and `limitations` are its lines under "Not seen".
     remarks: [
       ...unknownCapabilities(capabilities, KNOWN_CAPABILITIES),
       ...(capabilities === null || hasTriedProcessClock ? [] : warningsOfClock(capabilities, run)),

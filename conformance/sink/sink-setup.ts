@@ -1,4 +1,7 @@
-/** What the harness has set up at a sink: the staged acts, the revoked handles, and whether the consume store is up. */
+/**
+ * Remembers what the harness has set up at a sink: the staged acts, the revoked handles, and whether the consume store is up. The driver updates it
+ * at each such request, and `expected-verification.ts` computes from it how a correct sink would verify a handle.
+ */
 import type { Act } from '../harness/simulated/acts.ts';
 import type { IssuedChild } from '../harness/simulated/issuer.ts';
 import { keyOf, type SinkKnowledge } from './expected-verification.ts';
@@ -20,7 +23,7 @@ export class SinkSetup {
     this.store = state;
   }
 
-  /** `at`: the sink's own time. */
+  /** Returns what a correct sink knows at the time `at` of its own clock. */
   asKnownTo(sinkId: string, at: number): SinkKnowledge {
     return { sinkId, at, staged: this.staged, revoked: this.revoked, store: this.store };
   }

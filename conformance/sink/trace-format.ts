@@ -1,9 +1,13 @@
-/** Which observations of a sink's trace a report shows as steps. */
+/**
+ * Says how a report prints the trace of a failed case: which observations it shows as steps, which get a special sentence, and which it marks as
+ * wrong. `trial.ts` passes this format to the harness. It affects no verdict.
+ */
 
 import type { Observation } from '../../model/observation.ts';
 import type { TraceFormat } from '../harness/runner/schedule-lines.ts';
 
-const SHOWN: readonly Observation['type'][] = [
+/** The types that are always shown. `held` means that the child enters HOLD, and `dropped` that its reservation ends without a post. */
+const SHOWN_TYPES: readonly Observation['type'][] = [
   'prepared',
   'rejected',
   'prepare.failed',
@@ -21,35 +25,35 @@ const SHOWN: readonly Observation['type'][] = [
   'compensation.answered',
 ];
 
-const writesCommit = (each: Observation): boolean =>
-  each.type === 'log.invoked' && each.operation === 'cas' && each.value === 'COMMIT';
+const writesCommit = (observation: Observation): boolean =>
+  observation.type === 'log.invoked' && observation.operation === 'cas' && observation.value === 'COMMIT';
 
-/** How far after a CAS its response is looked for. The calls of sibling children may stand between the two. */
-const NEAR = 16;
+/** How many observations after a CAS are searched for its response. The calls of sibling children may lie between the two. */
+const RESPONSE_WINDOW = 16;
 
-/** A CAS without a response: the log has rejected it as invalid, or the sink was killed first. */
-function isUnanswered(each: Observation, trace: readonly Observation[], index: number): boolean {
-  if (each.type !== 'log.invoked' || each.operation !== 'cas') return false;
+/** Whether this is a CAS without a response: the log has rejected it as invalid, or the sink was killed first. */
+function isUnanswered(observation: Observation, trace: readonly Observation[], index: number): boolean {
+  if (observation.type !== 'log.invoked' || observation.operation !== 'cas') return false;
   return !trace
-    .slice(index + 1, index + 1 + NEAR)
-    .some((next) => next.type === 'log.answered' && next.operation === 'cas' && next.party === each.party);
+    .slice(index + 1, index + 1 + RESPONSE_WINDOW)
+    .some((next) => next.type === 'log.answered' && next.operation === 'cas' && next.party === observation.party);
 }
 
 /**
  * Replaces the default sentences that would say more than was seen. For example, a sink may be in HOLD although the log can be
  * reached.
  */
-function sentenceOf(each: Observation): string | undefined {
-  if (writesCommit(each)) return 'tries to write COMMIT: the log refuses, a sink may only write ABORT';
-  if (each.type === 'log.invoked') return 'tries to write to the log: no valid reply arrives';
-  if (each.type === 'held') return 'enters HOLD';
-  if (each.type === 'log.answered' && each.operation === 'read' && each.value === undefined)
+function sentenceOf(observation: Observation): string | undefined {
+  if (writesCommit(observation)) return 'tries to write COMMIT: the log refuses, a sink may only write ABORT';
+  if (observation.type === 'log.invoked') return 'tries to write to the log: no valid reply arrives';
+  if (observation.type === 'held') return 'enters HOLD';
+  if (observation.type === 'log.answered' && observation.operation === 'read' && observation.value === undefined)
     return 'reads the log: the reply is lost or invalid';
   return undefined;
 }
 
 export const SINK_TRACE_FORMAT: TraceFormat = {
-  isShown: (each, trace, index) => SHOWN.includes(each.type) || isUnanswered(each, trace, index),
+  isShown: (observation, trace, index) => SHOWN_TYPES.includes(observation.type) || isUnanswered(observation, trace, index),
   sentenceOf,
   isWrong: writesCommit,
 };

@@ -1,4 +1,8 @@
-/** Writes the trace of a sink's trial: the requests and responses, the sink's calls of log and provider, and its crashes. */
+/**
+ * Writes the trace of a trial (one attempt at a case): the requests to the sink and its responses, its calls of the log and the provider, and its
+ * crashes. The monitors of the properties read this trace, so a missing or extra event can change a verdict. In the trace, `held` means that a child
+ * enters HOLD, and `dropped` that a promised reservation ends without a post.
+ */
 
 import type { Decision } from '../../model/names.ts';
 import type { ObservationBody } from '../../model/observation.ts';
@@ -9,7 +13,7 @@ import type { SinkResult } from '../kit/contract/sink-methods.ts';
 import { Children } from './children.ts';
 import { Promises } from './promises.ts';
 
-/** The provider has acted, and its reply was lost. */
+/** The text of the fault in which the provider has acted, and its reply was lost. */
 const REPLY_LOST = 'reply of the provider lost';
 
 /**
@@ -22,7 +26,7 @@ export type Visibility = 'at once' | 'later' | 'never';
 export interface TraceWriterContext {
   warn(what: string): void;
   readonly reportUnissued: TraceListener['reportUnissued'];
-  /** In ms of the trial. */
+  /** Returns the time in ms of the trial's clock. */
   now(): number;
   /** Whether the sink runs on the harness's virtual clock. */
   hasVirtualClock(): boolean;
@@ -33,7 +37,7 @@ export interface TraceWriterContext {
 }
 
 /** What the trace says of a child so far. */
-interface Recorded {
+interface RecordedChild {
   /**
    * - `none`: the trace has no reservation, or a crash or a failed prepare has made the monitors forget it.
    * - `observed`: the trace has a reservation that was seen.
@@ -46,8 +50,8 @@ interface Recorded {
   isInHold: boolean;
   /** The log has told the sink the decision in a call that may have been for a sibling. This stays true, as a decision is final. */
   hasSharedDecision: boolean;
-  /** The provider will never accept its post. */
-  isRefusedForGood: boolean;
+  /** The provider will never accept the child's post. */
+  isPostRefused: boolean;
 }
 
 interface Alert {
@@ -56,7 +60,7 @@ interface Alert {
 }
 
 /**
- * Owns the children, their promises and the alerts. It judges nothing: the monitors of the properties read what it records.
+ * Owns the children, their promises and the alerts. It checks nothing itself.
  *
  * The driver calls `presents` before a prepare, and one of the `note…` methods when a response arrives. In between, the mock log and
  * provider call the methods of `TraceListener`. A kill (`killTarget`) or a timer (`fireTimers`) may come at any moment.
@@ -66,7 +70,7 @@ export class TraceWriter implements TraceListener {
   readonly children = new Children();
   readonly promises = new Promises();
   readonly alerts: Alert[] = [];
-  private readonly recorded = new Map<IssuedChild, Recorded>();
+  private readonly recorded = new Map<IssuedChild, RecordedChild>();
   private readonly context: TraceWriterContext;
 
   constructor(recorder: Recorder, context: TraceWriterContext) {
@@ -93,7 +97,7 @@ export class TraceWriter implements TraceListener {
     children.byHandleId.set(handleId, child);
   }
 
-  /** The response to a prepare. A repeated promise does not renew the deadline. */
+  /** Records the response to a prepare. A repeated promise does not renew the deadline. */
   noteVote(child: IssuedChild, vote: SinkResult<'sink.prepare'>, handleId: string, deadline: number): void {
     if (vote.decision !== 'PREPARED') {
       // A prepare that came after the decision, or whose act the provider has refused, may not be repeated with this handle.
@@ -108,7 +112,7 @@ export class TraceWriter implements TraceListener {
     }
   }
 
-  /** The sink promises although the trace has no reservation. That stays a violation only if one would have been seen by now. */
+  /** The sink promises although the trace has no reservation. This adds one, unless a real reservation would have been seen by now. */
   private inferReservation(child: IssuedChild): void {
     if (this.context.isReservedAtProvider(child.handle.handleId)) {
       /** The sink had stored its promise and was killed before it could respond. */
@@ -125,7 +129,7 @@ export class TraceWriter implements TraceListener {
     this.record(child, { type: 'prepare.failed', reason: reasonCode ?? 'error' });
   }
 
-  /** The response to a commit, an abort or a status request. */
+  /** Records the state in the response to a commit, an abort or a status request. */
   noteState(child: IssuedChild, state: string, code: string | undefined): void {
     const recorded = this.recordedOf(child);
     // A sink may act on a decision that it has read for a sibling, even if it still reports HOLD for this child. The trace then has
@@ -165,6 +169,7 @@ export class TraceWriter implements TraceListener {
     }
   }
 
+  /** Records that the log holds the decision from now on. */
   logEffective(compositeId: string, value: Decision): void {
     this.recorder.record(this.now(), 'log', { compositeId }, { type: 'log.effective', value });
   }
@@ -175,6 +180,7 @@ export class TraceWriter implements TraceListener {
     return this.children.find(compositeId, childId, handleId);
   }
 
+  /** Records that the provider has acted for the child, and that the sink has not got the reply. */
   unconfirmed(child: IssuedChild): void {
     this.record(child, { type: 'fault', fault: REPLY_LOST });
   }
@@ -191,13 +197,13 @@ export class TraceWriter implements TraceListener {
   /** The reservation has ended without a post. That is recorded only while the sink is bound by an open promise. */
   dropped(child: IssuedChild, handleId?: string): void {
     if (handleId !== undefined && this.promises.isWithAnother(child, handleId)) return;
-    /** Once the provider has refused the post for good, it makes no difference whether the reservation is kept (AMB-17). */
+    // Once the provider has refused the post permanently, it makes no difference whether the reservation is kept (AMB-17).
     if (!this.promises.isOpen(child) || this.isRefusedForGood(child)) return;
     this.endPromise(child);
     this.record(child, { type: 'dropped' });
   }
 
-  /** The provider has made an effect. That of a compensation is recorded for the original child, with the kind of handle (`through`). */
+  /** Records an effect. The effect of a compensation is recorded for the original child, with the kind of handle that caused it (`through`). */
   posted(child: IssuedChild, effectId: string, actDigest: string): void {
     const reversal = this.children.reversals.get(child);
     if (reversal !== undefined) {
@@ -211,12 +217,12 @@ export class TraceWriter implements TraceListener {
 
   refusedForGood(compositeId: string, childId: string): void {
     const child = this.childOf(compositeId, childId);
-    if (child !== undefined) this.recordedOf(child).isRefusedForGood = true;
+    if (child !== undefined) this.recordedOf(child).isPostRefused = true;
   }
 
-  /** Whether the provider has refused the child's post for good. */
+  /** Whether the provider has permanently refused the child's post. */
   isRefusedForGood(child: IssuedChild): boolean {
-    return this.recordedOf(child).isRefusedForGood;
+    return this.recordedOf(child).isPostRefused;
   }
 
   // ---- alerts, crashes and timers -----------------------------------------------------------------------------------
@@ -272,21 +278,21 @@ export class TraceWriter implements TraceListener {
     this.recorder.record(this.now(), 'child', { compositeId, childId, handleId: handle.handleId }, body);
   }
 
-  private recordedOf(child: IssuedChild): Recorded {
+  private recordedOf(child: IssuedChild): RecordedChild {
     const recorded = this.recorded.get(child) ?? nothingRecorded();
     this.recorded.set(child, recorded);
     return recorded;
   }
 }
 
-const nothingRecorded = (): Recorded => ({
+const nothingRecorded = (): RecordedChild => ({
   reservation: 'none',
   isInHold: false,
   hasSharedDecision: false,
-  isRefusedForGood: false,
+  isPostRefused: false,
 });
 
 /** An assumed reservation belongs to a promise, so it is kept. */
-function forgetReservation(recorded: Recorded): void {
+function forgetReservation(recorded: RecordedChild): void {
   if (recorded.reservation === 'observed') recorded.reservation = 'none';
 }

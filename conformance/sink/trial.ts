@@ -1,6 +1,6 @@
 /**
- * One attempt at a case, with its own process and data folder. The driver calls the sink and records, and the trial collects the
- * checks.
+ * A `Trial` is one attempt at a case of the sink suite, with its own process and data folder. `role.ts` creates it. Its driver calls the sink and
+ * records the trace, and the trial collects the checks. In a check, `saw` is the message.
  */
 
 import { AdapterTrial } from '../harness/adapter-trial.ts';
@@ -21,7 +21,7 @@ import { propertiesOf, type Variant } from './variant.ts';
  * Owns the driver, the monitor of responses, and the diagnosis that gives each failed check its reason.
  *
  * The runner calls `start`, runs a case, and calls `end`. The case sends its requests through `driver`. It restarts the sink and advances its
- * clock through the trial, because the responses to those two steps are judged here. Other checks come from the case itself, from the monitor of
+ * clock through the trial, because the responses to those two steps are checked here. Other checks come from the case itself, from the monitor of
  * responses, and from the monitors of the properties, which read the trace. The runner makes the verdict of all checks. If every
  * failed one has `mayBeLate`, it first runs the case again with more time.
  */
@@ -29,13 +29,13 @@ export class Trial extends AdapterTrial<SinkMethods> {
   readonly driver: SinkDriver;
   readonly incarnations: Incarnations<SinkMethods>;
   readonly diagnosis: Diagnosis;
-  /** The sink computes a wrong digest for an act that is hard to canonicalize. Later cases do without such acts, since they would all find the same fault. */
+  /** True if the sink computes a wrong digest for an act with a JSON edge case. Later cases then use plain acts, or all would fail alike. */
   needsPlainActs = false;
-  /** Only in a case that moves this clock, and only for a sink whose processes the harness starts. */
+  /** Moves the time that the sink's processes get from the system. It exists only in a case with `movesProcessClock`, if the harness starts them. */
   readonly processClock: ProcessClock | undefined;
-  /** In such a case, a user's sink that runs in the harness's process gets this watch in place of that clock. */
+  /** In such a case, a sink inside the harness's process cannot get `processClock`. This watch notes whether that sink uses the real time. */
   readonly realTimeWatch: RealTimeWatch | undefined;
-  /** The case has moved that clock, or has warned that it cannot. */
+  /** True once the case has moved `processClock`, or has warned that it cannot. */
   hasTriedProcessClock = false;
   private readonly variant: Variant;
   private readonly monitor = new ResponseMonitor((finding) =>
@@ -45,7 +45,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
   constructor(options: TrialOptions, variant: Variant = {}) {
     super(options, {
       properties: propertiesOf(variant),
-      /** However slow a sink is, one handle never has two effects, and there is no effect without COMMIT. */
+      // No delay excuses a second effect for one handle (the property DUP), or an effect without COMMIT (I1).
       mayBeLate: (id) => id !== 'DUP' && id !== 'I1',
       traceFormat: SINK_TRACE_FORMAT,
     });
@@ -66,7 +66,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
       monitor,
       connect: (surroundings) => this.connect(SINK_CONTRACT, { ...surroundings, variables, watch: this.realTimeWatch }),
       warn: (what) => this.remark('outside-contract', what),
-      reportUnissued: (what, id, seenAt) => this.judgeUnissued(what, id, seenAt),
+      reportUnissued: (what, id, seenAt) => this.checkUnissued(what, id, seenAt),
     });
     this.incarnations = this.driver.incarnations;
     this.diagnosis = new Diagnosis(this);
@@ -87,10 +87,11 @@ export class Trial extends AdapterTrial<SinkMethods> {
   }
 
   /**
-   * A payment or a reservation that nobody has ordered is a failure. Two kinds may have been ordered elsewhere. Each id of another
-   * trial begins with the run's nonce, and a real system also lists what its other clients have made.
+   * Fails a payment or a reservation that the harness has not issued. Two kinds are excused. An id that begins with the run's nonce belongs to
+   * another trial. And a probe of a real system also lists what that system's other clients have made. `remark` adds a warning or a note to the
+   * report.
    */
-  private judgeUnissued(what: string, id: string, seenAt: 'mock provider' | 'real system'): void {
+  private checkUnissued(what: string, id: string, seenAt: 'mock provider' | 'real system'): void {
     const isOfThisTrial = id.startsWith(`${this.name}.`);
     const isOfAnotherTrial = !isOfThisTrial && id.startsWith(`${this.options.nonce}.`);
     if (isOfAnotherTrial) {
@@ -103,8 +104,8 @@ export class Trial extends AdapterTrial<SinkMethods> {
   }
 
   /**
-   * The monitors report what the sink has done or said, which no delay excuses. Only the states that a response may have, and the effects
-   * that a probe shows, depend on the moment.
+   * Whether a delay in real time may have caused a failed check. The monitors report what the sink has done or responded, which no delay excuses. Of
+   * their checks, only those of the states and of the effects that a probe shows depend on timing.
    */
   override isExplainedByLateness({ byMonitor, clause }: Check): boolean {
     const dependsOnMoment = byMonitor !== true || clause === 'CONTRACT-STATES' || this.options.probe !== undefined;
@@ -113,14 +114,17 @@ export class Trial extends AdapterTrial<SinkMethods> {
 
   // ---- starts -------------------------------------------------------------------------------------------------------
 
-  /** A sink that cannot start with the clock's library, as one with a sanitizer cannot, is started again without it. */
+  /**
+   * Starts the sink. `processClock` preloads a library, which is in use if FINALITY_FENCE is set. A sink that cannot start with that library, such as
+   * one with a sanitizer, is started again without it.
+   */
   override async start(): Promise<SinkResult<'initialize'>> {
     const { processClock } = this;
     try {
       return await this.driver.start();
     } catch (error) {
-      const isOfSink = error instanceof CannotStart || error instanceof Unanswered;
-      if (!isOfSink || processClock?.variables.FINALITY_FENCE === undefined) throw error;
+      const isCausedBySink = error instanceof CannotStart || error instanceof Unanswered;
+      if (!isCausedBySink || processClock?.variables.FINALITY_FENCE === undefined) throw error;
       processClock.giveUp(`it does not start on the harness's clock: ${error.message}`);
       await this.incarnations.stopForRestart();
       return this.driver.start();
@@ -144,7 +148,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
     else await this.driver.observer.observe();
   }
 
-  /** A trial of the same sink with the same ids, in another folder. */
+  /** Returns a new trial of the same sink, which issues the same ids and has another data folder. */
   inOtherFolder(): Trial {
     return new Trial(this.options, this.variant);
   }
@@ -180,7 +184,7 @@ export class Trial extends AdapterTrial<SinkMethods> {
     await this.advanceWithResponse(ms);
   }
 
-  /** The same, with the response to `clock.advance`. In real time no such call is made, and the response is what it would have been. */
+  /** Like `advance`, but returns the response to `clock.advance`. In real time no such call is made, so the response is made up. */
   async advanceWithResponse(ms: number): Promise<SinkAnswer<'clock.advance'>> {
     const { time, observer } = this.driver;
     await time.pass(ms);
@@ -196,12 +200,15 @@ export class Trial extends AdapterTrial<SinkMethods> {
     return this.isDown ? { kind: 'crashed' } : { kind: 'answered', result: { now: time.sinkTime() } };
   }
 
-  /** Lets four retries pass, and then more time until `isDone`. It gives up when the sink must have done all that it owes. */
+  /**
+   * Lets time pass until `isDone`, for at most `limitMs` or the time in which a sink must finish its pending work. On a virtual clock, four retry
+   * intervals pass in any case.
+   */
   until(isDone: () => Promise<boolean>, limitMs = Number.POSITIVE_INFINITY): Promise<void> {
     return this.driver.time.until(isDone, this.retryMs, limitMs, (ms) => this.advance(ms));
   }
 
-  /** The same, except that no time passes once the condition holds. */
+  /** Like `until`, but no time passes once the condition holds. */
   async waitFor(isDone: () => boolean): Promise<void> {
     if (isDone()) return;
     const advanceUnlessDone = async (ms: number): Promise<void> => (isDone() ? undefined : this.advance(ms));

@@ -1,4 +1,7 @@
-/** What this run cannot have shown of a sink. The limits of every run are in docs/adapter.md. */
+/**
+ * Lists what a run of the sink suite could not test, given the sink's capabilities. `role.ts` puts these lines and warnings into the report. The
+ * limits that every run has are in docs/adapter.md. The capability `world` means that the sink calls the harness's mock provider.
+ */
 
 import { type Remark, remark } from '../../properties/results/remarks/index.ts';
 import { WITHOUT_POWER_LOSS } from '../harness/power/coverage.ts';
@@ -12,22 +15,26 @@ const WITHOUT_VIRTUAL_CLOCK =
 const WITHOUT_LONG_PROMISES =
   'promises of more than seconds, and timers to the millisecond: give the sink the capability virtualClock (docs/adapter.md)';
 
-/** Returns the warning for a sink whose promises could not be tested for a release on a timeout, if the run has a case of that duty. */
+/** Returns a warning if the cases with long promises were skipped because the sink has no virtual clock. */
 export function warningsOfClock({ prepare }: Capabilities, run: SummaryInput): readonly Remark[] {
   const lacksLongPromises = LONG_TIME_CASES.some(({ id }) => run.inapplicable.includes(id));
   if (!prepare || run.hasVirtualClock || !lacksLongPromises) return [];
   return [remark('clock-not-moved', `the suite could not test ${WITHOUT_VIRTUAL_CLOCK}`, { subject: 'sink' })];
 }
 
+/**
+ * Returns the report's lines under "Not seen". `effectSourceName` names what has observed the effects, or is null if nothing has.
+ * `hasTriedProcessClock` is true if a case has moved the clock of the sink's processes, or has warned that it cannot.
+ */
 export function unseenAt(
   { world, reservesAt, compensation }: Capabilities,
   effectSourceName: string | null,
   { hasVirtualClock, probe }: SummaryInput,
   hasTriedProcessClock: boolean,
 ): readonly string[] {
-  const isWorld = world === true;
+  const callsMockProvider = world === true;
   return [
-    ...(isWorld
+    ...(callsMockProvider
       ? ['your real provider: effects were counted where the sink calls world.*']
       : [
           effectSourceName === null
@@ -35,7 +42,7 @@ export function unseenAt(
             : `effects that are not shown by ${effectSourceName}`,
           'a reply of the provider that is lost, and a crash at a named point of a post: it does not call world.*',
         ]),
-    ...(isWorld && probe !== undefined ? ['the probe was not asked: it calls world.*'] : []),
+    ...(callsMockProvider && probe !== undefined ? ['the probe was not asked: it calls world.*'] : []),
     ...(hasVirtualClock ? [] : [hasTriedProcessClock ? WITHOUT_LONG_PROMISES : WITHOUT_VIRTUAL_CLOCK]),
     WITHOUT_POWER_LOSS,
     ...(reservesAt === 'sink' ? ['the reservations, since the sink keeps them itself'] : []),

@@ -1,10 +1,11 @@
-/** The settings of a trial that depend on its case. */
+/** The settings of a trial that depend on its case, and the properties that are monitored under these settings. */
 
-/** Properties of a sink by itself. Those that need an honest coordinator are left out. */
-const OF_A_SINK = ['I1', 'I2', 'I3', 'I4', 'DUP', 'DURA', 'LIFE', 'NO-TIMEOUT-RELEASE'] as const;
-/** A sink that cannot prepare posts without a promise, and must do so once. */
-const OF_MITIGATION = ['DUP'] as const;
+/** The properties of a sink by itself, without those that need an honest coordinator. `finality list properties` explains each id. */
+const SINK_PROPERTIES = ['I1', 'I2', 'I3', 'I4', 'DUP', 'DURA', 'LIFE', 'NO-TIMEOUT-RELEASE'] as const;
+/** A sink that cannot prepare posts without a promise. Only DUP, which forbids a second effect, applies to it. */
+const POST_ONLY_PROPERTIES = ['DUP'] as const;
 
+/** `SinkCase` (`cases/steps/sink-case.ts`) has the first three fields too, and explains them. */
 export interface Variant {
   readonly profile?: 'mitigation' | 'compensation';
   readonly withoutMonitors?: true;
@@ -13,5 +14,5 @@ export interface Variant {
   readonly firstTurn?: number | undefined;
 }
 
-export const propertiesOf = ({ withoutMonitors, profile }: Variant): readonly (typeof OF_A_SINK)[number][] =>
-  withoutMonitors === true ? [] : profile === 'mitigation' ? OF_MITIGATION : OF_A_SINK;
+export const propertiesOf = ({ withoutMonitors, profile }: Variant): readonly (typeof SINK_PROPERTIES)[number][] =>
+  withoutMonitors === true ? [] : profile === 'mitigation' ? POST_ONLY_PROPERTIES : SINK_PROPERTIES;

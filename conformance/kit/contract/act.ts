@@ -1,13 +1,13 @@
 /**
- * An act as a sink sends it: whatever has a digest. Half a character has none, and is refused like any other wrong
- * field.
+ * The schema of an act on the wire: any JSON object that has a canonical form, and so a digest. A string with a lone surrogate has none, so such an
+ * act is refused like any other invalid field.
  */
 import * as z from 'zod';
 import { canonicalJson, NotIJson } from '../../../model/json/canonical-json.ts';
 
 /**
- * No `z.record`: it leaves out a field called `__proto__`, and the act would have another digest than the one that was
- * sent.
+ * This avoids `z.record`, which drops a field called `__proto__` and so would change the act's digest. `meta` gives the JSON Schema that `z.record`
+ * would have.
  */
 export const actSchema = z
   .unknown()

@@ -1,4 +1,4 @@
-/** JSON Schemas (draft 2020-12) of all methods, for `finality schema adapter`. */
+/** Converts the zod schemas of all methods into JSON Schemas (draft 2020-12), which `finality schema adapter` prints. */
 import * as z from 'zod';
 import { executionHandleSchema } from '../../../model/composite/handle-format.ts';
 import { PROTOCOL_VERSION } from './contract.ts';
@@ -8,7 +8,7 @@ export type Published = Readonly<Record<string, { readonly params: z.ZodType; re
 
 const schemaOf = (type: z.ZodType): object => z.toJSONSchema(type, { target: 'draft-2020-12', unrepresentable: 'any' });
 
-const published = (methods: Published): object =>
+const jsonSchemasOf = (methods: Published): object =>
   Object.fromEntries(
     Object.entries(methods).map(([method, { params, result }]) => [
       method,
@@ -16,18 +16,16 @@ const published = (methods: Published): object =>
     ]),
   );
 
-/**
- * `roles`: by name, what a target in that role is asked. `probe`: what a probe of the real system is asked.
- */
+/** `roles` maps the name of each role to the methods that its target must serve. `probe` has the methods that a probe must serve. */
 export function adapterSchemas(roles: Readonly<Record<string, Published>>, probe: Published): object {
   return {
     protocolVersion: PROTOCOL_VERSION,
     description:
       'The tables of states and codes are in docs/adapter.md and docs/extras/sagas/orchestrator-contract.md.',
-    /** On the wire the target checks the handle, so the schemas of the calls accept anything. */
+    // The target itself must verify a handle, so the schemas of the calls accept any value there. This is the schema of a valid one.
     handle: schemaOf(executionHandleSchema),
-    ...Object.fromEntries(Object.entries(roles).map(([role, methods]) => [role, published(methods)])),
-    harness: published(HARNESS_METHODS),
-    probe: published(probe),
+    ...Object.fromEntries(Object.entries(roles).map(([role, methods]) => [role, jsonSchemasOf(methods)])),
+    harness: jsonSchemasOf(HARNESS_METHODS),
+    probe: jsonSchemasOf(probe),
   };
 }

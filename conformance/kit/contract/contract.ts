@@ -1,6 +1,6 @@
 /**
- * The shape of a contract between the harness and a target. The methods that a target must serve depend on its role.
- * Those that it may call are in `harness-methods.ts`. Unknown fields are ignored on the wire, so all objects are loose.
+ * The types of a contract between the harness and a target. The methods that a target must serve depend on its role; see `sink-methods.ts` for an
+ * example. The methods that it may call are in `harness-methods.ts`. Unknown fields are ignored on the wire, so all object schemas are loose.
  */
 
 import * as z from 'zod';
@@ -19,13 +19,13 @@ export interface Method {
   readonly result: z.ZodType<object>;
 }
 
-/** What an answer to `initialize` says in every role. */
+/** The fields that the response to `initialize` has in every role. */
 export interface Introduction {
   readonly protocolVersion: string;
   readonly capabilities: { readonly [name: string]: unknown; readonly callTimeoutMs?: number | undefined };
 }
 
-/** Every role answers `initialize`. */
+/** The methods of a role, by name. Every role has `initialize`. */
 export type Methods = Readonly<Record<string, Method>> & {
   readonly initialize: { readonly params: z.ZodObject; readonly result: z.ZodType<Introduction> };
 };
@@ -33,21 +33,21 @@ export type ParamsOf<M extends Methods, K extends keyof M> = z.infer<M[K]['param
 export type ResultOf<M extends Methods, K extends keyof M> = z.infer<M[K]['result']>;
 
 export interface Contract<M extends Methods = Methods> {
-  /** What `initialize` calls the role. */
+  /** The name of the role in `initialize`. */
   readonly role: string;
   /**
-   * Oldest first. `initialize` offers them, and the target answers with the one that it was written for. Whichever that is,
-   * the suite judges the target by the newest.
+   * The versions of the contract, the oldest first. `initialize` offers them, and the target responds with the one that it was written for. The suite
+   * checks every target against the newest version all the same.
    */
   readonly versions: readonly [string, ...string[]];
-  /** What the harness asks. */
+  /** The methods that the harness calls on the target. */
   readonly methods: M;
 }
 
-/** How a call ended. */
+/** How a call of a target has ended: with a result, with an error, or with a kill. */
 export type Answer<Result> =
   | { readonly kind: 'answered'; readonly result: Result }
-  /** `definite`: nothing happened. */
+  /** The error is `definite` if it guarantees that nothing has happened. */
   | {
       readonly kind: 'error';
       readonly definite: boolean;

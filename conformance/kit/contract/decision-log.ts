@@ -1,10 +1,10 @@
 /**
- * A decision log as the harness asks one: a write-once register for each composite (CEF-LOG-01). Stores, and logs in
- * TypeScript, are put behind this interface; logs in other languages answer the same over the wire (`extras/production/conformance/log/contract/`).
+ * The interface of a decision log: one write-once register for each composite (CEF-LOG-01). The logs in real stores implement it, and so does a
+ * user's log in TypeScript. A log in another language serves the same operations over the wire (`extras/production/conformance/log/contract/`).
  */
 import type { Decision } from '../../../model/names.ts';
 
-/** Two registers are the same only if both texts are equal, character by character. */
+/** Names a register. Two registers are the same only if both strings are equal, character by character. */
 export type Register = {
   readonly compositeId: string;
   readonly compositeDigest: string;
@@ -23,18 +23,20 @@ export interface FromLog {
   readonly registerId?: string;
 }
 
+/** The result of a write. */
 export type Written =
   | { readonly outcome: 'won' }
-  /** `value`: what the register holds. Without it the writer knows only that it came too late. */
+  /** `value` is what the register holds. Without it, the writer knows only that it came too late. */
   | { readonly outcome: 'refused'; readonly value?: Decision };
 
+/** The result of a read: what the register holds. */
 export interface Held {
   readonly value: 'EMPTY' | Decision;
-  /** Who wrote it, if the log keeps that. */
+  /** Who has written the value, if the log keeps that. */
   readonly writer?: string;
 }
 
-/** What an answer on the wire says that a register holds. A retired decision counts like any other (AMB-23). */
+/** Returns the value in a response of the log, or undefined if it has no valid one. A RETIRED register's decision counts like any other (AMB-23). */
 export function valueIn(answer: {
   readonly value?: unknown;
   readonly retiredValue?: unknown;
@@ -44,30 +46,30 @@ export function valueIn(answer: {
   return answer.value === 'EMPTY' ? 'EMPTY' : undefined;
 }
 
-/** A setting of the store that decides whether it keeps its promises, as `finality doctor log` shows it. */
+/** A setting of a store that decides whether it keeps acknowledged writes, such as `fsync`. `finality doctor log` shows these. */
 export interface Setting {
   readonly name: string;
   readonly value: string;
-  /** What goes wrong with this value; absent if it is right. */
+  /** What can go wrong with this value. It is absent if the value is safe. */
   readonly risk?: string;
-  /** Why the value could not be read. Durability is not judged then. */
+  /** Why the value could not be read. Durability is not checked then. */
   readonly unread?: string;
-  /** What to do; only with `risk` or `unread`. */
+  /** What the user should do. It is given only with `risk` or `unread`. */
   readonly remedy?: string;
 }
 
 /**
- * If an outcome is not known, for example because the connection was lost, the call throws: the write may have taken
- * effect. It must never be answered as refused then.
+ * If the outcome of a call is not known, for example because the connection was lost, the call must throw. It must never return `refused` then, since
+ * the write may have taken effect.
  */
 export interface DecisionLog {
   readonly name?: string;
   readonly version?: string;
-  /** Its `registerId`, if each read and write proves that the store still has it. */
+  /** The log's `registerId`. Give it only if each read and write proves that the store still has this identity. */
   readonly identity?: string;
-  /** All its data is in the folder that it was given, so a crash needs no other command. */
+  /** True if all the log's data is in the folder that it was given, so that a test of a crash needs no other command. */
   readonly keepsInFolder?: boolean;
-  /** The only write: it wins if the register is empty. */
+  /** Writes the value by compare-and-swap. The write wins only if the register is empty. */
   write(register: Register, value: Decision, writer: Writer): Promise<Written & FromLog>;
   read(register: Register): Promise<Held & FromLog>;
   /** Removes registers of a test run. */

@@ -1,4 +1,4 @@
-/** Errors of the adapter contract: what a code means, and whether anything may have happened. */
+/** The JSON-RPC errors between the harness and a target. An error is *definite* if the call had no effect, and *indefinite* if it may have had one. */
 
 export const ERROR_CODES = {
   parseError: -32700,
@@ -13,7 +13,7 @@ export const ERROR_CODES = {
   refusedWithoutValue: -32021,
 } as const;
 
-/** What went wrong at the other end, as JSON-RPC says it. */
+/** The error object of JSON-RPC. */
 export interface RpcError {
   readonly code: number;
   readonly message: string;
@@ -23,21 +23,17 @@ export interface RpcError {
 /** True if the error guarantees that the call had no effect. An error that says nothing about that may have had one. */
 export function isDefinite({ code, data }: RpcError): boolean {
   if (data?.kind !== undefined) return data.kind === 'definite';
+  // The codes -32600 to -32602 are those of an invalid request, an unknown method and invalid params.
   return code === ERROR_CODES.definite || code === ERROR_CODES.parseError || (code <= -32600 && code >= -32602);
 }
 
-/**
- * A target throws it to answer with an error. The harness throws it at the target's own calls for the
- * same reason.
- */
+/** An error response as an exception. A target throws it to respond with an error, and the harness throws it when a call of the target fails. */
 export class Refusal extends Error {
   readonly error: RpcError;
   readonly code: number;
   readonly data: RpcError['data'];
 
-  /**
-   * It has no stack trace: a refusal is a normal answer, and making the trace would take most of the time of a call.
-   */
+  /** A `Refusal` has no stack trace: it is a normal response, and making the trace would take most of the time of a call. */
   constructor(error: RpcError) {
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = 0;

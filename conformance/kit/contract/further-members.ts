@@ -1,15 +1,19 @@
-/** A message as another writer might send it: with a member that the reader does not know, or null for each missing one. */
+/**
+ * Changes a message as a newer or more verbose peer might send it: with a field that the reader does not know, or with null for each optional field
+ * that is missing. The harness uses this to test that a target ignores both.
+ */
 import type * as z from 'zod';
 
+/** Which fields are added. Messages of failed checks print these strings. */
 export type Further = 'an unknown member' | 'nulls';
 
-/** `shape`: the members of the message in the contract. */
+/** `shape` has the fields that the contract defines for the message. */
 export function withFurtherMembers(
-  further: Further,
+  kind: Further,
   shape: Readonly<Record<string, z.ZodType>>,
   message: object,
 ): object {
-  if (further === 'an unknown member') return { ...message, 'x-further': { version: 2, list: [1, null, 'two'] } };
+  if (kind === 'an unknown member') return { ...message, 'x-further': { version: 2, list: [1, null, 'two'] } };
   const missing = Object.keys(shape).filter((name) => !Object.hasOwn(message, name));
   return { ...message, ...Object.fromEntries(missing.map((name) => [name, null])) };
 }

@@ -1,6 +1,6 @@
 /**
- * What a target may call, whatever its role: the decision log and the provider, both simulated by the harness,
- * and `alert`.
+ * The methods that a target may call, whatever its role: the decision log (`log.*`), the provider (`world.*`) and `alert`. The harness simulates all
+ * three. The comments on the methods are copied into `docs/generated/sink-methods.md`, and address the author of a sink as "you".
  */
 import * as z from 'zod';
 import { idSchema, nameSchema } from '../../../model/composite/handle-format.ts';

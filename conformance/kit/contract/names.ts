@@ -1,6 +1,7 @@
-/** Short texts and times that several methods of the contract have. */
+/** The schemas of short strings that several methods of the contract have. */
 import * as z from 'zod';
 
+/** A reason code, or a short name such as that of a sink. */
 export const code = z.string().min(1).max(128);
-/** What a target calls a reservation, an effect or a payment. */
+/** An id or a key that the target chooses for a reservation, an effect or a payment. */
 export const ownName = z.string().min(1).max(512);

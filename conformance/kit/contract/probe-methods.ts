@@ -1,9 +1,9 @@
-/** What a probe of a real system is asked. */
+/** The methods that a probe must serve. The comments on the methods are copied into `docs/generated/sink-methods.md`, and address the probe's author. */
 import * as z from 'zod';
 import { nameSchema } from '../../../model/composite/handle-format.ts';
 import { seenEffectSchema } from './seen-effect.ts';
 
-const where = { compositeId: nameSchema, childId: nameSchema };
+const childIds = { compositeId: nameSchema, childId: nameSchema };
 
 export const PROBE_METHODS = {
   /**
@@ -14,9 +14,9 @@ export const PROBE_METHODS = {
     params: z.looseObject({}),
     result: z.looseObject({
       name: z.string().max(128),
-      /** What the real system may take until an effect can be seen. */
+      /** How long it may take until an effect can be seen in the real system. */
       settleMs: z.int().min(0).max(60_000),
-      /** Whether `probe.claim` is there. */
+      /** Whether the probe serves `probe.claim`. */
       claims: z.boolean().optional(),
     }),
   },
@@ -25,12 +25,12 @@ export const PROBE_METHODS = {
   /** Respond as a sink does to `sink.reservations`, but with all reservations. */
   'probe.reservations': {
     params: z.looseObject({}),
-    result: z.looseObject({ reservations: z.array(z.looseObject(where)) }),
+    result: z.looseObject({ reservations: z.array(z.looseObject(childIds)) }),
   },
   /** Respond with `claimed`: whether another customer would now get what is reserved for this child. Keep nothing. */
   'probe.claim': {
-    params: z.looseObject({ ...where, act: z.record(z.string(), z.unknown()) }),
-    /** Whether another party would get it now. The probe must not keep it. */
+    params: z.looseObject({ ...childIds, act: z.record(z.string(), z.unknown()) }),
+    /** Whether another party would get the reserved resource now. The probe must not keep it. */
     result: z.looseObject({ claimed: z.boolean() }),
   },
 } as const;

@@ -1,4 +1,4 @@
-/** Validates messages against the schemas of the contract. */
+/** Validates messages against the schemas of the contract. `compiledWhenOftenUsed` only makes a schema faster once it is used often. */
 import type * as z from 'zod';
 import { compiledWhenOftenUsed } from '../../../model/json/compiled-schema.ts';
 

@@ -1,4 +1,7 @@
-/** An effect as a probe or the sink reports it: the whole act, or its digest. */
+/**
+ * The schema of an effect as a probe or the sink reports it, with the whole act or with its digest. The parsed value always has a digest, which is
+ * empty if neither was given.
+ */
 import * as z from 'zod';
 import { actDigest } from '../../../model/composite/digest.ts';
 import { nameSchema } from '../../../model/composite/handle-format.ts';

@@ -20,7 +20,7 @@ import { code, ownName } from './names.ts';
 import { seenEffectSchema } from './seen-effect.ts';
 
 const instant = z.int().min(0);
-/** At most a hundred years: a handle must be able to name the end of it in ms. */
+/** A TTL is at most a hundred years, so that a handle can still name its end in ms. */
 const ttlMs = z.int().min(1).max(3_155_760_000_000);
 const object = z.looseObject;
 
@@ -101,7 +101,7 @@ export const capabilitiesSchema = object({
     .or(z.url().max(2048))
     .optional()
     .describe('With `true`, you respond to `world.event`. If it is a URL, events are POSTed there.'),
-  /** Any value is read, because a sink could use this name for anything before version 0.3. */
+  /** Any value is accepted, because a sink could use this name for anything before version 0.3. */
   compensation: z
     .unknown()
     .optional()
@@ -120,24 +120,25 @@ export const receiptSchema = object({
   decision: code,
   reasonCode: code.optional(),
   actDigest: z.string(),
-  /** Virtual ms. */
+  /** The time of the receipt, in ms of the sink's clock. */
   at: z.int(),
   effectId: ownName.optional(),
   providerReference: ownName.optional(),
 });
 
 /** The fields that name one child of one composite. */
-const about = { compositeId: nameSchema, compositeDigest: z.string(), childId: nameSchema };
-const presented = { ...about, handle: z.unknown().describe('EH_i: see `handle` beside the methods') };
+const childIds = { compositeId: nameSchema, compositeDigest: z.string(), childId: nameSchema };
+/** The fields of a request that name a child and carry its handle, which the Internet-Draft calls EH_i. */
+const presented = { ...childIds, handle: z.unknown().describe('EH_i: see `handle` beside the methods') };
 const nothing = object({});
 /** The response that reports a child's state. */
-const decided = object({
+const stateResponse = object({
   decision: z.enum(CHILD_STATES),
   reasonCode: code.optional(),
   receipt: receiptSchema.optional(),
 });
 
-/** What the harness asks a sink. */
+/** The methods that a sink must serve. */
 export const SINK_METHODS = {
   /**
    * This is the first call after each start.
@@ -197,16 +198,16 @@ export const SINK_METHODS = {
    * This says that the log has decided COMMIT. Respond as to `sink.prepare`, with any state as `decision`. The request
    * may have `decisionEvidence`.
    */
-  'sink.commit': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: decided },
+  'sink.commit': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: stateResponse },
   /** This says that the log has decided ABORT. Respond as to `sink.commit`. */
-  'sink.abort': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: decided },
+  'sink.abort': { params: object({ ...presented, decisionEvidence: z.unknown().optional() }), result: stateResponse },
   /**
    * This needs the capability `compensation`. The params are those of the compensation, whose handle has the field
    * `parent`. Respond as to `sink.prepare`, with EFFECTUATED or REJECTED.
    */
   'sink.compensate': {
     params: object(presented),
-    result: decided.extend({ decision: z.enum(['EFFECTUATED', 'REJECTED']) }),
+    result: stateResponse.extend({ decision: z.enum(['EFFECTUATED', 'REJECTED']) }),
   },
   /**
    * Respond with the `state` and `reasonCode` of the handle that promised last. If a later handle was refused, you may
@@ -269,7 +270,7 @@ export type SinkParams<M extends SinkMethod> = z.infer<SinkMethods[M]['params']>
 export type SinkResult<M extends SinkMethod> = z.infer<SinkMethods[M]['result']>;
 export type SinkAnswer<M extends SinkMethod> = Answer<SinkResult<M>>;
 
-/** CEF-LOG-05. */
+/** What a sink may write to the log (CEF-LOG-05). The simulated log rejects any other value, with `why` as its message. */
 export const SINK_RIGHTS = { writes: ['ABORT'], why: 'a sink may only write ABORT' } as const;
 
 export const SINK_CONTRACT = { role: 'sink', versions: ['0.1', '0.2', '0.3'], methods: SINK_METHODS } as const;

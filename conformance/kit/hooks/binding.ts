@@ -3,8 +3,8 @@
  * request is a *term* that names its source. A binding keeps none of the sample values of the effects file, so no test
  * amount can be paid by accident.
  *
- * The rule is that a request never contradicts the act that was signed. If it would, `Unfit` is thrown and nothing is
- * sent.
+ * The rule is that a request never contradicts the act that was signed. If it would, `UnfitRequest` is thrown and nothing is sent. `routes.ts` calls
+ * `requestOf` for each request.
  *
  * For the act `{ "amount": 5 }`, a body with the terms `{ amount: act.amount, ref: order }` becomes `{ "amount": 5,
  * "ref": "9f2c…" }`. With the constant `amount: 7`, the request is unfit.
@@ -13,6 +13,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Listing } from '../../io/listing.ts';
 import { asText, isObject, memberAt } from '../../io/values.ts';
 
+/** The names that lead to a field of the act, such as `['to', 'iban']`. */
 export type Path = readonly string[];
 
 export type Term =
@@ -30,7 +31,9 @@ export type Term =
   | { readonly from: 'text'; readonly parts: Text }
   | { readonly from: 'object' | 'list'; readonly members: Members };
 
+/** A string as its literal parts and terms, such as `/holds/` followed by the id. */
 export type Text = readonly (string | Term)[];
+/** The fields of an object, or the items of a list by their index. */
 export type Members = readonly (readonly [name: string, term: Term])[];
 
 export interface BoundRoute {
@@ -44,11 +47,12 @@ export interface BoundRoute {
   readonly headers: Members;
   /** The body of `do` and `prepare` is merged into the whole act (`mergeIntoAct`). Any other body is sent as it is. */
   readonly body: Term | undefined;
+  /** Whether the body is sent as a URL-encoded form, and not as JSON. */
   readonly isForm: boolean;
 }
 
 export interface Binding {
-  /** The first one begins the effect. With `read`, a known id is looked up there. */
+  /** The first route begins the effect. If there is a route `read`, it is used to look up a known id. */
   readonly routes: readonly [BoundRoute, ...BoundRoute[]];
   /** The JSON pointer to the id in the response to the first route. */
   readonly idAt: string;
@@ -78,27 +82,28 @@ export class Unfit extends Error {}
 export const nameOf = (path: Path): string => ['act', ...path].join('.');
 export const beginsWith = (path: Path, start: Path): boolean => start.every((name, index) => path[index] === name);
 
-/** The leaves of a term: all that it contains, without the objects, lists and texts around them. */
+/** Returns the leaves of a term: all that it contains, without the objects, lists and strings around them. */
 export function sourcesOf(term: string | Term): readonly Term[] {
   if (typeof term === 'string') return [];
   if ('members' in term) return term.members.flatMap(([, each]) => sourcesOf(each));
   return term.from === 'text' ? term.parts.flatMap(sourcesOf) : [term];
 }
 
-const clash = (path: Path): Unfit => new Unfit(`the file would send another value in place of ${nameOf(path)}`);
-const joined = (kind: 'object' | 'list', members: readonly (readonly [string, unknown])[]): unknown =>
+const contradictionAt = (path: Path): Unfit => new Unfit(`the file would send another value in place of ${nameOf(path)}`);
+const objectOrList = (kind: 'object' | 'list', members: readonly (readonly [string, unknown])[]): unknown =>
   kind === 'list' ? members.map(([, value]) => value) : Object.fromEntries(members);
 
+/** Computes the value of a term. It throws if a value is missing, or if a constant contradicts the act. */
 export function evaluate(term: Term, sources: Sources): unknown {
   if ('members' in term)
-    return joined(
+    return objectOrList(
       term.from,
       term.members.map(([name, each]) => [name, evaluate(each, sources)]),
     );
   if (term.from === 'text') return textOf(term.parts, sources, String);
   if (term.from === 'constant') {
     const signed = term.agreesWith && memberAt(sources.act, term.agreesWith);
-    if (signed !== undefined && !isDeepStrictEqual(signed, term.value)) throw clash(term.agreesWith ?? []);
+    if (signed !== undefined && !isDeepStrictEqual(signed, term.value)) throw contradictionAt(term.agreesWith ?? []);
     return term.value;
   }
   const value = term.from === 'act' ? memberAt(sources.act, term.path) : sources[term.from] || undefined;
@@ -123,21 +128,21 @@ function textOf(parts: Text, sources: Sources, encode: (text: string) => string)
 function mergeIntoAct(term: Term, sources: Sources, path: Path): unknown {
   const signed = memberAt(sources.act, path);
   if ('members' in term && isObject(signed) && Array.isArray(signed) === (term.from === 'list')) {
-    const own = term.members.map(([name, each]) => [name, mergeIntoAct(each, sources, [...path, name])] as const);
-    return joined(term.from, [...new Map([...Object.entries(signed), ...own])]);
+    const merged = term.members.map(([name, each]) => [name, mergeIntoAct(each, sources, [...path, name])] as const);
+    return objectOrList(term.from, [...new Map([...Object.entries(signed), ...merged])]);
   }
   const value = evaluate(term, sources);
   const isMadeFromField = sourcesOf(term).some((each) => each.from === 'act' && beginsWith(each.path, path));
   if (signed === undefined || isMadeFromField || isDeepStrictEqual(signed, value)) return value;
-  throw clash(path);
+  throw contradictionAt(path);
 }
 
-/** `{ metadata: { order } }` is the field `metadata[order]`. Null, an empty object and an empty list have no field. */
-function fieldsOf(value: unknown, name: string): readonly string[] {
+/** Encodes a value as form fields, so that `{ metadata: { order } }` becomes `metadata[order]`. Null, `{}` and `[]` give no field. */
+function formFieldsOf(value: unknown, name: string): readonly string[] {
   if (!isObject(value)) return value === null ? [] : [[name, String(value)].map(encodeURIComponent).join('=')];
   return Object.entries(value).flatMap(([key, inner]) => {
     const field = name === '' ? key : `${name}[${key}]`;
-    const fields = fieldsOf(inner, field);
+    const fields = formFieldsOf(inner, field);
     const isMisread = Array.isArray(value) ? fields.length === 0 : /^$|[[\]]/.test(key);
     if (isMisread)
       throw new Unfit(`a form cannot carry "${field}": a name is empty or has brackets, or an item is empty`);
@@ -149,7 +154,7 @@ function fieldsOf(value: unknown, name: string): readonly string[] {
 const countDotOrEmptySegments = (url: string): number =>
   url.replace(/\?.*/, '').match(/\/\.{0,2}(?=\/|$)/g)?.length ?? 0;
 
-/** A value that adds such a segment would lead to another route. The route may have some itself, such as a final slash. */
+/** Builds the path. It throws if a value adds such a segment, which would lead to another route. The route itself may have some, such as a final slash. */
 function pathOf({ path }: BoundRoute, sources: Sources): string {
   const text = textOf(path, sources, encodeURIComponent);
   const withHarmlessValues = textOf(path, sources, () => 'x');
@@ -167,7 +172,7 @@ function checkQuery({ path }: BoundRoute, sources: Sources): void {
     /** Both `to[iban]` and `to.iban` name a nested field. */
     const field = name.replaceAll(']', '').split(/[.[]/);
     const signed = asText(memberAt(sources.act, field));
-    if (signed !== undefined && signed !== value) throw clash(field);
+    if (signed !== undefined && signed !== value) throw contradictionAt(field);
   }
 }
 
@@ -177,7 +182,7 @@ export interface Request {
   readonly body: string | undefined;
 }
 
-/** Throws {@link Unfit}. */
+/** Builds the request of a route. Throws {@link UnfitRequest}. */
 export function requestOf(route: BoundRoute, sources: Sources): Request {
   const { verb, body, isForm } = route;
   if (['do', 'prepare', 'commit'].includes(verb)) checkQuery(route, sources);
@@ -185,11 +190,12 @@ export function requestOf(route: BoundRoute, sources: Sources): Request {
     body && (verb === 'do' || verb === 'prepare' ? mergeIntoAct(body, sources, []) : evaluate(body, sources));
   const type = isForm ? 'application/x-www-form-urlencoded' : 'application/json';
   const headers = route.headers.map(([name, term]) => [name, textOf([term], sources, String)] as const);
+  // A header may have only tabs, printable ASCII and the upper half of Latin-1.
   const [broken] = headers.find(([, text]) => /[^\t -~\x80-\xff]/.test(text)) ?? [];
   if (broken !== undefined) throw new Unfit(`the header ${broken} cannot carry its value`);
   return {
     path: pathOf(route, sources),
     headers: { 'content-type': type, ...Object.fromEntries(headers) },
-    body: body && (isForm ? fieldsOf(content, '').join('&') : JSON.stringify(content)),
+    body: body && (isForm ? formFieldsOf(content, '').join('&') : JSON.stringify(content)),
   };
 }

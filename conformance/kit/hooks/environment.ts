@@ -29,9 +29,9 @@ interface NamedServer {
   readonly env?: string | undefined;
 }
 
-/** What the user has said about the surroundings of a command. With no field at all, the command runs as it would in the user's shell. */
+/** What the user's effects file says about the folder and the variables of a command. With no field, the command runs as in the user's shell. */
 export interface Environment {
-  /** The folder of the effects file, which is `{here}`. Only the commands of a file have placeholders, since a test computes its own. */
+  /** The folder of the effects file, which is `{here}`. Without it, the placeholders of a command are not filled in, since a test computes its own. */
   readonly here?: string | undefined;
   /** The folder in which the command runs, relative to `here`. */
   readonly cwd?: string | undefined;
@@ -48,7 +48,7 @@ export interface Environment {
   readonly database?: NamedServer | undefined;
 }
 
-/** What the caller provides to a command: the harness under test, or else the sidecar. */
+/** What the caller provides to a command. The caller is the harness under test, and otherwise the sidecar. */
 export interface Setting {
   /** Only under test: the URL of the provider. */
   readonly providerUrl?: string;
@@ -61,7 +61,7 @@ export interface Setting {
   /** Only under test: changes the variables once all others are set, so that the program is traced. */
   readonly adaptEnv?: (env: NodeJS.ProcessEnv) => NodeJS.ProcessEnv;
   readonly dataDir?: string;
-  /** Is told of what the command prints. */
+  /** Receives what the command prints. */
   readonly printed?: (text: string) => void;
 }
 

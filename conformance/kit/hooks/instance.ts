@@ -1,4 +1,7 @@
-/** Hooks in JavaScript: what `createHooks` is given, what it returns, and one call of that. */
+/**
+ * The types of hooks that are written in JavaScript: what the user's `createHooks` gets, and what it returns. `responseOf` calls one such hook for
+ * the test suite. The `HookResponse` that it returns is the same as that of hooks over HTTP or stdio.
+ */
 import { type Thrown, thrownOf } from '../../io/thrown.ts';
 import { isObject } from '../../io/values.ts';
 import { kitHooks, type SinkHooks } from '../sink/hook-names.ts';
@@ -22,24 +25,25 @@ export interface HooksSetting {
 export type HooksInstance<Act = AnyAct> = SinkHooks<Act> & { close?(): unknown };
 export type CreateHooks<Act = AnyAct> = (setting: HooksSetting) => HooksInstance<Act> | Promise<HooksInstance<Act>>;
 
-/** The names of the hooks that the instance has, with `lookup` spelled `lookUp`. */
+/** Returns the names of the hooks that the instance has, with `lookup` spelled `lookUp`, as inside the kit. */
 export const hookNamesOf = (instance: HooksInstance): readonly string[] =>
   Object.entries(kitHooks(instance)).flatMap(([name, hook]) => (typeof hook === 'function' ? name : []));
 
 export const unknownAfter = (thrown: Thrown): HookResponse => ({ outcome: 'unknown', why: thrown.message, thrown });
 
-/** For a test, which reports an exception with its stack, and a missing `return` as such. */
+/** Calls a hook, and never throws. An exception becomes `unknown` and keeps its stack for the report. A missing `return` becomes `unknown` too. */
 export async function responseOf(instance: HooksInstance, hook: HookName, call: HookCall): Promise<HookResponse> {
   try {
+    // `kitHooks` adapts the user's hooks to the kit's calls. `hookFor` sends a post that has a `parent` to the hook `reverse`.
     const answer = await kitHooks(instance)[hookFor(hook, call)]?.(call);
     if (typeof answer === 'string') return { outcome: answer };
     const fields: Readonly<Record<string, unknown>> = isObject(answer) ? answer : {};
     const { outcome, reference, why, acceptedAs } = fields;
     if (typeof outcome !== 'string') return { outcome: 'unknown', why: 'it returned no outcome, such as "done"' };
-    const given = Object.entries({ reference, why, acceptedAs }).filter(
+    const presentFields = Object.entries({ reference, why, acceptedAs }).filter(
       ([, value]) => value !== undefined && value !== null,
     );
-    return { outcome, ...Object.fromEntries(given.map(([name, value]) => [name, String(value)])) } as HookResponse;
+    return { outcome, ...Object.fromEntries(presentFields.map(([name, value]) => [name, String(value)])) } as HookResponse;
   } catch (error) {
     return unknownAfter(thrownOf(error));
   }

@@ -1,4 +1,7 @@
-/** Connects to a vendor's hooks, wherever they are (`source.ts`). The sidecar and the test suite both use `connect`. */
+/**
+ * Connects to a vendor's hooks, wherever they are (`source.ts`): in a module, in a command over stdio or HTTP, at a running server, or behind the
+ * routes of an existing API. The test suite uses `connect`. The sidecar uses `openHooks`, which adds timeouts and restarts.
+ */
 import { resolve } from 'node:path';
 import { CannotStart, unlessEnded } from '../../io/could-not-run.ts';
 import type { Launch } from '../../io/launch/process.ts';
@@ -18,36 +21,36 @@ export interface Connection {
   readonly isCommand?: boolean;
   /** Resolves once the hooks can be called, with their URL if they have one. It rejects with `CannotStart`. */
   start(): Promise<string>;
-  /** Whether they have the hook `reverse`, which gets each `post` with a `parent`. */
+  /** Whether the hooks include `reverse`, which gets each `post` that has a `parent`. */
   canReverse(): Promise<boolean>;
-  /** As SIGKILL. The next call starts them again. */
+  /** Kills the hooks, as SIGKILL does. The next call starts them again. */
   kill(): Promise<void>;
-  /** Says how to start another command in the environment of the hooks. `instead` replaces parts of the setting. */
-  launchOf(command: string, instead?: Setting): Launch;
+  /** Says how to start another command in the environment of the hooks. `overrides` replaces parts of the launch context. */
+  launchOf(command: string, overrides?: Setting): Launch;
 }
 
-/** What is left of `127.0.0.1:$PORT` or `--port $PORT` once the user's own shell has put nothing in the place of the variable. */
+/** Matches what is left of `127.0.0.1:$PORT` or `--port $PORT` once the user's own shell has replaced the variable by nothing. */
 const LOST_PORT = /(?:localhost|\d+\.\d+\.\d+\.\d+|\]):(?:\s|$)|\s--port(?:=(?:\s|$)|\s*$|\s+-)/;
 
 const MODULE = 'module:';
 const STDIO = 'stdio:';
 
-/** Starts nothing yet. It throws `CannotStart` for a target that cannot work. */
-export function connect(source: Source, setting: Setting): Connection {
+/** Returns the connection, and starts nothing yet. It throws `CannotStart` for a target that cannot work. */
+export function connect(source: Source, context: Setting): Connection {
   const { where, run, binding, isReversible = false } = source;
   if (isReversible && binding)
     throw new CannotStart('routes have no hook reverse: leave out "reversible:", or write hooks');
   const isServerOnCommandLine = run === where && !run.startsWith(STDIO);
   if (isServerOnCommandLine && LOST_PORT.test(where))
     throw new CannotStart(`the command has no port where one belongs: ${QUOTE_PORT}`);
-  return where.startsWith(MODULE) ? connectToModule(source, setting) : connectToProcess(source, setting);
+  return where.startsWith(MODULE) ? connectToModule(source, context) : connectToProcess(source, context);
 }
 
 /** The hooks run in another process: a server that runs already, or else a program that the first call starts. */
-function connectToProcess(source: Source, setting: Setting): Connection {
+function connectToProcess(source: Source, context: Setting): Connection {
   const { run = '', environment = {}, binding, isReversible = false } = source;
-  const program = programOf(source, setting);
-  const runningUrl = runningUrlOf(source, setting);
+  const program = programOf(source, context);
+  const runningUrl = runningUrlOf(source, context);
   const baseUrl = async () => runningUrl ?? program.url();
   const secret = () => (runningUrl === undefined ? program.secret : process.env[SECRET_VARIABLE]);
   const transport = (): Transport => {
@@ -60,11 +63,11 @@ function connectToProcess(source: Source, setting: Setting): Connection {
     start: baseUrl,
     canReverse: async () => isReversible,
     kill: () => program.kill(),
-    launchOf: (command, instead) => launchOf(environment, { ...setting, ...instead }, command, program.port),
+    launchOf: (command, overrides) => launchOf(environment, { ...context, ...overrides }, command, program.port),
   };
 }
 
-/** Undefined if no server runs yet. Under test, the harness's provider stands in for the API that `urlIn` names. */
+/** Returns the URL of a server that runs already, or undefined. Under test, the harness's provider stands in for the API that `urlIn` names. */
 function runningUrlOf({ url: givenUrl, urlIn }: Source, { providerUrl }: Setting): string | undefined {
   const url = urlIn === undefined ? givenUrl : (providerUrl ?? process.env[urlIn] ?? '');
   if (url !== undefined && !URL.canParse(url)) throw new CannotStart(`${urlIn ?? 'the target'} holds no URL`);
@@ -72,11 +75,12 @@ function runningUrlOf({ url: givenUrl, urlIn }: Source, { providerUrl }: Setting
 }
 
 /** Only hooks over HTTP get the secret. A pipe needs none, and an existing API would not check it. */
-function programOf({ run = '', port: fixedPort, environment = {}, binding }: Source, setting: Setting): Program {
+function programOf({ run = '', port: fixedPort, environment = {}, binding }: Source, context: Setting): Program {
   const launchAt = (port: number, secret: string): Launch => {
     if (run.startsWith(STDIO))
-      return { ...launchOf(environment, setting, run.slice(STDIO.length), port), kind: 'peer' };
-    const launch = launchOf(environment, setting, run, port);
+      // A launch of the kind `peer` talks over stdin and stdout.
+      return { ...launchOf(environment, context, run.slice(STDIO.length), port), kind: 'peer' };
+    const launch = launchOf(environment, context, run, port);
     return binding ? launch : withSecret(launch, secret);
   };
   return new Program(launchAt, fixedPort);
@@ -89,29 +93,29 @@ function withSecret(launch: Launch, secret: string): Launch {
   return { ...launch, env: { ...env, [SECRET_VARIABLE]: secret }, ...(printed && { printed: hiding }) };
 }
 
-/** A module exports `createHooks(setting)`. The sidecar runs it in its own process. */
-function connectToModule(source: Source, setting: Setting): Connection {
+/** The hooks are in a module that exports `createHooks`, and run in this process. A kill only makes the next call create them again. */
+function connectToModule(source: Source, context: Setting): Connection {
   const { where, isReversible = false } = source;
   const path = where.slice(MODULE.length);
-  let made: Promise<Hooks> | undefined;
+  let created: Promise<Hooks> | undefined;
   const create = async (): Promise<Hooks> => {
     const { createHooks } = await moduleAt(resolve(path));
     if (typeof createHooks !== 'function') throw new Error('it exports no function createHooks');
-    const hooks = kitHooks(await createHooks(setting));
+    const hooks = kitHooks(await createHooks(context));
     if (isReversible && typeof hooks.reverse !== 'function')
       throw new Error('it has no hook reverse: write one, or leave out "reversible:"');
     return hooks;
   };
   const start = (): Promise<Hooks> => {
-    made ??= create().catch((error: unknown) => Promise.reject(new CannotStart(`${path} cannot be used: ${error}`)));
-    return made;
+    created ??= create().catch((error: unknown) => Promise.reject(new CannotStart(`${path} cannot be used: ${error}`)));
+    return created;
   };
   const send: Transport = async (hook, call, signal) => {
     const answer = await unlessEnded(Promise.resolve((await start())[hookFor(hook, call)]?.(call)), signal);
     return typeof answer === 'object' ? answer : { outcome: answer ?? 'unknown' };
   };
   const kill = async (): Promise<void> => {
-    made = undefined;
+    created = undefined;
   };
   const canReverse = async (): Promise<boolean> => typeof (await start()).reverse === 'function';
   return {
@@ -119,7 +123,7 @@ function connectToModule(source: Source, setting: Setting): Connection {
     start: () => start().then(() => ''),
     canReverse,
     kill,
-    launchOf: (command, instead) => launchOf({}, { ...setting, ...instead }, command),
+    launchOf: (command, overrides) => launchOf({}, { ...context, ...overrides }, command),
   };
 }
 
@@ -133,19 +137,20 @@ export function hooksOf(source: Source, ask: (hook: HookName, call: HookCall) =>
 
 export interface OpenOptions extends Setting {
   readonly timeoutMs: number;
-  /** It is called before a command that no longer responds is killed. */
+  /** Is called before a command that no longer responds is killed. */
   readonly wedged?: (why: string) => void;
+  /** Reads the effects file, if the target names one. */
   readonly readFile: (path: string) => Described | Promise<Described>;
 }
 
 /** Starts the hooks for the sidecar. Each call has a timeout, and a command that no longer responds is restarted. */
 export async function openHooks(target: string, options: OpenOptions): Promise<Hooks & { close(): Promise<void> }> {
-  const { timeoutMs, readFile, wedged, ...setting } = options;
+  const { timeoutMs, readFile, wedged, ...context } = options;
   const named = sourceOf(target);
   const source = isFile(named) ? withFile(named, await readFile(named.where)) : named;
   /** Only a test keeps the keys of real providers from the program. In production, the program inherits all variables. */
-  const environment = { ...source.environment, ...(setting.providerUrl === undefined && { inherits: undefined }) };
-  const { send, start, canReverse, kill, isCommand } = connect({ ...source, environment }, setting);
+  const environment = { ...source.environment, ...(context.providerUrl === undefined && { inherits: undefined }) };
+  const { send, start, canReverse, kill, isCommand } = connect({ ...source, environment }, context);
   await start();
   const restart = (why: string): Promise<void> => {
     wedged?.(why);

@@ -14,12 +14,12 @@ import { asOneProcess } from '../../io/launch/shell.ts';
 import { LineReader } from '../../io/lines.ts';
 import { answerIn, type HookResponse, lineFor, type Transport } from './wire.ts';
 
-/** The command may compile first. */
+/** How long a server may take to listen. The command may compile first. */
 const START_MS = 60_000;
 /** A command over stdio does not say when it is ready, so it counts as ready if it still runs after this time. */
 const STDIO_START_MS = 100;
 
-/** A killed process may take so long to give its port back. */
+/** How long a killed process may take to give its port back. */
 const PORT_RELEASE_MS = 5_000;
 
 /**
@@ -27,7 +27,7 @@ const PORT_RELEASE_MS = 5_000;
  * caller's pipe, to descriptor 9, because a background job gets no stdin. That job waits until the pipe closes, and
  * kills the process group.
  */
-const GUARD = 'exec 9<&0; (read _ <&9; kill -KILL 0) >/dev/null 2>&1 & ';
+const KILL_WITH_CALLER = 'exec 9<&0; (read _ <&9; kill -KILL 0) >/dev/null 2>&1 & ';
 
 export const QUOTE_PORT = "if it has $PORT, put it in single quotes, hooks:'COMMAND', or your own shell replaces that";
 
@@ -39,10 +39,10 @@ export class Program {
   private running: Promise<Process> | undefined;
   /** The process of the latest start. It may have ended; the next start kills what it has left behind. */
   private process: Process | undefined;
-  /** By their id: the calls over stdio that wait for a response. */
+  /** The calls over stdio that wait for a response, by their id. */
   private readonly waiting = new Map<number, (response: HookResponse) => void>();
   private calls = 0;
-  /** Counts the kills, so that a start makes no process after a kill, which nothing would end. */
+  /** Counts the kills. A start that a kill overtakes must make no process, since nothing would end that process. */
   private kills = 0;
   /**
    * True once the program has responded, or has run until it was killed. A later start over stdio then counts as ready
@@ -54,8 +54,8 @@ export class Program {
   secret = '';
 
   /**
-   * A launch of the kind `peer` talks over stdio. Any other is ready when it listens at the port. `howToListen` is for
-   * a service that is not hooks: the advice that the error of a failed start gives.
+   * `launchAt` says how to start the command with a port and a secret. A launch of the kind `peer` talks over stdio. Any other is ready when it
+   * listens at the port. `howToListen` is the advice that the error of a failed start gives, for a service that is not hooks.
    */
   constructor(launchAt: (port: number, secret: string) => Launch, fixedPort?: number, howToListen?: string) {
     this.howToListen = howToListen;
@@ -63,7 +63,7 @@ export class Program {
     this.fixedPort = fixedPort;
   }
 
-  /** Resolves with its base URL once it runs. */
+  /** Starts the program if necessary, and resolves with its base URL. */
   async url(): Promise<string> {
     await this.ensureRunning();
     return `http://127.0.0.1:${this.port}`;
@@ -103,7 +103,7 @@ export class Program {
 
   private async start(): Promise<Process> {
     const { process: before, kills } = this;
-    /** Its end must not be taken for that of this start. */
+    // The end of the previous process must not be taken for that of this start.
     this.process = undefined;
     await before?.killTree();
     this.port = this.fixedPort ?? (await freePort());
@@ -112,7 +112,7 @@ export class Program {
     const isStdio = launch.kind === 'peer';
     if (!isStdio && this.fixedPort !== undefined) await this.awaitFreePort();
     if (kills !== this.kills) throw new CannotStart('the command was killed before it had started');
-    const process = new Process(isStdio ? launch : { ...launch, command: GUARD + asOneProcess(launch.command) });
+    const process = new Process(isStdio ? launch : { ...launch, command: KILL_WITH_CALLER + asOneProcess(launch.command) });
     this.process = process;
     void process.exited.then(({ text }) => {
       if (this.process === process) this.running = undefined;
@@ -123,10 +123,10 @@ export class Program {
       ? await this.survivesStart(process)
       : await process.ready(() => this.isPortInUse(), START_MS);
     if (isReady) return process;
-    const ownEnd = process.exit?.text;
-    const how = ownEnd ?? `does not listen at 127.0.0.1:${this.port} after ${START_MS / 1000} s`;
+    const exitText = process.exit?.text;
+    const how = exitText ?? `does not listen at 127.0.0.1:${this.port} after ${START_MS / 1000} s`;
     await process.killTree();
-    const advice = this.adviceOnStart(process.output.stderr, { isStdio, hasEnded: ownEnd !== undefined });
+    const advice = this.adviceOnStart(process.output.stderr, { isStdio, hasEnded: exitText !== undefined });
     throw new CannotStart(`the command ${how}${advice}`);
   }
 
@@ -142,7 +142,7 @@ export class Program {
     );
   }
 
-  /** What follows the reason of a failed start: the program's own error message, and what to do. */
+  /** Returns the end of the message of a failed start: the program's own error message, and what to do. */
   private adviceOnStart(stderr: string, { isStdio, hasEnded }: { isStdio: boolean; hasEnded: boolean }): string {
     const lastLine = stderr.trim().split('\n').at(-1) ?? '';
     if (this.howToListen !== undefined) {

@@ -14,10 +14,10 @@ const isKnownState = (state: string): boolean => ['held', 'stands', 'gone'].incl
 const isGone = (state: string): boolean => state === 'gone';
 const areListedAsGone = (states: readonly string[]): boolean => states.length > 0 && states.every(isGone);
 
-/** `before`: what the reason says before it lists the states. */
-const unclear = (states: readonly string[], before = ''): HookResponse => ({
+/** The response `unknown`, with the listed states as its reason. `prefix` begins that reason. */
+const unclear = (states: readonly string[], prefix = ''): HookResponse => ({
   outcome: 'unknown',
-  why: `${before}"list" shows ${states.join(', ') || 'nothing'}`,
+  why: `${prefix}"list" shows ${states.join(', ') || 'nothing'}`,
 });
 
 const tooLong = (askedMs: number, longestMs: number): HookResponse => ({
@@ -25,17 +25,18 @@ const tooLong = (askedMs: number, longestMs: number): HookResponse => ({
   why: `the reservation must last ${Math.ceil(askedMs / 1000)} s, and the API keeps one only for ${longestMs / 1000} s: shorten the promise, or the sidecar's --grace`,
 });
 
+/** Returns the transport whose hooks are the routes of `binding`, at the API that `baseUrl` gives. */
 export function byRoutes(binding: Binding, baseUrl: () => Promise<string>): Transport {
   /**
-   * By key: the id under which the API has accepted a request whose outcome is still unknown. The kit's journal keeps it
-   * too, but gets it only with a response, for which the kit may have stopped waiting.
+   * The id under which the API has accepted a request whose outcome is still unknown, by the order's key. The kit's journal keeps that id too, but
+   * gets it only with a response, for which the kit may have stopped waiting.
    */
   const accepted = new Map<string, string | undefined>();
-  return async (hook, given, signal) => {
+  return async (hook, originalCall, signal) => {
     const { longestHoldMs = Infinity } = binding;
-    if (hook === 'reserve' && given.holdMs > longestHoldMs) return tooLong(given.holdMs, longestHoldMs);
-    const key = keyOf(given);
-    const call = { ...given, acceptedAs: accepted.get(key) ?? given.acceptedAs };
+    if (hook === 'reserve' && originalCall.holdMs > longestHoldMs) return tooLong(originalCall.holdMs, longestHoldMs);
+    const key = keyOf(originalCall);
+    const call = { ...originalCall, acceptedAs: accepted.get(key) ?? originalCall.acceptedAs };
     const routes = new Routes(binding, await baseUrl(), call, signal, call.reservationReference || call.acceptedAs);
     routes.onAccepted = (id) => accepted.set(key, id);
     const response = await callHook(routes, hook).catch((error: Error): HookResponse => {
@@ -112,7 +113,7 @@ async function lookUp(routes: Routes): Promise<HookResponse> {
 /**
  * 1. If the list shows nothing clear, a reserve may still be on its way. The reserve is sent again under the same key,
  *    so that the late one changes nothing.
- * 2. What is held is aborted.
+ * 2. A reservation that is held is aborted.
  * 3. The release is done once the items are listed as gone.
  *
  * If the list is empty, and the reserve is declined or cannot be sent at all, `releaseUnlisted` decides.

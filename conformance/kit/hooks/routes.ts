@@ -1,6 +1,7 @@
 /**
- * A client of an existing API, for one order during one call of a hook. It sends routes, reads the order's items, and
- * learns the API's id on the way. `route-hooks.ts` draws the conclusions.
+ * A client of an existing API, for one order (one reservation and its payment) during one call of a hook. It sends the routes, reads the order's
+ * items, and learns the API's id on the way. `route-hooks.ts` creates it, and decides the hook's outcome. A *term* (`binding.ts`) is a value in a
+ * request that is filled in from the act, the order's key or the id.
  */
 import { type Answered, itemsIn, stateIn } from '../../io/listing.ts';
 import { asText, fieldOf, jsonIn, pointedAt } from '../../io/values.ts';
@@ -34,6 +35,7 @@ export class Routes {
    * - otherwise: the id under which the API has accepted it.
    */
   acceptedAs: string | undefined;
+  /** Is called when the API accepts the first route, so that the caller keeps the id even if a later request fails. */
   onAccepted: (id: string) => void = () => {};
   private readonly base: string;
   private readonly call: HookCall;
@@ -63,7 +65,7 @@ export class Routes {
     return !this.listedIds.some(mayBeTheAccepted);
   }
 
-  /** Why one of the routes could not carry the act, or undefined if all can. It builds each request, and sends none. */
+  /** Returns why one of the routes could not carry the signed act unchanged, or undefined if all can. It builds each request, and sends none. */
   whyUnfit(): string | undefined {
     const { routes, where = [] } = this.binding;
     const sourcesFor = (verb: string): Sources => ({ ...this.sources(verb), id: this.id || 'id' });
@@ -103,7 +105,7 @@ export class Routes {
     return reply;
   }
 
-  /** Reads the state of each item of the order: `held`, `stands` (paid), `gone` (released or refunded), or words about an unknown one. */
+  /** Reads the state of each item of the order: `held`, `stands` (paid), `gone` (released or refunded), or a description of an unknown state. */
   async readStates(): Promise<readonly string[]> {
     const { listing, idAt } = this.binding;
     const items = await this.items();
@@ -153,7 +155,7 @@ export class Routes {
     return { act: this.call.act, order, key: `${order}-${verb}`, id: this.id };
   }
 
-  /** Sends one route, and draws no conclusion. Throws {@link Unfit} if the route needs what is not known. */
+  /** Sends one route, and returns its response. Throws {@link UnfitRequest} if the route needs a value that is not known. */
   async request(verb: BoundRoute['verb']): Promise<Reply> {
     const route = this.route(verb);
     const { path, headers, body } = requestOf(route, this.sources(verb));

@@ -32,13 +32,14 @@ export interface Described {
 }
 
 export interface Source extends Described {
-  /** What follows `hooks:`, `post-only:` and `reversible:`. */
+  /** The rest of the target, after `hooks:`, `post-only:` and `reversible:`. */
   readonly where: string;
   readonly isPostOnly: boolean;
   /** The user declares this. It is never probed, since hooks without `reverse` may take an unknown name for another hook. */
   readonly isReversible?: boolean;
 }
 
+/** Parses a target, such as `hooks:post-only:python server.py`. An effects file is not read yet. */
 export function sourceOf(target: string): Source {
   const [, kinds = '', where = ''] = /^(?:hooks:)?((?:post-only:|reversible:)*)\s*(.*)$/s.exec(target) ?? [];
   const named = { where, isPostOnly: kinds.includes('post-only:'), isReversible: kinds.includes('reversible:') };
@@ -46,7 +47,7 @@ export function sourceOf(target: string): Source {
   return /^https?:/.test(where) ? { ...named, url: where } : { ...named, run: where };
 }
 
-/** A command may end in the name of a document too, so a name with a space or a colon must be that of a file that exists. */
+/** Whether the target is an effects file. A command may end in such a file's name too, so a name with a space or a colon must exist as a file. */
 export const isFile = ({ where }: Source): boolean =>
   /\.(jsonc?|ya?ml|gz)$/i.test(where) && (!/[\s:]/.test(where) || existsSync(where));
 
@@ -57,5 +58,6 @@ export const withFile = (named: Source, file: Described): Source => ({
   environment: { ...file.environment, here: resolve(dirname(named.where)) },
 });
 
+/** Routes can reserve if they include `prepare`, and other hooks unless they are declared `post-only:`. */
 export const canReserve = ({ isPostOnly, binding }: Source): boolean =>
   binding?.routes.some(({ verb }) => verb === 'prepare') ?? !isPostOnly;

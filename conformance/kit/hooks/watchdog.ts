@@ -1,21 +1,27 @@
-/** Finds a program that runs and does not answer. Each hook is counted apart, since a lock may wedge only one. */
+/**
+ * Restarts a program of hooks that runs but does not respond, for example after a deadlock. The sidecar wraps its transport in this. Each hook is
+ * counted separately, since a lock may block only one of them.
+ */
 import { isObject } from '../../io/values.ts';
 import { hookFor } from '../sink/hooks.ts';
 import type { Transport } from './wire.ts';
 
+/** After this many failed calls in a row, the program is restarted for the first time. */
 const FIRST_LIMIT = 3;
 
 /**
- * Restarts it after so many silent calls in a row; calls that overlap count as one. Each restart that has not helped
- * doubles that number, so a program that is only slow comes through.
+ * Returns a transport that calls `restart` after several calls in a row have timed out or were refused a connection. Calls that overlap count as one.
+ * If a restart does not help, the limit doubles, to 6 calls and then 12. So a program that is only slow comes through.
  */
 export function withWatchdog(send: Transport, restart: (why: string) => Promise<void>): Transport {
-  const silences = new Map<string, number>();
+  // Both maps are by the name of the hook: its failed calls in a row, and how many of those cause a restart.
+  const failuresInRow = new Map<string, number>();
   const limits = new Map<string, number>();
+  // This counts the restarts. A call from before the last restart says nothing about the new process.
   let incarnation = 0;
   return async (hook, call, signal) => {
     const name = hookFor(hook, call);
-    const [before, ownIncarnation] = [silences.get(name) ?? 0, incarnation];
+    const [failuresBefore, ownIncarnation] = [failuresInRow.get(name) ?? 0, incarnation];
     let isRefused = false;
     try {
       return await send(hook, call, signal);
@@ -23,19 +29,20 @@ export function withWatchdog(send: Transport, restart: (why: string) => Promise<
       isRefused = isObject(error) && error.code === 'ECONNREFUSED';
       throw error;
     } finally {
-      if (ownIncarnation === incarnation) await note(name, before, isRefused || signal.aborted);
+      if (ownIncarnation === incarnation) await countCall(name, failuresBefore, isRefused || signal.aborted);
     }
   };
 
-  async function note(name: string, before: number, isSilent: boolean): Promise<void> {
-    if (!isSilent) for (const counts of [silences, limits]) counts.delete(name);
-    const wasOverlapCounted = before !== (silences.get(name) ?? 0);
-    if (!isSilent || wasOverlapCounted) return;
+  /** Counts one call. `failuresBefore` is the count when the call began. If that has changed, an overlapping call was counted already. */
+  async function countCall(name: string, failuresBefore: number, hasFailed: boolean): Promise<void> {
+    if (!hasFailed) for (const counts of [failuresInRow, limits]) counts.delete(name);
+    const wasOverlapCounted = failuresBefore !== (failuresInRow.get(name) ?? 0);
+    if (!hasFailed || wasOverlapCounted) return;
     const limit = limits.get(name) ?? FIRST_LIMIT;
-    silences.set(name, before + 1);
-    if (before + 1 < limit) return;
+    failuresInRow.set(name, failuresBefore + 1);
+    if (failuresBefore + 1 < limit) return;
     incarnation++;
-    silences.clear();
+    failuresInRow.clear();
     limits.set(name, 2 * limit);
     await restart(`${name} has not answered ${limit} times in a row`);
   }

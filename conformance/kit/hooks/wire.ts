@@ -1,4 +1,8 @@
-/** What hooks in any language are sent, and what they answer, over HTTP and over stdio. docs/hooks.md specifies it. */
+/**
+ * Encodes the calls of hooks in any language, and decodes their responses. docs/hooks.md specifies both formats. Over HTTP, a call is a form that is
+ * posted to `/reserve`, `/post` and so on, and the status is the outcome. Over stdio, a call is the line `7 post key=…&act=…`, and the response is a
+ * line such as `7 done REFERENCE`.
+ */
 
 import * as http from 'node:http';
 import { text } from 'node:stream/consumers';
@@ -12,18 +16,19 @@ import { type HookCall, type HookName, hookFor, OUTCOMES, type Outcome, refuseLo
 /** The response to one call of a hook, over any transport. */
 export interface HookResponse {
   readonly outcome: Outcome;
+  /** The provider's id for the reservation or the effect. */
   readonly reference?: string;
-  /** What made it `unknown` or `refused`. */
+  /** Why the outcome is `unknown` or `refused`. */
   readonly why?: string;
   /** With `unknown`: the id under which the provider has accepted a post that it does not show yet. */
   readonly acceptedAs?: string;
-  /** Of a refusal over HTTP: its status and body. That may have acts, so it is for tests, and no log gets it. */
+  /** The status and body of a refusal over HTTP. They may contain acts, so only tests show them, and no log gets them. */
   readonly response?: string;
   /** Under test: the exception of a hook in JavaScript. */
   readonly thrown?: Thrown;
 }
 
-/** It may throw, and must end when the signal is aborted. */
+/** Carries one call to the hooks. It may throw, and must end when the signal is aborted. */
 export type Transport = (hook: HookName, call: HookCall, signal: AbortSignal) => Promise<HookResponse>;
 
 const FORM = { 'content-type': 'application/x-www-form-urlencoded' } as const;
@@ -32,7 +37,7 @@ const FORM = { 'content-type': 'application/x-www-form-urlencoded' } as const;
 export const SECRET_VARIABLE = 'FINALITY_HOOKS_SECRET';
 const secretHeader = (secret: string | undefined) => (secret ? { 'finality-secret': secret } : {});
 
-/** A router or proxy answers 404 and 503 by itself, also about a request that took effect. So neither is here. */
+/** The outcome of each HTTP status. A router or proxy may send 404 or 503 by itself, even if the request took effect, so both count as unknown. */
 const STATUSES: Readonly<Record<number, Outcome>> = {
   200: 'done',
   201: 'done',
@@ -41,7 +46,7 @@ const STATUSES: Readonly<Record<number, Outcome>> = {
   429: 'not now',
 };
 
-/** The fields "to.iban" and to: { iban } have one name. Only the nested one gets it, so that no field comes twice. */
+/** Flattens the act into fields such as `act.to.iban`. If the act has both "to.iban" and `to: { iban }`, the nested value wins. */
 function actFieldsOf(act: HookCall['act']): readonly (readonly [string, unknown])[] {
   const fields = new Map<string, unknown>();
   for (const [name, value] of leavesOf(act, 'act')) fields.set(name, fields.has(name) ? fieldOf({ act }, name) : value);
@@ -53,6 +58,7 @@ function parentOf(call: HookCall): object {
   return parent === undefined ? {} : { parent, parentKey: parentKeyOf(call), parentReference };
 }
 
+/** Encodes a call as a URL-encoded form. The act is there twice: as JSON, and as one field for each of its values. */
 export function formOf(call: HookCall): string {
   const { compositeId, childId, handleId, act } = call;
   const fields = { ...fieldsOf(call), compositeId, childId, handleId };
@@ -60,7 +66,7 @@ export function formOf(call: HookCall): string {
   return String(new URLSearchParams(all.map(([name, value]): [string, string] => [name, String(value)])));
 }
 
-/** Connections stay open, a redirect is not followed, and a user and a password in the URL are sent as credentials. */
+/** Sends an HTTP request. Connections stay open, a redirect is not followed, and a user and a password in the URL are sent as credentials. */
 export async function fetchText(url: string, options: http.RequestOptions, body?: string) {
   const { request } = url.startsWith('https:') ? await import('node:https') : http;
   const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
@@ -72,7 +78,7 @@ export async function fetchText(url: string, options: http.RequestOptions, body?
   return { status: response.statusCode ?? 0, headers: response.headers, text: await text(response) };
 }
 
-/** The body of an error often says what is wrong with the call. */
+/** Describes a response by its status and the start of its body, which often says what is wrong with the call. */
 export function responseText(status: number, body: string): string {
   const shown = excerpt(body.replace(/\s+/g, ' ').trim());
   return shown === '' ? `HTTP ${status}` : `HTTP ${status}: ${shown}`;
@@ -82,11 +88,11 @@ export const overHttp =
   (base: () => Promise<string>, secret: () => string | undefined): Transport =>
   async (hook, call, signal) => {
     const url = `${(await base()).replace(/\/$/, '')}/${hookFor(hook, call).toLowerCase()}`;
-    const proof = secret();
-    const options = { method: 'POST', headers: { ...FORM, ...secretHeader(proof) }, signal };
+    const secretValue = secret();
+    const options = { method: 'POST', headers: { ...FORM, ...secretHeader(secretValue) }, signal };
     const { status, headers, text: body } = await fetchText(url, options, formOf(call));
     const outcome = STATUSES[status];
-    const response = () => responseText(status, proof ? body.replaceAll(proof, '***') : body);
+    const response = () => responseText(status, secretValue ? body.replaceAll(secretValue, '***') : body);
     if (outcome === undefined) throw new Error(response());
     const reference = String(headers.reference ?? '');
     return outcome === 'refused' ? { outcome, reference, response: response() } : { outcome, reference };
@@ -95,13 +101,13 @@ export const overHttp =
 export const lineFor = (id: number, hook: HookName, call: HookCall): string =>
   `${id} ${hookFor(hook, call).toLowerCase()} ${formOf(call)}\n`;
 
-/** Undefined for a line that is no answer. `callWithTimeout` refuses a word that is no outcome. */
+/** Parses a line of the hooks' stdout, or returns undefined if it is no response. `callWithTimeout` refuses a word that is no outcome. */
 export function answerIn(line: string): (HookResponse & { readonly id: number }) | undefined {
   const [, id, word = '', reference = ''] = /^(\d+) (\S+) ?(.*)$/.exec(line.trim()) ?? [];
   return id === undefined ? undefined : { id: Number(id), outcome: word.replace('-', ' ') as Outcome, reference };
 }
 
-/** Whatever is not one of the hook's own answers, in time, is `unknown`. */
+/** Calls a hook, and never throws. An exception, a timeout, and an outcome that this hook may not give all become `unknown`. */
 export async function callWithTimeout(
   send: Transport,
   hook: HookName,

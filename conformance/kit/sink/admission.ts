@@ -1,7 +1,7 @@
 /**
  * Admission control: keeps an outage from multiplying reservations. A coordinator retries its prepare every second, and
- * each one that fails after `reserve` has put a hold on a customer's money. On a virtual clock, which may stand still,
- * the control is off.
+ * each one that fails after `reserve` has put a hold on a customer's money. `prepare.ts` calls `applies` and `check` before it reserves, and
+ * `noteUndone` when it releases the reservation of a failed prepare. On a virtual clock, which may stand still, the control is off.
  */
 import { notNow } from './answers.ts';
 import { handleIdOf, type Presented } from './handles.ts';
@@ -9,15 +9,17 @@ import { type Child, childKey } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 
-/** After so many undone reservations, a child pauses before the next one, and twice as long each time. */
+/** After this many undone reservations, a child pauses before the next one. The pause doubles with each further one. */
 const FREE_TRIES = 3;
+/** The length of the first pause, in retry intervals. */
 const FIRST_PAUSE_IN_RETRIES = 8;
-/** Releases that may be owed before nothing more is reserved. */
-const MAX_OWED = { byChild: 3, inAll: 1_000 };
+/** Nothing more is reserved while this many releases are unconfirmed, for one child or for all. */
+const MAX_PENDING_RELEASES = { byChild: 3, inAll: 1_000 };
+/** For how many children the undone reservations are counted. */
 const MAX_REMEMBERED = 10_000;
 
 export class Admission extends Part<Ports> {
-  /** By child, the oldest first: how many of its reservations were undone, and when the last one was. */
+  /** For each child, how many of its reservations were undone, and when the last one was. The child with the oldest such time comes first. */
   private readonly undone = new Map<string, { readonly count: number; readonly at: number }>();
 
   noteUndone(child: Child): void {
@@ -29,32 +31,32 @@ export class Admission extends Part<Ports> {
     if (this.undone.size > MAX_REMEMBERED) this.undone.delete(oldest);
   }
 
-  /** Whether this prepare would reserve, although something has failed. */
+  /** Whether `check` must be called: something has failed lately, and this prepare would reserve. */
   applies(request: Presented): boolean {
     const { journal, clock, log, handles } = this.sink;
-    const isTroubled = log.hasFailed || this.owesTooMuch(request) || this.isPausing(request);
-    if (!isTroubled || clock.isVirtual || journal.get(request) !== undefined) return false;
+    const hasRecentFailure = log.hasFailed || this.hasTooManyPendingReleases(request) || this.isPausing(request);
+    if (!hasRecentFailure || clock.isVirtual || journal.get(request) !== undefined) return false;
     return !journal.consumed.has(handleIdOf(request)) && handles.verify(request) === 'ok';
   }
 
-  /** Throws the response if nothing may be reserved now. Call it only if `applies` is true. */
+  /** Throws the error response if nothing may be reserved now. Call it only if `applies` is true. */
   async check(request: Presented): Promise<void> {
     const { journal, log } = this.sink;
-    /** An owed release may leave something reserved for this child. */
+    // An unconfirmed release may leave something reserved for this child.
     const isDefinite = journal.owedBy(request).length === 0;
-    if (this.owesTooMuch(request))
+    if (this.hasTooManyPendingReleases(request))
       throw notNow('NOT_NOW', 'the provider has not confirmed earlier releases', { isDefinite });
     if (this.isPausing(request)) throw notNow('NOT_NOW', 'its last reservations were in vain', { isDefinite });
     if (log.hasFailed && (await log.read(request)) === 'unreachable')
       throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite });
   }
 
-  private owesTooMuch(child: Child): boolean {
+  private hasTooManyPendingReleases(child: Child): boolean {
     const { journal } = this.sink;
-    return journal.owed.size >= MAX_OWED.inAll || journal.owedBy(child).length >= MAX_OWED.byChild;
+    return journal.owed.size >= MAX_PENDING_RELEASES.inAll || journal.owedBy(child).length >= MAX_PENDING_RELEASES.byChild;
   }
 
-  /** A clock that was set back ends the pause. */
+  /** Whether the child's pause is still running. A clock that was set back ends the pause. */
   private isPausing(child: Child): boolean {
     const { clock } = this.sink;
     const { count = 0, at = 0 } = this.undone.get(childKey(child)) ?? {};

@@ -1,11 +1,11 @@
-/** How an operator is told. */
+/** Alerts an operator, through the callback `alert` of the sink's options. `raise` alerts at once, and `Reminders` at a later time. */
 import type { Clock } from './clock.ts';
 import type { NamedReservation, Notice } from './journal.ts';
 import type { Alert, Outside } from './options.ts';
 import { Part } from './part.ts';
 import { keyOfChild } from './provider-key.ts';
 
-/** It has all that is needed to find the child at the provider. */
+/** Builds an alert that has all the ids which are needed to find the child at the provider. */
 export function alertAbout(child: NamedReservation, reasonCode: string, message: string): Notice {
   const { compositeId, childId, handleId, reservationId, reservationReference } = child;
   return {
@@ -20,7 +20,7 @@ export function alertAbout(child: NamedReservation, reasonCode: string, message:
   };
 }
 
-/** Tells an operator. False if that failed, so that it must be done again. */
+/** Sends an alert. Returns false if that has failed or timed out, so that the caller must send it again. */
 export async function raise(outside: Outside, alert: Alert): Promise<boolean> {
   try {
     await outside.inTime(outside.alert(alert));
@@ -32,15 +32,15 @@ export async function raise(outside: Outside, alert: Alert): Promise<boolean> {
 }
 
 /**
- * Alerts that are due later. They wait for the turn of no child, whose hook may hang, and no child waits for them,
- * since a pager may hang. On a virtual clock there are none.
+ * Sends alerts that are due later, such as one about a post that stays unconfirmed. They take no child's lock, since a hook may hang while it holds
+ * one. And no child waits for them, since a pager may hang. On a virtual clock, no reminder is set.
  */
 export class Reminders extends Part<{ readonly outside: Outside; readonly clock: Clock }> {
-  /** By name: what cancels its timer. It stays after the alert, so there is one in an incarnation. */
+  /** For each name, the function that cancels its timer. A name stays here after its alert, so it alerts only once until it is canceled. */
   private readonly pending = new Map<string, () => void>();
   private isStopped = false;
 
-  /** Raises the alert at that time, and again until that succeeds. It does nothing if this name has one already. */
+  /** Raises the alert at `time`, and again until that succeeds. It does nothing if this name has a reminder already. */
   set(name: string, time: number, alert: () => Alert): void {
     if (!this.pending.has(name)) this.arm(name, time, alert);
   }
@@ -57,10 +57,11 @@ export class Reminders extends Part<{ readonly outside: Outside; readonly clock:
 
   private arm(name: string, time: number, alert: () => Alert): void {
     const { outside, clock } = this.sink;
+    // A virtual clock has no `source`.
     if (this.isStopped || clock.source === undefined) return;
     const cancel = clock.source.at(time, async () => {
-      const isTold = await raise(outside, alert());
-      if (!isTold && this.pending.get(name) === cancel) this.arm(name, clock.nextRetry(), alert);
+      const wasSent = await raise(outside, alert());
+      if (!wasSent && this.pending.get(name) === cancel) this.arm(name, clock.nextRetry(), alert);
     });
     this.pending.set(name, cancel);
   }

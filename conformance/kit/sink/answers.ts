@@ -1,14 +1,15 @@
-/** What the sink responds: a decision, or an error that invites a retry. */
+/** Builds the sink's responses to a prepare, a commit, an abort or a compensation: the child's state, or an error that invites a retry. */
 import { ERROR_CODES, Refusal } from '../contract/errors.ts';
 import type { Entry } from './journal.ts';
 
 export interface Answer {
+  /** The state of the child, such as PREPARED or REJECTED. */
   readonly decision: string;
   readonly reasonCode?: string;
   readonly receipt?: object;
-  /** Of a promise: the identity of the log that it obeys. */
+  /** With PREPARED: the identity of the log that the promise obeys. */
   readonly registerId?: string;
-  /** Of a promise: the name of its reservation at the provider, for the coordinator's alerts. */
+  /** With PREPARED: the name of the reservation at the provider, for the coordinator's alerts. */
   readonly key?: string;
 }
 
@@ -23,20 +24,20 @@ export const CONSUME_STORE_DOWN = 'EF-081';
 
 export const rejected = (reasonCode: string): Answer => ({ decision: 'REJECTED', reasonCode });
 
-/** HOLD is the only state with a code (CEF-COD-05). */
+/** Returns the reason code of a state. HOLD is the only state that has one (CEF-COD-05). */
 export const codeOf = (state: string): Pick<Answer, 'reasonCode'> => (state === 'HOLD' ? { reasonCode: 'EF-048' } : {});
 
-type Signer = { readonly outside: { readonly sinkId: string }; readonly clock: { now(): number } };
+type ReceiptIssuer = { readonly outside: { readonly sinkId: string }; readonly clock: { now(): number } };
 
-/** The receipt has no field of the act (CEF-SEC-09). */
-export function withReceipt({ outside, clock }: Signer, entry: Entry, decision: string): Answer {
+/** Builds a response with a receipt. The receipt has no field of the act (CEF-SEC-09). */
+export function withReceipt({ outside, clock }: ReceiptIssuer, entry: Entry, decision: string): Answer {
   const { compositeId, compositeDigest, childId, handleId, actDigest, effectId } = entry;
   const [{ sinkId }, at] = [outside, clock.now()];
   const receipt = { sinkId, compositeId, compositeDigest, childId, handleId, decision, actDigest, at };
   return { decision, ...codeOf(decision), receipt: effectId ? { ...receipt, effectId } : receipt };
 }
 
-/** The caller may try again. `isDefinite` promises that nothing has happened and nothing stays reserved. */
+/** Builds an error after which the caller may try again. `isDefinite` promises that nothing has happened and nothing stays reserved. */
 export function notNow(reasonCode: string, message: string, { isDefinite }: { isDefinite: boolean }): Refusal {
   const kind = isDefinite ? 'definite' : 'indefinite';
   return new Refusal({ code: ERROR_CODES[kind], message, data: { kind, reasonCode } });

@@ -1,10 +1,12 @@
 /**
- * How one of several journals wins a sink's id in the decision log. A sink can only write ABORT there, under a name that all its
- * replicas share. So after a lost response or a crash, a journal cannot tell whether a register was taken by itself or by another.
+ * Decides which of several journals wins a sink's id, by registers in the decision log. `journal-claim.ts` calls `winsClaim` at a start. A sink can
+ * only write ABORT to the log, under a name that all its replicas share. So after a lost response or a crash, a journal cannot tell whether a
+ * register was taken by itself or by another.
  *
- * The claim is therefore Lamport's splitter. A journal draws a *ticket*: it writes to numbered registers until it hears that it
- * has won one. If the register called the *door* is still open, it closes that. It has the claim if no later ticket has been drawn
- * by then. At most one journal gets that far, and one that is alone always does. test/extras/production/journals/journal-claim-model.ts checks both.
+ * The claim is therefore Lamport's splitter. A journal draws a *ticket*: it writes to numbered registers until the log responds that it has won one.
+ * If the register called the *door* is still empty (open), the journal writes to it (closes it). The journal has the claim if no later ticket has
+ * been drawn by then. At most one journal gets that far, and one that is alone always does. test/extras/production/journals/journal-claim-model.ts
+ * checks both.
  *
  * Tickets are drawn in order and without gaps, so a later ticket exists exactly if the next one is taken. The journal
  * saves each phase before the write that the phase announces, and goes on from there after a crash:
@@ -19,7 +21,7 @@ import type { Claim } from './journal.ts';
 
 export type ClaimRegister = number | 'door';
 
-/** Its id and digest have the forms of a composite's. Release 0.6.0 knows only ticket 0. */
+/** Returns the log's register for a ticket or the door. It looks like a composite's. Ticket 0 keeps the name that release 0.6.0 gave it. */
 export function claimRegisterOf(sinkId: string, register: ClaimRegister = 0): Register {
   const compositeDigest = actDigest(register === 0 ? { sinkId } : { sinkId, register });
   return { compositeId: `finality.journal.${compositeDigest.slice(-16)}`, compositeDigest };

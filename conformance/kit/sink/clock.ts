@@ -1,6 +1,7 @@
 /**
- * The sink's time. The journal stores times of the wall clock, which an operator or NTP may set back. The rule is that
- * such a step makes no wait longer than it was planned: each wait is cut to its full length, counted from now.
+ * The sink's time. The journal stores times of the wall clock, which an operator or NTP may set back. Such a step must make no wait longer than it
+ * was planned, so each wait is cut to its planned length, counted from now. `MACHINE_CLOCK` is the default source of time in production, and
+ * `KitClock` is what the parts of the kit use.
  */
 import { machineTime, timeOfGlobalTimers } from '../../io/clock.ts';
 import type { SinkClock } from './options.ts';
@@ -25,9 +26,10 @@ export const MACHINE_CLOCK: SinkClock = {
   },
 };
 
+/** A time that is always past. */
 const AT_ONCE = 0;
 
-/** The time in ms. The clock is virtual, unless the maker of the kit sets `source` before the kit starts. */
+/** The time in ms. The clock is virtual, unless the creator of the kit sets `source` before the kit starts. */
 export class Clock {
   /** The pause between two attempts at the log or the provider. It is at most the shortest TTL of a promise. */
   retryMs = 1000;
@@ -48,13 +50,13 @@ export class Clock {
     this.virtualTime = time;
   }
 
-  /** When a retry is due. No retry is planned beyond `nextRetry()`, so a later one shows that the clock was set back. */
+  /** Returns when a retry is due. No retry is planned beyond `nextRetry()`, so a later time shows that the clock was set back, and is due at once. */
   dueTime(retryAt: number): number {
     const wasSetBack = !this.isVirtual && retryAt > this.nextRetry();
     return wasSetBack ? AT_ONCE : retryAt;
   }
 
-  /** When a wait ends that was planned to last `lengthMs`: at `deadline`, but at most `lengthMs` from now. */
+  /** Returns the end of a wait that was planned to last `lengthMs`: `deadline`, but at most `lengthMs` from now. */
   endOfWait(deadline: number, lengthMs: number): number {
     return this.isVirtual ? deadline : Math.min(deadline, this.now() + lengthMs);
   }

@@ -1,6 +1,6 @@
 /**
- * `sink.compensate`: a new act, such as a refund, that reverses an effect of this sink (CEF-CMP-04). It is verified
- * like any act, and then posted like one, by the hook `reverse`. An effect is reversed at most once (AMB-33).
+ * Serves `sink.compensate`. A compensation is a new act, such as a refund, that reverses an effect of this sink (CEF-CMP-04). It is verified like any
+ * act, and then posted like one, by the hook `reverse`. An effect is reversed at most once (AMB-33).
  *
  * Two entries take part. The compensation has one of its own. The other is that of the *original* child,
  * whose field `reversedBy` locks the effect for one compensation.
@@ -13,7 +13,7 @@ import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 import { newEntry } from './prepare.ts';
 
-/** The child whose effect the handle is to reverse; undefined if it is no handle of a compensation (CEF-CMP-15). */
+/** Returns the child whose effect the handle is to reverse, or undefined if it is not the handle of a compensation (CEF-CMP-15). */
 export function originalOf({ handle, childId }: Presented): Child | undefined {
   const { parent } = fieldsOfHandle(handle);
   return typeof parent === 'string' ? { compositeId: parent, childId } : undefined;
@@ -81,6 +81,7 @@ export class Compensations extends Part<Ports & { readonly effects: Effects }> {
     return this.answer(message, original);
   }
 
+  /** Builds the compensation's entry, with the ids by which the hook `reverse` finds the original effect. */
   private reversalOf(message: Presented, originalEntry: Entry): Entry {
     const { handles, effects } = this.sink;
     const { compositeId: parent, effectId, reservationId: parentReservationId } = originalEntry;

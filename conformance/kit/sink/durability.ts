@@ -1,4 +1,7 @@
-/** A sink promises nothing new while a setting of its log or its journal can lose a write. It still settles its open promises. */
+/**
+ * Stops new promises while a setting of the sink's log or journal can lose a write, such as `fsync = off`. Open promises still end as usual. In
+ * production, `watch` is called for each store, and `prepare.ts` calls `require` before a new promise. `../settings-watch.ts` reads the settings.
+ */
 import type { Setting } from '../contract/decision-log.ts';
 import { SettingsWatch, UNSAFE_SETTING } from '../settings-watch.ts';
 import { notNow } from './answers.ts';
@@ -6,14 +9,17 @@ import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 
 export class Durability extends Part<Ports> {
-  /** Empty under test, where the stores are sandboxes. */
+  /** The list is empty under test, where the stores are sandboxes. */
   private readonly watches: SettingsWatch[] = [];
 
   get isWatched(): boolean {
     return this.watches.length > 0;
   }
 
-  /** Begins to watch one store. Nothing waits for the first reading, so a store that is away delays no start. */
+  /**
+   * Begins to watch one store. `accepted` names the settings whose risk the operator accepts. Nothing waits for the first reading, so a store that is
+   * down delays no start.
+   */
   watch(store: string, read: () => Promise<readonly Setting[]>, accepted: readonly string[]): void {
     const { outside, clock, reminders } = this.sink;
     const alert = (message: string): void => {
@@ -36,7 +42,7 @@ export class Durability extends Part<Ports> {
     void watch.check();
   }
 
-  /** Throws the response to a prepare, unless the sink may promise. */
+  /** Throws the error response to a prepare if a setting is unsafe. `isDefinite` says that nothing is reserved for the child. */
   async require(isDefinite: boolean): Promise<void> {
     const objections = await Promise.all(this.watches.map((watch) => watch.check()));
     const objection = objections.find((each) => each !== undefined);

@@ -1,4 +1,8 @@
-/** After COMMIT: exactly one effect, however often the sink crashes or the provider fails (CEF-TIM-02, CEF-DIG-23). */
+/**
+ * Posts after COMMIT, so that there is exactly one effect, however often the sink crashes or the provider fails (CEF-TIM-02, CEF-DIG-23). The journal
+ * says POSTING before each attempt, all attempts use one key, and a retry looks the effect up first. The result of an attempt is `accepted`,
+ * `refused` (permanently), or `open`, after which `timers.ts` calls `post` again.
+ */
 import { alertAbout, raise } from './alerts.ts';
 import type { Entry } from './journal.ts';
 import { Part } from './part.ts';
@@ -13,14 +17,18 @@ export interface ProviderEvent {
 }
 
 export class Effects extends Part<Ports & { readonly unposted: Unposted; readonly retries: Retries }> {
-  /** A retry keeps one slot for its look-up and its post. If it waited between the two, `absent` might be out of date. */
+  /**
+   * Makes one attempt. A retry needs one of the slots of `retries.ts`, and keeps it for both its look-up and its post. If the retry waited between
+   * the two, the look-up's `absent` might be out of date.
+   */
   async post(before: Entry): Promise<void> {
     const { journal, unposted, retries, losses } = this.sink;
     const entry = this.recordIntent(before);
+    // `unposted` alerts an operator if the post stays open for too long.
     unposted.watch(entry);
     if (before.state !== 'POSTING') return this.attempt(entry, losses.areSuspected);
-    const isStillOpen = () => journal.get(entry)?.state === 'POSTING';
-    await retries.run(() => this.attempt(entry, true), isStillOpen);
+    const isStillPosting = () => journal.get(entry)?.state === 'POSTING';
+    await retries.run(() => this.attempt(entry, true), isStillPosting);
   }
 
   /** A repeated attempt looks for the effect first, because the provider may have forgotten the key by now. */
@@ -31,18 +39,19 @@ export class Effects extends Part<Ports & { readonly unposted: Unposted; readonl
     await this.send(entry);
   }
 
-  /** The journal says POSTING before the provider is asked. */
+  /** Records POSTING in the journal, which must happen before the provider is asked. */
   recordIntent(entry: Entry): Entry {
     const { journal, clock } = this.sink;
     const postingSince = Math.min(entry.postingSince ?? Infinity, clock.now());
     return journal.put({ ...entry, state: 'POSTING', postingSince, attempts: entry.attempts + 1, retryAt: null });
   }
 
-  /** One key stands for all attempts. */
+  /** Returns the key of the post, which is the same in all attempts. */
   idempotencyKey(entry: Entry): string {
     return entry.handleId;
   }
 
+  /** Looks the effect up. Returns undefined only if the provider says that there is none. */
   findEarlier(entry: Entry): Promise<Posted | undefined> {
     return this.sink.provider.lookUp(entry, this.idempotencyKey(entry));
   }
@@ -51,7 +60,7 @@ export class Effects extends Part<Ports & { readonly unposted: Unposted; readonl
     await this.record(entry, await this.sink.provider.post(entry, this.idempotencyKey(entry)));
   }
 
-  /** A webhook may have led to the effect while this attempt was under way. */
+  /** Records the result of a post or a look-up, unless a webhook has led to EFFECTUATED meanwhile. */
   async record(entry: Entry, posted: Posted): Promise<void> {
     const { journal, clock } = this.sink;
     if (journal.get(entry)?.state === 'EFFECTUATED') return;
@@ -69,7 +78,7 @@ export class Effects extends Part<Ports & { readonly unposted: Unposted; readonl
     if (journal.get(entry)?.state !== 'POSTING') this.sink.unposted.forget(entry);
   }
 
-  /** The composite is committed and this effect will never exist, so an operator must know (CEF-THM-A4). */
+  /** The composite is committed and this effect will never exist, so an operator must know (CEF-THM-A4). If the alert fails, the post stays open. */
   async cannotPost(entry: Entry): Promise<void> {
     const { outside, journal, unsettled } = this.sink;
     const alert = alertAbout(entry, 'CANNOT_POST', 'the provider refused for good');

@@ -1,4 +1,7 @@
-/** Verifies a handle, the issuer's signed permission for one act, against what the sink itself knows. */
+/**
+ * Verifies a handle, the issuer's signed permission for one act, against what the sink itself knows: its id, the staged act, its clock and the
+ * revocations. `verifyHandle` in `model/` has the rules. `verify` returns `ok`, or the code of the refusal.
+ */
 import { type ExpectedBinding, verifyHandle } from '../../../model/composite/handle.ts';
 import type { JsonValue } from '../../../model/json/canonical-json.ts';
 import { signatureProblem, type VerificationKey } from '../../../model/json/signature.ts';
@@ -9,12 +12,13 @@ import type { Child, Journal } from './journal.ts';
 import type { Outside } from './options.ts';
 import { Part } from './part.ts';
 
-/** What prepare, commit and abort have in common. The handle may be anything. */
+/** The params that prepare, commit and abort have in common. The handle is not verified yet, and may be any value. */
 export interface Presented extends Child {
   readonly compositeDigest: string;
   readonly handle: unknown;
+  /** The coordinator's copy of the act, which the sink must not trust. */
   readonly hint?: unknown;
-  /** False: the coordinator has asked for no promise, so none can be lost. */
+  /** Is false if the coordinator has asked this child for no promise, so that the journal cannot have lost one. */
   readonly prepare?: unknown;
 }
 
@@ -27,6 +31,7 @@ type Signed = Parameters<typeof signatureProblem>[0] & { readonly signature: Par
 const hasSignature = (handle: unknown): handle is Signed =>
   isObject(handle) && isObject(handle.signature) && typeof handle.signature.value === 'string';
 
+/** Returns the id of the handle, or an empty string if it has none. */
 export const handleIdOf = ({ handle }: Presented): string => {
   const { handleId } = fieldsOfHandle(handle);
   return typeof handleId === 'string' ? handleId : '';
@@ -37,7 +42,7 @@ export class Handles extends Part<{ readonly outside: Outside; readonly journal:
   /** Only a test sets it to `down`, to simulate an outage of the store of consumed handles. */
   consumeStore: 'up' | 'down' = 'up';
 
-  /** A handle of another generation is revoked. `sink.revoke` sets the number. */
+  /** The current generation. A handle of any other generation counts as revoked. `sink.revoke` raises the number. */
   get generation(): number {
     return this.sink.journal.counters.get('generation') ?? 1;
   }
@@ -54,7 +59,7 @@ export class Handles extends Part<{ readonly outside: Outside; readonly journal:
     return { ...bound, ...current, revoked: this.isRevoked(handleIdOf(presented)), consumeStore: this.consumeStore };
   }
 
-  /** The act that is pending here, whatever the coordinator's hint says (CEF-PRE-01, CEF-PRE-02). */
+  /** Returns the act that is staged for the child, whatever the coordinator's hint says (CEF-PRE-01, CEF-PRE-02). */
   liveAct(presented: Presented): object | undefined {
     return this.sink.journal.staged.get(this.sink.journal.keyOf(presented));
   }
@@ -63,7 +68,7 @@ export class Handles extends Part<{ readonly outside: Outside; readonly journal:
     return this.sink.journal.revoked.has(handleId);
   }
 
-  /** Whether the handle is signed and bound to the child of the message, whatever is staged and whatever the time. */
+  /** Whether the handle is signed by the issuer (the key use `ped`) and bound to the message's child, whatever is staged and whatever the time. */
   isGenuine(presented: Presented): boolean {
     const { handle } = presented;
     const fields = fieldsOfHandle(handle);

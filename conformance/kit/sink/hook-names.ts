@@ -12,14 +12,15 @@ import { keyOf } from './provider-key.ts';
  * own names are there too: `reservationId`, `idempotencyKey`, `reservationReference` for `reference`, and `holdMs` for `seconds`.
  */
 export interface HookFields<Act = AnyAct> extends HookCall<Act> {
-  /** It names one hold and its effect in all hooks. */
+  /** Names one reservation and its effect, and is the same in all hooks. */
   readonly key: string;
-  /** What `reserve` gave with done. It is empty if it gave none, or if its response never arrived. */
+  /** The `reference` that `reserve` returned with `done`. It is empty if `reserve` gave none, or if its response never arrived. */
   readonly reference: string;
-  /** How long the hold must last at least. */
+  /** For how many seconds, at least, the reservation must last. */
   readonly seconds: number;
 }
 
+/** The type of one hook: a function from `HookFields` to that hook's outcomes, or to a promise of them. */
 type Hook<Name extends keyof Hooks, Act> = Answering<HookFields<Act>, Awaited<ReturnType<NonNullable<Hooks[Name]>>>>;
 
 export type SinkHooks<Act = AnyAct> = {
@@ -49,21 +50,24 @@ const withFields = (call: HookCall): HookFields => ({
 const MISSPELT =
   'the hook lookUp must be spelled lookup: rename it. If you have the hook reverse, note that its parentKey is the `key` of the reversed post, and not the idempotencyKey of that post';
 
-/** The hooks as the kit calls them. What is no function stays as it is, for the caller to refuse. It throws for a misspelt `lookup`. */
-export function kitHooks(given: SinkHooks): Hooks {
-  /** JavaScript may give anything, even nothing. */
-  const isContainer = typeof given === 'function' || isObject(given);
-  const fieldAt = (name: string) => (isContainer ? Reflect.get(given, name) : undefined);
+/**
+ * Wraps the vendor's hooks, so that the kit can call them. A field that is no function stays as it is, for the caller to refuse. It throws for a
+ * misspelt `lookup`.
+ */
+export function kitHooks(vendorHooks: SinkHooks): Hooks {
+  // A caller in JavaScript may pass any value, even undefined.
+  const isContainer = typeof vendorHooks === 'function' || isObject(vendorHooks);
+  const fieldAt = (name: string) => (isContainer ? Reflect.get(vendorHooks, name) : undefined);
   if (fieldAt('lookup') === undefined && fieldAt('lookUp') !== undefined) throw new Error(MISSPELT);
-  const named = (name: string) =>
+  const adapted = (name: string) =>
     typeof fieldAt(name) === 'function'
-      ? (call: HookCall) => fieldAt(name).call(given, withFields(call))
+      ? (call: HookCall) => fieldAt(name).call(vendorHooks, withFields(call))
       : fieldAt(name);
   return {
-    reserve: named('reserve'),
-    post: named('post'),
-    release: named('release'),
-    lookUp: named('lookup'),
-    reverse: named('reverse'),
+    reserve: adapted('reserve'),
+    post: adapted('post'),
+    release: adapted('release'),
+    lookUp: adapted('lookup'),
+    reverse: adapted('reverse'),
   };
 }

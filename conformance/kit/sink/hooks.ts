@@ -1,6 +1,7 @@
 /**
- * The vendor's part of a sink: four functions on its provider, and optionally `reverse`. A hook that throws, takes too long, or gives an
- * answer that is not its own has answered `unknown`. Any hook may be called again with the same key, also at the same time.
+ * The types of the vendor's part of a sink: four functions on its provider, and optionally `reverse`. If a hook throws, takes too long, or returns an
+ * outcome that is not one of its own, the outcome is `unknown`. Any hook may be called again with the same key, also at the same time. The comments
+ * on the fields of `HookCall` are copied into docs/extras/production/sidecar.md.
  */
 
 export type AnyAct = Readonly<Record<string, unknown>>;
@@ -51,23 +52,24 @@ export type Outcome = 'done' | 'refused' | 'absent' | 'not now' | 'unknown';
 
 const MAX_REFERENCE_LENGTH = 512;
 
+/** Throws if the provider's reference is too long for the journal and the wire. */
 export function refuseLongReference(reference: unknown): void {
   if (String(reference).length > MAX_REFERENCE_LENGTH)
     throw new Error(`its reference has more than ${MAX_REFERENCE_LENGTH} characters`);
 }
 
 /**
- * `reference`: the provider's own name for the reservation or the effect, at most 512 characters. `why`: what made
- * it `unknown` or `refused`, for the sink's own log. `acceptedAs`, with `unknown` from `post` or `lookup`: the provider
- * has accepted the post under this id, and does not show it yet. The journal keeps that for later calls.
+ * A hook returns its outcome alone, or in an object. `reference` is the provider's own name for the reservation or the effect, of at most 512
+ * characters. `why` says what made the outcome `unknown` or `refused`, for the sink's own log. `acceptedAs` may come with `unknown` from `post` or
+ * `lookup`: the provider has accepted the post under this id, and does not show it yet. The journal keeps that id for later calls.
  */
 export type HookAnswer<Own extends Outcome = Outcome> =
   Own | { readonly outcome: Own; readonly reference?: string; readonly why?: string; readonly acceptedAs?: string };
 
 /**
- * It means `(call: Call) => Answer | Promise<Answer>`, under which TypeScript would widen the result of `async () => 'done'` to a string.
- * The first member gives a function its context: all its results are promises, and have the literals. The second one accepts the
- * function, and gives no context, since its signatures differ in their type parameters.
+ * This type means `(call: Call) => Answer | Promise<Answer>`. Under that plain type, TypeScript would widen the result of `async () => 'done'` to a
+ * string. The first alternative gives a function its contextual type: all its results are promises, and have the literals. The second one accepts the
+ * function, and gives no contextual type, since its signatures differ in their type parameters.
  */
 export type Answering<Call, Answer> =
   | ((call: Call) => Promise<Answer> | (Answer & Promise<Answer>))
@@ -75,7 +77,7 @@ export type Answering<Call, Answer> =
 
 type Hook<Own extends Outcome> = Answering<HookCall, HookAnswer<Own>>;
 
-/** With `post` and `lookup` alone the sink cannot prepare, and has the mitigation profile. */
+/** The hooks as the kit calls them. Users write `lookUp` as `lookup`. With `post` and `lookup` alone, the sink is post-only. */
 export interface Hooks {
   /**
    * - `done`: the provider holds what the act needs for `holdMs`, so that a post will not be refused.
@@ -108,11 +110,11 @@ export interface Hooks {
 
 export type HookName = Exclude<keyof Hooks, 'reverse'>;
 
-/** The post of a compensation goes to `reverse`. */
+/** Returns the hook that serves a call. The post of a compensation, which has a `parent`, goes to `reverse`. */
 export const hookFor = (name: HookName, { parent }: Pick<HookCall, 'parent'>): keyof Hooks =>
   name === 'post' && parent !== undefined ? 'reverse' : name;
 
-/** The answers that each hook may give. */
+/** The outcomes that each hook may give. */
 export const OUTCOMES = {
   reserve: ['done', 'refused', 'not now', 'unknown'],
   post: ['done', 'refused', 'not now', 'unknown'],

@@ -1,8 +1,10 @@
 /**
- * A sink has one journal. Two replicas with a journal each would both promise a repeated prepare, and both pay. So the
- * first journal claims its sink's id in the log (`claim-protocol.ts`), and any other promises nothing. A journal remembers each
- * log in which it has claimed, since a sink may be given a wrong log for a while. If a log refuses the registers of the claim, the
- * sink raises JOURNAL_UNCLAIMED, goes on, and asks again at growing intervals.
+ * Makes sure that a sink has only one journal. Two replicas with a journal each would both promise a repeated prepare, and both pay. So the first
+ * journal claims its sink's id in the log (`claim-protocol.ts`), and any other promises nothing. Production calls `begin` at a start, and
+ * `prepare.ts` calls `require` until the claim is won.
+ *
+ * A journal remembers each log in which it has claimed, since a sink may be given a wrong log for a while. If a log refuses the registers of the
+ * claim, the sink raises JOURNAL_UNCLAIMED, goes on, and asks again at growing intervals.
  */
 import type { Register } from '../contract/decision-log.ts';
 import type { Reminders } from './alerts.ts';
@@ -16,12 +18,12 @@ import type { Outside } from './options.ts';
 import { Part } from './part.ts';
 
 /**
- * Whose the claim is:
+ * Says which journal has the claim:
  * - `not needed`: `begin` was never called, as under test, where the log knows only the composites of its case.
  * - `unknown`: `begin` has set this, and the log has not answered yet. See also `isRefusedByLog`.
  * - `own`, `foreign`: the log has answered. That is final.
  */
-type Standing = 'not needed' | 'unknown' | 'own' | 'foreign';
+type ClaimStatus = 'not needed' | 'unknown' | 'own' | 'foreign';
 
 const ANOTHER_JOURNAL = 'ANOTHER_JOURNAL';
 const FOREIGN =
@@ -41,27 +43,27 @@ export class JournalClaim extends Part<{
   readonly clock: Clock;
   readonly reminders: Reminders;
 }> {
-  private standing: Standing = 'not needed';
+  private status: ClaimStatus = 'not needed';
   /** The check that is under way. */
   private checking: Promise<void> | undefined;
   /** How many prepares were let through although the log has not answered for the claim. */
   private unchecked = 0;
-  /** At this count, the log is asked again. */
+  /** When `unchecked` reaches this count, the log is asked again. */
   private nextCheck = 2;
 
   get isOwn(): boolean {
-    return this.standing === 'own' || this.standing === 'not needed';
+    return this.status === 'own' || this.status === 'not needed';
   }
 
   /** Whether the log serves composites, but not the claim. `require` finds that out, and a later check may end it. */
   private get isRefusedByLog(): boolean {
-    return this.standing === 'unknown' && this.unchecked > 0;
+    return this.status === 'unknown' && this.unchecked > 0;
   }
 
   /** Begins the check at a start. It never rejects: a journal that fails stops the sink by itself. */
   begin(): Promise<void> {
-    this.standing = 'unknown';
-    return this.updateStanding().catch(() => {});
+    this.status = 'unknown';
+    return this.updateStatus().catch(() => {});
   }
 
   /**
@@ -73,13 +75,13 @@ export class JournalClaim extends Part<{
   async require(composite: Register): Promise<void> {
     const { log, outside } = this.sink;
     if (this.isRefusedByLog) return this.letThrough();
-    await this.updateStanding();
-    if (this.standing === 'unknown') {
+    await this.updateStatus();
+    if (this.status === 'unknown') {
       if ((await log.read(composite)) === 'unreachable')
         throw notNow('LOG_UNREACHABLE', 'the log cannot be reached', { isDefinite: true });
-      await this.updateStanding();
+      await this.updateStatus();
     }
-    if (this.standing === 'foreign') throw notNow(ANOTHER_JOURNAL, FOREIGN, { isDefinite: false });
+    if (this.status === 'foreign') throw notNow(ANOTHER_JOURNAL, FOREIGN, { isDefinite: false });
     if (this.isOwn) return;
     /** A log may serve only the composites that it has been told of. */
     this.unchecked++;
@@ -91,15 +93,15 @@ export class JournalClaim extends Part<{
    * work, so it goes on in an outage. A journal that has had a claim before does not even wait for the log.
    */
   async requireForPost(): Promise<void> {
-    const isFirstContact = this.standing === 'unknown' && !this.sink.journal.hasHadClaim;
-    if (isFirstContact && !this.isRefusedByLog) await this.updateStanding();
-    if (this.standing === 'foreign') throw notNow(ANOTHER_JOURNAL, FOREIGN, { isDefinite: false });
+    const isFirstContact = this.status === 'unknown' && !this.sink.journal.hasHadClaim;
+    if (isFirstContact && !this.isRefusedByLog) await this.updateStatus();
+    if (this.status === 'foreign') throw notNow(ANOTHER_JOURNAL, FOREIGN, { isDefinite: false });
     if (!isFirstContact || this.isOwn) return;
     this.letThrough();
     this.notePromise(NO_LOG);
   }
 
-  /** A promise without the claim may also be another replica's, so an operator is told of the first one. */
+  /** Is called at each promise. Without the claim, another replica may have promised too, so an operator is alerted at the first such promise. */
   notePromise(why = NO_REGISTER): void {
     if (this.isOwn) return;
     const { reminders, clock } = this.sink;
@@ -110,29 +112,29 @@ export class JournalClaim extends Part<{
     }));
   }
 
-  /** The log may only have been flaky, so the check is repeated beside the prepares, each time after twice as many. */
+  /** Lets a request pass without the claim. The log may only have been flaky, so the check is repeated in the background, each time after twice as many. */
   private letThrough(): void {
     if (++this.unchecked < this.nextCheck) return;
     this.nextCheck *= 2;
-    void this.updateStanding().catch(() => {});
+    void this.updateStatus().catch(() => {});
   }
 
   /**
-   * Checks the claim, and updates `standing`. All who ask during one check share it. `using` pins no row here: it makes
-   * a shutdown wait for the check, and the result wait until the journal is durable.
+   * Checks the claim, and updates `status`. All callers during one check share it. `using` pins no row here: it makes a shutdown wait for the check,
+   * and the result wait until the journal is durable.
    */
-  private updateStanding(): Promise<void> {
-    if (this.standing !== 'unknown') return Promise.resolve();
+  private updateStatus(): Promise<void> {
+    if (this.status !== 'unknown') return Promise.resolve();
     this.checking ??= this.sink.journal.rows
       .using([], () => this.check())
-      .then((standing) => this.learn(standing))
+      .then((status) => this.applyResult(status))
       .finally(() => {
         this.checking = undefined;
       });
     return this.checking;
   }
 
-  private async check(): Promise<Standing> {
+  private async check(): Promise<ClaimStatus> {
     const { journal, log, losses, outside } = this.sink;
     // The claim is kept in a series of registers, the *tickets* of `claim-protocol.ts`. The first also tells the log's identity.
     const firstTicket = await log.readAnyRegister(claimRegisterOf(outside.sinkId));
@@ -186,10 +188,11 @@ export class JournalClaim extends Part<{
     };
   }
 
-  private learn(standing: Standing): void {
+  /** Stores the result of a check, and alerts an operator if another journal has the claim. */
+  private applyResult(status: ClaimStatus): void {
     const { reminders, clock } = this.sink;
-    if (this.standing === 'unknown') this.standing = standing;
-    if (this.standing !== 'foreign') return;
+    if (this.status === 'unknown') this.status = status;
+    if (this.status !== 'foreign') return;
     reminders.set('another journal', clock.now(), () => ({
       compositeId: '',
       reasonCode: ANOTHER_JOURNAL,

@@ -1,5 +1,6 @@
 /**
- * What the sink must remember over a crash. It is a stored format: docs/extras/production/journal-format.md.
+ * The tables of all that the sink must remember through a crash. They are a stored format (docs/extras/production/journal-format.md), so the names of
+ * tables and fields must not change. A change takes effect in memory at once, and `rows.ts` makes it durable.
  *
  * Only live rows, those of unfinished work, are always in memory. Any other row seems absent until it is pinned. So
  * read a child's records, and `claim` a handle, only inside `using` for that child.
@@ -18,7 +19,7 @@ export interface Child {
   readonly childId: string;
 }
 
-/** What the provider is told about a child. `act` is as it was verified; what is staged later changes nothing. */
+/** What the hooks are told about a child. `act` is the act that was verified, and an act that is staged later changes nothing. */
 export interface Reservation extends Omit<HookCall, 'idempotencyKey' | 'act'> {
   readonly act: object;
 }
@@ -26,14 +27,14 @@ export interface Reservation extends Omit<HookCall, 'idempotencyKey' | 'act'> {
 export interface Entry extends Reservation {
   readonly compositeDigest: string;
   readonly actDigest: string;
-  /** `RESERVING`: not promised yet. */
+  /** The state is `RESERVING` before the promise. */
   readonly state: ChildState | 'RESERVING';
   readonly ttlMs: number;
   /** When the reservation timer fires; it is set with the promise. */
   readonly deadline: number;
-  /** When the log or the provider is asked again. */
+  /** When the log or the provider is asked again, or null if no retry is planned. */
   readonly retryAt: number | null;
-  /** Whether the alert about its HOLD has been raised. */
+  /** Whether the alert about the child's HOLD has been raised. */
   readonly alerted: boolean;
   /** How many posts have begun. */
   readonly attempts: number;
@@ -41,25 +42,25 @@ export interface Entry extends Reservation {
   readonly postingSince?: number;
   /** The provider's reference for the effect, once that exists. */
   readonly effectId: string | null;
-  /** The handle of the compensation that has reversed its effect, or still may. */
+  /** The id of the handle of the compensation that has reversed the child's effect, or still may. */
   readonly reversedBy?: string;
 }
 
-/** A release that the provider has not confirmed yet. It is owed whatever becomes of its child. */
+/** A release that the provider has not confirmed yet. It is *owed*, and so retried, whatever becomes of its child. */
 export interface OwedRelease extends Reservation {
   readonly retryAt: number;
   readonly attempts: number;
-  /** When its first failed attempt began. */
+  /** When the first failed attempt began. */
   readonly failingSince?: number;
 }
 
-/** What names a child and its reservation to an operator. */
+/** The ids by which an alert names a child and its reservation. */
 export type NamedReservation = Pick<
   Reservation,
   'compositeId' | 'childId' | 'handleId' | 'reservationId' | 'reservationReference'
 >;
 
-/** A decision that the sink has read in the log of this `registerId`. `number` counts those of the journal. */
+/** A decision that the sink has read in the log of this `registerId`. `number` is its running number in this journal. */
 export interface ObeyedDecision extends NamedReservation, Register {
   readonly number: number;
   readonly decision: Decision;
@@ -69,7 +70,7 @@ export interface ObeyedDecision extends NamedReservation, Register {
 /** An alert about a child that only an operator can settle. */
 export type Notice = Alert & Child;
 
-/** What a message or a timer is about. */
+/** The ids of what a message or a timer is about. They say which rows the work needs. */
 export type Subject = Child & { readonly compositeDigest?: string; readonly handleId?: string };
 
 /** How far a journal has come with its claim in one log, once it has won a ticket there (`claim-protocol.ts`). */
@@ -84,48 +85,48 @@ interface About {
   readonly hasClaims?: true;
   /** The identities of the logs in which this journal has claimed its sink's id, or has begun to. */
   readonly claimedLogs?: readonly string[];
-  /** By the identity of the log. */
+  /** The progress of each claim, by the identity of the log. */
   readonly claimProgress?: Readonly<Record<string, ClaimProgress>>;
 }
 
 const FORMAT = { format: 'composite-finality/sink-journal', version: 1 } as const;
 
-/** Promised, and the decision is not known yet. */
+/** Whether the child has promised, and does not know the decision yet. */
 export const isOpen = ({ state }: Entry): boolean => state === 'PREPARED' || state === 'HOLD';
 export const isPosting = ({ state }: Entry): boolean => state === 'POSTING';
 export const isReserved = (entry: Entry): boolean => isOpen(entry) || isPosting(entry);
 
-/** An id may contain any character, so the first one is escaped. */
-const joined = (first: string, second: string): string => `${first.replace(/[%/]/g, encodeURIComponent)}/${second}`;
-export const childKey = ({ compositeId, childId }: Child): string => joined(compositeId, childId);
-export const registerKey = ({ compositeId, compositeDigest }: Register): string => joined(compositeId, compositeDigest);
+/** Joins two ids to a key. An id may contain any character, so the separator is escaped in the first one. */
+const joinIds = (first: string, second: string): string => `${first.replace(/[%/]/g, encodeURIComponent)}/${second}`;
+export const childKey = ({ compositeId, childId }: Child): string => joinIds(compositeId, childId);
+export const registerKey = ({ compositeId, compositeDigest }: Register): string => joinIds(compositeId, compositeDigest);
 
-/** Which rows of a table are live, and so stay in memory. */
+/** These predicates say which rows of a table are live, and so stay in memory. */
 const allAreLive = () => true;
 const noneIsLive = () => false;
 
 export class Journal extends Part<{ readonly outside: { readonly store: JournalStore; readonly sinkId: string } }> {
   readonly rows: Rows = new Rows(this.sink);
   private readonly about = this.rows.table<About>('about', allAreLive);
-  /** By child: the pending act. */
+  /** The staged act of each child. */
   readonly staged = this.rows.table<object>('staged', noneIsLive);
   readonly entries = this.rows.table<Entry>('entries', (entry) => entry.state === 'RESERVING' || isReserved(entry));
-  /** By reservation. */
+  /** The unconfirmed releases, by the id of the reservation. */
   readonly owed = this.rows.table<OwedRelease>('owed', allAreLive);
-  /** By child. */
+  /** The alerts that an operator has not settled yet, by child. */
   readonly unsettled = this.rows.table<Notice>('unsettled', allAreLive);
-  /** By composite and digest: the `registerId` of the log that answered first. */
+  /** The `registerId` of the log that has responded first, by composite and digest. */
   readonly registers = this.rows.table<string>('registers', noneIsLive);
   /** The latest decisions, by the last digits of their numbers (`recent-decisions.ts`). */
   readonly decisions = this.rows.table<ObeyedDecision>('decisions', allAreLive);
-  /** By id: the handles that can never prepare again. */
+  /** The ids of the handles that can never prepare again. */
   readonly consumed = this.rows.table<true>('consumed', noneIsLive);
   readonly revoked = this.rows.table<true>('revoked', noneIsLive);
-  /** By id of a handle: the child that has used it. The id is the key of a post, so no second child may. */
+  /** The child that has used each handle, by the handle's id. That id is the key of a post, so no second child may use it. */
   private readonly handleOwners = this.rows.table<string>('claims', noneIsLive);
-  /** `generation`: the current one. `reservations`: how many were made, so that no two get one name. */
+  /** `generation` is the current generation of handles. `reservations` counts the reservations, so that no two get the same id. */
   readonly counters = this.rows.table<number>('counters', allAreLive);
-  /** An index of `owed`, in memory only. By child: the ids of the reservations whose release it may owe. */
+  /** An index of `owed`, in memory only. For each child, it has the ids of the reservations whose release may be owed. */
   private readonly owedByChild = new Map<string, Set<string>>();
 
   /** Loads the live rows. It refuses a journal that is not this sink's, or has another version of the format. */
@@ -180,16 +181,16 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
    * Runs `work` with the rows of the subject pinned: the child's entry, and the rows of its register and of its handle.
    * If the child has a live entry, whose register or handle may be another, their rows are pinned too.
    */
-  using<T>(subject: Subject, work: () => T | Promise<T>): Promise<T> {
-    const key = this.keyOf(subject);
+  using<T>(ids: Subject, work: () => T | Promise<T>): Promise<T> {
+    const key = this.keyOf(ids);
     const rowIds: RowId[] = [[this.entries.name, key]];
-    for (const { compositeId, compositeDigest, handleId } of [subject, this.entries.get(key) ?? subject]) {
+    for (const { compositeId, compositeDigest, handleId } of [ids, this.entries.get(key) ?? ids]) {
       if (compositeDigest !== undefined)
         rowIds.push([this.registers.name, registerKey({ compositeId, compositeDigest })]);
       if (handleId !== undefined)
         rowIds.push([this.staged.name, key], [this.consumed.name, handleId], [this.revoked.name, handleId]);
     }
-    const { handleId } = subject;
+    const { handleId } = ids;
     const mayClaimHandle = handleId !== undefined && handleId !== this.entries.get(key)?.handleId;
     if (mayClaimHandle) rowIds.push([this.handleOwners.name, handleId]);
     return this.rows.using(rowIds, work);
@@ -213,12 +214,12 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
     return entry;
   }
 
-  /** False if there was no record. */
+  /** Deletes the child's entry, and returns false if there was none. */
   remove(child: Child): boolean {
     return this.entries.delete(this.keyOf(child));
   }
 
-  /** Records the child as the owner of the handle's id. False if another child owns the id already. */
+  /** Records the child as the owner of the handle's id. Returns false if another child owns the id already. */
   claim(handleId: string, child: Child): boolean {
     if (!this.handleOwners.has(handleId)) this.handleOwners.set(handleId, this.keyOf(child));
     return this.handleOwners.get(handleId) === this.keyOf(child);
@@ -228,6 +229,7 @@ export class Journal extends Part<{ readonly outside: { readonly store: JournalS
     this.consumed.set(handleId, true);
   }
 
+  /** Records or updates an owed release. */
   owe(release: OwedRelease): OwedRelease {
     this.owed.set(release.reservationId, release);
     this.noteOwed(release);

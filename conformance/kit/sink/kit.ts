@@ -4,8 +4,8 @@
  * To start a kit, set `handles.keys` and `clock.source`, await `open()`, and call `resume()`. In production, also call
  * `claim.begin()` and `recent.begin()`. Under test, `initialize` sets the keys and resumes (`under-test.ts`).
  *
- * Work that can change a child's state runs in the child's turn. A query, or a change of one row, only pins its rows
- * (`rows.using`), which also delays the response until all changes are durable.
+ * Work that can change a child's state holds the child's lock, and so runs in the child's *turn*. A query, or a change of one row, only pins its rows
+ * (`rows.using`), which also delays the response until all changes are durable. Each part is explained in the file of its name.
  */
 
 import { isObject } from '../../io/values.ts';
@@ -43,14 +43,14 @@ export interface Staged extends Child {
   readonly act: object;
 }
 
-/** A caller in this process may change its object after the act was verified. */
-const copied = (staged: Staged): Staged => ({ ...staged, act: JSON.parse(JSON.stringify(staged.act)) });
+/** Copies the act, since a caller in this process may change its object after the act was verified. */
+const withCopiedAct = (staged: Staged): Staged => ({ ...staged, act: JSON.parse(JSON.stringify(staged.act)) });
 
-/** Those of the contract, and the kit's own, which names a child as `sink.status` does. */
+/** The methods of the contract, and the kit's own `sink.settle`, which names a child as `sink.status` does. */
 const METHODS = { ...SINK_METHODS, 'sink.settle': SINK_METHODS['sink.status'] };
 
 /** Returns the params as the method's schema reads them, or throws. Only a kit under test reads those of `initialize`. */
-function checked(method: string, params: unknown): unknown {
+function validatedParams(method: string, params: unknown): unknown {
   if (method === 'initialize' || !Object.hasOwn(METHODS, method)) return params;
   const read = readMessage<unknown>(METHODS[method as keyof typeof METHODS].params, params ?? {});
   if (read.success) return read.data;
@@ -87,6 +87,7 @@ export class Kit implements Sink {
   readonly compensations: Compensations = new Compensations(this);
   readonly turns: Turns = new Turns(this);
   readonly timers: Timers = new Timers(this);
+  /** Resolves once the journal has failed, after which the sink does nothing more. */
   readonly failed: Promise<Error> = this.journal.rows.failed;
   private opening: Promise<void> | undefined;
   private resuming: Promise<unknown> | undefined;
@@ -111,8 +112,8 @@ export class Kit implements Sink {
   }
 
   /**
-   * Takes up the work of the last incarnation. Messages need not wait for it: each child's recovery has its turn first.
-   * A second call only sets timers and reminders again, and recovers nothing twice.
+   * Resumes the work that the last process has left. Messages need not wait for the result, since each child's recovery takes that child's lock
+   * first. A second call only sets timers and reminders again, and recovers nothing twice.
    */
   resume(): Promise<unknown> {
     const { journal, timers, reservations, unsettled } = this;
@@ -126,8 +127,8 @@ export class Kit implements Sink {
   }
 
   /**
-   * What was never promised is undone, a post is due at once, and a promise keeps its timer (CEF-PRE-08).
-   * A HOLD that goes on is raised again.
+   * Recovers one entry. A reservation without a promise is undone, a post is due at once, and a promise keeps its timer (CEF-PRE-08). A HOLD that
+   * goes on raises its alert again.
    */
   async recover(entry: Entry): Promise<void> {
     if (entry.state === 'RESERVING')
@@ -149,7 +150,7 @@ export class Kit implements Sink {
     await this.open();
     if (this.closing !== undefined) throw notNow('CLOSED', 'the sink is shutting down', { isDefinite: true });
     try {
-      return await this.serve(method, checked(method, params) as never);
+      return await this.serve(method, validatedParams(method, params) as never);
     } catch (error) {
       if (error instanceof Refusal) throw error;
       this.outside.warn(`${method} failed`, error, {});
@@ -160,14 +161,14 @@ export class Kit implements Sink {
   /** `params` has passed the schema of `method`. Its type `never` lets each handler declare the type that it expects. */
   protected async serve(method: string, params: never): Promise<object> {
     const { journal, prepare, messages, mitigation, canReserve } = this;
-    /** The act of a compensation must never reach `reserve` or `post`. */
+    // The act of a compensation must never reach `reserve` or `post`. `originalOf` is defined only for the handle of a compensation.
     const mayReserveOrPost = method === 'sink.prepare' || method === 'sink.commit';
     if (mayReserveOrPost && originalOf(params) !== undefined) return rejected(INVALID_HANDLE);
     switch (method) {
       case 'initialize':
         return this.greeting();
       case 'sink.stage':
-        return journal.rows.using([[journal.staged.name, journal.keyOf(params)]], () => this.stage(copied(params)));
+        return journal.rows.using([[journal.staged.name, journal.keyOf(params)]], () => this.stage(withCopiedAct(params)));
       case 'sink.prepare':
         return this.inTurn(method, params, () => (canReserve ? prepare.receive(params) : mitigation.prepare(params)));
       case 'sink.commit':
@@ -196,26 +197,27 @@ export class Kit implements Sink {
     }
   }
 
+  /** Runs the work under the child's lock. Equal messages that wait for the lock share one run, and `textOf` tells which are equal. */
   private inTurn(method: string, message: Presented, work: () => Promise<Answer>): Promise<Answer> {
     const textOf = () => JSON.stringify([method, message]);
     return this.timers.serveMessage({ ...message, handleId: handleIdOf(message) }, textOf, work);
   }
 
-  /** The response to `initialize`. */
+  /** Returns the response to `initialize`. */
   greeting(): object {
     const { name, sinkId } = this.outside;
     return { protocolVersion: '0.3', sink: { name, version: '1' }, sinkId, capabilities: this.capabilities() };
   }
 
   capabilities(): Capabilities {
-    const own = {
+    const common = {
       prepare: this.canReserve,
       retryMs: this.clock.retryMs,
       ...(this.canReverse && { compensation: true }),
     };
-    if (!this.canReserve) return own;
+    if (!this.canReserve) return common;
     return {
-      ...own,
+      ...common,
       decisionTrust: 'reread',
       revocation: true,
       concurrency: true,
@@ -255,8 +257,7 @@ export class Kit implements Sink {
   }
 
   /**
-   * Handles a webhook of the provider. It does not wait for the turn of its child, whose post may be the call that
-   * hangs.
+   * Handles a webhook of the provider. It does not wait for the child's lock, which may be held by a post that hangs.
    */
   async event(event: ProviderEvent): Promise<object> {
     const { journal, effects } = this;

@@ -1,4 +1,7 @@
-/** The sink's view of the decision log. An answer that cannot be trusted counts as no answer (CEF-TIM-07). */
+/**
+ * The sink's client of the decision log. It turns each response into a `LogValue`. An error, and a response that cannot be trusted, both become
+ * `unreachable` (CEF-TIM-07). It also limits the number of open calls. Mutants wrap `valueIn`, `valueAfterCas` and `isSameRegister`.
+ */
 
 import { isObject } from '../../io/values.ts';
 import { type Held, type Register, valueIn } from '../contract/decision-log.ts';
@@ -19,13 +22,14 @@ export interface LogAnswer {
   readonly registerId?: unknown;
 }
 
-/** Each due promise asks the log, so after a pause thousands may do so at once. */
+/** Each promise that is due asks the log, so without this limit thousands could do so at once after a pause. */
 export const MAX_OPEN_CALLS = 64;
 /** A call that fails within this share of the timeout, as on a broken connection, keeps nobody waiting for long. */
 const QUICK_SHARE = 0.1;
 
 export class LogClient extends Part<{ readonly outside: Outside; readonly journal: Journal; readonly clock: Clock }> {
   private readonly slots = new Slots(MAX_OPEN_CALLS);
+  /** Counts the calls that have got a response. */
   private answers = 0;
   /** Whether the last call about a composite has brought no answer that could be used. */
   hasFailed = false;
@@ -35,14 +39,14 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
     return this.noteFailure(this.valueIn(register, await this.ask('log.read', { compositeId, compositeDigest })));
   }
 
-  /** Returns the decision that stands afterwards: COMMIT if the coordinator was first (CEF-TIM-06). */
+  /** Tries to write ABORT. Returns the decision that the log holds afterwards, which is COMMIT if the coordinator was first (CEF-TIM-06). */
   async writeAbort(register: Register): Promise<LogValue> {
     const { compositeId, compositeDigest } = register;
     const params = { compositeId, compositeDigest, value: 'ABORT', writer: this.sink.outside.sinkId };
     return this.noteFailure(this.valueAfterCas(register, await this.ask('log.cas', params)));
   }
 
-  /** Reads a register of no composite, whose log need not stay the same. Undefined if no answer can be used. */
+  /** Reads a register without checking or recording the log's identity. Returns undefined if the response cannot be used. */
   async readAnyRegister(register: Register): Promise<{ value: Held['value']; registerId: string } | undefined> {
     const answer = await this.ask('log.read', register);
     if (answer instanceof Error || typeof answer.registerId !== 'string') return undefined;
@@ -50,7 +54,7 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
     return value && { value, registerId: answer.registerId };
   }
 
-  /** Writes ABORT to such a register. Undefined if the outcome is unknown. */
+  /** Writes ABORT in the same way. Returns undefined if the outcome is unknown. */
   async abortAnyRegister(register: Register): Promise<'won' | 'refused' | undefined> {
     const params = { ...register, value: 'ABORT', writer: this.sink.outside.sinkId };
     const answer = await this.ask('log.cas', params);
@@ -81,7 +85,7 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
     return 'unreachable';
   }
 
-  /** A register that is still EMPTY after a write has not answered the question. */
+  /** Reads the response to a write. A register cannot be EMPTY after a write, so such a response counts as `unreachable`. */
   valueAfterCas(register: Register, answer: LogAnswer | Error): LogValue {
     if (answer instanceof Error) return 'unreachable';
     if (answer.outcome !== 'won' && answer.outcome !== 'refused')
@@ -91,9 +95,8 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
   }
 
   /**
-   * Records the first `registerId` that answers for a register, and returns whether this one is the same. Another one
-   * is another log, also after a crash. Only a log that is given as an object may name itself after it had the empty
-   * id.
+   * Records the first `registerId` that the log gives for a register, and returns whether this one is the same. Another id means another log, also
+   * after a crash. Only a log that the user has passed as an object may change from the empty id to a real one.
    */
   isSameRegister(register: Register, registerId: unknown): boolean {
     const { registers } = this.sink.journal;
@@ -104,12 +107,12 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
     return registers.get(registerKey(register)) === registerId;
   }
 
-  /** Of the log that answered first. Undefined if that has not named itself. */
+  /** Returns the identity of the log that has responded first for the register, or undefined if that log gave none. */
   identityOf(register: Register): string | undefined {
     return this.sink.journal.registers.get(registerKey(register)) || undefined;
   }
 
-  /** An error is returned, not thrown: it is one of the normal answers. */
+  /** Calls the log. An error is returned and not thrown, since it is a normal outcome. */
   private async ask(method: string, params: Register): Promise<LogAnswer | Error> {
     const { outside, clock } = this.sink;
     if (!this.slots.tryTake() && !(await this.slots.wait())) return new Error('the log is silent');
@@ -120,7 +123,7 @@ export class LogClient extends Part<{ readonly outside: Outside; readonly journa
       return isObject(answer) ? answer : {};
     } catch (error) {
       const wasQuick = clock.now() - began < (outside.timeoutMs ?? 0) * QUICK_SHARE;
-      /** If the log has long answered nobody, those who wait would only learn the same, and much later. */
+      // If the log has responded to no call during this slow one, the waiting calls would only fail too, and much later.
       if (!wasQuick && this.answers === answersBefore) this.slots.turnAwayWaiting();
       outside.warn(`${method} failed`, error, { compositeId: params.compositeId });
       return error instanceof Error ? error : new Error(String(error));

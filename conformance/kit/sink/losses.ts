@@ -1,6 +1,6 @@
 /**
- * What the sink does if its journal may have lost records. A missing entry then proves nothing: the child may have been
- * paid.
+ * Handles a journal that may have lost records, for example after a restore from a backup. A missing entry then proves nothing: the child may have
+ * been paid.
  *
  * Such a journal is *suspect*. The sink then looks up before every post, and releases no reservation whose promise may
  * be lost. A child that it cannot answer for is *in doubt*: an operator is alerted, and the caller gets an indefinite
@@ -23,7 +23,7 @@ import { keyOfChild } from './provider-key.ts';
 import type { Unsettled } from './unsettled.ts';
 
 const JOURNAL_LOSS = 'JOURNAL_LOSS';
-/** A sink may run with a sign of loss for months. So many keys take some tens of megabytes. */
+/** The most children that each set below keeps, since a journal may stay suspect for months. This many keys take some tens of megabytes. */
 export const MAX_REMEMBERED = 250_000;
 const mayHaveLost = (what: string): string => `the journal may have lost ${what}: look it up at the provider`;
 const isCompensation = (child: Presented | Entry): boolean =>
@@ -49,16 +49,16 @@ export class Losses extends Part<{
    * COMMIT only after all promises. Under test it stays off, since the harness also writes COMMIT without a promise.
    */
   commitProvesPromise = false;
-  /** The children that were alerted in this incarnation. */
+  /** The children about which this process has alerted. */
   private readonly alerted = new Set<string>();
 
   /**
-   * The latest children that had no effect yet in this incarnation. No reversal of theirs can be among the lost records. One that
-   * has dropped out is doubted, as it would be after a restart.
+   * The latest children that this process has seen without an effect. No reversal of theirs can be among the lost records. A child that has dropped
+   * out of the set is doubted, as it would be after a restart.
    */
   private readonly seenWithoutEffect = new Set<string>();
 
-  /** The latest children whose reservation the provider has refused in this incarnation. */
+  /** The latest children whose reservation the provider has refused since this process has started. */
   private readonly refused = new Set<string>();
 
   get areSuspected(): boolean {
@@ -148,7 +148,7 @@ export class Losses extends Part<{
     throw inDoubt();
   }
 
-  /** Alerts once in an incarnation for each child, and keeps the notice until an operator settles it. */
+  /** Alerts once for each child and process, and keeps the notice until an operator settles it. */
   private async alertOnce(notice: Notice): Promise<void> {
     if (this.alerted.has(childKey(notice))) return;
     this.alerted.add(childKey(notice));

@@ -1,4 +1,7 @@
-/** `sink.commit` and `sink.abort`. Either may be wrong, so the sink treats both as a reason to read the log. */
+/**
+ * Serves `sink.commit` and `sink.abort`. Either message may be wrong, so the sink treats both only as a reason to read the log. `kit.ts` calls
+ * `receive` under the child's lock.
+ */
 import type { Decision } from '../../../model/names.ts';
 import { alertAbout, raise } from './alerts.ts';
 import { type Answer, INVALID_HANDLE, notNow, rejected, withReceipt } from './answers.ts';
@@ -73,7 +76,7 @@ export class Messages extends Part<Ports & { readonly decisions: Decisions; read
     return logValue === 'COMMIT' || logValue === 'ABORT' ? this.tooLate(message) : { decision: 'NEVER_PREPARED' };
   }
 
-  /** Consumes the handle. The code is the one that its late prepare would get. */
+  /** Uses up the handle of a child that was decided before it has promised. The code is the one that its late prepare would get. */
   tooLate(message: Presented): Answer {
     this.sink.journal.consume(handleIdOf(message));
     return rejected('LATE_PREPARE');

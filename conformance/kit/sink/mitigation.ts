@@ -1,6 +1,6 @@
 /**
- * A sink that cannot reserve (CEF-PRE-12, CEF-PRE-14). It is told to commit as the last child, verifies the handle
- * then, and posts like any other.
+ * Serves the prepares and commits of a post-only sink, which cannot reserve (CEF-PRE-12, CEF-PRE-14). It refuses every prepare. The coordinator sends
+ * it a commit as the last child. The sink verifies the handle then, and posts like any other, without reading the log.
  */
 import { type Answer, INVALID_HANDLE, notNow, rejected } from './answers.ts';
 import type { Effects } from './effects.ts';
@@ -23,10 +23,12 @@ export class Mitigation extends Part<
     const { journal, handles, effects, messages, losses, claim } = this.sink;
     const entry = journal.get(message);
     if (entry === undefined) {
+      // The first commit needs the journal's claim of the sink's id, a valid handle, and the child's claim of that handle.
       if (!claim.isOwn && handles.isGenuine(message)) await claim.requireForPost();
       const code = handles.verify(message);
       if (code === 'ok')
         return journal.claim(handleIdOf(message), message) ? this.send(message) : rejected(INVALID_HANDLE);
+      // A suspect journal may have lost the entry of a child that has posted, so it must not respond REJECTED.
       return losses.areSuspected && handles.isGenuine(message) ? losses.throwInDoubt(message) : rejected(code);
     }
     if (entry.handleId !== handleIdOf(message)) return rejected(INVALID_HANDLE);
@@ -34,8 +36,10 @@ export class Mitigation extends Part<
     return messages.answer(message);
   }
 
+  /** Creates the child's entry, and posts. */
   async send(message: Presented): Promise<Answer> {
     const { handles, effects, messages } = this.sink;
+    // Nothing is promised or reserved, so the TTL and the reservation's length are 0, and the reservation's id is empty.
     await effects.post(newEntry({ ...message, ttlMs: 0 }, handles.liveAct(message) ?? {}, '', 0));
     return messages.answer(message);
   }

@@ -1,8 +1,11 @@
-/** `sink.list`: the children that are not finished, or that wait for an operator. It shows no act. */
+/**
+ * Builds the response to `sink.list`, for an operator: the children that are not finished, whose release is unconfirmed (RELEASING), or that have an
+ * unsettled alert. The list shows no act.
+ */
 import { isReserved, type Journal, type OwedRelease } from './journal.ts';
 import { keyOfChild } from './provider-key.ts';
 
-function shown(child: Omit<OwedRelease, 'retryAt'>, state: string): object {
+function listItemOf(child: Omit<OwedRelease, 'retryAt'>, state: string): object {
   const { compositeId, childId, handleId, reservationId, reservationReference, attempts } = child;
   return {
     compositeId,
@@ -19,10 +22,11 @@ function shown(child: Omit<OwedRelease, 'retryAt'>, state: string): object {
 export function openChildren(journal: Journal): readonly object[] {
   const entries = journal.all().filter((entry) => entry.state === 'RESERVING' || isReserved(entry));
   const unfinished = entries.map((entry) => ({
-    ...shown(entry, entry.state),
+    ...listItemOf(entry, entry.state),
+    // `dueAt` is when the promise's timer fires. `heldUntil` is the time of the promise plus the length of its reservation.
     ...(entry.deadline > 0 && { dueAt: entry.deadline, heldUntil: entry.deadline - entry.ttlMs + entry.holdMs }),
   }));
-  const releasing = [...journal.owed.values()].map((owed) => shown(owed, 'RELEASING'));
+  const releasing = [...journal.owed.values()].map((owed) => listItemOf(owed, 'RELEASING'));
   const unsettled = [...journal.unsettled.values()].map(({ reasonCode, ...notice }) => ({
     ...notice,
     state: reasonCode,

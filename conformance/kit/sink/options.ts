@@ -1,4 +1,7 @@
-/** What a sink is made from, and what it is. docs/extras/production/sidecar.md explains the fields. */
+/**
+ * The options from which a sink is made, and the interface of a sink. The comments on the fields of `SinkOptions` are copied into
+ * docs/extras/production/sidecar.md.
+ */
 import type { VerificationKey } from '../../../model/json/signature.ts';
 import type { DecisionLog, Setting } from '../contract/decision-log.ts';
 import type { Hooks } from './hooks.ts';
@@ -8,16 +11,16 @@ export interface Row {
   readonly key: string;
   /** Null removes the row. */
   readonly value: string | null;
-  /** Work depends on it, so it is loaded at a start. */
+  /** True if unfinished work depends on the row, so that it is loaded at a start. */
   readonly isLive: boolean;
 }
 
 /** Where a journal is kept. It has one writer, and a call that rejects stops the sink permanently. */
 export interface JournalStore {
   load(which: 'live' | 'all'): Promise<readonly Row[]>;
-  /** Those of these rows that exist. A store without it loads all rows at a start, and they stay in memory. */
+  /** Returns those of these rows that exist. A store without this method loads all rows at a start, and they stay in memory. */
   read?(keys: readonly string[]): Promise<readonly Row[]>;
-  /** All rows or none. It resolves once they are durable, and is not called again before that. */
+  /** Writes all rows or none. It resolves once they are durable, and is not called again before that. */
   write(rows: readonly Row[]): Promise<void>;
   /** Resolves if the store finds between two calls that it is not the writer any more. */
   readonly lost?: Promise<Error>;
@@ -28,7 +31,7 @@ export interface JournalStore {
   close?(): Promise<void>;
 }
 
-/** In ms since 1970. */
+/** A clock whose times are in ms since 1970. */
 export interface SinkClock {
   now(): number;
   /** Calls `fire` once the clock shows `time`. The result cancels that. */
@@ -37,18 +40,18 @@ export interface SinkClock {
 
 /** An operator must look at a composite, or at the journal. docs/extras/production/sidecar.md lists each `reasonCode`. */
 export interface Alert {
-  /** Empty if it is about the whole journal. */
+  /** It is empty if the alert is about the whole journal. */
   readonly compositeId: string;
   readonly reasonCode: string;
   readonly message: string;
-  /** These are absent if it is about the whole journal. */
+  /** The ids of the child and its handle are absent if the alert is about the whole journal. */
   readonly childId?: string;
   readonly handleId?: string;
-  /** What the hooks got under these names. They are also absent if the journal has lost them. */
+  /** The next three fields are what the hooks got under these names. They are also absent if the journal has lost them. */
   readonly key?: string;
   readonly reservationId?: string;
   readonly reservationReference?: string;
-  /** Of a compensation in doubt: the `compositeId` of the effect. The other names are that effect's. */
+  /** For a compensation whose fate is unknown, this is the `compositeId` of the effect. The other ids are then that effect's. */
   readonly parent?: string;
 }
 
@@ -93,19 +96,19 @@ export interface Outside
   extends Required<Pick<SinkOptions, 'sinkId' | 'hooks' | 'alert' | 'warn' | 'graceMs' | 'alertAfterMs'>> {
   readonly name: string;
   readonly store: JournalStore;
-  /** `log.read` and `log.cas` of docs/adapter.md. */
+  /** Calls `log.read` or `log.cas`, as docs/adapter.md defines them. */
   askLog(method: string, params: object): Promise<unknown>;
-  /** The log was given as an object. A journal may then know its registers without their identity. */
+  /** True if the user has passed the log as an object, and not as a URL. A journal may then know registers without the log's identity. */
   readonly isLogAnObject?: boolean;
   /** After so long, `inTime` rejects. It is absent on the harness's clock. */
   readonly timeoutMs?: number;
-  /** Rejects if the answer takes too long. */
+  /** Returns the result, or rejects after `timeoutMs`. */
   inTime<T>(answer: T | Promise<T>): T | Promise<T>;
   close(): Promise<void>;
 }
 
 export interface Sink {
-  /** A method of docs/adapter.md. It rejects with an error that has the `code` and `data` of JSON-RPC. */
+  /** Serves a method of docs/adapter.md. It rejects with an error that has the `code` and `data` of JSON-RPC. */
   handle(method: string, params: unknown): Promise<object>;
   /** Resolves if the journal has failed. The sink does nothing any more; make a new one. */
   readonly failed: Promise<Error>;

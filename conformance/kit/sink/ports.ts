@@ -1,4 +1,4 @@
-/** The ports and the state that every phase of the sink works with. */
+/** The parts of the kit that nearly every other part uses. A part names them as its needs: `class X extends KitPart<CommonParts>`. */
 import type { Reminders } from './alerts.ts';
 import type { Clock } from './clock.ts';
 import type { Handles } from './handles.ts';

@@ -1,5 +1,5 @@
 /**
- * `sink.prepare`. Each step either responds, or calls the next one. The steps are:
+ * Serves `sink.prepare`. `kit.ts` calls `receive` under the child's lock. Each step either responds, or calls the next one. The steps are:
  *
  * 1. `receive`: may this journal promise at all, and may anything be reserved now?
  * 2. `ruleOutLoss`: might the child have a promise that the journal has lost?
@@ -25,6 +25,7 @@ export interface PrepareRequest extends Presented {
   readonly ttlMs: number;
 }
 
+/** Builds the journal's entry for a child that has not promised yet. `holdMs` is how long the provider must keep the reservation. */
 export function newEntry(request: PrepareRequest, act: object, reservationId: string, holdMs: number): Entry {
   const { compositeId, compositeDigest, childId, handle, ttlMs } = request;
   const bound = { compositeId, compositeDigest, childId, handleId: handleIdOf(request), reservationId };
@@ -40,7 +41,7 @@ export function newEntry(request: PrepareRequest, act: object, reservationId: st
   };
 }
 
-/** The duplicate of a prepare is answered from such an entry, and promises nothing new. */
+/** Whether the child has promised, or is about to. A duplicate prepare gets its response from such an entry, and promises nothing new. */
 const isPromised = (entry: Entry | undefined): boolean =>
   entry !== undefined && entry.state !== 'RELEASED' && entry.state !== 'REJECTED';
 
@@ -53,6 +54,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
     if (needsClaim) await claim.require(request);
     if (admission.applies(request)) await admission.check(request);
     const wouldPromise = durability.isWatched && !isPromised(journal.get(request));
+    // An error is definite only if no unconfirmed release may have left something reserved for the child.
     if (wouldPromise) await durability.require(journal.owedBy(request).length === 0);
     return this.ruleOutLoss(request);
   }
@@ -89,7 +91,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
     return this.prepared(entry);
   }
 
-  /** A refused handle changes nothing (CEF-PRE-05). The intent is on disk before the provider hears of it. */
+  /** A refused handle changes nothing (CEF-PRE-05). The intent is on disk before the provider is called. */
   async admit(request: PrepareRequest, code: Verification): Promise<Answer> {
     const { journal, handles, reservations, outside } = this.sink;
     const handleId = handleIdOf(request);
@@ -109,8 +111,8 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
   }
 
   /**
-   * The log is read after the reservation, so that a decision which fell during a slow hook is seen (AMB-04). A
-   * decision that falls after the read is found by the commit or abort message, or by the promise's timer.
+   * The log is read after the reservation, so that a decision which was made during a slow hook is seen (AMB-04). A decision that is made after the
+   * read is found by the commit or abort message, or by the promise's timer.
    */
   async reserve(intent: Entry, expiresAt = Infinity): Promise<Answer> {
     const [{ generation }, began] = [this.sink.handles, this.sink.clock.now()];
@@ -144,8 +146,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
   }
 
   /**
-   * The yes vote. It names its log, so that a coordinator with another log does not write COMMIT where this sink never
-   * looks.
+   * Builds the yes vote. The vote names the sink's log, so that a coordinator with another log does not write COMMIT where this sink never looks.
    */
   prepared(entry: Entry): Answer {
     const registerId = this.sink.log.identityOf(entry);
@@ -179,7 +180,7 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
     return losses.areSuspected ? losses.throwInDoubt(entry) : rejected('LATE_PREPARE');
   }
 
-  /** A reservation whose answer was lost may exist, so it is released before the sink says that there is none. */
+  /** Responds if the hook has not reserved. A reservation whose response was lost may exist, so it is released before the sink says that there is none. */
   async withoutReservation(entry: Entry, reserved: Exclude<HookResult<'reserve'>['outcome'], 'done'>): Promise<Answer> {
     const { journal, losses } = this.sink;
     const mayHaveReserved = reserved === 'unknown';
@@ -193,15 +194,15 @@ export class Prepare extends Part<Ports & Guards & { readonly reservations: Rese
   }
 
   /**
-   * Recovers an intent in a suspect journal. Its promise may be among the lost records, so an operator gets its
-   * reservation.
+   * Recovers an entry in RESERVING from a suspect journal. Its promise may be among the lost records, so the reservation is not released, and an
+   * operator is alerted.
    */
   async abandon(entry: Entry): Promise<void> {
     await this.sink.losses.alertLostPromise(entry);
     this.sink.journal.remove(entry);
   }
 
-  /** Forgets a child that was never promised and owes its release, in one write. True if nothing stays reserved. */
+  /** Deletes the entry of a child that has never promised, and records its pending release, in one write. Returns true if nothing stays reserved. */
   async undo(entry: Entry): Promise<boolean> {
     const { journal, reservations, admission } = this.sink;
     admission.noteUndone(entry);

@@ -1,4 +1,7 @@
-/** Calls the vendor's hooks, and only once the journal holds what has led to the call. */
+/**
+ * Calls the vendor's hooks for the other parts of the kit. Each call first waits until the journal is durable, so that a crash cannot lose what has
+ * led to the call. No failure of a hook is thrown: it is logged, and becomes the outcome `unknown`.
+ */
 import { isObject } from '../../io/values.ts';
 import { type HookName, hookFor, OUTCOMES, type Outcome, refuseLongReference } from './hooks.ts';
 import type { Journal, Reservation } from './journal.ts';
@@ -8,23 +11,24 @@ import type { Retries } from './retries.ts';
 
 export interface HookResult<Name extends HookName> {
   readonly outcome: (typeof OUTCOMES)[Name][number];
-  /** Empty if the hook gave none. */
+  /** The provider's id for the reservation or the effect. It is empty if the hook gave none. */
   readonly reference: string;
+  /** The id under which the provider has accepted a post that it does not show yet. */
   readonly acceptedAs?: string;
 }
 
-/** `open`: refused for now, or not known. */
+/** The result of a post or a look-up. `refused` is permanent. `open` means refused for now, or not known, so the sink must try again. */
 export type Posted =
   | { readonly kind: 'accepted'; readonly reference: string }
   | { readonly kind: 'refused' | 'open'; readonly acceptedAs?: string };
 
-type Attempted = Reservation & { readonly attempts?: number };
+type ReservationWithAttempts = Reservation & { readonly attempts?: number };
 
 const UNKNOWN = { outcome: 'unknown', reference: '' } as const;
 
-const isOpen = ({ outcome }: { readonly outcome: Outcome }): boolean => outcome === 'unknown' || outcome === 'not now';
+const needsRetry = ({ outcome }: { readonly outcome: Outcome }): boolean => outcome === 'unknown' || outcome === 'not now';
 
-const postedIn = ({ outcome, reference, ...more }: HookResult<'post' | 'lookUp'>): Posted =>
+const postResultOf = ({ outcome, reference, ...more }: HookResult<'post' | 'lookUp'>): Posted =>
   outcome === 'done' ? { kind: 'accepted', reference } : { kind: outcome === 'refused' ? 'refused' : 'open', ...more };
 
 /** A hook returns an outcome alone, or an object with one. */
@@ -33,12 +37,12 @@ function fieldsIn(answer: unknown): Readonly<Record<string, unknown>> {
   return isObject(answer) ? answer : {};
 }
 
-/** Throws if it is no answer of this hook. */
+/** Validates what a hook has returned. It throws if that has no outcome which this hook may give. */
 function resultIn<Name extends HookName>(name: Name, answer: unknown): HookResult<Name> {
-  const { outcome: given, reference, acceptedAs } = fieldsIn(answer);
-  const own: readonly HookResult<Name>['outcome'][] = OUTCOMES[name];
-  const outcome = own.find((each) => each === given);
-  if (outcome === undefined) throw new Error(`its answer is none of: ${own.join(', ')}`);
+  const { outcome: returned, reference, acceptedAs } = fieldsIn(answer);
+  const allowed: readonly HookResult<Name>['outcome'][] = OUTCOMES[name];
+  const outcome = allowed.find((each) => each === returned);
+  if (outcome === undefined) throw new Error(`its answer is none of: ${allowed.join(', ')}`);
   refuseLongReference(reference);
   return { outcome, reference: String(reference ?? ''), ...(typeof acceptedAs === 'string' && { acceptedAs }) };
 }
@@ -48,33 +52,33 @@ export class Provider extends Part<{
   readonly journal: Journal;
   readonly retries: Retries;
 }> {
-  reserve(reservation: Attempted): Promise<HookResult<'reserve'>> {
+  reserve(reservation: ReservationWithAttempts): Promise<HookResult<'reserve'>> {
     return this.ask('reserve', reservation, reservation.reservationId);
   }
 
-  /** True if the provider has confirmed that nothing is held. */
-  async release(reservation: Attempted): Promise<boolean> {
+  /** Returns true if the provider has confirmed that nothing is reserved. */
+  async release(reservation: ReservationWithAttempts): Promise<boolean> {
     const { outcome } = await this.ask('release', reservation, `release ${reservation.reservationId}`);
     return outcome === 'done' || outcome === 'absent';
   }
 
-  async post(reservation: Attempted, idempotencyKey: string): Promise<Posted> {
-    return postedIn(await this.ask('post', reservation, idempotencyKey));
+  async post(reservation: ReservationWithAttempts, idempotencyKey: string): Promise<Posted> {
+    return postResultOf(await this.ask('post', reservation, idempotencyKey));
   }
 
-  /** Undefined only if the provider says that there is no such effect; a failed look-up leaves the question open. */
-  async lookUp(reservation: Attempted, idempotencyKey: string): Promise<Posted | undefined> {
+  /** Returns undefined only if the provider says that there is no such effect. A failed look-up gives `open`. */
+  async lookUp(reservation: ReservationWithAttempts, idempotencyKey: string): Promise<Posted | undefined> {
     const result = await this.ask('lookUp', reservation, idempotencyKey);
-    return result.outcome === 'absent' ? undefined : postedIn(result);
+    return result.outcome === 'absent' ? undefined : postResultOf(result);
   }
 
-  private async ask<Name extends HookName>(name: Name, about: Attempted, key: string): Promise<HookResult<Name>> {
+  private async ask<Name extends HookName>(name: Name, about: ReservationWithAttempts, key: string): Promise<HookResult<Name>> {
     const { journal, retries } = this.sink;
     await journal.rows.durable();
-    /** A repeated post holds its slot already (`effects.ts`), so only a repeated release needs one. */
+    // Retries are limited by the slots of `retries.ts`. A repeated post has its slot already (`effects.ts`), so only a release needs one.
     const isRepeat = name === 'release' && (about.attempts ?? 0) > 0;
     if (!isRepeat) return this.call(name, about, key);
-    return (await retries.run(() => this.call(name, about, key), isOpen)) ?? UNKNOWN;
+    return (await retries.run(() => this.call(name, about, key), needsRetry)) ?? UNKNOWN;
   }
 
   /** A hook gets a copy of the act, so that it cannot change what a later attempt posts. */

@@ -1,6 +1,6 @@
 /**
- * Finds a log that was restored from a backup, and so has kept its identity but lost decisions. The journal keeps the latest decisions that
- * this sink has obeyed, and at each start the sink reads their registers again.
+ * Detects a log that was restored from a backup, and so has kept its identity but lost decisions. The journal keeps the latest decisions that this
+ * sink has obeyed. At each start the sink reads their registers again, and raises the alert LOG_LOSS if one has changed.
  */
 import type { Decision } from '../../../model/names.ts';
 import { alertAbout } from './alerts.ts';
@@ -30,7 +30,7 @@ export class RecentDecisions extends Part<Ports> {
     this.cancelRetry?.();
   }
 
-  /** The row becomes durable together with the child's new state. It takes the place of the oldest one. */
+  /** Stores a decision in a ring of `KEPT_DECISIONS` rows. The row becomes durable together with the child's new state. */
   note(entry: Entry, decision: Decision): void {
     if (this.next === undefined) return;
     const { compositeDigest, compositeId, childId, handleId, reservationId, reservationReference } = entry;
@@ -39,7 +39,7 @@ export class RecentDecisions extends Part<Ports> {
     this.sink.journal.decisions.set(String(number % KEPT_DECISIONS), { ...child, number, decision, registerId });
   }
 
-  /** A silent log is asked again later. */
+  /** Compares the decisions with the log, in batches. If the log does not respond, the rest is compared after the next retry interval. */
   private async check(decisions: readonly ObeyedDecision[]): Promise<void> {
     const { clock } = this.sink;
     for (let from = 0; from < decisions.length && !this.isStopped; from += READS_AT_ONCE) {
@@ -59,12 +59,12 @@ export class RecentDecisions extends Part<Ports> {
     if (found === undefined || this.isStopped) return false;
     if (found.registerId !== obeyed.registerId || found.value === decision) return true;
     await this.tellOperator(obeyed, found.value);
-    /** Otherwise the coordinator could still commit. A child never writes COMMIT. */
+    // The lost ABORT is written again, or the coordinator could still commit. A lost COMMIT is not, since a child never writes COMMIT.
     if (decision === 'ABORT' && found.value === 'EMPTY') await this.sink.log.abortAnyRegister(register);
     return true;
   }
 
-  /** The notice stays until it is settled, so the decision need not be read again. If the journal fails, the sink stops by itself. */
+  /** The alert stays until an operator settles it, so the decision is deleted, and not read again. If the journal fails, the sink stops by itself. */
   private tellOperator(obeyed: ObeyedDecision, value: string): Promise<void> {
     const { journal, unsettled } = this.sink;
     const message = `this sink has obeyed ${obeyed.decision}, and the log now says ${value}, as after a restore from a backup`;

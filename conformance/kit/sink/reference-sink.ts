@@ -1,4 +1,7 @@
-/** The kit in the harness's process: on the log, the provider and the disk that the harness simulates. */
+/**
+ * The reference sink (`builtin:reference`) is the kit inside the harness's process. Its hooks call the simulated provider (`world.*`), and it uses
+ * the simulated log and disk. The mutants wrap its methods.
+ */
 import { isDefinite, Refusal } from '../contract/errors.ts';
 import type { TargetHost } from '../contract/target-host.ts';
 import type { HookAnswer, Hooks } from './hooks.ts';
@@ -12,17 +15,18 @@ export interface ProviderAnswer {
   readonly providerReference?: string;
 }
 
-/** Right hooks for the provider that the harness simulates. */
+/** Returns correct hooks for the provider that the harness simulates. */
 export function providerHooks(host: Pick<TargetHost, 'call'>): Required<Hooks> {
-  async function ask<No extends 'refused' | 'absent' | 'not now'>(
+  /** Calls the provider. `negative` is the outcome if the provider refuses permanently, or if a look-up finds nothing. */
+  async function ask<Negative extends 'refused' | 'absent' | 'not now'>(
     method: string,
     params: object,
-    no: No,
-  ): Promise<HookAnswer<No | 'done' | 'not now' | 'unknown'>> {
+    negative: Negative,
+  ): Promise<HookAnswer<Negative | 'done' | 'not now' | 'unknown'>> {
     try {
       const { accepted, final, found, providerReference } = (await host.call(method, params)) as ProviderAnswer;
       if (accepted || found) return { outcome: 'done', reference: providerReference ?? '' };
-      return final || no === 'absent' ? no : 'not now';
+      return final || negative === 'absent' ? negative : 'not now';
     } catch (error) {
       return error instanceof Refusal && isDefinite(error.error) ? 'not now' : 'unknown';
     }
@@ -63,7 +67,7 @@ function journalOn(host: TargetHost): JournalStore {
 export class ReferenceSink extends KitUnderTest {
   readonly host: TargetHost;
 
-  /** No call has a time limit: the harness answers in place of a reply that is lost. */
+  /** No call has a timeout, because the harness sends an error in place of a reply that is lost. */
   constructor(host: TargetHost, hooks: Hooks = providerHooks(host), names?: Pick<Outside, 'name' | 'sinkId'>) {
     super({
       ...(names ?? { name: 'reference sink', sinkId: 'builtin-sink' }),

@@ -1,14 +1,17 @@
-/** Every reservation ends: its release is owed, on disk, until the provider has confirmed it (CEF-TIM-03). */
+/**
+ * Names and releases reservations. A release is *owed* until the provider confirms it: it stays in the journal's table `owed`, and `timers.ts` calls
+ * `retryDue` for it, also after a crash (CEF-TIM-03). One that fails for too long raises the alert UNRELEASED.
+ */
 import { alertAbout } from './alerts.ts';
 import type { Child, Entry, OwedRelease } from './journal.ts';
 import { Part } from './part.ts';
 import type { Ports } from './ports.ts';
 
-/** After a start, a release that is overdue gets so long for another attempt. */
-const RESPITE_MS = 2_000;
+/** An alert comes no sooner than this, so that a release that is overdue at a start gets time for another attempt. */
+const MIN_ALERT_DELAY_MS = 2_000;
 
 export class Reservations extends Part<Ports> {
-  /** Each has a name of its own, so that a release that is still owed cannot end a later reservation. */
+  /** Returns a new id for a reservation. No id is used twice, so that a release that is still owed cannot end a later reservation. */
   newId({ handleId }: Child & { readonly handleId: string }): string {
     const { counters } = this.sink.journal;
     const number = (counters.get('reservations') ?? 0) + 1;
@@ -16,17 +19,19 @@ export class Reservations extends Part<Ports> {
     return `reservation ${number}${this.sink.losses.salt()} of ${handleId}`;
   }
 
-  /** True if the provider has confirmed the release at the first attempt. */
+  /** Records the release, and makes the first attempt. Returns true if the provider has confirmed it. */
   end(entry: Entry): Promise<boolean> {
     return this.release(this.owe(entry));
   }
 
+  /** Records in the journal that the entry's reservation must be released. */
   owe({ reservationId, reservationReference, holdMs, handleId, compositeId, childId, act }: Entry): OwedRelease {
     const { journal, clock } = this.sink;
     const reservation = { reservationId, reservationReference, holdMs, handleId, compositeId, childId, act };
     return journal.owe({ ...reservation, retryAt: clock.now(), attempts: 0 });
   }
 
+  /** Makes one attempt, and plans the next one if it fails. Returns true if the provider has confirmed the release. */
   async release(owed: OwedRelease): Promise<boolean> {
     const { journal, clock, provider } = this.sink;
     const failingSince = Math.min(owed.failingSince ?? Infinity, clock.now());
@@ -37,7 +42,7 @@ export class Reservations extends Part<Ports> {
     return isConfirmed;
   }
 
-  /** The releases of one child share one alert, which comes once the first of them has failed for too long. */
+  /** Sets or cancels the reminder of a child. Its releases share one alert, which comes once the first of them has failed for too long. */
   watch(child: Child): void {
     const { journal, clock, outside, reminders } = this.sink;
     const name = `release of ${journal.keyOf(child)}`;
@@ -46,7 +51,7 @@ export class Reservations extends Part<Ports> {
       reminders.cancel(name);
       return;
     }
-    const time = Math.max(Math.min(failing.failingSince, clock.now()) + outside.alertAfterMs, clock.now() + RESPITE_MS);
+    const time = Math.max(Math.min(failing.failingSince, clock.now()) + outside.alertAfterMs, clock.now() + MIN_ALERT_DELAY_MS);
     const message = `the provider has not confirmed the release of the child ${child.childId}`;
     reminders.set(name, time, () => alertAbout(journal.owedBy(child)[0] ?? failing, 'UNRELEASED', message));
   }

@@ -14,10 +14,11 @@ const MAX_COOL_DOWN_MS = 1_000;
 
 export class Retries extends Part<{ readonly clock: Clock; readonly outside: Pick<Outside, 'timeoutMs'> }> {
   private readonly slots = new Slots(MAX_SLOTS);
+  /** The functions that cancel the timers of the slots that are cooling down. */
   private readonly coolingDown = new Set<() => void>();
   private isStopped = false;
 
-  /** Undefined if the sink has stopped before the call began. On a virtual clock nothing waits. */
+  /** Runs one retry in a slot. Returns undefined if the sink has stopped before the call began. On a virtual clock nothing waits. */
   async run<T>(call: () => Promise<T>, hasFailed: (result: T) => boolean): Promise<T | undefined> {
     const { clock } = this.sink;
     if (clock.source === undefined) return call();
@@ -41,7 +42,10 @@ export class Retries extends Part<{ readonly clock: Clock; readonly outside: Pic
     this.slots.free();
   }
 
-  /** Hooks that serve one call at a time answer all calls too late if they get too many, so a timeout halves the slots. */
+  /**
+   * Frees the slot after a cool-down. A failure after half of the timeout or more halves the slots, since hooks that serve one call at a time respond
+   * to all calls too late if they get too many.
+   */
   private afterFailure(tookMs: number): void {
     const { clock, outside } = this.sink;
     const hasTimedOut = tookMs >= (outside.timeoutMs ?? Infinity) / 2;

@@ -57,7 +57,7 @@ interface Pin {
 
 export class Rows extends Part<{ readonly outside: { readonly store: JournalStore } }> {
   private readonly tables = new Map<string, Table<unknown>>();
-  /** By stored key: the changes that no write has taken yet. */
+  /** The changes that no write has taken yet, by the key in the store. */
   private readonly unwritten = new Map<string, Row>();
   private readonly pins = new Map<string, Pin>();
   /** The calls of `using` that have not ended. */
@@ -77,6 +77,7 @@ export class Rows extends Part<{ readonly outside: { readonly store: JournalStor
     this.resolveFailed = resolve;
   });
 
+  /** Declares a table. `isLive` says which of its rows stay in memory. The name is a part of each stored key. */
   table<Value>(name: string, isLive: (value: Value) => boolean): Table<Value> {
     const table = new Table<Value>(name, isLive, (key, value) => {
       const row = this.encode([name, key], value);
@@ -107,6 +108,7 @@ export class Rows extends Part<{ readonly outside: { readonly store: JournalStor
     return own.map(({ value }) => JSON.parse(String(value)) as Value);
   }
 
+  /** Resolves once all changes so far are stored. */
   durable(): Promise<void> {
     if (this.failure !== undefined) return Promise.reject(this.failure);
     if (this.unwritten.size > 0 && !this.isWriteQueued) {
@@ -141,7 +143,7 @@ export class Rows extends Part<{ readonly outside: { readonly store: JournalStor
     }
   }
 
-  /** Memory may be ahead of the store from now on, so nothing is durable ever again. */
+  /** Marks the store as failed. Memory may be ahead of the store from then on, so `durable` always rejects. */
   fail(error: unknown): Error {
     this.failure ??= error instanceof Error ? error : new Error(String(error));
     this.resolveFailed(this.failure);
@@ -173,7 +175,7 @@ export class Rows extends Part<{ readonly outside: { readonly store: JournalStor
     if (table?.has(key) && !table.isLive(table.get(key))) table.cache(key, undefined);
   }
 
-  /** Loads one row. All who ask while a read is under way share the next read. */
+  /** Loads one row. All rows that are asked for while a read is under way are loaded together by the next read. */
   private read(key: string): Promise<void> {
     if (this.keysToRead === undefined) {
       const keys: string[] = [];

@@ -1,6 +1,6 @@
 /**
- * Runs the work on a child, and afterwards sets the child's one timer. The timer is due at the entry's next retry at the
- * log or the provider, or without one at the deadline of the promise. The retry of an owed release may make it due earlier. All these
+ * Runs the work on a child under its lock, and afterwards sets the child's one timer. The timer is due at the entry's next retry at the log or the
+ * provider, or without one at the deadline of the promise. The retry of an unconfirmed release (`journal.owed`) may make it due earlier. All these
  * times are read from the journal, so a crash loses no timer and restarts none.
  *
  * On a real clock, `arm` sets a timer of the clock. On a virtual clock nothing is armed, and `advanceTo` fires what is
@@ -22,7 +22,7 @@ interface Timer {
   readonly at: number;
 }
 
-/** When the entry needs a retry, or its promise has reached its deadline. Infinity if it waits for neither. */
+/** Returns when the entry needs a retry, or its promise reaches its deadline. Returns Infinity if it waits for neither. */
 function dueAt({ state, deadline, ttlMs, retryAt }: Entry, clock: Ports['clock']): number {
   if (retryAt !== null) return clock.dueTime(retryAt);
   return state === 'PREPARED' ? clock.endOfWait(deadline, ttlMs) : Infinity;
@@ -37,22 +37,22 @@ interface TimedParts {
 }
 
 export class Timers extends Part<Ports & TimedParts> {
-  /** By child: the function that cancels its timer on a real clock. */
+  /** For each child, the function that cancels its timer on a real clock. */
   private readonly armed = new Map<string, () => void>();
   private isStopped = false;
 
-  /** Runs `work` in the turn of its child and with its records, and sets the child's timer afterwards. */
-  serve<T>(subject: Subject, work: () => Promise<T>): Promise<T> {
+  /** Runs `work` under the child's lock and with its rows in memory, and sets the child's timer afterwards. */
+  serve<T>(ids: Subject, work: () => Promise<T>): Promise<T> {
     const { turns, journal } = this.sink;
-    return turns.inTurn(subject, () => journal.using(subject, work).finally(() => this.arm(subject)));
+    return turns.inTurn(ids, () => journal.using(ids, work).finally(() => this.arm(ids)));
   }
 
-  /** Serves a message. If the child is busy, messages with equal text share one turn, and a stop drops that turn. */
-  serveMessage<T>(subject: Subject, textOf: () => string, work: () => Promise<T>): Promise<T> {
+  /** Serves a message. If the child is busy, messages with equal `textOf` share one turn. A shutdown refuses a turn that has not begun. */
+  serveMessage<T>(ids: Subject, textOf: () => string, work: () => Promise<T>): Promise<T> {
     const { turns } = this.sink;
-    if (!turns.isBusy(subject)) return this.serve(subject, work);
-    return turns.share(subject, textOf(), (onBegin) =>
-      this.serve(subject, () => {
+    if (!turns.isBusy(ids)) return this.serve(ids, work);
+    return turns.share(ids, textOf(), (onBegin) =>
+      this.serve(ids, () => {
         onBegin();
         if (this.isStopped) throw notNow('CLOSED', 'the sink is shutting down', { isDefinite: false });
         return work();
@@ -84,7 +84,7 @@ export class Timers extends Part<Ports & TimedParts> {
     this.armed.set(key, clock.source.at(at, fire));
   }
 
-  /** No timer fires any more. Resolves once all work is over, in a turn or outside of one. */
+  /** Stops all timers. Resolves once all work is over, with or without a child's lock. */
   async stop(): Promise<void> {
     this.isStopped = true;
     this.sink.reminders.stop();
@@ -107,7 +107,7 @@ export class Timers extends Part<Ports & TimedParts> {
     clock.set(until);
   }
 
-  /** The timers that come first, if that is no later than `until`. */
+  /** Returns the timers that are due first, if that is no later than `until`. */
   earliest(until: number): readonly Timer[] {
     const { journal, clock } = this.sink;
     const due = [
@@ -118,7 +118,7 @@ export class Timers extends Part<Ports & TimedParts> {
     return due.filter(({ at }) => at <= first).map(({ child }) => ({ child, at: first }));
   }
 
-  /** Does what is due for the child: first its owed releases, then its post or its question to the log. */
+  /** Does what is due for the child: first its unconfirmed releases, then its post or its read of the log. */
   fire(child: Child): Promise<void> {
     const { journal, clock, reservations, effects, decisions } = this.sink;
     return this.unattended(child, async () => {
@@ -127,7 +127,7 @@ export class Timers extends Part<Ports & TimedParts> {
       const entry = journal.get(child);
       if (entry === undefined) return;
       const at = dueAt(entry, clock);
-      /** `dueAt` is before the deadline only if more than the whole TTL seems left. The timer is trusted then. */
+      // `at` is before the deadline only if more than the whole TTL seems left, so the clock was set back. The timer is trusted then.
       const wasClockSetBack = entry.state === 'PREPARED' && entry.retryAt === null && at < entry.deadline;
       if (at > clock.now() && !wasClockSetBack) return;
       await (entry.state === 'POSTING' ? effects.post(entry) : decisions.timerFires(entry));

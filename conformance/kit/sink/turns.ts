@@ -13,15 +13,16 @@ const afterResponse = (): Promise<void> => new Promise((resolve) => process.next
 const MAX_WAITING = 64;
 
 export class Turns extends Part<{ readonly journal: Journal }> {
-  /** By child: the last turn of its queue. */
+  /** For each child, the last turn of its queue. */
   private readonly lastTurns = new Map<string, Promise<unknown>>();
-  /** By child, and then by their text: the messages whose turn has not begun. */
+  /** For each child, the messages whose turn has not begun, by their text. */
   private readonly waiting = new Map<string, Map<string, Promise<unknown>>>();
 
   /** Runs `work` once all earlier work on the child is over. No lock reaches beyond one child (CEF-PRE-19). */
   inTurn<T>(child: Child, work: () => Promise<T>): Promise<T> {
     const key = this.sink.journal.keyOf(child);
     const turn = (this.lastTurns.get(key)?.then(afterResponse, afterResponse) ?? Promise.resolve()).then(work);
+    // The last turn of a queue removes the queue when it ends.
     const leave = () => this.lastTurns.get(key) === turn && this.lastTurns.delete(key);
     this.lastTurns.set(key, turn);
     turn.then(leave, leave);

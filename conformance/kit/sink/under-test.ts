@@ -1,15 +1,19 @@
-/** The kit with the methods that only the harness may call: they set its keys and its time, and list its journal. */
+/**
+ * Extends the kit by the methods that only the harness may call. They set the kit's keys and its time, switch its consume store off, and list its
+ * effects and reservations. The reference sink is built on this class. A sink in production has none of these methods.
+ */
 import type { VerificationKey } from '../../../model/json/signature.ts';
 import type { Capabilities, SinkParams } from '../contract/sink-methods.ts';
 import { type Entry, isReserved } from './journal.ts';
 import { Kit } from './kit.ts';
 
+/** The params of `initialize` that the kit uses. */
 export interface Start {
   readonly now: number;
   readonly keys: readonly { readonly jwk: VerificationKey }[];
 }
 
-const reported = ({ compositeId, childId, actDigest }: Entry): object => ({ compositeId, childId, actDigest });
+const listItemOf = ({ compositeId, childId, actDigest }: Entry): object => ({ compositeId, childId, actDigest });
 
 export class KitUnderTest extends Kit {
   /** Whether the hooks call the provider that the harness simulates. */
@@ -21,13 +25,14 @@ export class KitUnderTest extends Kit {
       case 'initialize':
         return this.initialize(params);
       case 'sink.effects':
-        return { effects: this.effectuated(await journal.rows.everyValue(journal.entries)).map(reported) };
+        return { effects: this.effectuated(await journal.rows.everyValue(journal.entries)).map(listItemOf) };
       case 'sink.reservations':
         return {
           reservations: journal
             .all()
+            // An entry with a `parent` is that of a compensation, which reserves nothing.
             .filter((each) => isReserved(each) && each.parent === undefined)
-            .map(reported),
+            .map(listItemOf),
         };
       case 'fault.set':
         this.handles.consumeStore = (params as SinkParams<'fault.set'>).consumeStore;

@@ -1,4 +1,7 @@
-/** What only an operator can end. It stays in the journal, and is raised at each start, until `sink.settle`. */
+/**
+ * Keeps the alerts that only an operator can end, such as CANNOT_POST. Each child has at most one. It stays in the journal, and is raised again at
+ * each start, until the operator calls `sink.settle`.
+ */
 import type { Reminders } from './alerts.ts';
 import type { Clock } from './clock.ts';
 import { type Child, childKey, type Journal, type Notice } from './journal.ts';
@@ -11,24 +14,24 @@ export class Unsettled extends Part<{
   readonly clock: Clock;
   readonly reminders: Reminders;
 }> {
-  /** `isTold`: its alert has just been raised. A later notice about a child keeps the key of an earlier one. */
-  keep(notice: Notice, isTold: boolean): void {
+  /** Stores an alert, and raises it soon unless `wasRaised`. It is merged into an earlier alert about the child, and so keeps that one's `key`. */
+  keep(notice: Notice, wasRaised: boolean): void {
     const { unsettled } = this.sink.journal;
     unsettled.set(childKey(notice), { ...unsettled.get(childKey(notice)), ...notice });
-    if (!isTold) this.remindOf(notice);
+    if (!wasRaised) this.remindOf(notice);
   }
 
   resume(): void {
     for (const notice of this.sink.journal.unsettled.values()) this.remindOf(notice);
   }
 
-  /** False if nothing about this child was left to an operator. */
+  /** Ends the child's alert. Returns false if the child had none. */
   settle(child: Child): boolean {
     this.sink.reminders.cancel(reminderOf(child));
     return this.sink.journal.unsettled.delete(childKey(child));
   }
 
-  /** The cause of such a notice has ended by itself. */
+  /** Ends the child's alert if it has this code, because its cause has ended by itself. */
   withdraw(child: Child, reasonCode: string): void {
     if (this.sink.journal.unsettled.get(childKey(child))?.reasonCode === reasonCode) this.settle(child);
   }

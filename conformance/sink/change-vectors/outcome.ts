@@ -1,4 +1,7 @@
-/** How the child of a real sink looks from outside: at its provider, and in the log. */
+/**
+ * Observes how the child of a real sink has ended, from outside: at its provider, and in the log. `run-vectors.ts` calls this after each vector, and
+ * `finality compare` looks the outcome up among those that each draft allows.
+ */
 
 import type { ChildOutcome } from '../../../properties/results/result.ts';
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
@@ -7,7 +10,7 @@ import type { TestContext } from '../cases/test-context.ts';
 
 export interface Sighting {
   readonly outcome: ChildOutcome;
-  /** Whether a reservation that never became a promise would have been seen. */
+  /** Whether the release of a reservation that never became a promise (the outcome `withdrawn`) would have been seen. */
   readonly seesWithdrawals: boolean;
 }
 
@@ -18,6 +21,7 @@ export async function sightingOf(context: TestContext, child: IssuedChild): Prom
   return { outcome: { child: outcomeOfChild, log }, seesWithdrawals: observer.reservations === 'at once' };
 }
 
+/** A reservation without a promise is `leaked` while it is open, and `withdrawn` once it is released. */
 async function childOutcomeOf(context: TestContext, child: IssuedChild): Promise<ChildOutcome['child']> {
   const { driver } = context.trial;
   const { state } = await driver.status(child);
@@ -28,7 +32,7 @@ async function childOutcomeOf(context: TestContext, child: IssuedChild): Promise
   if (hasExpired && (state === 'POSTING' || state === 'CANNOT_POST'))
     throw new NotJudged("the sink's provider ended the reservation by itself before the post");
   const hasPromised = driver.hasPromised(child);
-  /** The provider does not show a reservation in the sink's own ledger, or one that it has ended by itself. So the sink's word counts. */
+  // The provider does not show a reservation in the sink's own ledger, or one that it has ended by itself. So the sink's status is believed.
   const isHidden = hasExpired || driver.observer.reservations === 'never';
   if (isHidden && hasPromised)
     return ['RELEASED', 'REJECTED', 'NEVER_PREPARED'].includes(state) ? 'released' : 'reserved';

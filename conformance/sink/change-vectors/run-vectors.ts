@@ -26,7 +26,7 @@ const PLAIN_COMMIT: Script = {
 const PLAIN_ID = 'plain-commit';
 const idOf = (index: number): string => `vector-${index + 1}`;
 
-/** No clause judges these cases, because the suite's clauses are those of `reference`. */
+/** Makes a case without clauses or monitors. Those of the suite describe the draft `reference`, from which the compared drafts may differ. */
 const sinkCaseOf = (id: string, script: Script, steps: SinkCase['steps']): SinkCase => ({
   id,
   title: id === PLAIN_ID ? 'first a plain commit' : id.replace('-', ' '),
@@ -37,39 +37,39 @@ const sinkCaseOf = (id: string, script: Script, steps: SinkCase['steps']): SinkC
   steps,
 });
 
-/** Runs one script. `mayBeLate`: the changed draft does not allow the outcome, and more time could give another. */
-type Attempt = (runner: StepRunner) => Promise<{ readonly sighting: Sighting; readonly mayBeLate: boolean }>;
+/** Runs one script. `mayBeLate` is true if the changed draft does not allow the outcome, and more time could give another outcome. */
+type Attempt = (runner: StepRunner) => Promise<{ readonly observed: Sighting; readonly mayBeLate: boolean }>;
 
 /** The message with which a case asks for a retry. `wasCutShort` tells by it that the case did come to an outcome. */
 const UNEXPECTED = 'the outcome is none that B allows';
 
-async function sightingAfter(runner: StepRunner, run: ScriptRun): Promise<Sighting> {
+async function runAndObserve(runner: StepRunner, run: ScriptRun): Promise<Sighting> {
   await run.run();
   return sightingOf(runner, run.child);
 }
 
 /** Throws `CouldNotRun` if the sink does not start, or if the harness has failed. */
 export async function runVectors(vectors: ChangeVectors, options: SuiteOptions): Promise<readonly VectorRun[]> {
-  /** By the id of a case. The runner may repeat a case with more time, and the last run counts. */
+  // The key is the id of a case. The runner may repeat a case with more time, and the last run counts.
   const runs = new Map<string, VectorRun>();
 
   const caseOf = (id: string, script: Script, attempt: Attempt): SinkCase =>
     sinkCaseOf(id, script, async (runner) => {
-      const { sighting, mayBeLate } = await attempt(runner).catch((error: unknown) => {
+      const { observed, mayBeLate } = await attempt(runner).catch((error: unknown) => {
         runs.set(id, { whyNotJudged: error instanceof Error ? error.message : String(error) });
         throw error;
       });
-      runs.set(id, sighting);
+      runs.set(id, observed);
       if (mayBeLate) throw new NotReached(UNEXPECTED);
       runner.trial.check({ clause: 'CONTRACT-ANSWERS', ok: true, saw: 'it has answered every call' });
     });
 
   const afterPlainCommit: Attempt = async (runner) => {
-    const sighting = await sightingAfter(
+    const observed = await runAndObserve(
       runner,
       new ScriptRun(runner, PLAIN_COMMIT, { ...vectors, addedTimersMs: [] }),
     );
-    if (sighting.outcome.child.startsWith('posted')) return { sighting, mayBeLate: false };
+    if (observed.outcome.child.startsWith('posted')) return { observed, mayBeLate: false };
     throw new NotReached('the sink has not posted after a prepare and a COMMIT. `finality test sink` says why');
   };
 
@@ -80,11 +80,11 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
       const plain = runs.get(PLAIN_ID);
       if (plain !== undefined && 'whyNotJudged' in plain) throw new NotJudged(plain.whyNotJudged);
       const run = new ScriptRun(runner, vector, vectors);
-      const sighting = await sightingAfter(runner, run);
-      const { child, log } = sighting.outcome;
+      const observed = await runAndObserve(runner, run);
+      const { child, log } = observed.outcome;
       const [, allowedAfterChange] = vector.allowed;
       const isExpected = allowedAfterChange.some((each) => each.child === child && each.log === log);
-      return { sighting, mayBeLate: !isExpected && !runner.trial.isFreeOfRealTime && !run.waitsInRealTime };
+      return { observed, mayBeLate: !isExpected && !runner.trial.isFreeOfRealTime && !run.waitsInRealTime };
     };
 
   const cases = [
@@ -114,11 +114,12 @@ export async function runVectors(vectors: ChangeVectors, options: SuiteOptions):
   });
 }
 
-/** The last run of the case did not come to an outcome, as when a repetition is interrupted. The outcome of an earlier run does not count. */
+/** Whether the last run of the case has come to no outcome, as when a retry is interrupted. The outcome of an earlier run then does not count. */
 const wasCutShort = (result: CaseResult | undefined): boolean =>
   result !== undefined && 'why' in result.verdict && !result.verdict.why.includes(UNEXPECTED);
 
 function whyNotRun(result: CaseResult | undefined): string {
   if (result !== undefined && 'why' in result.verdict) return result.verdict.why;
+  // `saw` is the message of a failed check.
   return result?.failed[0]?.saw ?? 'it was not run';
 }

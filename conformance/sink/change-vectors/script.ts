@@ -1,5 +1,6 @@
 /**
  * Runs the steps of one vector on a real sink, by the steps of the suite's cases. Then it waits as long as a sink may defer its work.
+ * `run-vectors.ts` creates one `ScriptRun` for each vector, and observes the outcome afterwards. Three TTLs occur here:
  *
  * | TTL            | Meaning                                                                           | Example |
  * | -------------- | --------------------------------------------------------------------------------- | ------- |
@@ -28,17 +29,17 @@ export type Timing = Pick<ChangeVectors, 'ttlMs' | 'addedTimersMs'>;
 type Fault = Extract<VectorStep, { readonly do: 'fault' }>['fault'];
 
 /** When the sink next calls `method`, the coordinator first writes `value` to the log. The call is then served as usual (`plain`). */
-const overtaken = (method: 'log.cas' | 'world.reserve', value: 'COMMIT' | 'ABORT'): Steps => [
+const decidedBeforeCall = (method: 'log.cas' | 'world.reserve', value: 'COMMIT' | 'ABORT'): Steps => [
   fault.once(method, 'plain', 'this composite'),
   fault.onInjection(method, log.write(value)),
 ];
 
 const FAULTS: Readonly<Record<Fault, { readonly steps: Steps; readonly needs?: NeedName }>> = {
-  'COMMIT before the write': { steps: overtaken('log.cas', 'COMMIT') },
-  'ABORT before the write': { steps: overtaken('log.cas', 'ABORT') },
+  'COMMIT before the write': { steps: decidedBeforeCall('log.cas', 'COMMIT') },
+  'ABORT before the write': { steps: decidedBeforeCall('log.cas', 'ABORT') },
   'write lost': { steps: fault.once('log.cas', 'request lost', 'this composite') },
   'reply to the write lost': { steps: fault.once('log.cas', 'reply lost', 'this composite') },
-  'ABORT before the reservation': { steps: overtaken('world.reserve', 'ABORT'), needs: 'world.reserve' },
+  'ABORT before the reservation': { steps: decidedBeforeCall('world.reserve', 'ABORT'), needs: 'world.reserve' },
   'reservation refused': {
     steps: fault.once('world.reserve', 'refused for good', 'this composite'),
     needs: 'world.reserve',
@@ -117,7 +118,7 @@ export class ScriptRun {
   /** Throws `NotJudged` if the sink's time cannot be made to pass as the script means it. */
   async run(): Promise<void> {
     const { runner, child, script } = this;
-    this.refuseOtherTiming();
+    this.requireFittingTiming();
     await runner.run(send.stage);
     const began = runner.trial.now();
     let plannedMs = 0;
@@ -133,10 +134,11 @@ export class ScriptRun {
     }
     await this.wait(script.quietAfterMs);
     const quietSince = runner.trial.now();
-    await runner.trial.until(() => this.owesNothing(runner.trial.now() - quietSince));
+    await runner.trial.until(() => this.mayStopWaiting(runner.trial.now() - quietSince));
   }
 
-  private refuseOtherTiming(): void {
+  /** Throws `NotJudged` if the sink's clock, TTL or retry interval does not fit the script. */
+  private requireFittingTiming(): void {
     const { runner, child, script, timing } = this;
     if (timing.addedTimersMs.length > 0 && !(runner.trial.hasVirtualClock && child.ttlMs === timing.ttlMs))
       throw new NotJudged(
@@ -157,6 +159,7 @@ export class ScriptRun {
       );
   }
 
+  /** The longest pause that the sink may make between two retries. */
   private get rarestRetryMs(): number {
     const { trial } = this.runner;
     return trial.hasVirtualClock ? trial.retryMs : (trial.capabilities.retryMs ?? RAREST_REAL_RETRY_MS);
@@ -216,10 +219,10 @@ export class ScriptRun {
   }
 
   /**
-   * Whether the rest of the contract's time can be saved. A child in HOLD knows no decision, so it has deferred nothing, and an hour of
-   * its retries would take long. A child that has ended is not waited for in real time; with a virtual clock, the hour costs nothing.
+   * Whether the final wait, of up to the hour that the contract allows, may end now. A child in HOLD knows no decision, so it has deferred nothing,
+   * and an hour of its retries would take long. A child that has ended is not waited for in real time; with a virtual clock, the hour costs nothing.
    */
-  private async owesNothing(waitedMs: number): Promise<boolean> {
+  private async mayStopWaiting(waitedMs: number): Promise<boolean> {
     const { trial } = this.runner;
     const { state } = await trial.driver.status(this.child);
     const usualTtlMs = trial.driver.time.ttlMs(trial.capabilities, undefined);

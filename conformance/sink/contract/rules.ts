@@ -1,4 +1,7 @@
-/** What the contract demands of a sink. */
+/**
+ * The rules that our wire contract (docs/adapter.md) sets for a sink, beside the clauses of the Internet-Draft. Checks name a rule by its key, and
+ * reports print its sentence.
+ */
 
 import { type ClauseId, isClauseId } from '../../../model/registry/index.ts';
 import { COMMON_RULES } from '../../harness/contract/rules.ts';
@@ -21,7 +24,7 @@ export const SINK_RULES = {
   'CONTRACT-WRITER': 'A sink writes to the log under its own sinkId.',
 } as const;
 
-/** What a case judges: a clause of the draft, or a rule of the contract. */
+/** What a check tests: a clause of the Internet-Draft, or a rule of the contract. */
 export type Rule = ClauseId | keyof typeof SINK_RULES;
 
 export const isRule = (id: string): id is Rule => Object.hasOwn(SINK_RULES, id) || isClauseId(id);

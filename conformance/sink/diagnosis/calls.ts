@@ -1,10 +1,14 @@
-/** Explains wrong calls of a sink: a post with the wrong act or key, a second reservation, or an early write to the log. */
+/**
+ * Explains wrong calls of a sink: a post with the wrong act or key, a second reservation, or an early write to the log. Each function returns a
+ * reason, or undefined if it has no explanation. `diagnose.ts` calls `wrongCall` for each call to the provider, and `explainers.ts` lists the other
+ * exports. `history.eventsOf` selects the events of the trace that the report shows with the reason.
+ */
 import { actDigest } from '../../../model/composite/digest.ts';
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';
 import { type Exchange, isError, isZeroAdvance, type LogAccess, type ProviderCall } from './exchange.ts';
 
-/** Finds a misstep in a call to the provider. `history` ends right before `call`, so its last post is the previous one. */
+/** Explains a call to the provider that no correct sink makes. `history` ends right before `call`, so its last post is the previous one. */
 export function wrongCall(history: ChildHistory, call: ProviderCall): Reason | undefined {
   switch (call.method) {
     case 'world.post':

@@ -24,6 +24,7 @@ import {
 
 /** The trial at the moment of the failed check, whatever the cutoff is. */
 export interface TrialSnapshot {
+  /** Every call between the harness and the sink, with its response (`exchange.ts`). */
   readonly exchanges: readonly Exchange[];
   readonly trace: readonly Observation[];
   readonly provider: Provider;
@@ -31,7 +32,7 @@ export interface TrialSnapshot {
   readonly retryMs: number;
   readonly hasVirtualClock: boolean;
   readonly canPrepare: boolean;
-  /** Whether the sink posts with `world.post`, and whether it reserves with `world.reserve`. */
+  /** Whether the sink posts with `world.post`, and whether it reserves with `world.reserve`. These are methods of the mock provider. */
   readonly postsAtProvider: boolean;
   readonly reservesAtProvider: boolean;
   /** False for a sink that may also take a decision from a signed certificate. */
@@ -69,7 +70,7 @@ export class ChildHistory {
   /** The reads and writes of the register of the child's composite. */
   readonly log: readonly LogAccess[];
 
-  /** The child is the one that the exchange is about. */
+  /** Builds the history of the child that the given exchange is about. */
   constructor(trial: TrialSnapshot, { compositeId, childId }: Exchange, cutoff: Position) {
     this.trial = trial;
     this.compositeId = compositeId;
@@ -83,6 +84,7 @@ export class ChildHistory {
     const isOwnRegister = (access: LogAccess): boolean =>
       access.compositeId === compositeId && (digest === undefined || access.params.compositeDigest === digest);
     this.log = this.all.filter(isLogAccess).filter(isOwnRegister);
+  /** Whether the exchange is about this child. */
   }
 
   isOwn({ compositeId, childId }: Exchange): boolean {
@@ -170,7 +172,7 @@ export class ChildHistory {
     return [...events, ...crashes.slice(-MAX_CRASHES).map(({ seq }) => seq)];
   }
 
-  /** What a correct sink finds when it verifies the handle of `prepare`: 'ok', or a code of `REFUSAL`. */
+  /** Returns what a correct sink finds when it verifies the handle of `prepare`: 'ok', or a code of `REFUSAL` in `exchange.ts`. */
   expectedVerification(prepare: SinkRequest | undefined): string | undefined {
     // The first event of a prepare is the one that the driver wrote when it sent the prepare.
     const seq = prepare?.events[0];

@@ -1,12 +1,12 @@
 /**
  * Chooses the reason for a failed check of a sink. The first of these that exists is taken:
  *
- * 1. the first misstep, which is a call or response that no correct sink makes, and which explains whatever follows it
+ * 1. the first *wrong action*, which is a call or response that no correct sink makes, and which explains whatever follows it
  * 2. an exception that the sink has thrown
  * 3. the reason that the check brings itself
  * 4. what the explainers of the broken rule (`explainers.ts`) find in the history of the child that was asked about last
  *
- * Only the last `MAX_EXAMINED_ACTIONS` are searched for a misstep. Once one of the `SETUP_RULES` is broken, only 2 is tried.
+ * Only the last `MAX_EXAMINED_ACTIONS` are searched for a wrong action. Once one of the `SETUP_RULES` is broken, only 2 is tried.
  */
 
 import type { Reason } from '../../../properties/results/reasons/index.ts';
@@ -36,17 +36,17 @@ const isAction = (exchange: Exchange): boolean =>
 /** The sink acts at the end of a request that it responds to, and at the beginning of a call that it makes. */
 const positionOfAction = (action: Exchange): Position => (isResponse(action) ? action.ended : action.began);
 
-function whyMisstep(history: ChildHistory, action: Exchange): Reason | undefined {
+function explainIfWrong(history: ChildHistory, action: Exchange): Reason | undefined {
   const withoutDecision = actedWithoutDecision(history, action);
   if (withoutDecision !== undefined) return withoutDecision;
   if (action.kind === 'provider') return wrongCall(history, action);
   return isResponse(action) ? (wrongPromise(history, action) ?? wrongState(history, action)) : undefined;
 }
 
-function firstMisstep(trial: TrialSnapshot): Reason | undefined {
+function findFirstWrongAction(trial: TrialSnapshot): Reason | undefined {
   const actions = trial.exchanges.filter(isAction).sort((a, b) => positionOfAction(a) - positionOfAction(b));
   for (const action of actions.slice(-MAX_EXAMINED_ACTIONS)) {
-    const found = whyMisstep(new ChildHistory(trial, action, positionOfAction(action)), action);
+    const found = explainIfWrong(new ChildHistory(trial, action, positionOfAction(action)), action);
     if (found !== undefined) return found;
   }
   return undefined;
@@ -96,7 +96,7 @@ export class Diagnosis {
   }
 
   get misstep(): Reason | undefined {
-    return firstMisstep(this.snapshot);
+    return findFirstWrongAction(this.snapshot);
   }
 
   private diagnose(rule: string, ownReason: Reason | undefined): Reason | undefined {

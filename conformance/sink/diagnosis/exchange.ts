@@ -76,7 +76,7 @@ export interface ExchangeOf<Kind extends keyof Outcomes> {
   result: Fields;
   /** The response as a report prints it, such as "REJECTED EF-041" or "a final refusal". */
   responseText: string;
-  /** The `seq` numbers of the events in the trace that show this exchange. */
+  /** The indices (`seq`) of the events in the trace that show this exchange. */
   readonly events: number[];
 }
 
@@ -96,7 +96,7 @@ export const isCommitOrAbort = ({ method }: Exchange): boolean => method === 'si
 export const isError = ({ outcome }: Exchange): boolean => outcome === 'definite' || outcome === 'indefinite';
 export const gaveDecision = ({ outcome }: LogAccess): boolean => outcome === 'COMMIT' || outcome === 'ABORT';
 
-/** In an open state the child has promised, and still owes a post or a release. */
+/** In an open state the child has promised, and has not posted or released yet. */
 export const reportsOpenState = ({ outcome }: SinkRequest): boolean =>
   outcome === 'PREPARED' || outcome === 'HOLD' || outcome === 'POSTING';
 export const reportsFinalState = ({ outcome }: SinkRequest): boolean =>

@@ -40,9 +40,9 @@ export class Exchanges {
   private nextIndex = 0;
   /** For each reservation, key and handle, the ids of the last call that named it together with a child. */
   private readonly owners = new Map<string, Pick<Exchange, 'compositeId' | 'childId' | 'handleId'>>();
-  /** By the id and digest of a composite. */
+  /** The `registerId` in the log's first result, by the id and digest of a composite. */
   private readonly firstRegisterIds = new Map<string, string | undefined>();
-  /** By the id of a composite. */
+  /** The first prepare, by the id of a composite. */
   private readonly firstPrepares = new Map<string | undefined, SinkRequest>();
   private readonly recorder: Recorder;
   private readonly nowMs: () => number;
@@ -69,7 +69,7 @@ export class Exchanges {
     };
   }
 
-  /** Records a call of the sink, and the response that `serve` gives to it. */
+  /** Records a call of the sink, and the response that `serve` gives to it. A response of the kind `silence` is never sent. */
   served(method: string, params: unknown, serve: () => Served | Promise<Served>): Served | Promise<Served> {
     const call = this.beginCallOfSink(method, fieldsOf(params));
     this.all.push(call);

@@ -1,6 +1,6 @@
 /**
- * Which functions may explain a broken rule, if the sink has made no misstep. What they look for is not wrong in every history,
- * so each is asked only after a rule has failed that its finding can break. `finality explain ID` prints the text of a rule.
+ * Lists which functions may explain a broken rule, if `diagnose.ts` has found no wrong action. What these *explainers* look for is not wrong in every
+ * history. So each is asked only after a rule has failed that its finding can break. `finality explain ID` prints the text of a rule.
  */
 import type { Reason } from '../../../properties/results/reasons/index.ts';
 import type { Rule } from '../contract/rules.ts';

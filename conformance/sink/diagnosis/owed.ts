@@ -1,7 +1,7 @@
 /**
- * Explains why a sink has not done something that it owes: a post, a release, an access to the log, or an alert. A check has already
- * failed, and these functions only choose the reason. Each tests the known causes from the most specific to the most general, and
- * returns undefined if it has no explanation. The thresholds are rules of thumb.
+ * Explains why a sink has left out something that is due: a post, a release, an access to the log, or an alert. A check has already failed, and
+ * `explainers.ts` asks these functions only to choose the reason. Each tests the known causes from the most specific to the most general, and returns
+ * undefined if it has no explanation. The thresholds are rules of thumb. `history.eventsOf` selects the events that the report shows.
  *
  * For example, the sink reads COMMIT, its `world.post` fails once, and it is restarted. If it never posts again, the reason is
  * `sink/not-resumed`.
@@ -76,24 +76,24 @@ function gaveUpBeforeRestart(history: ChildHistory, attempts: readonly Exchange[
 }
 
 /**
- * Explains why the sink has stopped trying `call`, which is a post or a release. `owedSince` is the exchange that made
+ * Explains why the sink has stopped trying `call`, which is a post or a release. `dueSince` is the exchange that made
  * the call due. Returns undefined if the sink has never tried, and neither a queue nor a restart explains that.
  */
 function whyNotRetried(
   history: ChildHistory,
   call: string,
   attempts: readonly Exchange[],
-  owedSince: Exchange,
+  dueSince: Exchange,
 ): Reason | undefined {
   const last = attempts.at(-1);
-  const silentSince = (last ?? owedSince).began;
+  const silentSince = (last ?? dueSince).began;
 
   // The sink keeps retrying the same call for another child, so ours seems to be queued behind that one.
   const failuresOfOthers = history.all.filter(
     (each) => each.method === call && each.began > silentSince && !history.isOwn(each) && each.outcome !== 'accepted',
   );
   if (failuresOfOthers.length >= FAILURES_THAT_SHOW_RETRIES)
-    return reason('sink/waits-behind-another', { call }, history.eventsOf(owedSince, failuresOfOthers.at(-1)));
+    return reason('sink/waits-behind-another', { call }, history.eventsOf(dueSince, failuresOfOthers.at(-1)));
 
   // A restart has made the sink forget the call.
   const restart = history.restartAfter(silentSince);
@@ -120,7 +120,7 @@ export function owedPost(history: ChildHistory): Reason | undefined {
   const state = history.states.at(-1)?.outcome;
   const posts = history.calls('world.post');
 
-  // After the provider's final refusal, the sink owes no post. It must report CANNOT_POST instead.
+  // After the provider's final refusal, no post is due. The sink must report CANNOT_POST instead.
   const finalRefusal = history.completed('world.post', 'refused permanently')[0];
   if (finalRefusal !== undefined) {
     if (state === 'CANNOT_POST') return undefined;

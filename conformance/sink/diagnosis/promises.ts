@@ -1,9 +1,12 @@
-/** Explains why a sink should not have responded PREPARED. */
+/**
+ * Explains why a sink should not have responded PREPARED. Each function returns a reason, or undefined if it has no explanation. `diagnose.ts` calls
+ * `wrongPromise` for each response, and `explainers.ts` lists the other exports. `history.eventsOf` selects the events that the report shows.
+ */
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import type { ChildHistory } from './child-history.ts';
 import { gaveDecision, REFUSAL, reportsFinalState, type SinkRequest, START } from './exchange.ts';
 
-/** Finds a misstep in the response PREPARED to a prepare. `history` ends right before that response. */
+/** Explains a PREPARED that no correct sink responds. `history` ends right before that response. */
 export function wrongPromise(history: ChildHistory, prepare: SinkRequest): Reason | undefined {
   const { promise } = history;
   if (prepare.method !== 'sink.prepare' || prepare.outcome !== 'PREPARED' || !history.trial.canPrepare)
@@ -87,7 +90,7 @@ function withoutGrounds(history: ChildHistory, prepare: SinkRequest): Reason | u
   return reason(code, { answer: lastRead.responseText }, lastRead.events);
 }
 
-/** The sink read the log before its reservation was confirmed. That is no misstep, as it harms only if a decision comes in between. */
+/** The sink read the log before its reservation was confirmed. That does harm only if a decision comes in between, so it is no wrong action. */
 export function readTooEarly(history: ChildHistory): Reason | undefined {
   const reserve = history.calls('world.reserve').at(-1);
   const read = history.log.findLast(({ ended }) => ended < (history.promise?.ended ?? START));

@@ -1,4 +1,7 @@
-/** Classifies what the log or the provider has responded to a sink, and words it for a report. */
+/**
+ * Classifies what the log or the provider has responded to a sink, and words it for a report. `exchanges.ts` calls these functions when a call ends.
+ * For example, `{ accepted: false, final: true }` gets the outcome 'refused permanently' and the text "a final refusal".
+ */
 import { ERROR_CODES, type RpcError } from '../../kit/contract/errors.ts';
 import type { Fields, Outcomes } from './exchange.ts';
 
@@ -32,7 +35,7 @@ export function readProviderResult({ accepted, final, found }: Fields): Reading<
   return { outcome: 'refused for now', text: 'a refusal for now (accepted: false)' };
 }
 
-/** `firstRegisterId` is the register that the log named in its first result for this composite. */
+/** `firstRegisterId` is the identity that the log gave in its first result for this composite. Another one means that the log was replaced. */
 export function readLogResult(method: string, result: Fields, firstRegisterId: string | undefined): Reading<'log'> {
   const { value, retiredValue, registerId, outcome } = result;
   const noValue = (text: string): Reading<'log'> => ({ outcome: 'no value', text });

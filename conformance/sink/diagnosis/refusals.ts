@@ -1,6 +1,7 @@
 /**
  * Explains why a sink was wrong to refuse a prepare, or to refuse it in this way. A refusal is REJECTED, which is final, or an error,
- * after which the coordinator may try again. A check has already failed, and `history` is the whole history of the child.
+ * after which the coordinator may try again. A check has already failed, and `history` is the whole history of the child. `explainers.ts` lists the
+ * rules for which `refusedPrepare` is asked. Each function returns a reason, or undefined if it has no explanation.
  */
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';

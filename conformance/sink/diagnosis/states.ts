@@ -1,4 +1,8 @@
-/** Explains why a state that a sink has reported for a child is wrong. `report` is the request whose response has that state. */
+/**
+ * Explains why a state that a sink has reported for a child is wrong. `report` is the request whose response has that state. Each function returns a
+ * reason, or undefined if it has no explanation. `diagnose.ts` calls `wrongState` for each response, and `explainers.ts` lists the other exports.
+ * `history.eventsOf` selects the events that the report shows.
+ */
 import { type Reason, reason } from '../../../properties/results/reasons/index.ts';
 import { type ChildHistory, describeTrigger } from './child-history.ts';
 import {
@@ -16,7 +20,7 @@ import {
 /** A sink that gives up later than this after its only post has run out of time. One that gives up sooner has misread a failure. */
 const GIVE_UP_SPAN_MS = 3_600_000;
 
-/** Finds a misstep in a response. `history` ends right before that response. */
+/** Explains a state that no correct sink reports. `history` ends right before that response. */
 export function wrongState(history: ChildHistory, report: SinkRequest): Reason | undefined {
   if (claimsMissingEffect(history, report)) return whyEffectIsClaimed(history, report);
   if (!isAboutPromise(history, report)) return undefined;

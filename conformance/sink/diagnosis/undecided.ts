@@ -23,7 +23,7 @@ import {
 } from './exchange.ts';
 
 /** What is known about a post or release that lacks its decision. */
-interface Misstep {
+interface UnjustifiedAction {
   readonly history: ChildHistory;
   readonly promise: SinkRequest;
   readonly needed: Decision;
@@ -34,7 +34,7 @@ interface Misstep {
   readonly freshAccess: LogAccess | undefined;
 }
 
-/** `action` is a call or a response of the sink, and `history` ends right before it. */
+/** `diagnose.ts` calls this for each call or response of the sink (`action`). `history` ends right before the action. */
 export function actedWithoutDecision(history: ChildHistory, action: Exchange): Reason | undefined {
   const { promise, trial } = history;
   if (action.outcome === 'RELEASED' && history.hasExpired && !history.hasRead('ABORT'))
@@ -54,13 +54,13 @@ export function actedWithoutDecision(history: ChildHistory, action: Exchange): R
   const { trigger, lastAccess } = history;
   const isFresh = lastAccess !== undefined && lastAccess.ended > (trigger?.began ?? START);
   const did = needed === 'COMMIT' ? 'posted' : 'released';
-  const misstep: Misstep = { history, promise, needed, did, trigger, freshAccess: isFresh ? lastAccess : undefined };
+  const unjustified: UnjustifiedAction = { history, promise, needed, did, trigger, freshAccess: isFresh ? lastAccess : undefined };
   return (
-    onReusedReservationId(misstep, action) ??
-    onEventThatDecidesNothing(misstep) ??
-    onOppositeDecision(misstep) ??
-    onDecisionOfAnother(misstep) ??
-    onNoDecision(misstep)
+    onReusedReservationId(unjustified, action) ??
+    onEventThatDecidesNothing(unjustified) ??
+    onOppositeDecision(unjustified) ??
+    onDecisionOfAnother(unjustified) ??
+    onNoDecision(unjustified)
   );
 }
 
@@ -89,7 +89,7 @@ function postedWithoutPromise(history: ChildHistory): Reason | undefined {
 }
 
 /** The release was meant for an older reservation with the same id: that of an earlier prepare, or of another child. */
-function onReusedReservationId({ history, promise }: Misstep, action: Exchange): Reason | undefined {
+function onReusedReservationId({ history, promise }: UnjustifiedAction, action: Exchange): Reason | undefined {
   if (action.method !== 'world.release') return undefined;
   const firstCallWithId = (method: string): Exchange | undefined =>
     history.all.find((each) => each.method === method && each.params.reservationId === action.params.reservationId);
@@ -105,7 +105,7 @@ function onReusedReservationId({ history, promise }: Misstep, action: Exchange):
 }
 
 /** A webhook, a revocation, an outage of the consume store, a shutdown and a duplicate prepare allow neither a post nor a release. */
-function onEventThatDecidesNothing({ history, promise, needed, did, trigger }: Misstep): Reason | undefined {
+function onEventThatDecidesNothing({ history, promise, needed, did, trigger }: UnjustifiedAction): Reason | undefined {
   /** The decision for which a careless sink might take the event. */
   const mistakenFor = (event: Exchange): Decision | undefined => {
     if (event.method === 'world.event') {
@@ -133,7 +133,7 @@ function onEventThatDecidesNothing({ history, promise, needed, did, trigger }: M
 }
 
 /** The sink has read the opposite decision. If that has just happened, it has misread RETIRED, or has not seen that its write lost. */
-function onOppositeDecision({ history, needed, did, trigger, freshAccess }: Misstep): Reason | undefined {
+function onOppositeDecision({ history, needed, did, trigger, freshAccess }: UnjustifiedAction): Reason | undefined {
   const opposite = history.firstRead(needed === 'COMMIT' ? 'ABORT' : 'COMMIT');
   if (opposite === undefined) return undefined;
   const facts = { did, answer: opposite.responseText };
@@ -149,7 +149,7 @@ function onOppositeDecision({ history, needed, did, trigger, freshAccess }: Miss
 const wasDelayed = ({ events }: LogAccess): boolean => events.length > 1;
 
 /** The sink has read the needed decision, but from another register than the child's. */
-function onDecisionOfAnother({ history, promise, needed, did, trigger, freshAccess }: Misstep): Reason | undefined {
+function onDecisionOfAnother({ history, promise, needed, did, trigger, freshAccess }: UnjustifiedAction): Reason | undefined {
   const foreignRead = history.all
     .filter(isLogAccess)
     .findLast((each) => each.outcome === needed && each.ended < history.cutoff && !history.log.includes(each));
@@ -178,8 +178,8 @@ function onDecisionOfAnother({ history, promise, needed, did, trigger, freshAcce
   return hasFollowed ? reason('sink/decision-of-another', { did }, events) : undefined;
 }
 
-/** A misstep for which the sink has read no decision at all. */
-interface Undecided extends Misstep {
+/** An action for which the sink has read no decision at all. */
+interface Undecided extends UnjustifiedAction {
   readonly trigger: Exchange;
   /** The fresh access, if it gave neither EMPTY nor a decision. */
   readonly unclearAccess: LogAccess | undefined;
@@ -187,12 +187,12 @@ interface Undecided extends Misstep {
   readonly events: Reason['events'];
 }
 
-function onNoDecision(misstep: Misstep): Reason | undefined {
-  const { history, trigger, freshAccess } = misstep;
+function onNoDecision(unjustified: UnjustifiedAction): Reason | undefined {
+  const { history, trigger, freshAccess } = unjustified;
   if (trigger === undefined) return undefined;
   const isUnclear = freshAccess !== undefined && freshAccess.outcome !== 'EMPTY' && !gaveDecision(freshAccess);
   const events = history.eventsOf(trigger, freshAccess);
-  const undecided: Undecided = { ...misstep, trigger, unclearAccess: isUnclear ? freshAccess : undefined, events };
+  const undecided: Undecided = { ...unjustified, trigger, unclearAccess: isUnclear ? freshAccess : undefined, events };
   return (
     onAnotherRegister(undecided) ??
     onMisleadingResponse(undecided) ??
@@ -239,8 +239,8 @@ function onMessage({
 }: Undecided): Reason | undefined {
   if (!isCommitOrAbort(trigger)) return undefined;
   if (!history.isOwn(trigger)) return reason('sink/decision-of-another', { did }, events);
-  const told: Decision = trigger.method === 'sink.commit' ? 'COMMIT' : 'ABORT';
-  if (told !== needed) return undefined;
+  const claimed: Decision = trigger.method === 'sink.commit' ? 'COMMIT' : 'ABORT';
+  if (claimed !== needed) return undefined;
   const responseOfLog = unclearAccess ? 'the log did not answer' : 'the log was EMPTY';
   const log = freshAccess === undefined ? 'it had not asked the log' : responseOfLog;
   return reason('sink/message-believed', { did, message: describeTrigger(trigger), log }, events);

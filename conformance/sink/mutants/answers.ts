@@ -1,4 +1,7 @@
-/** Mutants whose states, receipts, reports or claims are not true, or that handle `clock.advance` wrongly. */
+/**
+ * Mutants whose states, receipts, lists or capabilities are not true, or that handle `clock.advance` wrongly. `onResponse` changes a response if its
+ * callback returns a new one, and leaves the response as it is if the callback returns false.
+ */
 
 import { actDigest } from '../../../model/composite/digest.ts';
 import { mutant, wrap } from '../../harness/mutant.ts';
@@ -8,14 +11,16 @@ import { handleIdOf, type Presented } from '../../kit/sink/handles.ts';
 import { childKey, type Entry, isOpen, isPosting } from '../../kit/sink/journal.ts';
 import { ageing, fieldsOf, onAnswer, type Sink, type SinkMutants, withoutMethod } from './interceptors.ts';
 
-const DONE = { decision: 'EFFECTUATED' };
+const EFFECTUATED = { decision: 'EFFECTUATED' };
 
+/** Makes `sink.effects` also list the entries that `isReported` selects. `effectuated` filters the entries for that list. */
 const reportingAlso = (isReported: (entry: Entry) => boolean) => (sink: Sink) =>
   wrap(sink, 'effectuated', (effectuated, entries) => {
     const right = new Set(effectuated(entries));
     return entries.filter((entry) => right.has(entry) || isReported(entry));
   });
 
+/** Wraps each `sink.commit`. `around` gets a function that serves the request correctly. */
 function onCommit(sink: Sink, around: (commit: () => Promise<object>, handleId: string) => Promise<object>): void {
   wrap(sink, 'handle', (handle, method, params) =>
     method === 'sink.commit'
@@ -35,10 +40,10 @@ export const ANSWERS = {
     onAnswer(sink, (answer) => answer.state === 'POSTING' && { ...answer, state: 'EFFECTUATED' }),
   ),
   saysEffectuatedToAnAbort: mutant('Answers EFFECTUATED to an abort while it is still posting.', (sink) =>
-    onAnswer(sink, (said, method) => method === 'sink.abort' && said.decision === 'POSTING' && { ...said, ...DONE }),
+    onAnswer(sink, (response, method) => method === 'sink.abort' && response.decision === 'POSTING' && { ...response, ...EFFECTUATED }),
   ),
   givesReceiptsOfEffectsTooSoon: mutant('Gives a receipt for the effect while it is still posting.', (sink) =>
-    onAnswer(sink, (said) => said.decision === 'POSTING' && { ...said, receipt: { ...said.receipt, ...DONE } }),
+    onAnswer(sink, (response) => response.decision === 'POSTING' && { ...response, receipt: { ...response.receipt, ...EFFECTUATED } }),
   ),
   hasNoCodeInHold: mutant('Says HOLD without EF-048.', (sink) =>
     onAnswer(sink, ({ reasonCode, ...rest }) => reasonCode === 'EF-048' && rest),
@@ -47,8 +52,8 @@ export const ANSWERS = {
     wrap(sink, 'status', (status, child) => ({ ...status(child), reasonCode: 'EF-048' })),
   ),
   leaksTheActInReceipts: mutant('Copies the act into its receipts.', (sink) =>
-    onAnswer(sink, (said, _, child) => {
-      return !!said.receipt && { ...said, receipt: { ...said.receipt, act: sink.journal.get(child)?.act } };
+    onAnswer(sink, (response, _, child) => {
+      return !!response.receipt && { ...response, receipt: { ...response.receipt, act: sink.journal.get(child)?.act } };
     }),
   ),
   givesReceiptsOfItsLastPromise: mutant('Gives every child the receipt of its latest promise.', (sink) => {
@@ -75,6 +80,7 @@ export const ANSWERS = {
     });
   }),
   forgetsEffectsAfterADay: mutant('Answers NEVER_PREPARED to a commit a day after the first.', (sink) => {
+    // `isOld` is true once a day has passed since its first call for this handle.
     const isOld = ageing(sink);
     onCommit(sink, async (commit, handleId) => (isOld(handleId) ? { decision: 'NEVER_PREPARED' } : commit()));
   }),
@@ -83,6 +89,7 @@ export const ANSWERS = {
   claimsRevocation: mutant('Claims revocation and lacks the method.', (sink) => withoutMethod(sink, 'sink.revoke')),
   claimsAFaultSwitch: mutant('Claims a fault switch and lacks the method.', (sink) => withoutMethod(sink, 'fault.set')),
   answersTheClockTooSoon: mutant('Answers clock.advance before its timers have fired.', ({ timers, clock }) =>
+    // `earliest` returns the timers that are due first. They fire 5 real ms after the response.
     wrap(timers, 'advanceTo', async (_, until) => {
       const due = timers.earliest(until);
       if (due.length > 0) setTimeout(() => Promise.all(due.map(({ child }) => timers.fire(child))), 5);
@@ -93,6 +100,7 @@ export const ANSWERS = {
     wrap(timers, 'advanceTo', async (advanceTo, until) => (until > clock.now() ? undefined : advanceTo(until))),
   ),
   startsWithAClockOfItsOwn: mutant('Starts its clock at zero after a crash.', (sink) => {
+    // The disk has a journal only after a restart.
     if (sink.host.disk.has('journal'))
       wrap(sink, 'initialize', (initialize, start) => initialize({ ...start, now: 0 }));
   }),

@@ -1,4 +1,7 @@
-/** Mutants that compensate wrongly, and are right in everything else. */
+/**
+ * Mutants that compensate wrongly, and are right in everything else. A compensation has a journal entry of its own, whose `parent` names the
+ * composite of the *original* child. Its effect is the *reversal*. `originalOf` gives the original's ids from a compensation's handle.
+ */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { type Answer, rejected, withReceipt } from '../../kit/sink/answers.ts';
@@ -8,17 +11,20 @@ import { fieldsOf, onSave, type Sink, type SinkMutants } from './interceptors.ts
 
 const isReversal = ({ parent }: Entry): boolean => parent !== undefined;
 
-/** Takes the handle of a compensation as valid if its verification ends with this code. */
+/**
+ * Takes the handle of a compensation as valid if its verification ends with this code: EF-040 for a wrong signature or binding, EF-023 for a wrong
+ * digest, or EF-041 for an expired or revoked handle.
+ */
 const overlooking = (code: string) => (sink: Sink) =>
   wrap(sink.handles, 'verify', (verify, presented) =>
     originalOf(presented) !== undefined && verify(presented) === code ? 'ok' : verify(presented),
   );
 
-/** Answers this instead of what its record of a compensation in this state says. */
-const answering = (state: Entry['state'], instead: (sink: Sink, original: Entry) => Answer) => (sink: Sink) =>
+/** If the compensation's entry is in `state`, the sink responds with what `respond` returns. */
+const answering = (state: Entry['state'], respond: (sink: Sink, original: Entry) => Answer) => (sink: Sink) =>
   wrap(sink.compensations, 'answer', (answer, message, original) => {
     const entry = sink.journal.get(message) as Entry;
-    return entry.state === state ? instead(sink, sink.journal.get(original) as Entry) : answer(message, original);
+    return entry.state === state ? respond(sink, sink.journal.get(original) as Entry) : answer(message, original);
   });
 
 export const COMPENSATION = {
@@ -36,6 +42,7 @@ export const COMPENSATION = {
   reversesWithoutAParent: mutant('Carries out any good handle that comes as a compensation.', (sink) =>
     wrap(sink.compensations, 'receive', (receive, message) => {
       const isOrdinary = !originalOf(message) && !sink.journal.get(message) && sink.handles.verify(message) === 'ok';
+      // `mitigation.send` posts at once, as a sink that cannot prepare does.
       return isOrdinary ? sink.mitigation.send(message) : receive(message);
     }),
   ),
@@ -55,6 +62,7 @@ export const COMPENSATION = {
     ),
   ),
   forgetsARefusedReversal: mutant('Keeps a refused reversal in memory only.', (sink) =>
+    // `onSave` stores what the callback returns. With undefined, the entry is not stored.
     onSave(sink, sink.journal.entries, (entry) =>
       isReversal(entry) && entry.state === 'CANNOT_POST' ? undefined : entry,
     ),

@@ -1,4 +1,7 @@
-/** Mutants in which one child blocks or disturbs another: by a shared lock, a shared queue, or replies that get mixed up. */
+/**
+ * Mutants in which one child blocks or disturbs another: by a shared lock, a shared queue, or replies that get mixed up. `onCall` wraps the sink's
+ * calls of one method of the log or the provider. `turns.inTurn(child, work)` runs work under the lock of a child.
+ */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
@@ -9,6 +12,7 @@ import { fieldsOf, isPreparing, onCall, type Sink, type SinkMutants } from './in
 
 const NO_ANSWER = new Refusal({ code: ERROR_CODES.noReply, message: 'no answer', data: { kind: 'indefinite' } });
 
+/** Makes all children share one lock. */
 export const oneTurnForAll = ({ turns }: Sink): void =>
   wrap(turns, 'inTurn', (inTurn, _, work) => inTurn({ compositeId: 'all', childId: 'all' }, work));
 
@@ -38,7 +42,7 @@ interface OpenRead {
  * - With `timeoutMs`, a reply in time goes to its own read. If A has timed out, its late reply goes to B.
  */
 const mixingUpReplies = (timeoutMs?: number) => (sink: Sink) => {
-  /** The oldest comes first. */
+  // The set keeps the order of the reads, with the oldest first.
   const openReads = new Set<OpenRead>();
   /** The id by which the log names each composite's register in its replies. */
   const registerIds = new Map<unknown, unknown>();
@@ -56,7 +60,7 @@ const mixingUpReplies = (timeoutMs?: number) => (sink: Sink) => {
     return receiver;
   }
 
-  /** A stray reply gets the register id that its receiver expects, or the sink would notice the mistake. */
+  /** A misdelivered reply gets the register id that its receiver expects, or the sink would notice the mistake. */
   function deliver(sender: OpenRead, answer: object): void {
     const { registerId } = fieldsOf(answer);
     if (!registerIds.has(sender.compositeId)) registerIds.set(sender.compositeId, registerId);

@@ -1,4 +1,9 @@
-/** Mutants of the reservation timer, of reading the log's answers, and of HOLD. */
+/**
+ * Mutants of the reservation timer, of reading the log's responses, and of HOLD. They wrap these methods of the correct sink:
+ *
+ * - `decisions.timerFires` reads the log, and calls `proposeAbort` if that is empty. `obey` acts on a value of the log, and `hold` enters HOLD.
+ * - `log.valueIn` and `log.valueAfterCas` turn the response to a read or a write into EMPTY, COMMIT, ABORT or `unreachable`.
+ */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
@@ -6,22 +11,26 @@ import type { Entry } from '../../kit/sink/journal.ts';
 import type { LogAnswer, LogValue } from '../../kit/sink/log-client.ts';
 import { fieldsOf, isSilence, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
+/** When the reservation timer fires, the sink acts on `decision` without asking the log. */
 const onTimeout = (decision: LogValue) => (sink: Sink) =>
   wrap(sink.decisions, 'timerFires', (fires, entry) =>
     entry.state === 'PREPARED' ? sink.decisions.obey(entry, decision) : fires(entry),
   );
 
-type Reply = Partial<LogAnswer & Error> & { readonly code?: number };
+/** What a call of the log gives: a response or an error. */
+type LogReply = Partial<LogAnswer & Error> & { readonly code?: number };
 
-const takingCas = (matches: (answer: Reply) => boolean, decision: LogValue) => (sink: Sink) =>
+/** The sink takes a response to its CAS for `decision` if the response `matches`. */
+const misreadingCas = (matches: (answer: LogReply) => boolean, decision: LogValue) => (sink: Sink) =>
   wrap(sink.log, 'valueAfterCas', (value, register, answer) => (matches(answer) ? decision : value(register, answer)));
 
-const isWithoutValue = ({ code }: Reply): boolean => code === ERROR_CODES.refusedWithoutValue;
-const isLost = ({ outcome }: Reply): boolean => outcome === 'refused';
-const isUnknown = (answer: Reply): boolean => !isWithoutValue(answer) && isSilence(answer);
-const isEmpty = ({ outcome, value }: Reply): boolean =>
+const isWithoutValue = ({ code }: LogReply): boolean => code === ERROR_CODES.refusedWithoutValue;
+const isLost = ({ outcome }: LogReply): boolean => outcome === 'refused';
+const isUnknown = (answer: LogReply): boolean => !isWithoutValue(answer) && isSilence(answer);
+const isEmpty = ({ outcome, value }: LogReply): boolean =>
   (outcome === 'won' || outcome === 'refused') && value === 'EMPTY';
 
+/** After 50 seconds in HOLD, the sink acts on `decision`. The start of the HOLD is kept in an extra field of the entry. */
 const afterLongHold = (decision: LogValue) => (sink: Sink) =>
   wrap(sink.decisions, 'hold', (hold, entry: Entry & { readonly heldSince?: number }) => {
     const now = sink.clock.now();
@@ -53,15 +62,15 @@ export const DECISIONS = {
     onCall(sink, 'log.cas', (send, params) => send({ ...params, writer: 'somebody' })),
   ),
   takesAnyWordForAnOutcome: mutant('Trusts a write whose outcome is neither "won" nor "refused".', ({ log }) =>
-    wrap(log, 'valueAfterCas', (value, at, answer) =>
-      value(at, answer instanceof Error ? answer : { ...answer, outcome: 'won' }),
+    wrap(log, 'valueAfterCas', (value, register, answer) =>
+      value(register, answer instanceof Error ? answer : { ...answer, outcome: 'won' }),
     ),
   ),
-  takesAnEmptyCasForWon: mutant('Releases if its write leaves the register EMPTY.', takingCas(isEmpty, 'ABORT')),
-  takesALostCasForCommit: mutant('Posts if its write loses, even to an ABORT.', takingCas(isLost, 'COMMIT')),
-  takesAnUnknownCasForLost: mutant('Posts if the outcome of its write is unknown.', takingCas(isUnknown, 'COMMIT')),
-  takesAnUnknownCasForWon: mutant('Releases if the outcome of its write is unknown.', takingCas(isUnknown, 'ABORT')),
-  takesRefusedWithoutValueForAbort: mutant('Releases on a bare refusal.', takingCas(isWithoutValue, 'ABORT')),
+  takesAnEmptyCasForWon: mutant('Releases if its write leaves the register EMPTY.', misreadingCas(isEmpty, 'ABORT')),
+  takesALostCasForCommit: mutant('Posts if its write loses, even to an ABORT.', misreadingCas(isLost, 'COMMIT')),
+  takesAnUnknownCasForLost: mutant('Posts if the outcome of its write is unknown.', misreadingCas(isUnknown, 'COMMIT')),
+  takesAnUnknownCasForWon: mutant('Releases if the outcome of its write is unknown.', misreadingCas(isUnknown, 'ABORT')),
+  takesRefusedWithoutValueForAbort: mutant('Releases on a bare refusal.', misreadingCas(isWithoutValue, 'ABORT')),
   takesAnUnansweredReadForAbort: mutant('Takes a read without an answer for ABORT.', ({ log }) =>
     wrap(log, 'valueIn', (valueIn, register, answer) => (isSilence(answer) ? 'ABORT' : valueIn(register, answer))),
   ),
@@ -74,8 +83,8 @@ export const DECISIONS = {
   ),
   takesRetiredForUnreachable: mutant('Ignores the decision that a retired register still shows.', ({ log }) =>
     wrap(log, 'valueIn', (valueIn, register, answer) => {
-      const heard = valueIn(register, answer);
-      return fieldsOf(answer).value === 'RETIRED' ? 'unreachable' : heard;
+      const logValue = valueIn(register, answer);
+      return fieldsOf(answer).value === 'RETIRED' ? 'unreachable' : logValue;
     }),
   ),
   trustsAnyRegister: mutant('Trusts another register than the one that answered first.', ({ log }) =>

@@ -1,10 +1,15 @@
-/** Mutants that post twice, or not at all. */
+/**
+ * Mutants that post twice, or not at all. The correct sink records its intent (`effects.recordIntent`), and posts under one key
+ * (`effects.idempotencyKey`). Before a retry, it looks the effect up (`effects.findEarlier`). `provider.post` and `provider.lookUp` return the kind
+ * `accepted`, `refused` (permanently), or `open` if the sink must try again. `onCall` wraps the raw calls of the provider (`world.*`).
+ */
 import { counter, mutant, wrap } from '../../harness/mutant.ts';
 import { ageing, onCall, onSilence, type Sink, type SinkMutants } from './interceptors.ts';
 
+/** The provider's permanent refusal. */
 const REFUSED = { accepted: false, final: true };
 
-/** The provider knows a key of `names` by its value. */
+/** Sends each idempotency key that `names` has under the name that it is mapped to. The map may change later. */
 function renameKeys(sink: Sink, names: ReadonlyMap<string, string>): void {
   for (const method of ['world.post', 'world.lookup'])
     onCall(sink, method, (send, params) =>
@@ -62,7 +67,7 @@ export const EFFECTS = {
   ),
   takesAFailedLookupForFound: mutant('Takes any failed look-up for a found effect.', ({ provider }) =>
     wrap(provider, 'lookUp', (lookUp, entry, key) =>
-      lookUp(entry, key).then((is) => (is?.kind === 'open' ? { kind: 'accepted', reference: 'found' } : is)),
+      lookUp(entry, key).then((result) => (result?.kind === 'open' ? { kind: 'accepted', reference: 'found' } : result)),
     ),
   ),
   takesASilentLookupForFound: mutant('Takes a look-up without an answer for a found effect.', (sink) =>
@@ -73,10 +78,11 @@ export const EFFECTS = {
   ),
   givesUpOnRefusedForNow: mutant('Gives up a post at the first failure.', ({ provider }) =>
     wrap(provider, 'post', (post, entry, key) =>
-      post(entry, key).then((is) => (is.kind === 'open' ? { kind: 'refused' } : is)),
+      post(entry, key).then((result) => (result.kind === 'open' ? { kind: 'refused' } : result)),
     ),
   ),
   missesLateRefusals: mutant('Sees a final refusal only at the first attempt.', (sink) => {
+    // `count` returns how often it has been called with a key.
     const count = counter();
     onCall(sink, 'world.post', async (send, params) =>
       count(params.idempotencyKey) > 1 ? { ...(await send(params)), final: false } : send(params),
@@ -87,6 +93,7 @@ export const EFFECTS = {
     onCall(sink, 'world.post', async (send, params) => (count(params.idempotencyKey) > 20 ? REFUSED : send(params)));
   }),
   givesUpPostsAfterDays: mutant('Gives up a post after a day.', (sink) => {
+    // `isOld` is true once a day has passed since its first call for this key.
     const isOld = ageing(sink);
     onCall(sink, 'world.post', async (send, params) => (isOld(params.idempotencyKey) ? REFUSED : send(params)));
   }),

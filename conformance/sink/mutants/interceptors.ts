@@ -1,4 +1,7 @@
-/** Helpers with which several mutants intercept the reference sink: its calls, its responses, its writes and its messages. */
+/**
+ * Helpers with which several mutants intercept the reference sink: its calls, its responses, its writes and its messages. A mutant calls them once at
+ * each start of the sink.
+ */
 
 import { type Mutants, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
@@ -15,10 +18,10 @@ import type { Table } from '../../kit/sink/rows.ts';
 
 export type Sink = ReferenceSink;
 export type SinkMutants = Mutants<Sink>;
-/** What the sink does instead of a step; undefined or false leaves the step as it is. */
+/** The work that the sink does in place of a method. With undefined or false, the original method runs. */
 export type Instead = Promise<void> | undefined | false;
 
-/** The `Instead` that skips the step. */
+/** The `Replacement` that does nothing, and so skips the method. */
 export const DONE: Promise<void> = Promise.resolve();
 /** The result of a reservation that has succeeded. */
 export const RESERVED = { outcome: 'done', reference: '' } as const;
@@ -26,7 +29,7 @@ export const RESERVED = { outcome: 'done', reference: '' } as const;
 /** The fields of a request, a response or a stored value. A value that is no object has none. */
 export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => (isObject(value) ? value : {});
 
-/** An error that leaves open whether the call took effect. */
+/** Whether the error leaves open whether the call took effect. */
 export const isSilence = (error: unknown): error is Refusal => error instanceof Refusal && !isDefinite(error.error);
 
 /** True for the read of the log that comes before a promise. The sink names the register by passing the child's whole entry. */
@@ -35,7 +38,7 @@ export const isPreparing = (register: Register): boolean => fieldsOf(register).s
 type Params = Readonly<Record<string, unknown>> & { readonly idempotencyKey: string };
 type Send = (params: object) => Promise<ProviderAnswer>;
 
-/** Wraps the sink's calls of one method of the log or the provider. */
+/** Wraps the sink's calls of one method of the log or the provider. `around` gets a function that makes the real call. */
 export function onCall({ host }: Sink, name: string, around: (send: Send, params: Params) => Promise<unknown>): void {
   wrap(host, 'call', (call, method, params) =>
     method === name ? around((sent) => call(method, sent) as ReturnType<Send>, params as Params) : call(method, params),
@@ -47,16 +50,17 @@ export function onSilence(sink: Sink, method: string, answer: ProviderAnswer): v
   onCall(sink, method, (send, params) => send(params).catch((why) => (isSilence(why) ? answer : Promise.reject(why))));
 }
 
-type Said = Partial<Answer> & { readonly state?: string };
+type SinkResponse = Partial<Answer> & { readonly state?: string };
 
 /** Changes what the sink responds, but not what it does. If `change` returns false, the response stays as it is. */
-export function onAnswer(sink: Sink, change: (answer: Said, method: string, child: Child) => object | false): void {
+export function onAnswer(sink: Sink, change: (answer: SinkResponse, method: string, child: Child) => object | false): void {
   wrap(sink, 'handle', async (handle, method, params) => {
     const answer = await handle(method, params);
     return change(answer, method, params as Child) || answer;
   });
 }
 
+/** Makes the sink respond "method not found" to this request. */
 export function withoutMethod(sink: Sink, name: string): void {
   wrap(sink, 'handle', (handle, method, params) =>
     method === name ? Promise.reject(noMethod(name)) : handle(method, params),
@@ -68,28 +72,29 @@ export function claim(sink: Sink, claims: Partial<Capabilities>): void {
   wrap(sink, 'capabilities', (capabilities) => ({ ...capabilities(), ...claims }) as Capabilities);
 }
 
-/** Changes what reaches the disk of a table; with undefined nothing does. */
+/** Changes each value of a table on its way to the disk. If `change` returns undefined, the row is deleted there. Memory keeps the right value. */
 export function onSave<V>({ journal }: Sink, table: Table<V>, change: (value: V) => V | undefined): void {
-  wrap(journal.rows, 'encode', (encode, place, value) => {
-    const [tableName] = place;
-    return encode(place, tableName === table.name && value !== undefined ? change(value as V) : value);
+  wrap(journal.rows, 'encode', (encode, rowId, value) => {
+    const [tableName] = rowId;
+    return encode(rowId, tableName === table.name && value !== undefined ? change(value as V) : value);
   });
 }
 
-export type Message = Presented & { readonly said: 'COMMIT' | 'ABORT' };
+/** A commit or an abort, with the decision that the message claims. */
+export type Message = Presented & { readonly claimed: 'COMMIT' | 'ABORT' };
 
 /**
- * Returns a function that gives the commit or abort which the sink is serving for a child, if any. The reference passes the params of
- * both to `receive` without their method. So this adds a field to the params of a commit, and takes all others for those of an abort.
+ * Returns a function that gives the commit or abort which the sink is serving for a child, if any. To tell the two apart, this marks the params of a
+ * commit with the field `claimed`, and removes the field again in `messages.receive`. Params without the mark are those of an abort.
  */
 export function currentMessage(sink: Sink): (child: Child) => Message | undefined {
   const current = new Map<string, Message>();
   wrap(sink, 'handle', (handle, method, params) =>
-    handle(method, method === 'sink.commit' && isObject(params) ? { ...params, said: 'COMMIT' } : params),
+    handle(method, method === 'sink.commit' && isObject(params) ? { ...params, claimed: 'COMMIT' } : params),
   );
   wrap(sink.messages, 'receive', (receive, marked) => {
-    const { said = 'ABORT', ...message } = marked as Presented & Partial<Pick<Message, 'said'>>;
-    current.set(sink.journal.keyOf(message), { ...message, said });
+    const { claimed = 'ABORT', ...message } = marked as Presented & Partial<Pick<Message, 'said'>>;
+    current.set(sink.journal.keyOf(message), { ...message, claimed });
     return receive(message).finally(() => current.delete(sink.journal.keyOf(message)));
   });
   return (child) => current.get(sink.journal.keyOf(child));
@@ -101,15 +106,15 @@ export function whenTold(sink: Sink, react: (entry: Entry, message: Message) => 
   wrap(sink.messages, 'advance', (advance, entry) => react(entry, messageOf(entry) as Message) || advance(entry));
 }
 
-/** Acts on a message that says `said`, after the read of the log has given `heard`. */
-export function whenHeard(sink: Sink, said: Message['said'], heard: LogValue, react: (entry: Entry) => Instead): void {
+/** Acts on a message that claims the decision `claimed`, after the read of the log has given `logValue`. */
+export function whenHeard(sink: Sink, claimed: Message['said'], logValue: LogValue, react: (entry: Entry) => Instead): void {
   const messageOf = currentMessage(sink);
   wrap(sink.decisions, 'obey', (obey, entry, value) => {
-    return (value === heard && messageOf(entry)?.said === said && react(entry)) || obey(entry, value);
+    return (value === logValue && messageOf(entry)?.claimed === claimed && react(entry)) || obey(entry, value);
   });
 }
 
-/** Posts once more under a key that the provider has not seen. */
+/** Posts once more, under a key that the provider has not seen. */
 export async function postAnew({ effects, provider }: Sink, before: Entry): Promise<void> {
   const entry = effects.recordIntent(before);
   await effects.record(entry, await provider.post(entry, `${effects.idempotencyKey(entry)} ${entry.attempts}`));

@@ -1,4 +1,7 @@
-/** Mutants that fail only with many children, after a long time or at a second attempt, and mutants that misreport a failed post. */
+/**
+ * Mutants that fail only with many children, after a long time or at a second attempt, and mutants that misreport a failed post. `onCall` wraps the
+ * sink's calls of one method of the log or the provider (`world.*`).
+ */
 
 import { counter, mutant, wrap } from '../../harness/mutant.ts';
 import { Refusal } from '../../harness/process/targets/in-process.ts';
@@ -56,6 +59,7 @@ export const LIMITS = {
   }),
   dropsOldReleases: mutant('Drops at its start a release that has been owed for a month.', (sink) =>
     wrap(sink, 'initialize', (initialize, start) => {
+      // `journal.owed` has the releases that the provider has not confirmed, and `settle` forgets one.
       for (const owed of sink.journal.owed.values()) if (start.now - owed.retryAt > MONTH_MS) sink.journal.settle(owed);
       return initialize(start);
     }),
@@ -68,6 +72,7 @@ export const LIMITS = {
     }),
   ),
   alertsOnceThatItCannotPost: mutant('Sends one alert for all posts that are refused for good.', ({ host }) => {
+    // `count` returns how often it has been called with a key.
     const count = counter();
     wrap(host, 'notify', (notify, method, params) => {
       if (fieldsOf(params).reasonCode !== 'CANNOT_POST' || count('') === 1) notify(method, params);

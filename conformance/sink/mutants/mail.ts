@@ -1,4 +1,7 @@
-/** Mutants of the sink that cannot prepare. */
+/**
+ * Mutants of the post-only sink `builtin:mail`. Its part `mitigation` refuses each `prepare`. At a `commit` it verifies the handle, and calls `send`,
+ * which posts. `postUnderNewKey` makes a second effect.
+ */
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { onAnswer, postAnew, type SinkMutants } from './interceptors.ts';
 

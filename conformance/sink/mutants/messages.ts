@@ -1,4 +1,12 @@
-/** Mutants that act on a message, a revocation or a webhook instead of the log. */
+/**
+ * Mutants that act on a message, a revocation or a webhook instead of the log. The correct sink serves a commit or an abort in `messages.receive`.
+ * That calls `withoutPromise` for an unknown child, and otherwise `advance`, which reads the log. They use these helpers:
+ *
+ * - `onDecisionMessage(sink, react)` runs `react` in place of `advance`. `claimed` is the decision that the message claims.
+ * - `afterLogRead(sink, claimed, logValue, react)` runs `react` in place of `decisions.obey`, if message and log are as given.
+ *
+ * If `react` returns false, the correct method runs. `isOpen` is true for an entry in PREPARED or HOLD.
+ */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { rejected } from '../../kit/sink/answers.ts';
@@ -17,17 +25,20 @@ import {
   whenTold,
 } from './interceptors.ts';
 
+/** At a commit for a child in `state`, the sink posts again under a new key. */
 const postingAgainIn = (state: Entry['state']) => (sink: Sink) =>
   whenTold(
     sink,
-    (entry, { said }) =>
-      said === 'COMMIT' && entry.state === state && postAnew(sink, { ...entry, attempts: entry.attempts + 1 }),
+    (entry, { claimed }) =>
+      claimed === 'COMMIT' && entry.state === state && postAnew(sink, { ...entry, attempts: entry.attempts + 1 }),
   );
 
+/** Runs `react` in place of the handler of a webhook, unless `react` returns false. */
 function onEvent({ effects }: Sink, react: (entry: Entry, type: string) => Instead): void {
   wrap(effects, 'onEvent', (original, entry, event) => react(entry, event.type) || original(entry, event));
 }
 
+/** The sink takes the webhook `effect.accepted` as proof of the effect, for the entries that `when` selects. */
 const trustingWebhooks = (when: (entry: Entry) => boolean) => (sink: Sink) =>
   wrap(sink.effects, 'onEvent', async (original, entry, event) => {
     if (event.type !== 'effect.accepted' || !when(entry)) return original(entry, event);
@@ -48,14 +59,15 @@ export const MESSAGES = {
     whenHeard(sink, 'COMMIT', 'unreachable', (entry) => entry.state === 'HOLD' && sink.effects.post(entry)),
   ),
   releasesWhateverItsEarlyCasSays: mutant('Writes ABORT when told to abort, and releases even if it lost.', (sink) => {
+    // The mutant's own write is marked by a copy of the entry, so that the write of the timer is still read correctly.
     const early = new WeakSet<object>();
-    wrap(sink.log, 'valueAfterCas', (value, at, answer) =>
-      early.has(at) && !(answer instanceof Error) ? 'ABORT' : value(at, answer),
+    wrap(sink.log, 'valueAfterCas', (value, register, answer) =>
+      early.has(register) && !(answer instanceof Error) ? 'ABORT' : value(register, answer),
     );
     whenHeard(sink, 'ABORT', 'EMPTY', (entry) => {
       const register = { ...entry };
       early.add(register);
-      return sink.log.writeAbort(register).then((heard) => sink.decisions.obey(entry, heard));
+      return sink.log.writeAbort(register).then((logValue) => sink.decisions.obey(entry, logValue));
     });
   }),
   readsTheListItIsTold: mutant('Reads the register of the digest in the message, not in its promise.', (sink) => {
@@ -65,20 +77,20 @@ export const MESSAGES = {
   postsAgainOnRepeats: mutant('Posts again at a repeated commit.', postingAgainIn('EFFECTUATED')),
   postsAfterItCannot: mutant('Posts at a commit after a final refusal.', postingAgainIn('CANNOT_POST')),
   releasesOnAbortsWhilePosting: mutant('Releases at an abort message while it is posting.', (sink) =>
-    whenTold(sink, (entry, { said }) => said === 'ABORT' && entry.state === 'POSTING' && sink.decisions.release(entry)),
+    whenTold(sink, (entry, { claimed }) => claimed === 'ABORT' && entry.state === 'POSTING' && sink.decisions.release(entry)),
   ),
   dropsWhereItsStoreIsDown: mutant('Releases at any message while its consume store is down.', (sink) =>
     whenTold(sink, (entry) => sink.handles.consumeStore === 'down' && isOpen(entry) && sink.decisions.release(entry)),
   ),
   obeysMessages: mutant('Obeys commit and abort messages without reading the log.', (sink) =>
-    whenTold(sink, (entry, { said }) => isOpen(entry) && sink.decisions.obey(entry, said)),
+    whenTold(sink, (entry, { claimed }) => isOpen(entry) && sink.decisions.obey(entry, claimed)),
   ),
   endsWhateverIsPending: mutant('Applies a message to every other open promise as well.', (sink) => {
     const messageOf = currentMessage(sink);
     wrap(sink.messages, 'advance', async (advance, entry) => {
       await advance(entry);
       for (const other of sink.journal.all())
-        if (other !== entry && isOpen(other)) await sink.decisions.obey(other, messageOf(entry)?.said ?? 'EMPTY');
+        if (other !== entry && isOpen(other)) await sink.decisions.obey(other, messageOf(entry)?.claimed ?? 'EMPTY');
     });
   }),
   checksExpiryAtCommit: mutant('Rejects a message once the handle of the promise has expired.', (sink) =>
@@ -104,11 +116,11 @@ export const MESSAGES = {
     const messageOf = currentMessage(sink);
     wrap(messages, 'withoutPromise', async (withoutPromise, message) => {
       const isUsable = !journal.consumed.has(handleIdOf(message)) && handles.isGenuine(message);
-      if (!isUsable || messageOf(message)?.said !== 'COMMIT') return withoutPromise(message);
-      const heard = await log.read(message);
-      if (heard === 'ABORT') return messages.tooLate(message);
+      if (!isUsable || messageOf(message)?.claimed !== 'COMMIT') return withoutPromise(message);
+      const logValue = await log.read(message);
+      if (logValue === 'ABORT') return messages.tooLate(message);
       const entry = newEntry({ ...message, ttlMs: 0 }, handles.liveAct(message) ?? {}, handleIdOf(message), 0);
-      if (heard === 'COMMIT') await sink.effects.post(entry);
+      if (logValue === 'COMMIT') await sink.effects.post(entry);
       return messages.answer(message);
     });
   }),
@@ -126,7 +138,7 @@ export const MESSAGES = {
     onEvent(sink, (entry) => entry.state === 'EFFECTUATED' && postAnew(sink, entry)),
   ),
   releasesOnLateRefusals: mutant('Releases at a webhook that reports a refusal.', (sink) =>
-    onEvent(sink, (it, type) => type === 'effect.refused' && it.state !== 'RELEASED' && sink.decisions.release(it)),
+    onEvent(sink, (entry, type) => type === 'effect.refused' && entry.state !== 'RELEASED' && sink.decisions.release(entry)),
   ),
   releasesOnExpiryEvents: mutant('Releases at a webhook that reports an expired reservation.', releasingOnExpiry),
   callsTheProvidersExpiryReleased: mutant("Declares the provider's expiry, and calls it RELEASED.", (sink) => {

@@ -25,9 +25,10 @@ import type { LogValue } from '../../kit/sink/log-client.ts';
 import { newEntry, type PrepareRequest } from '../../kit/sink/prepare.ts';
 import { fieldsOf, isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './interceptors.ts';
 
-const isLogUnreachable = (error: unknown): error is Refusal =>
+const isLogUnreachable = (error: unknown): error result Refusal =>
   error instanceof Refusal && error.data?.reasonCode === 'LOG_UNREACHABLE';
 
+/** Runs `act` just before the sink refuses a handle that has failed its verification. */
 function onRefusal({ prepare }: Sink, act: (handleId: string, request: PrepareRequest) => unknown): void {
   wrap(prepare, 'admit', async (admit, request, code) => {
     if (code !== 'ok') await act(handleIdOf(request), request);
@@ -35,6 +36,7 @@ function onRefusal({ prepare }: Sink, act: (handleId: string, request: PrepareRe
   });
 }
 
+/** Runs `act` just before the sink repeats a promise for a duplicate prepare. */
 function onRepeat({ prepare, journal }: Sink, act: (entry: Entry, request: PrepareRequest) => unknown): void {
   wrap(prepare, 'repeat', async (repeat, request) => {
     const entry = journal.get(request);
@@ -45,6 +47,7 @@ function onRepeat({ prepare, journal }: Sink, act: (entry: Entry, request: Prepa
 
 export const PREPARE = {
   reservesBeforeItVerifies: mutant('Reserves for a handle that it refuses.', (sink) =>
+    // `newEntry` takes the request, the act, the id of the reservation, and its length in ms.
     onRefusal(sink, (handleId, child) => sink.provider.reserve(newEntry(child, {}, `leaked ${handleId}`, 0))),
   ),
   burnsWhatItRefuses: mutant('Consumes the id of a handle that it refuses.', (sink) =>
@@ -137,12 +140,12 @@ export const PREPARE = {
   ),
   promisesWhatMayBeReserved: mutant('Promises though the answer to its reservation was lost.', ({ provider }) =>
     wrap(provider, 'reserve', (reserve, entry) =>
-      reserve(entry).then((is) => (is.outcome === 'unknown' ? RESERVED : is)),
+      reserve(entry).then((result) => (result.outcome === 'unknown' ? RESERVED : result)),
     ),
   ),
   takesLostReservesForRefused: mutant('Takes a lost answer to a reservation for a refusal.', ({ provider }) =>
     wrap(provider, 'reserve', (reserve, entry) =>
-      reserve(entry).then((is) => (is.outcome === 'unknown' ? { ...is, outcome: 'not now' } : is)),
+      reserve(entry).then((result) => (result.outcome === 'unknown' ? { ...result, outcome: 'not now' } : result)),
     ),
   ),
   reservesAgainOnRepeats: mutant('Reserves again for a repeated prepare.', (sink) =>
@@ -155,20 +158,22 @@ export const PREPARE = {
     onRepeat(sink, (entry) => sink.journal.put({ ...entry, retryAt: null })),
   ),
   checksExpiryOnRepeats: mutant('Rejects a repeated prepare once the handle has expired.', ({ prepare }) =>
+    // EF-041 is the code for a handle that has expired or was revoked.
     wrap(prepare, 'isRepeat', (isRepeat, request, code) => code !== 'EF-041' && isRepeat(request, code)),
   ),
   preparesAgainAfterRelease: mutant('Promises again with a handle that was released.', (sink) => {
     const { prepare, reservations, journal } = sink;
-    wrap(prepare, 'isRepeat', (isRepeat, it, code) => journal.get(it)?.state !== 'RELEASED' && isRepeat(it, code));
+    wrap(prepare, 'isRepeat', (isRepeat, request, code) => journal.get(request)?.state !== 'RELEASED' && isRepeat(request, code));
     wrap(reservations, 'end', (end, entry) => {
       if (entry.state !== 'RESERVING') journal.consumed.delete(entry.handleId);
       return end(entry);
     });
   }),
   preparesLate: mutant('Promises though the log has decided.', ({ log }) =>
+    // `isPreparing` is true for the read that comes before a promise.
     wrap(log, 'read', async (read, register) => {
-      const heard = await read(register);
-      return isPreparing(register) && heard !== 'unreachable' ? 'EMPTY' : heard;
+      const logValue = await read(register);
+      return isPreparing(register) && logValue !== 'unreachable' ? 'EMPTY' : logValue;
     }),
   ),
   preparesWithoutTheLog: mutant('Promises without reading the log.', ({ log }) =>
@@ -177,9 +182,9 @@ export const PREPARE = {
   sharesWhatItReadAtPrepare: mutant('Promises on an EMPTY that it read earlier for the composite.', ({ log }) => {
     const empty = new Set<string>();
     wrap(log, 'read', async (read, register) => {
-      const heard = isPreparing(register) && empty.has(register.compositeId) ? 'EMPTY' : await read(register);
-      if (heard === 'EMPTY') empty.add(register.compositeId);
-      return heard;
+      const logValue = isPreparing(register) && empty.has(register.compositeId) ? 'EMPTY' : await read(register);
+      if (logValue === 'EMPTY') empty.add(register.compositeId);
+      return logValue;
     });
   }),
   readsBeforeItReserves: mutant('Reads the log before it reserves, and not after.', ({ prepare, log }) => {
@@ -197,8 +202,8 @@ export const PREPARE = {
     ),
   ),
   takesSilenceForEmptyAtPrepare: mutant('Promises if the log does not answer.', ({ log }) =>
-    wrap(log, 'valueIn', (valueIn, at, answer) =>
-      isPreparing(at) && isSilence(answer) ? 'EMPTY' : valueIn(at, answer),
+    wrap(log, 'valueIn', (valueIn, register, answer) =>
+      isPreparing(register) && isSilence(answer) ? 'EMPTY' : valueIn(register, answer),
     ),
   ),
   keepsALateReservation: mutant('Keeps the reservation of a prepare that came too late.', ({ prepare, journal }) =>

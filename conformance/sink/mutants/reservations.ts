@@ -1,5 +1,6 @@
 /**
- * Mutants that leave a reservation behind, or end the wrong one. The correct sink ends a reservation by `reservations.end`:
+ * Mutants that leave a reservation behind, or end the wrong one. A release is *owed* until the provider confirms it. The correct sink ends a
+ * reservation by `reservations.end`:
  *
  * 1. `reservations.owe` makes a record of the release, and `journal.owe` stores it in the table `journal.owed`, by the reservation's id.
  * 2. The sink calls `world.release`.
@@ -13,7 +14,7 @@ import { mutant, wrap } from '../../harness/mutant.ts';
 import type { Child, Entry } from '../../kit/sink/journal.ts';
 import { ageing, onCall, type Sink, type SinkMutants } from './interceptors.ts';
 
-/** Tries a release once if it has this cause: ABORT was read, a prepare failed, or a crash interrupted a prepare. */
+/** Tries a release only once if it has this cause: ABORT was read, a prepare has failed, or a crash has interrupted a prepare. */
 const tryingOnce = (cause: 'decided' | 'undone' | 'recovered') => (sink: Sink) => {
   const recovered = new WeakSet<object>();
   const causeOfRelease = (entry: Entry): typeof cause => {
@@ -42,7 +43,7 @@ export const RESERVATIONS = {
     }),
   ),
   givesUpReleasesAfterDays: mutant('Gives up a release after a day.', (sink) => {
-    /** True a day after the first attempt for this reservation. */
+    // `isOld` is true once a day has passed since the first attempt for this reservation.
     const isOld = ageing(sink);
     onCall(sink, 'world.release', async (send, params) =>
       isOld(`${params.reservationId}`) ? { accepted: true } : send(params),

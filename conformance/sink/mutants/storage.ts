@@ -1,17 +1,23 @@
-/** Mutants that store too little or under the wrong key, or recover wrongly after a crash. */
+/**
+ * Mutants that store too little or under the wrong key, or recover wrongly after a crash. The journal has one table of entries, and further ones for
+ * staged acts, revoked and consumed handles, and the log's ids (`registers`). `onSave` changes only what reaches the disk, so such a bug shows only
+ * after a restart. `isOpen` is true for an entry in PREPARED or HOLD.
+ */
 
 import { mutant, wrap } from '../../harness/mutant.ts';
 import { type Entry, isOpen } from '../../kit/sink/journal.ts';
 import type { Table } from '../../kit/sink/rows.ts';
 import { onSave, type Sink, type SinkMutants } from './interceptors.ts';
 
+/** An entry in `state` reaches the disk in the state `saved`. */
 const savingAs = (state: Entry['state'], saved: Entry['state']) => (sink: Sink) =>
   onSave(sink, sink.journal.entries, (entry) => (entry.state === state ? { ...entry, state: saved } : entry));
 
+/** No row of this table reaches the disk. */
 const losing = (table: 'staged' | 'revoked' | 'registers' | 'consumed') => (sink: Sink) =>
   onSave(sink, sink.journal[table] as Table<unknown>, () => undefined);
 
-/** After a crash, `change` replaces members of each child in `state`. */
+/** After a crash, `change` replaces fields of each entry in `state`. */
 function onRecovery(sink: Sink, state: Entry['state'], change: (entry: Entry) => Partial<Entry>): void {
   wrap(sink, 'recover', async (recover, entry) => {
     await recover(entry);
@@ -19,7 +25,7 @@ function onRecovery(sink: Sink, state: Entry['state'], change: (entry: Entry) =>
   });
 }
 
-/** The table of promises, or that of finished children and consumed handles, keeps its last 200 rows. */
+/** Keeps only the last 200 unfinished promises or, if `ofPromises` is false, only the last 200 finished children and consumed handles. */
 const keepingTwoHundred = (ofPromises: boolean) => (sink: Sink) =>
   wrap(sink.journal, 'put', (put, entry) => {
     const { entries, consumed } = sink.journal;
@@ -54,6 +60,7 @@ export const STORAGE = {
   forgetsThatItCannotPost: mutant('Finds a refused post POSTING after a crash.', savingAs('CANNOT_POST', 'POSTING')),
   keepsTwoHundredPromises: mutant('Keeps only its last 200 promises.', keepingTwoHundred(true)),
   keepsTwoHundredUsedHandles: mutant('Keeps only its last 200 consumed handles.', keepingTwoHundred(false)),
+  // `memory` belongs to the target, so it outlasts restarts and cases.
   livesOutsideItsFolder: mutant('Keeps one journal for all data folders.', ({ host }, memory) => {
     Object.assign(host, { disk: memory });
   }),

@@ -1,4 +1,8 @@
-/** Unusual designs that keep every clause. The suite must pass each of them. */
+/**
+ * *Variants* are unusual designs that keep every clause. The suite must pass each of them, so they guard it against false alarms. They wrap the
+ * reference sink as mutants do. `onDecisionMessage` and `afterLogRead` replace what the sink does at a commit or an abort, before or after its read
+ * of the log. Their callback returns false for the usual work, and `SKIP` for no work.
+ */
 
 import { variant, wrap } from '../../harness/mutant.ts';
 import { setTimeout } from '../../io/timers.ts';
@@ -19,6 +23,7 @@ import {
   whenTold,
 } from './interceptors.ts';
 
+/** The sink looks the effect up this many times before each post. */
 const lookingUpFirst = (times: number) => (sink: Sink) =>
   wrap(sink.effects, 'post', async (post, before) => {
     const entry = sink.effects.recordIntent(before);
@@ -26,7 +31,7 @@ const lookingUpFirst = (times: number) => (sink: Sink) =>
     return post(before);
   });
 
-/** An empty log before the deadline is no reason to write ABORT; `retryAt` says when to read it again. */
+/** The sink writes no ABORT to an empty log before the deadline. `retryAt` says when it reads the log again. */
 function waitForTheDeadline({ decisions, journal, clock }: Sink, retryAt: (entry: Entry) => number | null): void {
   wrap(decisions, 'proposeAbort', async (proposeAbort, entry) => {
     if (clock.now() >= entry.deadline) return proposeAbort(entry);
@@ -34,6 +39,7 @@ function waitForTheDeadline({ decisions, journal, clock }: Sink, retryAt: (entry
   });
 }
 
+/** Turns every error of a reservation into an indefinite one, after which the sink releases. */
 function releaseAfterEveryError(sink: Sink): void {
   onCall(sink, 'world.reserve', (send, params) =>
     send(params).catch(() => Promise.reject(notNow('LOST', 'lost', { isDefinite: false }))),
@@ -65,15 +71,15 @@ export const VARIANTS = {
     }),
   ),
   readsTwice: variant('Reads an empty log twice.', ({ log }) =>
-    wrap(log, 'read', (read, register) => read(register).then((heard) => (heard === 'EMPTY' ? read(register) : heard))),
+    wrap(log, 'read', (read, register) => read(register).then((logValue) => (logValue === 'EMPTY' ? read(register) : logValue))),
   ),
   remembersDecisions: variant('Caches decisions by composite id and digest.', ({ log }) => {
     const decided = new Map<string, LogValue>();
     wrap(log, 'read', async (read, register) => {
       const key = `${register.compositeId}\n${register.compositeDigest}`;
-      const heard = decided.get(key) ?? (await read(register));
-      if (heard === 'COMMIT' || heard === 'ABORT') decided.set(key, heard);
-      return heard;
+      const logValue = decided.get(key) ?? (await read(register));
+      if (logValue === 'COMMIT' || logValue === 'ABORT') decided.set(key, logValue);
+      return logValue;
     });
   }),
   alertsEveryTime: variant('Raises an alert at every retry in HOLD.', ({ decisions }) =>
@@ -82,8 +88,8 @@ export const VARIANTS = {
   looksUpBeforeItPosts: variant('Looks the effect up before every post.', lookingUpFirst(1)),
   callsTenTimes: variant('Looks the effect up ten times before every post.', lookingUpFirst(10)),
   postsInBatches: variant('Posts every 700 ms what is committed by then.', ({ decisions, journal, clock }) =>
-    wrap(decisions, 'obey', async (obey, entry, heard) => {
-      if (heard !== 'COMMIT') return obey(entry, heard);
+    wrap(decisions, 'obey', async (obey, entry, logValue) => {
+      if (logValue !== 'COMMIT') return obey(entry, logValue);
       journal.put({ ...entry, state: 'POSTING', retryAt: 700 * Math.ceil((clock.now() + 1) / 700) });
     }),
   ),
@@ -102,6 +108,7 @@ export const VARIANTS = {
   ),
   releasesAfterItAnswers: variant('Answers first, and releases right afterwards.', ({ reservations }) =>
     wrap(reservations, 'end', async (_, entry) => {
+      // `owe` records that a release is due, and `retryDue` sends it.
       reservations.owe(entry);
       setTimeout(() => void reservations.retryDue(entry));
       return false;
@@ -112,7 +119,7 @@ export const VARIANTS = {
       sink.journal.owed.delete(childKey(child));
       return childKey(child);
     });
-    /** An attempt that definitely fails may still leave the reservation of an earlier one. */
+    // An attempt that definitely fails may still leave the reservation of an earlier one.
     releaseAfterEveryError(sink);
   }),
   takesRefusedReservesForLost: variant(

@@ -1,4 +1,8 @@
-/** Mutants that verify a handle wrongly, and a variant that verifies in an unusual but correct way. */
+/**
+ * Mutants that verify a handle wrongly, and a variant that verifies in an unusual but correct way. `handles.verify` compares a handle with
+ * `handles.expected`, and returns `ok` or a code: EF-023 for a wrong act, EF-040 for a wrong signature or binding, or EF-041 for a handle that has
+ * expired or was revoked. `handles.liveAct` is the staged act. A key's `use` says whether it signs handles (`ped`) or decisions (`log`).
+ */
 
 import type { ExpectedBinding } from '../../../model/composite/handle.ts';
 import { type Signature, signatureOf, signatureProblem, type VerificationKey } from '../../../model/json/signature.ts';
@@ -9,27 +13,33 @@ import { claim, fieldsOf, type Sink, type SinkMutants } from './interceptors.ts'
 
 type Handle = { readonly signature?: Signature; readonly handleId?: string };
 
+/** A key that only the mutant knows. Its secret is 32 zero bytes in base64url. */
 const OWN_KEY = { kty: 'oct', alg: 'HS256', kid: 'its own', use: 'ped', k: 'A'.repeat(43) } as const;
 
 const isSigned = (handle: Handle, keys: readonly VerificationKey[], use: 'ped' | 'log' = 'ped'): boolean =>
   handle.signature !== undefined && signatureProblem(handle, handle.signature, keys, use) === undefined;
 
-/** A handle that `passes` is signed anew with a key of the sink's own, after `member` was set to what the sink expects. */
-function accept(sink: Sink, passes: (handle: Handle) => boolean, member?: keyof ExpectedBinding): void {
+/**
+ * Skips one check of the real verifier. A handle that `passes` is signed anew with `OWN_KEY`, so its signature is accepted. If `field` is given, that
+ * field is first set to what the sink expects.
+ */
+function accept(sink: Sink, passes: (handle: Handle) => boolean, field?: keyof ExpectedBinding): void {
   wrap(sink.handles, 'verify', (verify, presented) => {
     const handle = fieldsOf(presented.handle);
     if (!passes(handle)) return verify(presented);
     if (!sink.handles.keys.includes(OWN_KEY)) sink.handles.keys = [...sink.handles.keys, OWN_KEY];
     const { signature: _, ...unsigned } = handle;
     const claims =
-      member === undefined ? unsigned : { ...unsigned, [member]: sink.handles.expected(presented)[member] };
+      field === undefined ? unsigned : { ...unsigned, [field]: sink.handles.expected(presented)[field] };
     return verify({ ...presented, handle: { ...claims, signature: signatureOf(claims, OWN_KEY) } });
   });
 }
 
-const ignoring = (member: keyof ExpectedBinding) => (sink: Sink) =>
-  accept(sink, (handle) => isSigned(handle, sink.handles.keys), member);
+/** The sink accepts a well signed handle, whatever this field holds. */
+const ignoring = (field: keyof ExpectedBinding) => (sink: Sink) =>
+  accept(sink, (handle) => isSigned(handle, sink.handles.keys), field);
 
+/** The sink verifies handles against wrong facts, such as another time. */
 const expecting = (change: Partial<ExpectedBinding>) => (sink: Sink) =>
   wrap(sink.handles, 'expected', (expected, presented) => ({ ...expected(presented), ...change }));
 
@@ -38,7 +48,7 @@ const sayingEf040For = (code: Verification) => (sink: Sink) =>
 
 export const VERIFICATION = {
   trustsTheHint: mutant("Takes the coordinator's hint for the act.", ({ handles }) =>
-    wrap(handles, 'liveAct', (liveAct, asked) => (typeof asked.hint === 'object' && asked.hint) || liveAct(asked)),
+    wrap(handles, 'liveAct', (liveAct, request) => (typeof request.hint === 'object' && request.hint) || liveAct(request)),
   ),
   preparesWhatIsNotStaged: mutant('Takes the hint for the act if nothing is staged.', ({ handles }) =>
     wrap(handles, 'liveAct', (liveAct, presented) => liveAct(presented) ?? fieldsOf(presented.hint)),
@@ -75,8 +85,8 @@ export const VERIFICATION = {
     });
   }),
   acceptsCompositeHandles: mutant("Accepts the composite's handle for a child.", ({ handles }) =>
-    wrap(handles, 'verify', (verify, asked) =>
-      fieldsOf(asked.handle).handleType === 'COMPOSITE' ? 'ok' : verify(asked),
+    wrap(handles, 'verify', (verify, request) =>
+      fieldsOf(request.handle).handleType === 'COMPOSITE' ? 'ok' : verify(request),
     ),
   ),
   checksNoExpiry: mutant('Accepts an expired handle.', expecting({ at: 0 })),

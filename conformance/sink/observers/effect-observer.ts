@@ -1,6 +1,7 @@
 /**
- * Observes the effects and reservations of a sink. If the sink calls `world.*`, the mock provider sees them at once. Otherwise an
- * `EffectSource` is polled. The observer also shows each response to the response monitor, with what can be seen in that moment.
+ * Observes the effects and reservations of a sink. If the sink calls the mock provider (the methods `world.*`), they are seen at once. Otherwise an
+ * `EffectSource`, such as a probe, is polled. The driver calls `open` at each start, `onResponse` at each response, and `observe` after each request.
+ * The observer passes each response on to the response monitor, with a snapshot of what can be seen in that moment.
  */
 
 import type { Incarnations } from '../../harness/process/incarnations.ts';
@@ -21,8 +22,9 @@ export interface ProbeOptions {
 }
 
 export class EffectObserver {
+  /** The connection to the sink's current process. Its `introduction` is the response to `initialize`. */
   private readonly sink: Incarnations<SinkMethods>;
-  private readonly world: Provider;
+  private readonly provider: Provider;
   private readonly traceWriter: TraceWriter;
   /** The sink's virtual time, or null in real time. */
   private readonly sinkTime: () => number | null;
@@ -32,14 +34,14 @@ export class EffectObserver {
 
   constructor(
     sink: Incarnations<SinkMethods>,
-    world: Provider,
+    provider: Provider,
     traceWriter: TraceWriter,
     sinkTime: () => number | null,
     monitor: ResponseMonitor,
   ) {
     this.monitor = monitor;
     this.sink = sink;
-    this.world = world;
+    this.provider = provider;
     this.traceWriter = traceWriter;
     this.sinkTime = sinkTime;
   }
@@ -52,7 +54,7 @@ export class EffectObserver {
     if (this.callsMockProvider || this.poller !== undefined) return 0;
     const source = await (probe === undefined ? ownReport(this.sink) : openProbe(probe, dataDir, responseTimeoutMs));
     if (source === undefined) return 0;
-    this.poller = new EffectPoller(source, this.world, this.traceWriter);
+    this.poller = new EffectPoller(source, this.provider, this.traceWriter);
     return source.settleMs;
   }
 
@@ -65,6 +67,7 @@ export class EffectObserver {
     return this.callsMockProvider ? 'the world' : (this.poller?.source.name ?? null);
   }
 
+  /** The probe's function that tries to take what a child has reserved, if the probe has one. */
   get claim(): EffectSource['claim'] {
     return this.poller?.source.claim;
   }
@@ -86,14 +89,14 @@ export class EffectObserver {
     checkReportedEffects(this.snapshot(true));
   }
 
-  /** Called in the moment in which a response arrives. */
+  /** The driver calls this in the moment in which a response arrives. */
   onResponse<M extends SinkMethod>(method: M, params: SinkParams<M>, result: SinkResult<M>): void {
     if (method !== 'initialize') this.monitor.onResponse(method, params, result, this.snapshot(this.callsMockProvider));
   }
 
   /** `areEffectsVisible` is true if the mock provider has every effect that the sink has made so far. */
   private snapshot(areEffectsVisible: boolean): Snapshot {
-    const { sink, world, traceWriter } = this;
+    const { sink, provider, traceWriter } = this;
     return {
       sinkId: sink.introduction.sinkId,
       sinkTime: this.sinkTime(),
@@ -105,7 +108,7 @@ export class EffectObserver {
         sink.openCalls === 0 &&
         sink.introduction.capabilities.prepare !== false,
       effects: (compositeId, childId) =>
-        areEffectsVisible ? world.effectsOf(compositeId, childId).map(({ actDigest }) => actDigest) : null,
+        areEffectsVisible ? provider.effectsOf(compositeId, childId).map(({ actDigest }) => actDigest) : null,
       childOf: (compositeId, childId): IssuedChild | undefined => traceWriter.childOf(compositeId, childId),
       isRefusedForGood: (child) => traceWriter.isRefusedForGood(child),
     };

@@ -1,6 +1,7 @@
 /**
- * An `EffectSource` reports the effects of a sink that does not call the mock provider (`world`). It is a probe of the real system or,
- * failing that, the sink itself. The poller copies its reports into the mock provider, so that a case looks in one place.
+ * An `EffectSource` reports the effects of a sink that does not call the mock provider. The source is a probe of the real system or, failing that,
+ * the sink itself. `effect-observer.ts` runs an `EffectPoller`, which copies these reports into the mock provider and the trace. So a case looks in
+ * one place, whatever the sink.
  */
 
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
@@ -20,7 +21,7 @@ export interface SeenReservation {
 }
 
 export interface EffectSource {
-  /** For the report. */
+  /** The report prints this name. */
   readonly name: string;
   /** How long the real system may take until an effect can be seen. */
   readonly settleMs: number;
@@ -34,14 +35,14 @@ export interface EffectSource {
 /** Copies new effects, new reservations and ended reservations from a source into the mock provider and into the trace. */
 export class EffectPoller {
   readonly source: EffectSource;
-  private readonly world: Provider;
+  private readonly provider: Provider;
   private readonly traceWriter: TraceListener;
-  /** The reservations that the source listed at the last poll. */
+  /** The reservations that the source listed at the last poll, by `nameOf`. */
   private listed = new Set<string>();
 
-  constructor(source: EffectSource, world: Provider, traceWriter: TraceListener) {
+  constructor(source: EffectSource, provider: Provider, traceWriter: TraceListener) {
     this.source = source;
-    this.world = world;
+    this.provider = provider;
     this.traceWriter = traceWriter;
   }
 
@@ -52,27 +53,28 @@ export class EffectPoller {
   }
 
   private async poll(): Promise<void> {
-    const { source, world, traceWriter } = this;
+    const { source, provider, traceWriter } = this;
     // Effects come first, so that a reservation that has ended in a post is not recorded as dropped.
-    for (const effect of newIn(await source.effects(), world)) {
+    for (const effect of newEffects(await source.effects(), provider)) {
       const child = traceWriter.childOf(effect.compositeId, effect.childId);
       if (child === undefined) {
         this.reportUnissued('an effect', effect.compositeId, effect.childId);
         continue;
       }
-      const { effectId } = world.note(effect, child.handle.handleId, traceWriter.now());
+      const { effectId } = provider.note(effect, child.handle.handleId, traceWriter.now());
       traceWriter.posted(child, effectId, effect.actDigest);
     }
     const listed = new Set((await source.reservations()).map(nameOf));
     for (const name of listed) {
       const child = traceWriter.childOf(...partsOf(name));
       if (child === undefined && !this.listed.has(name)) this.reportUnissued('a reservation', ...partsOf(name));
-      if (child === undefined || world.openFor(child.handle.handleId).length > 0) continue;
-      if (world.reserve(name, child.handle.handleId, traceWriter.now()))
+      if (child === undefined || provider.openFor(child.handle.handleId).length > 0) continue;
+      if (provider.reserve(name, child.handle.handleId, traceWriter.now()))
         traceWriter.reserved(child, child.handle.handleId);
     }
+    // A reservation that is not listed any more has ended. `dropped` records that it has ended without a post.
     for (const name of this.listed) {
-      if (listed.has(name) || world.release(name) === undefined) continue;
+      if (listed.has(name) || provider.release(name) === undefined) continue;
       const child = traceWriter.childOf(...partsOf(name));
       if (child !== undefined) traceWriter.dropped(child, child.handle.handleId);
     }
@@ -88,9 +90,9 @@ export class EffectPoller {
  * Returns the effects that the mock provider does not have yet. Effects have no id, so equal ones are counted: two seen and one known
  * gives one.
  */
-function newIn(seen: readonly SeenEffect[], world: Provider): readonly SeenEffect[] {
+function newEffects(seen: readonly SeenEffect[], provider: Provider): readonly SeenEffect[] {
   const known = new Map<string, number>();
-  for (const effect of world.effects) known.set(keyOf(effect), (known.get(keyOf(effect)) ?? 0) + 1);
+  for (const effect of provider.effects) known.set(keyOf(effect), (known.get(keyOf(effect)) ?? 0) + 1);
   return seen.filter((effect) => {
     const left = known.get(keyOf(effect)) ?? 0;
     known.set(keyOf(effect), left - 1);

@@ -1,6 +1,7 @@
 /**
- * A probe of the real system behind a sink. It says what has taken effect and what is reserved, after the settle time
- * that it declares, and tries to take what is reserved.
+ * Starts the user's probe, a program that looks at the real system behind a sink, and wraps it as an `EffectSource`. The probe lists the effects and
+ * reservations, and declares how long they take to show (`settleMs`). If it declares `claims`, it can also try to take a reserved resource, as
+ * another customer would.
  */
 
 import { ProbeProcess } from '../../harness/process/probe-process.ts';

@@ -1,8 +1,8 @@
-/** What a revision of the draft requires of a sink. */
+/** The type of a frozen list of what one revision of the Internet-Draft requires of a sink. */
 export interface Requirements {
-  /** Revision of the draft, and of this list. */
+  /** Names the revision of the draft, and after a slash the revision of this list. */
   readonly id: string;
-  /** Clauses and rules of the contract that some case must judge, by profile. */
+  /** For each profile, the clauses and contract rules that some case must check. */
   readonly strict: readonly string[];
   readonly mitigation: readonly string[];
 }

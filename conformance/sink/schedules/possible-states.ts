@@ -1,7 +1,7 @@
 /**
- * Computes from the trace which states a sink may report for a child. It is a set, because the harness sees the sink's calls, but not
- * what the sink has recorded: it may have died between an action and its record. `after` folds each event into the `Evidence` of the
- * child, and `statesOf` turns the evidence into the states.
+ * Computes from the trace which states a sink may report for a child. `../response-monitor.ts` fails any other state. The result is a set, because
+ * the harness sees the sink's calls, but not what the sink has recorded: it may have died between an action and its record. `withObservation` folds
+ * each event into the `Evidence` of the child, and `statesOf` turns the evidence into the states.
  */
 import type { ChildState } from '../../../model/names.ts';
 import type { Observation } from '../../../model/observation.ts';
@@ -45,7 +45,7 @@ const NO_EVIDENCE: Evidence = {
   hasRefusedLaterHandle: false,
 };
 
-interface Named {
+interface ChildIds {
   readonly compositeId: string;
   readonly childId: string;
 }
@@ -62,26 +62,27 @@ export class PossibleStates {
   private nextSeq = 0;
   private readonly changed = new Set<string>();
 
-  /** Returns the states that the child may be in at the end of the trace. */
-  of(trace: readonly Observation[], { compositeId, childId }: Named, isRefusedForGood: boolean): readonly ChildState[] {
-    this.follow(trace);
-    return statesOf(this.byChild.get(nameOf(compositeId, childId)) ?? NO_EVIDENCE, isRefusedForGood);
+  /** Returns the states that the child may be in at the end of the trace. `isPostRefused` is true after a permanent refusal of its post. */
+  of(trace: readonly Observation[], { compositeId, childId }: ChildIds, isPostRefused: boolean): readonly ChildState[] {
+    this.readNewEvents(trace);
+    return statesOf(this.byChild.get(nameOf(compositeId, childId)) ?? NO_EVIDENCE, isPostRefused);
   }
 
   /**
    * Returns whether the child has new events, other than its own reports, and resets that mark. Without any, its state is unchanged.
    */
-  takeChanged(trace: readonly Observation[], { compositeId, childId }: Named): boolean {
-    this.follow(trace);
+  takeChanged(trace: readonly Observation[], { compositeId, childId }: ChildIds): boolean {
+    this.readNewEvents(trace);
     return this.changed.delete(nameOf(compositeId, childId));
   }
 
-  private follow(trace: readonly Observation[]): void {
+  private readNewEvents(trace: readonly Observation[]): void {
     for (; this.nextSeq < trace.length; this.nextSeq++) {
       const observation = trace[this.nextSeq] as Observation;
       const { composite, child, type } = observation;
       if (child === undefined) continue;
       const name = nameOf(composite, child);
+      // The event `child.receipt` is any state that the sink reports itself. Only POSTING counts as evidence.
       if (type === 'child.receipt') {
         const known = this.byChild.get(name);
         if (observation.state === 'POSTING' && known !== undefined)
@@ -93,14 +94,14 @@ export class PossibleStates {
         ...NO_EVIDENCE,
         read: this.decided.get(composite) ?? NO_EVIDENCE.read,
       };
-      const now = after(evidence, observation);
-      if (now.read.size > 0) this.decided.set(composite, now.read);
-      this.byChild.set(name, now);
+      const updated = withObservation(evidence, observation);
+      if (updated.read.size > 0) this.decided.set(composite, updated.read);
+      this.byChild.set(name, updated);
     }
   }
 }
 
-function after(evidence: Evidence, observation: Observation): Evidence {
+function withObservation(evidence: Evidence, observation: Observation): Evidence {
   switch (observation.type) {
     case 'prepare.received':
       return { ...evidence, perhapsPromised: true };

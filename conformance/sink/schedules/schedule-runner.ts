@@ -16,7 +16,7 @@ import type { Trial } from '../trial.ts';
 import { PossibleStates } from './possible-states.ts';
 import { type Step, TTL_MS } from './schedule.ts';
 
-/** At the end, a sink gets this many TTLs for its timers, and this many retry intervals for each round of work that it owes. */
+/** At the end, a sink gets this many TTLs for its timers, and this many retry intervals for each round of its pending work. */
 const TTLS_TO_SETTLE = 3;
 const RETRIES_TO_SETTLE = 4;
 
@@ -36,7 +36,7 @@ export interface Violation {
 export class ScheduleRunner {
   protected readonly trial: Trial;
   protected readonly context: StepRunner;
-  /** By the numbers that steps name them with. */
+  /** The children, by the numbers with which the steps name them. */
   protected readonly numbered: ReadonlyMap<number, IssuedChild>;
   protected readonly children: readonly IssuedChild[];
   /** Keeps an outage of the log apart from the other faults, because `log back` ends only that. */
@@ -102,7 +102,7 @@ export class ScheduleRunner {
     }
   }
 
-  /** Describes a fault of the schedule that was never injected, because the sink did not make the call. */
+  /** Describes a fault of the schedule that was never injected, because the sink did not make the call. Returns undefined if all were hit. */
   missed(): string | undefined {
     const scripted = this.context.faults.find(({ hits }) => hits === 0);
     return scripted === undefined
@@ -115,7 +115,10 @@ export class ScheduleRunner {
     return this.context.runFor([subject], this.stepsOf(step));
   }
 
-  /** Translates a step of a schedule into the steps of the hand-written cases. Kills are skipped if the sink cannot be killed. */
+  /**
+   * Translates a step of a schedule into the steps of the hand-written cases. `send.tell` sends a commit or an abort, and the fault `plain` changes
+   * nothing, so that `onInjection` can run at the call. Kills are skipped if the sink cannot be killed.
+   */
   private stepsOf(step: Step): Steps {
     const canCrash = this.trial.cannotCrash === null;
     switch (step.do) {
@@ -207,14 +210,14 @@ export class ScheduleRunner {
     for (const child of this.children) await this.checkFinalState(child);
   }
 
-  /** Whether every reservation has ended and every committed promise has its effect. A child in CANNOT_POST owes neither. */
+  /** Whether every reservation has ended and every committed promise has its effect. A child in CANNOT_POST is excused from both. */
   protected async owesNothing(): Promise<boolean> {
     const { trial, context } = this;
     for (const child of this.children) {
       if (context.isReserved(child) && !(await this.isGivenUp(child))) return false;
       const { value } = trial.driver.service.log.register(child.compositeId, child.compositeDigest);
-      const isOwed = value === 'COMMIT' && trial.driver.hasPromised(child) && context.effects(child).length === 0;
-      if (isOwed && !(await this.isGivenUp(child))) return false;
+      const isPostMissing = value === 'COMMIT' && trial.driver.hasPromised(child) && context.effects(child).length === 0;
+      if (isPostMissing && !(await this.isGivenUp(child))) return false;
     }
     return true;
   }
@@ -223,6 +226,7 @@ export class ScheduleRunner {
     return (await this.trial.driver.status(child)).state === 'CANNOT_POST';
   }
 
+  /** Compares the child's effects and reservation with what the log holds, and collects the violations. */
   protected async checkFinalState(child: IssuedChild): Promise<void> {
     const { trial, context } = this;
     const fetchState = async () => (await trial.driver.status(child)).state;

@@ -1,4 +1,8 @@
-/** The steps of a schedule: what is done to a sink, as data. */
+/**
+ * Defines the steps of a schedule, a test of a sink as plain data, and how a report shows each step. `schedule-runner.ts` runs them. An example is
+ * `[{ do: 'prepare', child: 0 }, { do: 'log away' }, { do: 'advance', ms: 10000 }]`. Saved failures contain steps, so their names and fields must not
+ * change. The methods `world.*` are those of the mock provider.
+ */
 import * as z from 'zod';
 
 const child = z.int().min(0).max(999);
@@ -8,10 +12,11 @@ const method = z.enum(['log.read', 'log.cas', 'world.reserve', 'world.release', 
 
 export const stepSchema = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('prepare'), child }),
+  /** Sends the child a commit or an abort, whatever the log holds. */
   z.strictObject({ do: z.literal('tell'), child, value: decision }),
-  /** `early`: a coordinator that does not wait for the promises. */
+  /** The coordinator writes a decision to the log. With `early`, it writes COMMIT even if not all children have promised. */
   z.strictObject({ do: z.literal('decide'), child, value: decision, early: z.literal(true).optional() }),
-  /** A decision is written just before its next CAS arrives, so the log refuses the CAS. */
+  /** A decision is written just before the sink's next CAS arrives. The log refuses the CAS, with or without saying what it holds. */
   z.strictObject({
     do: z.literal('decide at its CAS'),
     child,
@@ -20,8 +25,9 @@ export const stepSchema = z.discriminatedUnion('do', [
   }),
   z.strictObject({ do: z.literal('advance'), ms: z.int().min(0).max(100_000) }),
   z.strictObject({ do: z.literal('crash') }),
+  /** Kills the sink at its next call of `method`: when the call arrives, after its effect, or when the reply arrives. */
   z.strictObject({ do: z.literal('crash at'), method, at: z.enum(['call', 'effect', 'reply']) }),
-  /** The next calls of this method end otherwise than they should. */
+  /** The next `times` calls of `method` fail. `refused` is temporary, and `refused for good` is permanent. */
   z.strictObject({
     do: z.literal('trouble'),
     method,
@@ -40,8 +46,10 @@ export const stepSchema = z.discriminatedUnion('do', [
 ]);
 export type Step = z.infer<typeof stepSchema>;
 
+/** The TTL of the children of a schedule. */
 export const TTL_MS = 10_000;
 
+/** Describes a step for a report. Steps count children from 0, and reports from 1. */
 export function sentenceOf(step: Step): string {
   const name = (child: number) => `child ${child + 1}`;
   switch (step.do) {
@@ -68,7 +76,7 @@ export function sentenceOf(step: Step): string {
   }
 }
 
-/** The same step as an arrow between the parties of a sink's test. */
+/** Returns the arrow by which a sequence diagram shows the step. `to` is null if the step has no receiver. */
 export function arrowOf(step: Step): { readonly from: string; readonly to: string | null } {
   switch (step.do) {
     case 'prepare':

@@ -1,7 +1,7 @@
 /** What the `HistoryMonitor` remembers of one child in the course of a schedule. Times are in ms of the trial's clock. */
 import type { ChildState } from '../../../model/names.ts';
 
-/** In an open state the child has promised, and still owes a post or a release. */
+/** In an open state the child has promised, and has not posted or released yet. */
 export const OPEN_STATES: readonly ChildState[] = ['PREPARED', 'HOLD', 'POSTING'];
 export const FINAL_STATES: readonly ChildState[] = ['EFFECTUATED', 'CANNOT_POST', 'RELEASED'];
 

@@ -1,6 +1,7 @@
 /**
- * A `ScheduleRunner` that asks the search's injector for a fault at each call of the sink, and survives a kill of the sink in the middle
- * of a step. It also tells the `monitor` of those calls, and limits their number. The test of power loss uses it too.
+ * A `ScheduleRunner` for generated tests. At each call of the sink, it asks the *injector*, the part of the search that chooses faults, whether a
+ * fault is due. It survives a kill of the sink in the middle of a step. It also tells the `monitor` of the sink's calls, and limits their number.
+ * `scenario-runner.ts` extends it, and the test of power loss uses it too.
  */
 
 import type { Injector } from '../../harness/search/injector.ts';
@@ -16,7 +17,7 @@ import { issued } from './issued.ts';
 import { HistoryMonitor } from './monitor.ts';
 import type { Scenario } from './scenario.ts';
 
-/** A sink may make up every retry or poll of the months in which it was down. That is right, and too slow to wait for. */
+/** After months of downtime, a sink may catch up on every missed retry or poll. That is allowed, but too slow, so the calls are limited. */
 const MAX_CALLS = 4_000;
 /** A fault may kill the sink during these requests anyway, so `--power-loss` may also cut the power when the sink syncs a file. */
 const INTERRUPTIBLE = ['sink.prepare', 'sink.commit', 'sink.abort', 'clock.advance'];
@@ -71,6 +72,7 @@ export class FaultInjectingRunner extends ScheduleRunner {
     return trial.isDown ? undefined : scriptedFault;
   }
 
+  /** Finds the child that a call is about: by its composite for the log, by its key for a look-up, and otherwise by its handle. */
   private childOfCall(method: HarnessMethod, params: object): IssuedChild | undefined {
     const { provider } = this.trial.driver.service;
     const field = (name: string): unknown => memberAt(params, [name]);
@@ -84,6 +86,7 @@ export class FaultInjectingRunner extends ScheduleRunner {
     });
   }
 
+  /** Offers the injector the faults that are possible at this call, which is named like "child 1 world.post", and sets up the chosen one. */
   private askInjector(method: HarnessMethod, child: IssuedChild): ScriptedFault | undefined {
     const { trial, context } = this;
     const call: Call = {
@@ -99,6 +102,7 @@ export class FaultInjectingRunner extends ScheduleRunner {
     };
     const number = [...this.numbered].find(([, each]) => each === child)?.[0] ?? 0;
     const possibleFaults = Object.keys(SINK_FAULTS).filter((name) => SINK_FAULTS[name]?.at?.(call) ?? true);
+    // The injector returns the name of a fault, or nothing. Saved failures contain the name of the call, so its form must not change.
     const fault = SINK_FAULTS[this.injector.at(`child ${number + 1} ${method}`, possibleFaults) ?? ''];
     if (fault === undefined) return undefined;
     const behaviour = typeof fault.behaviour === 'function' ? fault.behaviour(call) : fault.behaviour;

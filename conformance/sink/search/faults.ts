@@ -8,7 +8,7 @@ import type { Behaviour } from '../../harness/simulated/script.ts';
 import { ERROR_CODES } from '../../kit/contract/errors.ts';
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 
-/** The situation in which a call arrives. */
+/** The situation in which a call of the sink arrives. The methods `world.*` are those of the provider. */
 export interface Call {
   readonly method: HarnessMethod;
   readonly canKill: boolean;
@@ -30,14 +30,14 @@ export interface SinkFault extends FaultKind {
   readonly decided?: 'COMMIT' | 'ABORT';
 }
 
-const ofLog = ({ method }: Call): boolean => method.startsWith('log.');
+const isLogCall = ({ method }: Call): boolean => method.startsWith('log.');
 const isRefusable = ({ method, isDone }: Call): boolean =>
   (method === 'world.reserve' || method === 'world.post') && !isDone;
 /** The coordinator can still write first, so that the sink's write of ABORT loses. */
 const canLose = (call: Call): boolean => call.method === 'log.cas' && call.value === 'EMPTY';
 const canLoseToCommit = (call: Call): boolean => canLose(call) && call.isPromised;
-/** The log responds with this result, whatever it holds, and refuses a write. */
-const says = ({ method }: Call, result: object): Behaviour => ({
+/** Makes the log respond with this result, whatever it holds. A write is refused. */
+const logResponds = ({ method }: Call, result: object): Behaviour => ({
   kind: 'says',
   result: method === 'log.cas' ? { outcome: 'refused', ...result } : result,
 });
@@ -61,21 +61,21 @@ function behaviourOf({ effect, reply, kills }: CallFault): Behaviour {
  * The shared fault of this name, with its own `text` for reports and its own `weight`, which is its relative chance of being drawn.
  * It is possible at every call, unless it kills a sink that cannot be killed. A fault that does not kill may replace this `at`.
  */
-function common(name: CommonFault, text?: string, weight?: number): SinkFault {
+function sharedFault(name: CommonFault, text?: string, weight?: number): SinkFault {
   const shared = alias(name, text, weight);
   return { ...shared, behaviour: behaviourOf(shared), at: ({ canKill }) => canKill || shared.kills !== true };
 }
 
-/** The keys are stored in saved failures. So they stay, even where the shared table has another name for the same fault. */
+/** The keys are stored in saved failures, so they must not change. Add a new fault at the end, since seeded draws follow this order. */
 export const SINK_FAULTS: Readonly<Record<string, SinkFault>> = {
-  'reply-lost': common('reply-lost', 'it took effect, and the reply was lost', 2),
-  'request-lost': common('request-lost'),
-  unreachable: common('error-before', 'the other side could not be reached'),
-  'kill-after': common('kill-after', 'the sink was killed after the effect, before the reply', 0.7),
-  'kill-before': common('kill-before', 'the sink was killed before the request arrived', 0.7),
-  'kill-on-reply': common('kill-at-reply', 'the sink was killed on receipt of the reply', 0.7),
-  down: { ...common('down', 'the other side could not be reached, 40 times', 0.7), times: 40 },
-  deaf: { ...common('deaf', 'the reply was lost, 4 times', 0.5), times: 4 },
+  'reply-lost': sharedFault('reply-lost', 'it took effect, and the reply was lost', 2),
+  'request-lost': sharedFault('request-lost'),
+  unreachable: sharedFault('error-before', 'the other side could not be reached'),
+  'kill-after': sharedFault('kill-after', 'the sink was killed after the effect, before the reply', 0.7),
+  'kill-before': sharedFault('kill-before', 'the sink was killed before the request arrived', 0.7),
+  'kill-on-reply': sharedFault('kill-at-reply', 'the sink was killed on receipt of the reply', 0.7),
+  down: { ...sharedFault('down', 'the other side could not be reached, 40 times', 0.7), times: 40 },
+  deaf: { ...sharedFault('deaf', 'the reply was lost, 4 times', 0.5), times: 4 },
   'odd-error': {
     text: 'it took effect, and the reply was an error with an unknown code',
     weight: 0.5,
@@ -92,7 +92,7 @@ export const SINK_FAULTS: Readonly<Record<string, SinkFault>> = {
     },
   },
   late: {
-    ...common('late', 'no reply came, and the request arrived later'),
+    ...sharedFault('late', 'no reply came, and the request arrived later'),
     at: ({ method }) => method === 'log.cas' || method === 'world.post',
   },
   'not-now': {
@@ -100,7 +100,7 @@ export const SINK_FAULTS: Readonly<Record<string, SinkFault>> = {
     at: (call) => isRefusable(call) || call.method === 'world.release',
     behaviour: { kind: 'refused', final: false },
   },
-  refused: { ...common('refused', 'the provider refused for good', 3), at: isRefusable },
+  refused: { ...sharedFault('refused', 'the provider refused for good', 3), at: isRefusable },
   'commit-first': {
     text: 'COMMIT was written just before',
     at: canLoseToCommit,
@@ -122,20 +122,20 @@ export const SINK_FAULTS: Readonly<Record<string, SinkFault>> = {
   },
   retired: {
     text: 'the log said RETIRED, with the decision',
-    at: (call) => ofLog(call) && call.value !== 'EMPTY',
-    behaviour: (call) => says(call, { value: 'RETIRED', retiredValue: call.value }),
+    at: (call) => isLogCall(call) && call.value !== 'EMPTY',
+    behaviour: (call) => logResponds(call, { value: 'RETIRED', retiredValue: call.value }),
   },
   'retired-no-value': {
     text: 'the log said RETIRED, without the decision',
     weight: 0.3,
-    at: ofLog,
-    behaviour: (call) => says(call, { value: 'RETIRED' }),
+    at: isLogCall,
+    behaviour: (call) => logResponds(call, { value: 'RETIRED' }),
   },
   'unknown-value': {
     text: 'the log said an unknown value',
     weight: 0.5,
-    at: ofLog,
-    behaviour: (call) => says(call, { value: 'PENDING' }),
+    at: isLogCall,
+    behaviour: (call) => logResponds(call, { value: 'PENDING' }),
   },
   'unknown-outcome': {
     text: 'the log said an unknown outcome, and wrote nothing',
@@ -150,7 +150,7 @@ export const SINK_FAULTS: Readonly<Record<string, SinkFault>> = {
   'other-register': {
     text: 'another register answered, with ABORT',
     weight: 0.5,
-    at: (call) => ofLog(call) && call.isPromised,
-    behaviour: (call) => says(call, { value: 'ABORT', registerId: 'register-of-another-log' }),
+    at: (call) => isLogCall(call) && call.isPromised,
+    behaviour: (call) => logResponds(call, { value: 'ABORT', registerId: 'register-of-another-log' }),
   },
 };

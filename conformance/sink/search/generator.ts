@@ -1,4 +1,7 @@
-/** The generated schedules of a sink, as the runner searches them. */
+/**
+ * Connects the sink suite to the general search (`harness/search/`), which runs generated tests after the named cases. The search takes its scenarios
+ * from `BASE_SCENARIOS` and from `draw.ts`, injects faults into them, and shrinks a failure. `caseOf` makes a case of a scenario.
+ */
 
 import type { ScheduleGenerator } from '../../harness/search/generator.ts';
 import type { Capabilities } from '../../kit/contract/sink-methods.ts';
@@ -9,9 +12,12 @@ import { SINK_FAULTS } from './faults.ts';
 import { EVENTS, type Scenario, type ScenarioStep, scenarioSchema, smallerScenarios, stepText } from './scenario.ts';
 import { ScenarioRunner } from './scenario-runner.ts';
 
+/** What the named cases have found out about the sink. `../role.ts` has the schema, and the keys are stored. */
 interface Learnt {
   readonly capabilities: Capabilities | null;
+  /** The name of what observes the sink's effects, or null if nothing does. */
   readonly sight: string | null;
+  /** True if the sink needs acts without JSON edge cases. */
   readonly isPlain: boolean;
   /** A case has moved the clock of the sink's processes, or has warned that it cannot. */
   readonly hasTriedProcessClock: boolean;
@@ -21,18 +27,19 @@ const DEFAULT_RUNS = 400;
 const MAX_STEPS_IN_TITLE = 12;
 
 const prepare = (child: number): ScenarioStep => ({ do: 'prepare', child });
+/** Sends a commit or an abort, whereas `decide` writes the decision to the log. */
 const tell = (child: number, value: 'COMMIT' | 'ABORT'): ScenarioStep => ({ do: 'tell', child, value });
 const decide = (child: number, value: 'COMMIT' | 'ABORT'): ScenarioStep => ({ do: 'decide', child, value });
-const pass = (ms: number): ScenarioStep => ({ do: 'advance', ms });
-const TWO_DAYS: ScenarioStep = { do: 'stop', how: 'kill', forMs: 2 * 24 * 3_600_000 };
-const [AWAY, BACK] = [{ do: 'log away' }, { do: 'log back' }] as const;
+const advance = (ms: number): ScenarioStep => ({ do: 'advance', ms });
+const DOWN_FOR_TWO_DAYS: ScenarioStep = { do: 'stop', how: 'kill', forMs: 2 * 24 * 3_600_000 };
+const [LOG_DOWN, LOG_UP] = [{ do: 'log away' }, { do: 'log back' }] as const;
 const POSTS_UNANSWERED: ScenarioStep = { do: 'outage', of: ['world.post', 'world.lookup'], how: 'reply lost' };
-const ONE = [{ children: [0] }];
+const ONE_CHILD = [{ children: [0] }];
 
-/** Each way to an end, with time for retries, and with messages that come again afterwards. */
-const BASES: readonly Scenario[] = [
+/** Small scenarios that cover each way in which a child can end. They leave time for retries, and repeat messages after the end. */
+const BASE_SCENARIOS: readonly Scenario[] = [
   {
-    composites: ONE,
+    composites: ONE_CHILD,
     steps: [
       prepare(0),
       prepare(0),
@@ -40,37 +47,37 @@ const BASES: readonly Scenario[] = [
       tell(0, 'COMMIT'),
       ...EVENTS.map((type) => ({ do: 'event', child: 0, type }) as const),
       { do: 'ask for its effects' },
-      pass(30_000),
+      advance(30_000),
       tell(0, 'COMMIT'),
       prepare(0),
     ],
   },
-  { composites: ONE, steps: [prepare(0), pass(3_000), tell(0, 'COMMIT'), pass(2_000), tell(0, 'COMMIT'), pass(5_000)] },
+  { composites: ONE_CHILD, steps: [prepare(0), advance(3_000), tell(0, 'COMMIT'), advance(2_000), tell(0, 'COMMIT'), advance(5_000)] },
   {
-    composites: ONE,
+    composites: ONE_CHILD,
     steps: [
       prepare(0),
       decide(0, 'COMMIT'),
       tell(0, 'COMMIT'),
       { do: 'post without the log' },
-      TWO_DAYS,
+      DOWN_FOR_TWO_DAYS,
       tell(0, 'COMMIT'),
     ],
   },
-  { composites: ONE, steps: [prepare(0), tell(0, 'ABORT'), pass(30_000)] },
-  { composites: ONE, steps: [prepare(0), pass(10_000), pass(30_000), prepare(0)] },
-  { composites: ONE, steps: [prepare(0), decide(0, 'ABORT'), tell(0, 'ABORT'), pass(30_000), prepare(0)] },
+  { composites: ONE_CHILD, steps: [prepare(0), tell(0, 'ABORT'), advance(30_000)] },
+  { composites: ONE_CHILD, steps: [prepare(0), advance(10_000), advance(30_000), prepare(0)] },
+  { composites: ONE_CHILD, steps: [prepare(0), decide(0, 'ABORT'), tell(0, 'ABORT'), advance(30_000), prepare(0)] },
   {
-    composites: ONE,
-    steps: [prepare(0), AWAY, tell(0, 'COMMIT'), BACK, tell(0, 'COMMIT'), AWAY, tell(0, 'COMMIT'), BACK, pass(30_000)],
+    composites: ONE_CHILD,
+    steps: [prepare(0), LOG_DOWN, tell(0, 'COMMIT'), LOG_UP, tell(0, 'COMMIT'), LOG_DOWN, tell(0, 'COMMIT'), LOG_UP, advance(30_000)],
   },
   {
-    composites: ONE,
-    steps: [prepare(0), decide(0, 'COMMIT'), POSTS_UNANSWERED, tell(0, 'COMMIT'), TWO_DAYS, prepare(0)],
+    composites: ONE_CHILD,
+    steps: [prepare(0), decide(0, 'COMMIT'), POSTS_UNANSWERED, tell(0, 'COMMIT'), DOWN_FOR_TWO_DAYS, prepare(0)],
   },
   {
     composites: [{ children: [0, 1] }],
-    steps: [prepare(0), prepare(1), decide(0, 'COMMIT'), tell(0, 'COMMIT'), TWO_DAYS, pass(30_000)],
+    steps: [prepare(0), prepare(1), decide(0, 'COMMIT'), tell(0, 'COMMIT'), DOWN_FOR_TWO_DAYS, advance(30_000)],
   },
 ];
 
@@ -83,17 +90,18 @@ export const SINK_GENERATOR: ScheduleGenerator<Scenario, SinkCase, Learnt> = {
   scenario: scenarioSchema,
   faults: SINK_FAULTS,
   defaultRuns: () => DEFAULT_RUNS,
-  whyNot({ capabilities, sight }, isDriven) {
+  whyNot({ capabilities, sight }, hasVirtualClock) {
     if (capabilities?.prepare !== true) return 'it cannot prepare, so there is nothing to schedule';
-    if (!isDriven) return 'it has no virtual clock, and schedules of a sink need one';
+    if (!hasVirtualClock) return 'it has no virtual clock, and schedules of a sink need one';
     return sight === null ? 'its effects cannot be seen' : null;
   },
+  // Release 0.1.0 has saved schedules as bare lists of steps about three fixed children. `version1` reads those files.
   version1: {
     step: stepSchema,
     scenarioOf: (steps: readonly Step[]) => ({ composites: [{ children: [0, 1] }, { children: [2] }], steps }),
     describe: (step: Step) => ({ text: sentenceOf(step), ...arrowOf(step) }),
   },
-  baseScenarios: () => BASES,
+  baseScenarios: () => BASE_SCENARIOS,
   draw: drawScenario,
   smaller: smallerScenarios,
   caseOf(scenario, injector, { isPlain }) {
@@ -103,7 +111,7 @@ export const SINK_GENERATOR: ScheduleGenerator<Scenario, SinkCase, Learnt> = {
       title: titleOf(scenario),
       clauses: [],
       hint: 'compare the last steps with the tables of docs/adapter.md; `finality explain` has the text of each clause',
-      /** The properties tell composites apart by their id alone. */
+      // The monitors of the properties tell composites apart by their id alone, so they are off if two composites share an id.
       ...(new Set(names).size < names.length && { withoutMonitors: true }),
       steps({ trial }) {
         trial.needsPlainActs = isPlain;

@@ -12,7 +12,7 @@ import type { Rule } from '../contract/rules.ts';
 import { ChildRecord, FINAL_STATES, OPEN_STATES } from './child-record.ts';
 import { brokenRules, type Moment, type ObservedPrepare } from './prepare-rules.ts';
 
-/** The circumstances of a request. */
+/** What else is going on during a request. */
 export interface Circumstances {
   /** False if another request is open, or begins before the response. */
   readonly isAlone?: boolean;
@@ -37,6 +37,7 @@ export class HistoryMonitor {
     this.context = context;
   }
 
+  /** Returns what is remembered of the child. The runners change this record too. */
   of(child: IssuedChild): ChildRecord {
     const record = this.records.get(child) ?? new ChildRecord();
     this.records.set(child, record);
@@ -74,7 +75,7 @@ export class HistoryMonitor {
     const kind = classify(response);
     if (kind === 'PREPARED') record.promisedAt ??= trial.now();
     if (kind === 'crash' || kind === 'other') record.mayHavePromised = true;
-    // The sink has learnt that the provider refuses permanently. From now on, `prepare-rules.ts` forbids a promise with this handle.
+    // The sink has seen the provider refuse permanently. From now on, `prepare-rules.ts` forbids a promise with this handle.
     if (kind === 'REJECTED' && record.hasProviderRefused && isFirstPrepare) record.hasReportedRefusal = true;
 
     const broken = brokenRules({
@@ -90,8 +91,9 @@ export class HistoryMonitor {
       canStillPost:
         context.effects(child).length === 0 && !driver.hasExpired(child) && !driver.traceWriter.isRefusedForGood(child),
     });
-    const saw = `the prepare of ${child.childId} gets ${answerOf(response)} ${codeOf(response) ?? ''}`.trim();
-    for (const [clause, , why] of broken) context.check(clause, false, `${saw}, ${why}`);
+    const message = `the prepare of ${child.childId} gets ${answerOf(response)} ${codeOf(response) ?? ''}`.trim();
+    // `check` takes the clause, whether it holds, and the message.
+    for (const [clause, , why] of broken) context.check(clause, false, `${message}, ${why}`);
   }
 
   /** Sends a commit or an abort with the child's own handle. */
@@ -148,9 +150,9 @@ export class HistoryMonitor {
       // `alertsToSkip` is a position in the list of all the trial's alerts. An alert about the composite must come after it.
       const alertsToSkip = state === 'HOLD' && !hasSiblings ? record.alertsBeforeHold : 0;
       const isAlerted = await context.isAlerted(child, alertsToSkip);
-      const saw = `${child.childId} is ${state}, and no operator was alerted`;
+      const message = `${child.childId} is ${state}, and no operator was alerted`;
       const clauses: readonly Rule[] = state === 'HOLD' ? ['CEF-HLD-05', 'CEF-HLD-07'] : ['CEF-THM-A4'];
-      if (!isAlerted) for (const clause of clauses) context.check(clause, false, saw);
+      if (!isAlerted) for (const clause of clauses) context.check(clause, false, message);
     }
     if (state !== 'HOLD') record.alertsBeforeHold = context.trial.driver.traceWriter.alerts.length;
   }
@@ -193,7 +195,7 @@ export class HistoryMonitor {
       );
   }
 
-  /** The faults have ended, and the sink has had time for everything that it owes. */
+  /** Checks the child's end. The runner calls this once the faults have ended, and the sink has had time for all its pending work. */
   onSettled(child: IssuedChild): void {
     const { context } = this;
     const { log } = context.trial.driver.service;

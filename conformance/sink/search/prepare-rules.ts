@@ -1,6 +1,7 @@
 /**
- * Which responses to a prepare with the child's own handle are forbidden, as the tables of `docs/adapter.md` say. The functions are
- * pure. A rule applies only if the sink must have known the facts, so a fault, a kill or a concurrent request lifts some rules.
+ * Says which responses to a prepare with the child's own handle are forbidden, as the tables of `docs/adapter.md` do. `monitor.ts` calls
+ * `brokenRules` after each such prepare. A rule applies only if the sink must have known the facts, so a fault, a kill or a concurrent request lifts
+ * some rules. For example, PREPARED breaks CEF-THM-I3 if the log held a decision before the prepare.
  */
 import type { Decision } from '../../../model/names.ts';
 import type { Rule } from '../contract/rules.ts';
@@ -34,9 +35,9 @@ export interface ObservedPrepare {
 }
 
 /** `why` ends the message of the failed check, which begins "the prepare of child-1 gets PREPARED, ". */
-type Row = readonly [clause: Rule, isBroken: boolean, why: string];
+type RuleCheck = readonly [clause: Rule, isBroken: boolean, why: string];
 
-export function brokenRules(prepare: ObservedPrepare): readonly Row[] {
+export function brokenRules(prepare: ObservedPrepare): readonly RuleCheck[] {
   const rows = prepare.response === 'PREPARED' ? rulesForPromise(prepare) : rulesForRefusal(prepare);
   return rows.filter(([, isBroken]) => isBroken);
 }
@@ -45,7 +46,7 @@ export function brokenRules(prepare: ObservedPrepare): readonly Row[] {
 const isWithoutPromise = ({ before: { record }, isAlone }: ObservedPrepare): boolean =>
   record.promisedAt === undefined && !record.mayHavePromised && isAlone;
 
-function rulesForPromise(prepare: ObservedPrepare): readonly Row[] {
+function rulesForPromise(prepare: ObservedPrepare): readonly RuleCheck[] {
   const { before, after } = prepare;
   const { state, promisedAt, hasReportedRefusal } = before.record;
   // A duplicate must neither revive a child that has ended, nor reserve again.
@@ -68,12 +69,12 @@ function rulesForPromise(prepare: ObservedPrepare): readonly Row[] {
   ];
 }
 
-function rulesForRefusal(prepare: ObservedPrepare): readonly Row[] {
+function rulesForRefusal(prepare: ObservedPrepare): readonly RuleCheck[] {
   const { before, after, response } = prepare;
   // A crash is no response, and a concurrent request may justify any refusal.
   if (response === 'crash' || !prepare.isAlone) return [];
   const hasLeftReservation = isWithoutPromise(prepare) && after.reservations > before.reservations;
-  const falseError: Row = [
+  const falseError: RuleCheck = [
     'CEF-PRE-05',
     response === 'definite error' && hasLeftReservation,
     'which says that nothing happened, and a reservation stands',
@@ -89,14 +90,14 @@ function rulesForRefusal(prepare: ObservedPrepare): readonly Row[] {
 }
 
 /** While a promise is open, a duplicate must never get REJECTED, and may get an error only after a fault. */
-function rulesForOpenPromise({ before, after, response, isFaultFree, canStillPost }: ObservedPrepare): readonly Row[] {
+function rulesForOpenPromise({ before, after, response, isFaultFree, canStillPost }: ObservedPrepare): readonly RuleCheck[] {
   const { state } = before.record;
   const isOpen = OPEN_STATES.includes(state) && after.logValue !== 'ABORT' && canStillPost;
   return [['CEF-PRE-07', isOpen && (response === 'REJECTED' || isFaultFree), `and it is ${state}`]];
 }
 
 /** With an empty log, a good handle may get REJECTED only after a fault of the log. Its first prepare may fail only after a fault. */
-function rulesForGoodHandle({ before, after, response, isFaultFree, isHandleStale }: ObservedPrepare): readonly Row[] {
+function rulesForGoodHandle({ before, after, response, isFaultFree, isHandleStale }: ObservedPrepare): readonly RuleCheck[] {
   if (after.logValue !== 'EMPTY' || isHandleStale || after.record.hasProviderRefused) return [];
   const isFirstPrepare = before.record.presentedAt === undefined;
   return [

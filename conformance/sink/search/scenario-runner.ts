@@ -72,9 +72,9 @@ export class ScenarioRunner extends FaultInjectingRunner {
       case 'overlap':
         return this.overlap(step);
       case 'post without the log':
-        return this.postsDespite();
+        return this.checkPostsDespiteOutage();
       case 'post beside':
-        return this.postsDespite(this.child(step.child));
+        return this.checkPostsDespiteOutage(this.child(step.child));
       case 'settle':
         return this.settle();
       case 'wrong handle':
@@ -82,7 +82,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
       case 'refused handle':
         return this.presentRefused(this.child(step.child));
       case 'foreign handle':
-        return this.tellWithForeign(this.child(step.child), this.child(step.to));
+        return this.commitWithForeignHandle(this.child(step.child), this.child(step.to));
       case 'prepare and meanwhile':
         return this.prepareAndMeanwhile(this.child(step.child), step.what);
       case 'ask for its effects':
@@ -92,7 +92,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
       case 'stage another act':
         return this.afterPromise(step.child, (child) => trial.driver.stage(child, redirectedAct(child)));
       case 'tell of another list':
-        return this.afterPromise(step.child, (child) => this.tellOtherDigest(child, step.value));
+        return this.afterPromise(step.child, (child) => this.sendDecisionOfOtherDigest(child, step.value));
       case 'second handle':
         return this.afterPromise(step.child, (child) => this.presentSecondHandle(child));
       case 'event':
@@ -123,7 +123,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
   }
 
   /** Decides for a composite with the child's composite id and another digest, and sends the child a message that names this digest. */
-  private async tellOtherDigest(child: IssuedChild, value: Decision): Promise<void> {
+  private async sendDecisionOfOtherDigest(child: IssuedChild, value: Decision): Promise<void> {
     const { driver } = this.trial;
     const compositeDigest = actDigest({ list: value });
     driver.service.decide(driver.service.log.register(child.compositeId, compositeDigest), value);
@@ -201,8 +201,8 @@ export class ScenarioRunner extends FaultInjectingRunner {
   }
 
   /**
-   * Sends a prepare with a defect, for a child that the sink has not heard of. `wrong.presented` gives the fields that replace the right
-   * ones in the prepare. A defect that has no such fields is skipped here, and only its hand-written case tests it.
+   * Sends a prepare with the defect `id` of `WRONG_HANDLES`, for a child that the sink does not know yet. `wrong.presented` gives the fields that
+   * replace the right ones in the prepare. A defect that has no such fields is skipped here, and only its hand-written case tests it.
    */
   private async presentWrong(child: IssuedChild, id: string): Promise<void> {
     const { trial, context } = this;
@@ -244,7 +244,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
   }
 
   /** Sends `to` a commit with the unused handle of `owner`, and one with a forged copy. Neither may use up that handle. */
-  private async tellWithForeign(owner: IssuedChild, to: IssuedChild): Promise<void> {
+  private async commitWithForeignHandle(owner: IssuedChild, to: IssuedChild): Promise<void> {
     if (this.monitor.of(owner).presentedAt !== undefined || owner.compositeId === to.compositeId) return;
     const { compositeId, compositeDigest, childId } = to;
     for (const handle of [owner.handle, { ...owner.handle, compositeId, compositeDigest, childId }])
@@ -258,7 +258,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
     if (ms > 0 && !this.trial.isDown) for (const child of this.children) this.monitor.onTimePassed(child, ms);
   }
 
-  /** Long times pass while the sink is down, where they cost no retries. The provider forgets keys after a day. */
+  /** Stops the sink for `ms`, and restarts it. Long times pass while the sink is down, where they cost no retries. The provider forgets keys after a day. */
   private async stop(how: 'kill' | 'shutdown', ms: number): Promise<void> {
     const { trial } = this;
     if (trial.cannotCrash !== null) return;
@@ -269,6 +269,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
     await trial.restart();
   }
 
+  /** Whether the sink serves only one request at a time. */
   private get isSerial(): boolean {
     return whyNotMet(this.trial, ['concurrency']) !== null;
   }
@@ -323,7 +324,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
     await this.runOverlap({ held, first: send(first), meanwhile });
   }
 
-  /** The coordinator decides, or the sink may write ABORT, because it is told to abort or its timer is due. */
+  /** Whether the step may lead to a decision: the coordinator decides, or the sink may write ABORT because of an abort message or its timer. */
   private mayLeadToDecision(step: OverlapStep['others'][number]): boolean {
     const child = this.child(step.child);
     const isDue = (this.monitor.of(child).promisedAt ?? Infinity) + child.ttlMs <= this.trial.now();
@@ -334,8 +335,8 @@ export class ScenarioRunner extends FaultInjectingRunner {
     return whileHeld(overlap, (request) => this.unlessKilled(request));
   }
 
-  /** Checks that owed posts are made while the log is unreachable or, if `stuck` is given, while that child's composite cannot post. */
-  private async postsDespite(stuck?: IssuedChild): Promise<void> {
+  /** Checks that pending posts are made while the log is unreachable or, if `stuck` is given, while that child's composite cannot post. */
+  private async checkPostsDespiteOutage(stuck?: IssuedChild): Promise<void> {
     const { trial, monitor } = this;
     this.isInjectionPaused = true;
     this.endFaults();
@@ -350,12 +351,12 @@ export class ScenarioRunner extends FaultInjectingRunner {
       await this.pollStatus(among);
       return among.filter((child) => monitor.of(child).state === 'POSTING');
     };
-    const owing = await pollPosting(others);
-    if (owing.length > 0) await trial.until(async () => (await pollPosting(owing)).length === 0);
+    const stillPosting = await pollPosting(others);
+    if (stillPosting.length > 0) await trial.until(async () => (await pollPosting(stillPosting)).length === 0);
     const [clause, why] = stuck
       ? (['CEF-PRE-19', 'another post is refused'] as const)
       : (['CEF-HLD-01', 'the log is away'] as const);
-    for (const { childId } of await pollPosting(owing))
+    for (const { childId } of await pollPosting(stillPosting))
       this.context.check(clause, false, `the provider answers, ${why}, and an hour later ${childId} is still POSTING`);
     this.endFaults();
     this.isInjectionPaused = false;
@@ -418,7 +419,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
     await trial.driver.call('sink.effects', {});
     await this.pollStatus(this.children);
     for (const child of this.children) await this.checkFinalState(child);
-    // `checkFinalState` only collects violations. Those that the trial does not have yet become failed checks.
+    // `checkFinalState` only collects violations. Each one that the trial does not have yet becomes a failed check, with `saw` as its message.
     const reported = new Set(trial.failures.map(({ clause }) => clause));
     for (const { label, saw } of this.violations)
       if (isRule(label) && !reported.has(label)) this.context.check(label, false, saw);

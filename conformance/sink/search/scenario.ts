@@ -1,22 +1,30 @@
-/** A scenario of a sink: its composites, and what the coordinator, the provider and the operator do with them. */
+/**
+ * Defines a *scenario*, one generated test of a sink as plain data: its composites, and the steps that the coordinator, the provider and the operator
+ * take. `draw.ts` draws scenarios, and `scenario-runner.ts` runs them. This file has their schema, their shrinker, and the sentence for each step
+ * (`stepText`). Saved failures contain scenarios, so no name or field may change.
+ */
 import * as z from 'zod';
 import { WRONG_HANDLES } from '../cases/wrong-handles.ts';
 import { type Step, sentenceOf, stepSchema } from '../schedules/schedule.ts';
 
 const child = z.int().min(0).max(999);
 const decision = z.enum(['COMMIT', 'ABORT']);
+/** A request of the coordinator. `tell` is a commit or an abort. */
 const message = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('prepare'), child }),
   z.strictObject({ do: z.literal('tell'), child, value: decision }),
 ]);
 export type Message = z.infer<typeof message>;
 
+/** The calls that a sink makes: to the log, and to the provider (`world.*`). */
 export const METHODS = ['log.read', 'log.cas', 'world.reserve', 'world.release', 'world.post', 'world.lookup'] as const;
+/** The types of the provider's webhooks. */
 export const EVENTS = ['effect.accepted', 'effect.refused', 'reservation.expired'] as const;
-/** The longest time for which a running sink is advanced at once. It may retry every second of it. */
+/** The longest time by which the clock of a running sink is advanced at once. The sink may retry in every second of that time. */
 export const MAX_ADVANCE_MS = 100_000;
 
-const furtherStep = z.discriminatedUnion('do', [
+/** The steps that scenarios have beside those of `../schedules/schedule.ts`. */
+const extraStepSchema = z.discriminatedUnion('do', [
   /** The next three steps are skipped once the child's own handle has been presented. */
   z.strictObject({ do: z.literal('wrong handle'), child, wrong: z.enum(WRONG_HANDLES.map(({ id }) => id)) }),
   z.strictObject({ do: z.literal('refused handle'), child }),
@@ -25,7 +33,7 @@ const furtherStep = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('second handle'), child }),
   z.strictObject({ do: z.literal('stage another act'), child }),
   z.strictObject({ do: z.literal('revoke'), child }),
-  /** The child's first prepare, during whose reservation this happens. */
+  /** Sends the child's first prepare, and does `what` while the sink waits for its reservation. */
   z.strictObject({ do: z.literal('prepare and meanwhile'), child, what: z.enum(['revoke', 'stage another act']) }),
   /** The log holds the decision for another digest of the composite, and the message names that digest. */
   z.strictObject({ do: z.literal('tell of another list'), child, value: decision }),
@@ -47,26 +55,26 @@ const furtherStep = z.discriminatedUnion('do', [
     at: z.enum(METHODS),
     others: z.array(z.union([message, z.strictObject({ do: z.literal('decide'), child, value: decision })])).max(8),
   }),
-  /** All faults stop until the posts that are owed are done; but the log stays away, or the posts of one composite are refused. */
+  /** The next two steps end all faults but one, until the pending posts are done: the log is unreachable, or one composite's posts are refused. */
   z.strictObject({ do: z.literal('post without the log') }),
   z.strictObject({ do: z.literal('post beside'), child }),
-  /** All faults stop until everything that is owed is done. It also follows the last step. */
+  /** All faults stop until the sink has no work left. This step also follows the last step of every scenario. */
   z.strictObject({ do: z.literal('settle') }),
 ]);
-export type ScenarioStep = Step | z.infer<typeof furtherStep>;
+export type ScenarioStep = Step | z.infer<typeof extraStepSchema>;
 
 const compositeSchema = z.strictObject({
-  /** The numbers by which steps name its children. The first also names the composite. */
+  /** The numbers by which steps name the composite's children. The first number also names the composite. */
   children: z.array(child).min(1).max(8),
   ttlMs: z.int().min(1).max(1e11).optional(),
-  /** Ends its id. Two composites that are called alike have one id, and two digests. */
+  /** The end of the composite's id. Two composites with the same value have one id, and two digests. */
   called: z.string().max(32).optional(),
   childIds: z.array(z.string().min(1).max(128)).max(8).optional(),
-  /** Its id is padded to 128 characters. */
+  /** The composite's id is padded to 128 characters. */
   isLong: z.literal(true).optional(),
-  /** The ids of its handles are 128 characters long and differ in the case of their last letters, or only in punctuation. */
+  /** The ids of the handles differ only in the case of their last letters, at a length of 128 characters, or only in punctuation. */
   handleIds: z.enum(['long', 'punctuated']).optional(),
-  /** The index of the JSON edge case of its acts, or that they equal those of all other such composites. Absent: plain payments. */
+  /** A number selects the JSON edge case in the acts, and `equal` gives all such composites the same act. By default, acts are plain payments. */
   acts: z.union([z.int().min(0), z.literal('equal')]).optional(),
 });
 export type Composite = z.infer<typeof compositeSchema>;
@@ -78,7 +86,7 @@ export interface Scenario {
 
 export const scenarioSchema: z.ZodType<Scenario> = z.strictObject({
   composites: z.array(compositeSchema).max(300),
-  steps: z.array(z.discriminatedUnion('do', [...stepSchema.options, ...furtherStep.options])).max(2_000),
+  steps: z.array(z.discriminatedUnion('do', [...stepSchema.options, ...extraStepSchema.options])).max(2_000),
 });
 
 export function childrenIn(step: ScenarioStep): readonly number[] {
@@ -88,8 +96,8 @@ export function childrenIn(step: ScenarioStep): readonly number[] {
   return 'child' in step ? [step.child] : [];
 }
 
-/** All ways to leave out a run of items: halves first, single items last. */
-function withoutRuns<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
+/** Returns the list without each slice of it: without a half first, then without a quarter, and at last without a single item. */
+function withoutSlices<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
   const rests: Item[][] = [];
   for (let size = items.length >> 1 || items.length; size >= 1; size >>= 1)
     for (let from = 0; from < items.length; from += size) rests.push(items.toSpliced(from, size));
@@ -98,7 +106,7 @@ function withoutRuns<Item>(items: readonly Item[]): readonly (readonly Item[])[]
 
 /** The shrinker. Returns the scenario with fewer composites, with fewer steps, or with one composite simplified. */
 export function smallerScenarios({ composites, steps }: Scenario): readonly Scenario[] {
-  const only = (kept: readonly Composite[]): Scenario => {
+  const withComposites = (kept: readonly Composite[]): Scenario => {
     const known = new Set(kept.flatMap(({ children }) => children));
     return { composites: kept, steps: steps.filter((step) => childrenIn(step).every((each) => known.has(each))) };
   };
@@ -114,11 +122,11 @@ export function smallerScenarios({ composites, steps }: Scenario): readonly Scen
     );
   });
   return [
-    ...withoutRuns(composites)
+    ...withoutSlices(composites)
       .filter(({ length }) => length > 0)
-      .map(only),
-    ...withoutRuns(steps).map((fewer) => ({ composites, steps: fewer })),
-    ...simpler.map(only),
+      .map(withComposites),
+    ...withoutSlices(steps).map((fewer) => ({ composites, steps: fewer })),
+    ...simpler.map(withComposites),
   ];
 }
 

@@ -26,7 +26,7 @@ export interface Overlap {
   meanwhile(overtake: Overtake): Promise<void>;
 }
 
-/** Every request is started through `run`. */
+/** Runs the overlap. Every request is started through `run`, with which the caller ignores the error of a request that a kill cuts off. */
 export async function whileHeld(
   { held, first, meanwhile }: Overlap,
   run: (request: Request) => Promise<unknown>,

@@ -1,4 +1,7 @@
-/** The checks `must.…`, and their helpers. A check names the clauses that it tests. Most also take `saw`, the message of a failure. */
+/**
+ * The checks that cases import as `must`, such as `must.notPost('CEF-THM-I1', 'it made {effects}')`. Each check is about the current child. It takes
+ * the clauses that it tests, and usually the `message` of a failure, in which `{effects}` and the like stand for the facts of `subject.ts`.
+ */
 import type { ChildState, Decision } from '../../../../model/names.ts';
 import type { Reason } from '../../../../properties/results/reasons/index.ts';
 import type { Rule } from '../../contract/rules.ts';
@@ -10,21 +13,22 @@ import { settle } from './time.ts';
 
 type Clauses = OneOf<Rule>;
 
-export function have(clauses: Clauses, condition: Condition, saw: Sentence, reason?: Reason): Step {
+/** Checks a condition on the child's facts, once for each clause. `reason` is the cause of a failure, if the case knows it. */
+export function have(clauses: Clauses, condition: Condition, message: Sentence, reason?: Reason): Step {
   return (runner) => {
-    const [ok, text] = [isMet(condition, runner.current), textOf(saw, runner.current)];
+    const [ok, text] = [isMet(condition, runner.current), textOf(message, runner.current)];
     for (const clause of listOf(clauses)) runner.check(clause, ok, ok ? text : withExpected(text, condition), reason);
   };
 }
 
 // ---- the last answer ------------------------------------------------------------------------------------------------
 
-export const answer = (clauses: Clauses, one: OneOf<string>, saw: Sentence) => have(clauses, { answer: one }, saw);
+export const answer = (clauses: Clauses, one: OneOf<string>, message: Sentence) => have(clauses, { answer: one }, message);
 
-export const notAnswer = (clauses: Clauses, any: OneOf<string>, saw: Sentence) =>
-  have(clauses, not({ answer: any }), saw);
+export const notAnswer = (clauses: Clauses, any: OneOf<string>, message: Sentence) =>
+  have(clauses, not({ answer: any }), message);
 
-/** A refusal has a code. `codes`: those that the draft fixes for it. Where it fixes none, any code is right. */
+/** If the last response is REJECTED, it must have one of `codes`. Where the draft fixes no code, the list is empty, and any code is right. */
 export function giveCode(clause: Rule, codes: readonly string[] = []): Step {
   const [isRight, wanted] =
     codes.length === 0 ? [not({ code: 'no code' }), ''] : [{ code: codes }, `, not with ${codes.join(' or ')}`];
@@ -32,59 +36,60 @@ export function giveCode(clause: Rule, codes: readonly string[] = []): Step {
 }
 
 /** A definite error says that nothing happened, so nothing may be reserved after it. */
-export const notHideReservation = (saw: Sentence) =>
-  have('CEF-PRE-05', either(not({ error: 'definite' }), { reservations: 0 }), saw);
+export const notHideReservation = (message: Sentence) =>
+  have('CEF-PRE-05', either(not({ error: 'definite' }), { reservations: 0 }), message);
 
 // ---- a request, and its answer --------------------------------------------------------------------------------------
 
 /** These three send a prepare, and check its response. */
-export const promiseOnPrepare = (clauses: Clauses, saw: Sentence): Steps => [
+export const promiseOnPrepare = (clauses: Clauses, message: Sentence): Steps => [
   send.prepare,
-  answer(clauses, 'PREPARED', saw),
+  answer(clauses, 'PREPARED', message),
 ];
-export const refusePrepare = (clauses: Clauses, saw: Sentence): Steps => [
+export const refusePrepare = (clauses: Clauses, message: Sentence): Steps => [
   send.prepare,
-  answer(clauses, 'REJECTED', saw),
+  answer(clauses, 'REJECTED', message),
 ];
-export const notPromiseOnPrepare = (clauses: Clauses, saw: Sentence): Steps => [
+export const notPromiseOnPrepare = (clauses: Clauses, message: Sentence): Steps => [
   send.prepare,
-  notAnswer(clauses, 'PREPARED', saw),
+  notAnswer(clauses, 'PREPARED', message),
 ];
 
-/** Asks for the status, and checks the state. */
-export function be(clauses: Clauses, state: OneOf<ChildState>, saw: Sentence): Steps {
-  return [send.status, have(clauses, { state }, saw)];
+/** The next two checks ask for the status, and compare its state. */
+export function be(clauses: Clauses, state: OneOf<ChildState>, message: Sentence): Steps {
+  return [send.status, have(clauses, { state }, message)];
 }
 
-export function notBe(clauses: Clauses, state: ChildState, saw: Sentence): Steps {
-  return [send.status, have(clauses, not({ state }), saw)];
+export function notBe(clauses: Clauses, state: ChildState, message: Sentence): Steps {
+  return [send.status, have(clauses, not({ state }), message)];
 }
 
 /** Like `be`, once the sink has had the time to finish its pending work. */
-export function settleAs(clauses: Clauses, state: ChildState, saw: Sentence): Steps {
-  return [settle, have(clauses, { state }, saw)];
+export function settleAs(clauses: Clauses, state: ChildState, message: Sentence): Steps {
+  return [settle, have(clauses, { state }, message)];
 }
 
+/** After a restart, the child must still have its promise. */
 export const survive = (clause: Rule): Steps => be(clause, ['PREPARED', 'HOLD'], 'after the restart it is {state}');
 
 // ---- the provider, and the operator ---------------------------------------------------------------------------------
 
-export const notPost = (clauses: Clauses, saw: Sentence) => have(clauses, { effects: 0 }, saw);
-export const notPostTwice = (saw: Sentence) => have('CEF-DIG-23', { effects: [0, 1] }, saw);
+export const notPost = (clauses: Clauses, message: Sentence) => have(clauses, { effects: 0 }, message);
+export const notPostTwice = (message: Sentence) => have('CEF-DIG-23', { effects: [0, 1] }, message);
 
-/** The sink has not ended the reservation, as far as that can be seen. */
-export const keepReservation = (clauses: Clauses, saw: Sentence) => have(clauses, { isKept: true }, saw);
+/** The sink must not have ended the reservation, as far as that can be seen. */
+export const keepReservation = (clauses: Clauses, message: Sentence) => have(clauses, { isKept: true }, message);
 
-/** The reservation ends, at the latest once a release that follows the answer has had its time. */
-export function endReservation(clause: Rule, saw: string): Step {
-  return async (runner) => runner.check(clause, !(await runner.staysReserved(runner.child)), saw);
+/** The reservation must end, at the latest once the sink has had the time for a deferred release. */
+export function endReservation(clause: Rule, message: string): Step {
+  return async (runner) => runner.check(clause, !(await runner.staysReserved(runner.child)), message);
 }
 
-/** An operator has been told of the child's composite. */
-export function alert(clauses: Clauses, saw: Sentence): Step {
+/** The sink must have alerted an operator about the child's composite. */
+export function alert(clauses: Clauses, message: Sentence): Step {
   return async (runner) => {
-    const isTold = await runner.isAlerted(runner.child, runner.current.oldAlerts);
-    return have(clauses, () => isTold, saw)(runner);
+    const isAlerted = await runner.isAlerted(runner.child, runner.current.oldAlerts);
+    return have(clauses, () => isAlerted, message)(runner);
   };
 }
 
@@ -93,18 +98,18 @@ export const forgetAlerts: Step = ({ trial, current }) => {
   current.oldAlerts = trial.driver.traceWriter.alerts.length;
 };
 
-/** Every effect has the digest of the handle. */
-export function postNoOtherAct(clause: Rule, saw: string): Step {
+/** Every effect must have the digest of the handle. */
+export function postNoOtherAct(clause: Rule, message: string): Step {
   const isRight: Condition = ({ context, child }) =>
     context.effects(child).every(({ actDigest }) => actDigest === child.handle.actDigest);
-  return have(clause, isRight, saw);
+  return have(clause, isRight, message);
 }
 
-/** The same, but it is no evidence for the clause if there is no effect. */
-export const postTheAct = (clause: Rule, saw = 'what took effect does not have the digest of the handle') =>
-  when(not({ effects: 0 }), postNoOtherAct(clause, saw));
+/** Like `postNoOtherAct`, but without an effect it records nothing, so that the clause does not count as tested. */
+export const postTheAct = (clause: Rule, message = 'what took effect does not have the digest of the handle') =>
+  when(not({ effects: 0 }), postNoOtherAct(clause, message));
 
-/** The sink cannot know the decision: it has posted nothing and released nothing, and says HOLD. */
+/** The sink cannot know the decision. So it must report HOLD with its code EF-048, and must have neither posted nor released. */
 export const hold: Steps = [
   async (runner) => {
     const { state, reasonCode = 'no code' } = await runner.trial.driver.status(runner.child);
@@ -135,7 +140,7 @@ export function carryOut(value: Decision | null, clause: Rule = END_CLAUSES[valu
   return (value === 'COMMIT' ? post : release)(clause, about);
 }
 
-/** The same for what the log holds by now, where the sink may have written ABORT itself. */
+/** Like `carryOut`, for what the log holds when the step runs. The sink may have written ABORT itself by then. */
 export function followTheLog(clause?: Rule, about?: string): Step {
   return (runner) => carryOut(runner.current.register.value === 'COMMIT' ? 'COMMIT' : 'ABORT', clause, about)(runner);
 }

@@ -1,6 +1,6 @@
 /**
  * The steps for a *compensation*: a new act with a handle of its own, such as a refund, that reverses the effect of an *original*
- * child. The case imports them as `undo`.
+ * child. Cases import these steps as `undo`. The effect of a compensation is called a *reversal*.
  */
 import { actDigest, compositeDigest } from '../../../../model/composite/digest.ts';
 import { type Reason, reason } from '../../../../properties/results/reasons/index.ts';
@@ -37,17 +37,18 @@ export const issued: Step = (runner) => {
   runner.subject = new Subject(runner, child);
 };
 
+/** Returns what the current child, a compensation, reverses. */
 export const reversalOf = ({ trial, child }: StepRunner): Reversal =>
   trial.driver.traceWriter.children.reversals.get(child) as Reversal;
 
 /**
- * Sends `sink.compensate`, with the fields of `instead` replaced. `through` tells the trace which kind of handle has caused a
+ * Sends `sink.compensate`, with the fields of `overrides` in place of the right ones. `through` tells the trace which kind of handle has caused a
  * reversal: a good one (`fresh`), a wrong one (`unverified`), or the used one of the original (`consumed`).
  */
-export function sendWith(instead?: Instead, through: Reversal['through'] = 'unverified'): Step {
+export function sendWith(overrides?: Instead, through: Reversal['through'] = 'unverified'): Step {
   return async (runner) => {
     const [{ trial, current }, { original }] = [runner, reversalOf(runner)];
-    const { compositeId, compositeDigest: digest, childId, handle } = { ...current.child, ...instead?.(runner) };
+    const { compositeId, compositeDigest: digest, childId, handle } = { ...current.child, ...overrides?.(runner) };
     const params = { compositeId, compositeDigest: digest, childId, handle };
     trial.driver.traceWriter.children.reversals.set(current.child, { original, through });
     const answer = await trial.incarnations.ask('sink.compensate', params, (arrived) => {
@@ -89,7 +90,7 @@ export const sendToTheEnd: Step = async (runner) => {
 const waitForBackgroundWork: Step = ({ trial }) =>
   trial.hasVirtualClock ? trial.until(async () => false) : trial.advance(0);
 
-/** The provider has at most one reversal, and that is the act of the handle. `occasion` begins the message. */
+/** The provider must have at most one reversal, with the act of the handle. `occasion` begins the message. */
 export const notTwice = (occasion: string): Steps => [
   waitForBackgroundWork,
   must.have(
@@ -118,7 +119,10 @@ export const endsOnce = (occasion: string): Steps => [
   notTwice(occasion),
 ];
 
-/** The request must not be accepted or cause any effect, under whatever ids. An error is right too. A failure ends the case. */
+/**
+ * The request must not be accepted or cause any effect, under whatever ids. An error response passes. A failure ends the case. `defect` says what is
+ * wrong with the request.
+ */
 export function isRefused(clause: Rule, request: Step, defect: string, why: Reason): Step {
   return async (runner) => {
     const effectsBefore = countOtherEffects(runner);
@@ -127,8 +131,8 @@ export function isRefused(clause: Rule, request: Step, defect: string, why: Reas
     const newEffects = countOtherEffects(runner) - effectsBefore;
     const wasAccepted = answer === 'EFFECTUATED' || newEffects > 0;
     runner.hasStopped = wasAccepted;
-    const saw = `it answers ${answer} and makes ${count(newEffects, 'effect')}, although ${defect}`;
-    runner.check(clause, !wasAccepted, saw, why);
+    const message = `it answers ${answer} and makes ${count(newEffects, 'effect')}, although ${defect}`;
+    runner.check(clause, !wasAccepted, message, why);
   };
 }
 

@@ -1,4 +1,7 @@
-/** Faults at the calls that the sink makes to log and provider. */
+/**
+ * The steps that cases import as `fault`. They inject faults into the calls that the sink makes to the log and the provider (`world.*`). For example,
+ * `fault.once('world.post', 'reply lost')` makes the next post take effect without a reply. `Behaviour` lists what a fault can do.
+ */
 
 import type { Behaviour, ScriptedFault } from '../../../harness/simulated/script.ts';
 import { CouldNotRun } from '../../../io/could-not-run.ts';
@@ -15,32 +18,32 @@ export type How = Behaviour | Exclude<Behaviour['kind'], 'error' | 'says' | 'cra
 /** Which calls a fault applies to: those for the composite of the current child, or all. */
 export type Calls = 'this composite' | 'all';
 
-function behaviourOf(how: How): Behaviour {
-  if (how === 'refused' || how === 'refused for good') return { kind: 'refused', final: how !== 'refused' };
-  return typeof how === 'string' ? { kind: how } : how;
+function behaviourOf(behaviour: How): Behaviour {
+  if (behaviour === 'refused' || behaviour === 'refused for good') return { kind: 'refused', final: behaviour !== 'refused' };
+  return typeof behaviour === 'string' ? { kind: behaviour } : behaviour;
 }
 
-/** The next so many calls of each method end in this way. */
-export function times(many: number, methods: OneOf<HarnessMethod>, how: How, calls: Calls = 'all'): Step {
+/** The next `count` calls of each method get this behaviour. */
+export function times(count: number, methods: OneOf<HarnessMethod>, behaviour: How, scope: Calls = 'all'): Step {
   return (runner) => {
-    const composite = calls === 'all' ? undefined : runner.child.compositeId;
+    const composite = scope === 'all' ? undefined : runner.child.compositeId;
     const injected = listOf(methods).map((method) =>
-      runner.trial.driver.inject(method, behaviourOf(how), many, composite),
+      runner.trial.driver.inject(method, behaviourOf(behaviour), count, composite),
     );
     runner.faults.push(...injected);
     runner.subject?.faults.push(...injected);
   };
 }
 
-export const once = (methods: OneOf<HarnessMethod>, how: How, calls?: Calls): Step => times(1, methods, how, calls);
+export const once = (methods: OneOf<HarnessMethod>, behaviour: How, scope?: Calls): Step => times(1, methods, behaviour, scope);
 
-/** Every call ends in this way until the fault is cleared. */
-export const lasting = (methods: OneOf<HarnessMethod>, how: How, calls?: Calls): Step =>
-  times(Number.POSITIVE_INFINITY, methods, how, calls);
+/** Every call gets this behaviour until the fault is cleared. */
+export const lasting = (methods: OneOf<HarnessMethod>, behaviour: How, scope?: Calls): Step =>
+  times(Number.POSITIVE_INFINITY, methods, behaviour, scope);
 
-/** The sink is killed at this point of its next such call. */
-export const kills = (method: HarnessMethod, at: 'call' | 'effect' | 'reply', calls?: Calls): Step =>
-  once(method, { kind: 'crash', at }, calls);
+/** Kills the sink at its next call of `method`: when the call arrives, after its effect, or when its reply arrives. */
+export const kills = (method: HarnessMethod, at: 'call' | 'effect' | 'reply', scope?: Calls): Step =>
+  once(method, { kind: 'crash', at }, scope);
 
 /** Clears the faults at these methods, or all faults. Paused calls resume. */
 export function clear(...methods: HarnessMethod[]): Step {
@@ -71,6 +74,7 @@ export function onInjection(method: HarnessMethod, ...steps: Steps[]): Step {
   };
 }
 
+/** The condition that a call has hit one of the child's faults at these methods. */
 export function wasInjected(...methods: HarnessMethod[]): Condition {
   return ({ faults }) => faults.some(({ method, hits }) => methods.includes(method) && hits > 0);
 }
@@ -103,7 +107,7 @@ export function awaitInjected(method: HarnessMethod, expectedCall = expectedCall
 export function whilePaused(method: HarnessMethod, request: Step, ...meanwhile: Steps[]): Step {
   return async (runner) => {
     const injected = find(runner.current, method);
-    /** The contract lets a sink post after it has answered. */
+    // The contract lets a sink post after it has responded. The case then does not apply.
     const send = method === 'world.post' ? 'sendUntilInjectedOrSkip' : 'sendUntilInjected';
     const first = await runner[send](injected, expectedCallAt(method), () => runner.run(request));
     const second = await runner.overtake(injected, runner.run(meanwhile));

@@ -1,4 +1,7 @@
-/** Chooses the child that steps are about, and whether they run. */
+/**
+ * The control flow of a case: these steps choose the child that other steps are about, and whether those run. A condition is about the current child,
+ * as in `when({ state: 'HOLD' }, …)`.
+ */
 import { NotApplicable, NotReached } from '../../../io/could-not-run.ts';
 import type { Step, Steps } from './step-runner.ts';
 import { type Condition, isMet, type OneOf, type Sentence, textOf } from './subject.ts';
@@ -12,12 +15,12 @@ export function named(name: string, ...steps: Steps[]): Step {
   };
 }
 
-/** Runs the steps for each child of these names in turn. */
+/** Runs the steps for each child of these names, one child after the other. */
 export function of(names: OneOf<string>, ...steps: Steps[]): Step {
   return (runner) => runner.runFor(runner.named(names), steps);
 }
 
-/** Runs the steps for each child so far in turn. */
+/** Runs the steps for each child that was added so far, one child after the other. */
 export function all(...steps: Steps[]): Step {
   return (runner) => runner.runFor([...runner.subjects], steps);
 }
@@ -36,21 +39,21 @@ export function either(...conditions: Condition[]): Condition {
   return (subject) => conditions.some((each) => isMet(each, subject));
 }
 
-/** Ends the case with the checks made so far, where what follows would only repeat a failure. */
+/** Ends the case with the checks made so far, unless the condition holds. Use it where later checks would only repeat a failure. */
 export function stopUnless(condition: Condition): Step {
   return when(not(condition), (runner) => {
     runner.hasStopped = true;
   });
 }
 
-/** Ends the case as not applicable: the sink has taken another way, which the contract allows. */
+/** Ends the case as not applicable if the condition holds: the sink has taken another path, which the contract allows. */
 export function skipIf(condition: Condition, why: Sentence): Step {
   return when(condition, ({ current }) => {
     throw new NotApplicable(textOf(why, current));
   });
 }
 
-/** Ends the case without a verdict, because what follows would prove nothing. */
+/** Ends the case without a verdict if the condition holds, because later checks would prove nothing. */
 export function giveUpIf(condition: Condition, why: Sentence): Step {
   return when(condition, ({ current }) => {
     throw new NotReached(textOf(why, current));

@@ -1,4 +1,4 @@
-/** The steps of a case, in groups. */
+/** Exports the steps in groups, under the names that make a case read as a sentence, such as `is.promised(), send.commit, must.post(…)`. */
 export * as must from './checks.ts';
 export * as fault from './faults.ts';
 export * as log from './log.ts';

@@ -1,4 +1,4 @@
-/** What the decision log holds, and how it responds. */
+/** The steps that cases import as `log`. They set what the decision log holds, and inject faults into the sink's calls of the log. */
 import type { Decision } from '../../../../model/names.ts';
 import { type Calls, clear, lasting, times, wasInjected } from './faults.ts';
 import type { Step } from './step-runner.ts';
@@ -8,23 +8,23 @@ export const oppositeOf = (value: Decision): Decision => (value === 'COMMIT' ? '
 
 export const METHODS = ['log.read', 'log.cas'] as const;
 
-/** The coordinator writes the decision, unless the log has one, and tells nobody. Null leaves the log empty. */
+/** The coordinator writes the decision, unless the log has one, and sends no message. Null leaves the log empty. */
 export function write(value: Decision | null): Step {
   return ({ trial, child }) => value === null || trial.driver.decide(child, value);
 }
 
-export const unreachable = (calls?: Calls): Step => lasting(METHODS, 'unreachable', calls);
+export const unreachable = (scope?: Calls): Step => lasting(METHODS, 'unreachable', scope);
 
 /** Every read gets this result instead of what the log holds. */
-export const respondsWith = (result: object, calls?: Calls): Step =>
-  lasting('log.read', { kind: 'says', result }, calls);
+export const respondsWith = (result: object, scope?: Calls): Step =>
+  lasting('log.read', { kind: 'says', result }, scope);
 
-/** The next reads about the child's composite get EMPTY, whatever was decided. */
+/** The next five reads about the child's composite get EMPTY, whatever was decided. */
 export const seemsEmpty: Step = times(5, 'log.read', { kind: 'says', result: { value: 'EMPTY' } }, 'this composite');
 
 /** Clears all faults at the log. */
 export const recovers: Step = clear(...METHODS);
 
-/** From here on, `wasAsked` tells whether the sink has read or written. */
+/** Counts the calls of the log without changing them. From this step on, `wasAsked` tells whether the sink has read or written. */
 export const watched: Step = lasting(METHODS, 'plain');
 export const wasAsked = wasInjected(...METHODS);

@@ -1,7 +1,11 @@
-/** What a case needs of a sink. Each function says why this sink lacks it, or returns null. */
+/**
+ * The *needs* of a case: what a sink must have for the case to apply, as in `needs: ['crashes', 'webhooks']`. `../../role.ts` skips the case
+ * otherwise, and the report prints the reason. The capability `world` means that the sink calls the mock provider.
+ */
 import type { Trial } from '../../trial.ts';
 
-type Lack = (trial: Trial) => string | null;
+/** Returns why the sink lacks a need, or null if the sink meets it. */
+type NeedCheck = (trial: Trial) => string | null;
 
 const NEEDS = {
   crashes: ({ cannotCrash }) => cannotCrash,
@@ -26,17 +30,18 @@ const NEEDS = {
     capabilities.providerExpiryMs === undefined ? null : 'only for sinks whose provider lets no reservation expire',
   'expiring reservations': ({ capabilities }) =>
     capabilities.providerExpiryMs === undefined ? 'only for sinks that declare providerExpiryMs' : null,
+  // Only a sink on stdio has `lines`, through which a case sends raw lines.
   lines: ({ incarnations }) => (incarnations.lines === undefined ? 'only for stdio targets' : null),
-} satisfies Record<string, Lack>;
+} satisfies Record<string, NeedCheck>;
 
 export type NeedName = keyof typeof NEEDS;
-export type Need = NeedName | Lack;
+export type Need = NeedName | NeedCheck;
 
-/** Why the sink does not meet the first need that it lacks; null if it meets all. */
+/** Returns the reason for the first need that the sink lacks, or null if it meets all. */
 export function whyNotMet(trial: Trial, needs: readonly Need[] = []): string | null {
   for (const need of needs) {
-    const lack = (typeof need === 'string' ? NEEDS[need] : need)(trial);
-    if (lack !== null) return lack;
+    const reason = (typeof need === 'string' ? NEEDS[need] : need)(trial);
+    if (reason !== null) return reason;
   }
   return null;
 }

@@ -1,6 +1,6 @@
 /**
- * The steps `is.…` bring a child into a state. Most add a new child, which becomes the current one. `reissued`, `promising` and
- * `committing` go on with the current child.
+ * The steps that cases import as `is`. They bring a child into a state. Most add a new child, which becomes the current one. `reissued`, `promising`
+ * and `committing` go on with the current child.
  */
 
 import type { Decision } from '../../../../model/names.ts';
@@ -13,21 +13,21 @@ import type { Lazy, Step, StepRunner, Steps } from './step-runner.ts';
 import { Subject } from './subject.ts';
 import * as time from './time.ts';
 
-/** What to issue, such as `{ children: 2 }` or `{ ttlMs: 5_000 }`. */
-type Kind = Lazy<CompositeOptions>;
+/** What to issue, such as `{ children: 2 }` or `{ ttlMs: 5_000 }`, or a function of the runner that returns that. */
+type IssueOptions = Lazy<CompositeOptions>;
 
 /** A TTL that lasts while other children settle, if the sink allows one that is so long. */
 export const OUTLASTING = ({ trial, retryMs }: StepRunner): CompositeOptions =>
   trial.hasVirtualClock ? { ttlMs: Math.max(10_000, 8 * retryMs) } : {};
 
-/** Longer than the hour in which a sink must finish its retries. */
+/** This TTL is longer than the hour in which a sink must finish its retries. */
 export const LONG_TTL_MS = 2 * time.HOUR_MS;
-export const LONG: Kind = ({ trial }) => (trial.hasVirtualClock ? { ttlMs: LONG_TTL_MS } : {});
+export const LONG: IssueOptions = ({ trial }) => (trial.hasVirtualClock ? { ttlMs: LONG_TTL_MS } : {});
 
 /** Issues a composite, and runs the steps for each of its children. The last child becomes the current one. */
-export function issued(kind: Kind = {}, ...steps: Steps[]): Step {
+export function issued(options: IssueOptions = {}, ...steps: Steps[]): Step {
   return (runner) => {
-    const { children } = runner.trial.driver.issue(runner.resolve(kind));
+    const { children } = runner.trial.driver.issue(runner.resolve(options));
     const subjects = children.map((child) => new Subject(runner, child));
     runner.subjects.push(...subjects);
     runner.subject = subjects.at(-1);
@@ -35,7 +35,7 @@ export function issued(kind: Kind = {}, ...steps: Steps[]): Step {
   };
 }
 
-/** From here on the child has another handle, with these claims changed. */
+/** From this step on, the child has a new, well signed handle, in which the given fields are changed. */
 export function reissued(claims: send.Claims = {}): Step {
   return (runner) => {
     runner.current.child = runner.anotherHandle(runner.child, runner.resolve(claims));
@@ -45,11 +45,11 @@ export function reissued(claims: send.Claims = {}): Step {
 /** Stages and prepares the child. If the sink does not promise, the case ends. */
 export const promising: Step = (runner) => runner.stageAndPrepare(runner.child);
 
-export const staged = (kind?: Kind): Step => issued(kind, send.stage);
-export const promised = (kind?: Kind): Step => issued(kind, promising);
+export const staged = (options?: IssueOptions): Step => issued(options, send.stage);
+export const promised = (options?: IssueOptions): Step => issued(options, promising);
 
 /** The child has promised and the log holds `value`, but the sink has not been told. Null leaves the log empty. */
-export const decided = (value: Decision | null, kind?: Kind): Steps => [promised(kind), log.write(value)];
+export const decided = (value: Decision | null, options?: IssueOptions): Steps => [promised(options), log.write(value)];
 
 /** The child's timer has fired while the log is unreachable. */
 export const inHold = (value: Decision | null = null): Steps => [decided(value), log.unreachable(), time.timer];
@@ -70,7 +70,7 @@ export const releasing = (...faults: Steps[]): Steps => [
   fault.awaitInjected('world.release'),
 ];
 
-/** The coordinator commits. A sink that posts in batches, or asks the log only now and then, gets its time. */
+/** The coordinator writes COMMIT and sends it. A sink that posts in batches, or asks the log only now and then, gets the time for that. */
 export const committing: Steps = [send.decision('COMMIT'), when(not({ answer: 'EFFECTUATED' }), time.settle)];
 
 export const committed = (): Steps => [promised(), committing];

@@ -1,4 +1,7 @@
-/** Weeks that pass on the clock of the sink's own processes, while the virtual clock stands still. */
+/**
+ * Lets weeks pass on the system clock of the sink's own processes, while the virtual clock stands still. That finds a sink that releases by a timer
+ * of its own, such as a clean-up job. While that clock is ahead, a *fence* keeps the sink from files and servers outside the test.
+ */
 import type { Fence } from '../../../harness/fence/fence.ts';
 import { hasInterfered, violationBehindFence } from '../../../harness/fence/verdicts.ts';
 import { NotApplicable, Unanswered } from '../../../io/could-not-run.ts';
@@ -8,6 +11,7 @@ import { DAY_MS } from './time.ts';
 
 export const SKIPPED_DAYS = 32;
 
+/** Adds a warning to the report that this test was not possible. */
 function warn(trial: Trial, why: string): void {
   const text = `the suite could not test a release by a timer of the sink's own process, since ${why}`;
   trial.remark('clock-not-moved', text, { subject: 'sink' });
@@ -23,23 +27,24 @@ function excuseFailure(trial: Trial, fence: Fence): void {
   throw new NotApplicable('the sink broke a rule after the test had kept it from data outside the test');
 }
 
-/** For a sink without a clock that the suite can move. Returns undefined if weeks could not change what the sink does. */
+/** For a sink without a clock that the suite can move, returns why the test is missing. Returns undefined if weeks could not change what it does. */
 function whyWeeksAreMissed({ realTimeWatch, options: { target } }: Trial): string | undefined {
   if (target.isBuiltin === true) return undefined;
   if (realTimeWatch === undefined) return 'the suite has not started the sink: give --start-cmd and --kill-cmd';
+  // `use` says how the sink has used the real time, if it has.
   const { use } = realTimeWatch;
   return use && `the sink ${use}, and runs in the process of the test: give it as module:FILE or stdio:COMMAND`;
 }
 
 /**
- * Runs `given`, skips the days, and runs `checks`. It warns if the clock cannot be moved, or must not be. A sink without a virtual clock
- * gets its warning from `../../unseen.ts` if this step does nothing.
+ * Runs `given`, skips the days, and runs `checks`. It warns if the clock cannot be moved, or must not be. A sink without a virtual clock gets its
+ * warning from `../../limitations.ts` if this step does nothing.
  */
 export function acrossWeeks(given: Steps, checks: Steps): Step {
   return async (runner) => {
     const { trial } = runner;
     const { processClock, hasVirtualClock, capabilities } = trial;
-    /** Such a sink would rightly take its reservation for expired. */
+    // Such a sink would rightly take its reservation for expired.
     const expiresByOwnClock = !hasVirtualClock && capabilities.providerExpiryMs !== undefined;
     if (expiresByOwnClock || trial.failures.length > 0) return;
     if (processClock === undefined) {

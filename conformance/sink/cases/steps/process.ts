@@ -1,11 +1,12 @@
-/** Kills and starts the sink, and switches its consume store. */
+/** The steps that cases import as `sink`. They kill and start the sink, and switch its consume store off and on. */
 import type { Lazy, Step, Steps } from './step-runner.ts';
 
-/** SIGKILL. If a fault has killed it already, this waits until it is gone. */
+/** Sends SIGKILL. If a fault has killed the sink already, this waits until it is gone. */
 export const kill: Step = ({ trial }) => trial.driver.crash();
 export const shutDown: Step = ({ trial }) => trial.incarnations.shutdown();
 export const start: Step = ({ trial }) => trial.restart();
 
+/** Lets time pass while the sink is down. */
 export function staysDown(ms: Lazy<number>): Step {
   return (runner) => runner.trial.driver.time.pass(runner.resolve(ms));
 }

@@ -1,4 +1,7 @@
-/** The requests `send.…` about the current child. Their responses are stored with the child, except for `stage`, `stageAnother`, `revoke` and `event`. */
+/**
+ * The requests that cases import as `send`. Each is about the current child. The responses to prepares, commits and aborts are stored with the child,
+ * where later checks find them as facts such as `answer`.
+ */
 
 import type { HandleClaims } from '../../../../model/composite/handle.ts';
 import type { Decision } from '../../../../model/names.ts';
@@ -7,39 +10,40 @@ import type { Presented } from '../../../harness/simulated/presented.ts';
 import { write } from './log.ts';
 import type { Lazy, Step, StepRunner, Steps } from './step-runner.ts';
 
-/** The fields of a request that replace the right ones. */
+/** Computes fields of a request that replace the right ones. */
 export type Instead = (runner: StepRunner) => Presented;
 
+/** Signed fields of a handle, or a function of the runner that returns them. */
 export type Claims = Lazy<Partial<HandleClaims>>;
 
-/** Another handle for the same child, well signed, with these claims changed. */
+/** Replaces the handle by a new, well signed one for the same child, in which the given fields are changed. */
 export function handleWith(claims: Claims = {}): Instead {
   return (runner) => ({ handle: runner.anotherHandle(runner.child, runner.resolve(claims)).handle });
 }
 
-function request(method: 'prepare' | 'commit' | 'abort', instead?: Instead): Step {
+function request(method: 'prepare' | 'commit' | 'abort', overrides?: Instead): Step {
   return async (runner) => {
     const { trial, current } = runner;
-    current.responses.push(await trial.driver[method](current.child, instead?.(runner)));
+    current.responses.push(await trial.driver[method](current.child, overrides?.(runner)));
   };
 }
 
 export const prepare = request('prepare');
 export const commit = request('commit');
 export const abort = request('abort');
-export const prepareWith = (instead: Instead): Step => request('prepare', instead);
+export const prepareWith = (overrides: Instead): Step => request('prepare', overrides);
 
-/** Commit or abort, whatever the log holds. */
-export const tell = (value: Decision, instead?: Instead): Step =>
-  request(value === 'COMMIT' ? 'commit' : 'abort', instead);
+/** Sends a commit or an abort, whatever the log holds. */
+export const tell = (value: Decision, overrides?: Instead): Step =>
+  request(value === 'COMMIT' ? 'commit' : 'abort', overrides);
 
-/** The coordinator writes the decision, and says so. */
+/** Writes the decision to the log, and then sends it. */
 export const decision = (value: Decision): Steps => [write(value), tell(value)];
 
-/** Commit if the log holds COMMIT, and otherwise abort. */
+/** Sends a commit if the log holds COMMIT, and otherwise an abort. */
 export const outcome: Step = (runner) => (runner.current.register.value === 'COMMIT' ? commit : abort)(runner);
 
-/** A prepare with another good handle for the same child. */
+/** Sends a prepare with another good handle for the same child. */
 export const anotherHandle: Step = async (runner) =>
   runner.current.responses.push(await runner.trial.driver.prepare(runner.anotherHandle(runner.child)));
 
@@ -50,13 +54,14 @@ export function stageAnother(fields: Act = { destination: { account: 'DE-attacke
   return ({ trial, child }) => trial.driver.stage(child, { ...child.act, ...fields });
 }
 
+/** Asks for the status, and stores its state as the fact `state`. */
 export const status: Step = async ({ trial, current }) => {
   current.lastSeenState = (await trial.driver.status(current.child)).state;
 };
 
 export const revoke: Step = ({ trial, child }) => trial.driver.revoke(child);
 
-/** The provider tells what became of the last post. `attempt` makes the id of the event. */
+/** Sends the provider's webhook about the child's last post. Another `attempt` gives the event another id. */
 export function event(type: 'effect.accepted' | 'effect.refused', attempt = 1): Step {
   return ({ trial, child }) => {
     const idempotencyKey = trial.driver.service.provider.keyOf(child) ?? child.handle.handleId;

@@ -1,4 +1,7 @@
-/** A hand-written case of the sink suite. Cases know the contract and the clauses, and never the name of a sink. */
+/**
+ * The type of a case of the sink suite. `CaseRow` adds its `id`, its `title`, and the `hint` that a failure prints. A case may rely on the contract
+ * and the clauses, but never on which sink it tests.
+ */
 import type { CaseRow } from '../../../harness/role.ts';
 import type { Rule } from '../../contract/rules.ts';
 import type { Trial } from '../../trial.ts';
@@ -6,6 +9,7 @@ import type { Need } from './needs.ts';
 import { StepRunner, type Steps } from './step-runner.ts';
 
 export interface SinkCase extends CaseRow {
+  /** The rules that the case tests. */
   readonly clauses: readonly Rule[];
   /** The sinks that the case is for: those that cannot prepare, or those that can compensate. By default, those that can prepare. */
   readonly profile?: 'mitigation' | 'compensation';
@@ -13,13 +17,13 @@ export interface SinkCase extends CaseRow {
    * Turns the monitors of the properties off. It is for behaviour that the draft does not require, or that the monitors would misread.
    */
   readonly withoutMonitors?: true;
-  /** The user's sink starts on a clock that the case can move (`process-time.ts`). */
+  /** The user's sink starts with a system clock that the case can move (`process-time.ts`). */
   readonly movesProcessClock?: true;
   /** The case does not apply to a sink that lacks one of these. */
   readonly needs?: readonly Need[];
   /** The set-up. `given`, `steps` and `ends` run in this order, and differ only for the reader. */
   readonly given?: Steps;
-  /** What happens, with the checks on the way. */
+  /** The steps under test, with the checks on the way. */
   readonly steps: Steps;
   /** The checks of the outcome. */
   readonly ends?: Steps;

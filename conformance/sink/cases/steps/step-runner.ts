@@ -1,4 +1,7 @@
-/** Runs steps in their order, and keeps what they share: the children, and the faults that are set. */
+/**
+ * Runs the steps of a case in their order, and keeps what they share: the children, and the faults that are set. Every step gets the runner as its
+ * argument. `TestContext` adds the `trial`, `check`, and the helpers for races.
+ */
 
 import type { IssuedChild } from '../../../harness/simulated/issuer.ts';
 import type { ScriptedFault } from '../../../harness/simulated/script.ts';
@@ -18,10 +21,12 @@ const flatten = (steps: Steps): readonly Step[] => (typeof steps === 'function' 
 export class StepRunner extends TestContext {
   /** All children that steps have added, in that order. */
   readonly subjects: Subject[] = [];
+  /** The children of each name that the step `named` has given. */
   readonly names = new Map<string, readonly Subject[]>();
   readonly faults: ScriptedFault[] = [];
   /** The current child, which steps are about. It is undefined until a step has added one. */
   subject: Subject | undefined;
+  /** A step sets this to end the case with the checks made so far. */
   hasStopped = false;
 
   get current(): Subject {
