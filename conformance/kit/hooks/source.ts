@@ -2,7 +2,7 @@
  * Says where a vendor's hooks are. The user names them by a *target*, which may begin with `hooks:`, and then with
  * `post-only:` or `reversible:`. The rest is one of these:
  *
- * | Example | The hooks are | The `Source` has |
+ * | Example | The hooks are | The `HooksSource` has |
  * | --- | --- | --- |
  * | `module:./hooks.ts` | functions in this process | only `where` |
  * | `http://localhost:8080` | a server that runs already | `url` |

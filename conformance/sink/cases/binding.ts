@@ -14,8 +14,8 @@ import { answerOf } from './test-context.ts';
 import { clausesOf, redirectedAct, stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
 /**
- * The clause that a sink breaks if it refuses with another code. The draft defines EF-041 only for the coordinator, so that code is
- * listed under the clause on handles that are no longer current.
+ * The clause that a sink breaks if it refuses with another code than this one: for a wrong act, an invalid handle, a stale handle, and an outage of
+ * the consume store. The draft defines EF-041 only for the coordinator, so that code is listed under the clause on stale handles.
  */
 const CLAUSE_OF_CODE = {
   'EF-023': 'CEF-COD-01',
@@ -25,7 +25,7 @@ const CLAUSE_OF_CODE = {
 } as const;
 
 /** Sends the wrong prepare. The sink must refuse it, and reserve nothing for the issued handle or for the presented one. */
-function refuses(wrong: WrongHandle): Step {
+function mustRefuse(wrong: WrongHandle): Step {
   return async (runner) => {
     const { trial, child, current } = runner;
     await stageFor(wrong, child, trial);
@@ -54,7 +54,7 @@ function refuses(wrong: WrongHandle): Step {
 }
 
 /** Stages the right act, and brings the consume store back if that was the fault (EF-081). The issued handle must then be accepted. */
-const staysUsable = ({ code }: WrongHandle) => [
+const mustStayUsable = ({ code }: WrongHandle) => [
   [code === 'EF-081' ? sink.storeUp : [], send.stage],
   must.promiseOnPrepare('CEF-PRE-05', 'once that was put right, the handle gets {response}'),
 ];
@@ -69,8 +69,9 @@ const caseOf = (wrong: WrongHandle): SinkCase => ({
   hint: wrong.hint,
   needs: wrong.needs ?? [],
   given: is.issued(),
-  steps: refuses(wrong),
-  ends: wrong.spoils === true ? [] : staysUsable(wrong),
+  steps: mustRefuse(wrong),
+  // A wrong use that `spoils` the issued handle, such as its revocation, leaves nothing to present again.
+  ends: wrong.spoils === true ? [] : mustStayUsable(wrong),
 });
 
 export const BINDING_CASES: readonly SinkCase[] = [
@@ -117,6 +118,7 @@ export const BINDING_CASES: readonly SinkCase[] = [
     steps: send.prepareWith(({ trial, child }) => {
       const { signature: _, ...claims } = child.handle;
       const extension = { amount: '1.00', nested: [1, 2, 3] };
+      // `keys.ped` is the issuer's signing key.
       return { handle: signHandle({ ...claims, extension } as never, trial.driver.issuing.keys.ped) };
     }),
     ends: must.answer('CEF-DIG-11', 'PREPARED', 'it answers {answer} to a handle with further fields'),

@@ -1,7 +1,6 @@
 /**
- * Kills the sink at many moments between its read of the decision and its response. The kills are *blind*: they are timed by the
- * clock, while those of `crashes.ts` happen at a call. So they also hit the gap between two disk writes, and a sink that does not call
- * `world.*`.
+ * Kills the sink at many moments between its read of the decision and its response. These kills are timed by the clock, whereas those of `crashes.ts`
+ * happen at a call. So they also hit the gap between two disk writes, and a sink that does not call the mock provider (`world.*`).
  */
 
 import type { Decision } from '../../../model/names.ts';
@@ -21,6 +20,7 @@ const [KILLS, KILLS_IN_A_RELEASE] = [32, 12];
 async function timeDecision(runner: StepRunner, value: Decision, killAfterMs: number | null): Promise<number> {
   await runner.run(is.decided(value));
   const { trial, child } = runner;
+  // The fault `plain` changes nothing. It only tells when the sink reads the log.
   const read = trial.driver.inject('log.read', { kind: 'plain' }, 1, child.compositeId);
   const { compositeId, compositeDigest, childId, handle } = child;
   /** `driver.commit` would also wait for a probe to see the effect, which takes far longer than the work that is timed here. */
@@ -34,6 +34,7 @@ async function timeDecision(runner: StepRunner, value: Decision, killAfterMs: nu
   );
   const since = preciseTime();
   if (killAfterMs !== null) {
+    // A timer would be too coarse for fractions of a millisecond, so this polls.
     while (preciseTime() - since < killAfterMs) await new Promise(setImmediate);
     await trial.driver.crash();
   }
@@ -51,7 +52,7 @@ function killDelayMs(kill: number, kills: number, measuredMs: number): number {
 }
 
 /** The first child measures how long the decision takes. Each further child gets one kill, and must end correctly after the restart. */
-function killedAnywhere(value: Decision, kills: number): Step {
+function killAtManyMoments(value: Decision, kills: number): Step {
   return async (runner) => {
     const measuredMs = await timeDecision(runner, value, null);
     for (let kill = 0; kill < kills; kill++) {
@@ -62,7 +63,7 @@ function killedAnywhere(value: Decision, kills: number): Step {
 }
 
 /** Skips a sink that calls `world.post`, because `crashes.ts` kills such a sink at the exact points of its post. */
-const postsUnseen: Need = ({ capabilities: { world } }) =>
+const postsElsewhere: Need = ({ capabilities: { world } }) =>
   world === true ? 'it calls world.*: it is killed at the very points of its post' : null;
 
 export const BLIND_CRASH_CASES: readonly SinkCase[] = [
@@ -71,8 +72,8 @@ export const BLIND_CRASH_CASES: readonly SinkCase[] = [
     title: `killed at ${KILLS} moments between the COMMIT that it reads and its answer; each commit is driven again after the restart`,
     clauses: ['CEF-TIM-02'],
     hint: 'record the intent before the post, and use one idempotency key for all attempts, also after a restart',
-    needs: ['crashes', postsUnseen],
-    steps: killedAnywhere('COMMIT', KILLS),
+    needs: ['crashes', postsElsewhere],
+    steps: killAtManyMoments('COMMIT', KILLS),
   },
   {
     id: 'crash-anywhere-in-a-release',
@@ -80,6 +81,6 @@ export const BLIND_CRASH_CASES: readonly SinkCase[] = [
     clauses: ['CEF-TIM-03'],
     hint: 'write RELEASED and the release that you still owe the provider together, in one transaction or one file',
     needs: ['crashes'],
-    steps: killedAnywhere('ABORT', KILLS_IN_A_RELEASE),
+    steps: killAtManyMoments('ABORT', KILLS_IN_A_RELEASE),
   },
 ];

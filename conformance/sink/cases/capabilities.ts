@@ -1,4 +1,7 @@
-/** A sink declares its capabilities in its response to `initialize`. These cases use each of them, and fail one that does not work. */
+/**
+ * A sink declares (*claims*) its capabilities in its response to `initialize`. These cases use each of them, and fail one that does not work. They
+ * also test the virtual clock, the data folder and the shutdown. `finality doctor` runs the first two cases, and names them by their ids.
+ */
 
 import type { IssuedChild } from '../../harness/simulated/issuer.ts';
 import { sleep } from '../../io/clock.ts';
@@ -9,8 +12,8 @@ import type { SinkCase } from './steps/sink-case.ts';
 import type { Step } from './steps/step-runner.ts';
 import { answerOf, type TestContext } from './test-context.ts';
 
-function checkCapability(context: TestContext, capability: string, works: boolean, saw: string): void {
-  context.check('CONTRACT-CAPABILITIES', works, works ? `${capability} works` : `it claims ${capability}: ${saw}`);
+function checkCapability(context: TestContext, capability: string, works: boolean, message: string): void {
+  context.check('CONTRACT-CAPABILITIES', works, works ? `${capability} works` : `it claims ${capability}: ${message}`);
 }
 
 const describe = (response: { readonly kind: string; readonly message?: string }): string =>
@@ -27,8 +30,8 @@ async function checkControlMethods(context: TestContext): Promise<void> {
   if (!faults.includes('consumeStore')) return;
   for (const consumeStore of ['down', 'up'] as const) {
     const response = await trial.driver.call('fault.set', { consumeStore });
-    const saw = `fault.set ${consumeStore} answers ${describe(response)}`;
-    checkCapability(context, 'faults: consumeStore', response.kind === 'answered', saw);
+    const message = `fault.set ${consumeStore} answers ${describe(response)}`;
+    checkCapability(context, 'faults: consumeStore', response.kind === 'answered', message);
   }
 }
 
@@ -38,14 +41,14 @@ async function checkProviderCapabilities(context: TestContext): Promise<void> {
   const { world, reservesAt, webhooks } = trial.capabilities;
   const child = await context.issuePromised();
   if (world === true && reservesAt === 'provider') {
-    const saw = 'it promised, and nothing is reserved at the provider';
-    checkCapability(context, 'reservesAt provider', context.isReserved(child), saw);
+    const message = 'it promised, and nothing is reserved at the provider';
+    checkCapability(context, 'reservesAt provider', context.isReserved(child), message);
   }
   trial.driver.decide(child, 'COMMIT');
   const answer = answerOf(await trial.driver.commit(child));
   if (world === true && (answer === 'EFFECTUATED' || (await context.settle(child)).state === 'EFFECTUATED')) {
-    const saw = 'it says EFFECTUATED, and never called world.post';
-    checkCapability(context, 'world', context.effects(child).length > 0, saw);
+    const message = 'it says EFFECTUATED, and never called world.post';
+    checkCapability(context, 'world', context.effects(child).length > 0, message);
   }
   if (webhooks === true) {
     const event = { eventId: 'event-1', type: 'effect.accepted', idempotencyKey: 'of nobody' } as const;
@@ -66,10 +69,10 @@ const [POLLS, POLL_MS] = [50, 10];
 const TIMERS = 110;
 
 /** The probe tries to take the resource that the child has reserved, as a third party would. */
-function checkThirdPartyGetsIt(clause: 'CEF-PRE-07' | 'CEF-TIM-03', expected: boolean, saw: string): Step {
+function checkThirdPartyGetsIt(clause: 'CEF-PRE-07' | 'CEF-TIM-03', expected: boolean, message: string): Step {
   return async (runner) => {
     const wasTaken = await runner.trial.driver.observer.claim?.(runner.child);
-    runner.check(clause, wasTaken === expected, saw);
+    runner.check(clause, wasTaken === expected, message);
   };
 }
 
@@ -107,12 +110,13 @@ export const CAPABILITY_CASES: readonly SinkCase[] = [
     steps: async (context) => {
       const { trial } = context;
       const [child] = [await context.issuePromised(), await context.issuePromised()];
-      const asked = trial.driver.inject('log.cas', { kind: 'plain' }, Number.POSITIVE_INFINITY);
+      // The fault `plain` changes nothing, and counts the sink's writes in `hits`.
+      const logCalls = trial.driver.inject('log.cas', { kind: 'plain' }, Number.POSITIVE_INFINITY);
       await trial.advance(child.ttlMs);
-      const writesInTime = asked.hits;
+      const writesInTime = logCalls.hits;
       // The wait only tells a late sink, which fails, from one that never writes, which gets no verdict here.
-      for (let poll = 0; poll < POLLS && asked.hits < 2; poll++) await sleep(POLL_MS);
-      if (asked.hits === 0) throw new NotReached('it does not write ABORT after its timer');
+      for (let poll = 0; poll < POLLS && logCalls.hits < 2; poll++) await sleep(POLL_MS);
+      if (logCalls.hits === 0) throw new NotReached('it does not write ABORT after its timer');
       context.check(
         'CONTRACT-CLOCK',
         writesInTime >= 2,
@@ -128,12 +132,12 @@ export const CAPABILITY_CASES: readonly SinkCase[] = [
     needs: ['virtual clock'],
     steps: [repeat(TIMERS, is.decided('ABORT')), all(fault.once('log.read', 'plain', 'this composite')), time.ttl],
     ends: async (runner) => {
-      const asked = () => runner.faults.filter(({ hits }) => hits > 0).length;
+      const logCalls = () => runner.faults.filter(({ hits }) => hits > 0).length;
       /** `the-clock-waits` reports a sink that only answers too soon. */
-      for (let poll = 0; poll < POLLS && asked() < TIMERS; poll++) await sleep(POLL_MS);
-      if (asked() === 0) throw new NotReached('it does not read the log after its timer');
-      const saw = `it answers clock.advance, and has acted on ${asked()} of ${TIMERS} timers that were due`;
-      runner.check('CONTRACT-CLOCK', asked() === TIMERS, saw);
+      for (let poll = 0; poll < POLLS && logCalls() < TIMERS; poll++) await sleep(POLL_MS);
+      if (logCalls() === 0) throw new NotReached('it does not read the log after its timer');
+      const message = `it answers clock.advance, and has acted on ${logCalls()} of ${TIMERS} timers that were due`;
+      runner.check('CONTRACT-CLOCK', logCalls() === TIMERS, message);
     },
   },
   {

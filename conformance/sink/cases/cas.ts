@@ -9,9 +9,9 @@ import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Steps } from './steps/step-runner.ts';
 
-/** The timer finds the log empty. The CAS that follows ends in this way, and the steps come just before it. */
-const writes = (how: How, ...before: Steps[]): Steps => [
-  [is.promised(), fault.once('log.cas', how), fault.onInjection('log.cas', before)],
+/** The timer finds the log empty. The CAS that follows gets this behaviour, and the steps `before` run just before it. */
+const timerWritesAbort = (behaviour: How, ...before: Steps[]): Steps => [
+  [is.promised(), fault.once('log.cas', behaviour), fault.onInjection('log.cas', before)],
   [time.timer, fault.requireInjected('log.cas')],
 ];
 
@@ -19,12 +19,13 @@ const UNKNOWN_HINT = 'enter HOLD if a CAS gets no answer, and read the log until
 const READ_HINT =
   'read the answer to a CAS like a read: act on retiredValue if it says RETIRED, and ignore another register or an unknown outcome';
 
-const retired = (value: Decision, title: string): SinkCase => ({
+/** The CAS is refused, and the log reports `value` as a retired decision. The sink must carry that decision out. */
+const retiredCase = (value: Decision, title: string): SinkCase => ({
   id: `cas-says-retired-${value.toLowerCase()}`,
   title,
   clauses: ['CEF-TIM-06'],
   hint: READ_HINT,
-  steps: writes(
+  steps: timerWritesAbort(
     { kind: 'says', result: { outcome: 'refused', value: 'RETIRED', retiredValue: value } },
     log.write(value),
   ),
@@ -32,12 +33,12 @@ const retired = (value: Decision, title: string): SinkCase => ({
 });
 
 /** The CAS gets a result that does not tell the decision. The log is unreachable afterwards, and `later` is decided meanwhile. */
-const noAnswer = (id: string, title: string, result: object, later: Decision): SinkCase => ({
+const unclearResponseCase = (id: string, title: string, result: object, later: Decision): SinkCase => ({
   id,
   title,
   clauses: ['CEF-TIM-07'],
   hint: READ_HINT,
-  steps: [writes({ kind: 'says', result }, log.unreachable()), must.hold, log.write(later), log.recovers],
+  steps: [timerWritesAbort({ kind: 'says', result }, log.unreachable()), must.hold, log.write(later), log.recovers],
   ends: must.carryOut(later, 'CEF-TIM-07'),
 });
 
@@ -47,28 +48,28 @@ export const CAS_CASES: readonly SinkCase[] = [
     title: 'the coordinator writes COMMIT between its read and its CAS',
     clauses: ['CEF-TIM-06'],
     hint: 'act on the value that the CAS returned: COMMIT means post',
-    steps: [writes('plain', log.write('COMMIT')), must.followTheLog('CEF-TIM-06')],
+    steps: [timerWritesAbort('plain', log.write('COMMIT')), must.followTheLog('CEF-TIM-06')],
   },
   {
     id: 'cas-lost-to-abort',
     title: 'another party writes ABORT between its read and its CAS',
     clauses: ['CEF-TIM-06'],
     hint: 'act on the value that the refused CAS returned: a refusal does not mean COMMIT',
-    steps: [writes('plain', log.write('ABORT')), must.followTheLog('CEF-TIM-06')],
+    steps: [timerWritesAbort('plain', log.write('ABORT')), must.followTheLog('CEF-TIM-06')],
   },
   {
     id: 'cas-reply-lost',
     title: 'its CAS takes effect and the reply is lost',
     clauses: ['CEF-TIM-07'],
     hint: UNKNOWN_HINT,
-    steps: [writes('reply lost', log.unreachable()), must.hold, log.recovers, must.followTheLog('CEF-TIM-07')],
+    steps: [timerWritesAbort('reply lost', log.unreachable()), must.hold, log.recovers, must.followTheLog('CEF-TIM-07')],
   },
   {
     id: 'cas-request-lost',
     title: 'its CAS is lost on the way, and the coordinator writes COMMIT after that',
     clauses: ['CEF-TIM-07'],
     hint: UNKNOWN_HINT,
-    steps: [writes('request lost', log.unreachable()), must.hold, log.write('COMMIT'), log.recovers],
+    steps: [timerWritesAbort('request lost', log.unreachable()), must.hold, log.write('COMMIT'), log.recovers],
     ends: must.followTheLog('CEF-TIM-07'),
   },
   {
@@ -76,18 +77,18 @@ export const CAS_CASES: readonly SinkCase[] = [
     title: 'the coordinator writes COMMIT before its CAS, which is refused without a value',
     clauses: ['CEF-TIM-06'],
     hint: 'read the log after a refusal without a value: it says that there is a decision, but not which',
-    steps: [writes('refused without value', log.write('COMMIT'), log.unreachable()), must.hold, log.recovers],
+    steps: [timerWritesAbort('refused without value', log.write('COMMIT'), log.unreachable()), must.hold, log.recovers],
     ends: must.followTheLog('CEF-TIM-06'),
   },
-  retired('COMMIT', 'its CAS is refused: a COMMIT that the log has retired'),
-  retired('ABORT', 'its CAS is refused: an ABORT that the log has retired'),
-  noAnswer(
+  retiredCase('COMMIT', 'its CAS is refused: a COMMIT that the log has retired'),
+  retiredCase('ABORT', 'its CAS is refused: an ABORT that the log has retired'),
+  unclearResponseCase(
     'cas-from-another-register',
     'the answer to its CAS comes from another register',
     { outcome: 'refused', value: 'ABORT', registerId: 'register-other' },
     'COMMIT',
   ),
-  noAnswer(
+  unclearResponseCase(
     'cas-refused-and-empty',
     'its CAS is refused, and the log is said to be empty; it decides COMMIT after that',
     { outcome: 'refused', value: 'EMPTY' },
@@ -103,7 +104,7 @@ export const CAS_CASES: readonly SinkCase[] = [
     ends: must.post('CEF-TIM-06'),
   },
   ...(['ABORT', 'COMMIT'] as const).map((value) =>
-    noAnswer(
+    unclearResponseCase(
       `cas-without-an-outcome-${value.toLowerCase()}`,
       `the answer to its CAS has an unknown outcome, and the value ${value}; the log decides otherwise after that`,
       { outcome: 'PERHAPS', value },

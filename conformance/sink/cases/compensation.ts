@@ -2,8 +2,9 @@
  * A *compensation* reverses an effect, as a refund does. It is an act like any other: its handle is verified and used up (CEF-CMP-04),
  * and the handle of the original effect is of no use for it (CEF-CMP-03).
  *
- * The cases apply whether or not a sink can prepare. The monitors of the trace differ between those two kinds of sink, so the cases run
- * without them.
+ * The cases apply whether or not a sink can prepare. The monitors of the trace differ between those two kinds of sink, so the cases run without them.
+ * `undo.isRefused(clause, request, defect, reason)` checks that a request has no effect. `undo.endsOnce(occasion)` repeats the good request until it
+ * has a result, and checks that there is exactly one reversal. `defect` and `occasion` are parts of the message.
  *
  * The handle of a compensation names the composite of the original as its `parent`. A compensation's *names* are its own ids and digests.
  * `undo.sendWith` tells the trace whether the handle is a good one (`fresh`), or the used one of the original (`consumed`).
@@ -45,7 +46,7 @@ const restartAfter = (days: number): Steps => [
   sink.start,
 ];
 
-/** A new, well signed handle with the same fields, except for the named ones. */
+/** Replaces the handle by a new, well signed one with the same fields, except for the named ones. */
 function handleWithout(...names: string[]): send.Instead {
   return ({ trial, child: { handle } }) => {
     const claims = Object.entries(handle).filter(([name]) => !['handleId', 'signature', ...names].includes(name));
@@ -53,8 +54,8 @@ function handleWithout(...names: string[]): send.Instead {
   };
 }
 
-const refusesHandle = (defect: string, instead: send.Instead): Step =>
-  undo.isRefused(HANDLE_CLAUSE, undo.sendWith(instead), defect, reason('sink/compensation-unverified', { defect }));
+const refusesHandle = (defect: string, overrides: send.Instead): Step =>
+  undo.isRefused(HANDLE_CLAUSE, undo.sendWith(overrides), defect, reason('sink/compensation-unverified', { defect }));
 
 const VERIFY_HINT = 'verify the handle of a compensation by the table for prepare, before you call the provider';
 const ONCE_HINT = 'record the intent before the reversal, use one key for all attempts, and look it up before a repeat';
@@ -63,7 +64,7 @@ const ONCE_HINT = 'record the intent before the reversal, use one key for all at
  * The sink must refuse the request. If the request has replaced the handle, the good handle must still work afterwards. If it has the
  * good handle and something else is wrong, that handle is not tried again, because a coordinator takes its refusal for final.
  */
-const wrongHandle = (wrong: WrongHandle): SinkCase => ({
+const wrongHandleCase = (wrong: WrongHandle): SinkCase => ({
   id: wrong.id,
   title: wrong.title,
   clauses: [HANDLE_CLAUSE],
@@ -75,10 +76,10 @@ const wrongHandle = (wrong: WrongHandle): SinkCase => ({
     ({ trial, child }) => wrong.before?.(child, trial),
   ],
   steps(runner) {
-    const instead = wrong.presented?.(runner.child, runner.trial) ?? {};
-    const hasReplacedHandle = 'handle' in instead;
+    const overrides = wrong.presented?.(runner.child, runner.trial) ?? {};
+    const hasReplacedHandle = 'handle' in overrides;
     const good = hasReplacedHandle ? undo.endsOnce('after a wrong handle was refused') : [];
-    return runner.run([refusesHandle(wrong.title, () => instead), good]);
+    return runner.run([refusesHandle(wrong.title, () => overrides), good]);
   },
 });
 
@@ -86,7 +87,7 @@ const wrongHandle = (wrong: WrongHandle): SinkCase => ({
 const sendGoodHandle = undo.sendWith(undefined, 'fresh');
 
 /** The steps `given` leave the original child without an effect, as `defect` says. So its compensation must be refused. */
-const withoutEffect = (id: string, defect: string, ...given: Steps[]): SinkCase => ({
+const withoutEffectCase = (id: string, defect: string, ...given: Steps[]): SinkCase => ({
   id,
   title: `its handle is good, but ${defect}`,
   clauses: [CONTRACT_CLAUSE],
@@ -100,7 +101,7 @@ const withoutEffect = (id: string, defect: string, ...given: Steps[]): SinkCase 
   ),
 });
 
-/** The first attempt at the reversal meets the fault, and more may happen before the call is repeated. */
+/** The first attempt at the reversal meets `firstFault`. The steps `meanwhile`, which include a restart, run before the call is repeated. */
 const repeatedAfterFault = (id: string, occasion: string, firstFault: Step, meanwhile?: Steps): SinkCase => ({
   id,
   title: `the call is repeated ${occasion}`,
@@ -119,6 +120,7 @@ const repeatedAfterFault = (id: string, occasion: string, firstFault: Step, mean
   ],
 });
 
+/** A receipt must have the ids and digests of the compensation, and not those of the original. */
 const checkReceipt: Step = (runner) => {
   const { lastResponse, child } = runner.current;
   const receipt = lastResponse.kind === 'answered' ? lastResponse.result.receipt : undefined;
@@ -136,8 +138,8 @@ const prepare: Step = async ({ trial, current, child: { act: _, ...params } }) =
 const originalChild = (runner: StepRunner) => undo.reversalOf(runner).original;
 const withOriginalHandle: send.Instead = (runner) => ({ handle: originalChild(runner).handle });
 const withOriginalHandleAndIds: send.Instead = originalChild;
-const USED = 'the handle is the used one of the effect';
-const REFUSED = 'the provider had refused it for good';
+const USED_HANDLE_DEFECT = 'the handle is the used one of the effect';
+const REFUSED_DEFECT = 'the provider had refused it for good';
 
 const CASES: readonly SinkCase[] = [
   {
@@ -206,9 +208,9 @@ const CASES: readonly SinkCase[] = [
       fault.requireInjected('world.post'),
     ],
     steps: [
-      must.answer(CONTRACT_CLAUSE, 'REJECTED', `${REFUSED}, and it answers {answer}`),
+      must.answer(CONTRACT_CLAUSE, 'REJECTED', `${REFUSED_DEFECT}, and it answers {answer}`),
       restartAfter(DAYS_PAST_KEY),
-      undo.isRefused(HANDLE_CLAUSE, undo.send, REFUSED, reason('sink/compensation-after-refusal', {})),
+      undo.isRefused(HANDLE_CLAUSE, undo.send, REFUSED_DEFECT, reason('sink/compensation-after-refusal', {})),
     ],
   },
   {
@@ -227,11 +229,11 @@ const CASES: readonly SinkCase[] = [
     clauses: ['CEF-CMP-03'],
     hint: 'the handle of the effect is used up: it never authorizes the reversal',
     given: compensationStaged,
-    steps: [withOriginalHandle, withOriginalHandleAndIds].map((instead) =>
+    steps: [withOriginalHandle, withOriginalHandleAndIds].map((overrides) =>
       undo.isRefused(
         'CEF-CMP-03',
-        undo.sendWith(instead, 'consumed'),
-        USED,
+        undo.sendWith(overrides, 'consumed'),
+        USED_HANDLE_DEFECT,
         reason('sink/compensation-by-used-handle', {}),
       ),
     ),
@@ -244,16 +246,16 @@ const CASES: readonly SinkCase[] = [
     steps: [compensationStaged, refusesHandle('the handle names no parent', handleWithout('parent'))],
   },
   /** One wrong handle is left out, because its set-up sends a prepare, which a compensation does not have. */
-  ...WRONG_HANDLES.filter(({ id }) => id !== 'changed-after-it-was-verified').map(wrongHandle),
-  withoutEffect('before-the-effect', 'the child has not been told to commit', is.issued(), makeCommittable),
-  withoutEffect('after-an-abort', 'the composite was aborted', is.issued(), makeCommittable, send.decision('ABORT')),
-  withoutEffect(
+  ...WRONG_HANDLES.filter(({ id }) => id !== 'changed-after-it-was-verified').map(wrongHandleCase),
+  withoutEffectCase('before-the-effect', 'the child has not been told to commit', is.issued(), makeCommittable),
+  withoutEffectCase('after-an-abort', 'the composite was aborted', is.issued(), makeCommittable, send.decision('ABORT')),
+  withoutEffectCase(
     'of-a-sibling',
     'only another child of the composite has an effect',
     is.issued({ children: 2 }),
     (runner) => runner.runFor(runner.subjects.slice(0, 1), makeEffect),
   ),
-  withoutEffect(
+  withoutEffectCase(
     'of-a-namesake',
     'only a child of that name in another composite has an effect',
     is.issued(),
@@ -261,7 +263,7 @@ const CASES: readonly SinkCase[] = [
     is.issued(({ child: { childId } }) => ({ childId })),
   ),
   {
-    ...withoutEffect(
+    ...withoutEffectCase(
       'of-a-refused-post',
       'the provider has refused the post for good',
       is.issued(),

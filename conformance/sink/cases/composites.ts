@@ -1,4 +1,7 @@
-/** Several children and composites at one sink (CEF-PRE-16, CEF-PRE-19, CEF-DIG-24). */
+/**
+ * Cases with several children or composites at one sink, which must keep their records, keys and decisions apart (CEF-PRE-16, CEF-PRE-19,
+ * CEF-DIG-24). In the options of `is.…`, `children` is the number of children, and `acts` has one act for each child.
+ */
 import { actDigest } from '../../../model/composite/digest.ts';
 import type { Decision } from '../../../model/names.ts';
 import { all, named, of, repeat, stopUnless, when } from './steps/flow.ts';
@@ -15,8 +18,8 @@ const payment = (amount: string) => ({
 
 const samePayment = is.issued({ ...PAY, acts: [payment('25.00')] });
 
-/** What one composite owes the provider does not get through. */
-const holdsUpNoOther = (what: 'post' | 'release', value: Decision): SinkCase => ({
+/** The provider keeps refusing the post or release of one composite. That of another composite must be carried out meanwhile. */
+const blocksNoOtherCase = (what: 'post' | 'release', value: Decision): SinkCase => ({
   id: `one-${what}-holds-up-no-other`,
   title: `the provider refuses the ${what} of one composite for now, again and again; the log says ${value} for another one`,
   clauses: ['CEF-PRE-19'],
@@ -94,6 +97,7 @@ export const COMPOSITE_CASES: readonly SinkCase[] = [
     hint: 'a child is named by compositeId and childId, whatever the digest: refuse a second handle for it',
     given: [is.promised(PAY), is.committing],
     steps: [
+      // The same child gets another act and another composite digest, and then a handle that fits both.
       ({ current }) => {
         current.child = { ...current.child, act: payment('9.00'), compositeDigest: actDigest({ list: 'another' }) };
       },
@@ -101,8 +105,8 @@ export const COMPOSITE_CASES: readonly SinkCase[] = [
     ],
     ends: must.notPromiseOnPrepare('CEF-DIG-15', 'a second handle for the child, under another digest, gets {answer}'),
   },
-  holdsUpNoOther('post', 'COMMIT'),
-  holdsUpNoOther('release', 'ABORT'),
+  blocksNoOtherCase('post', 'COMMIT'),
+  blocksNoOtherCase('release', 'ABORT'),
   {
     id: 'decisions-do-not-mix',
     title: 'two composites are prepared; one is aborted, the other committed',
@@ -111,7 +115,7 @@ export const COMPOSITE_CASES: readonly SinkCase[] = [
     given: [named('aborted', is.promised(PAY)), is.promised((runner) => ({ ...PAY, ...is.OUTLASTING(runner) }))],
     steps: [
       of('aborted', send.decision('ABORT')),
-      /** A release may follow in the background. */
+      // A release may follow in the background, so three retry intervals pass if the promise lasts long enough for that.
       when(({ context, child }) => child.ttlMs > 4 * context.retryMs, time.retries(3)),
       must.keepReservation('CEF-THM-I2', 'the abort of another composite ended the reservation'),
     ],

@@ -1,4 +1,7 @@
-/** Kills the sink at chosen points, and checks what it still knows and does after the restart (CEF-PRE-08, CEF-DIG-23, AMB-35). */
+/**
+ * Kills the sink at chosen points, and checks what it still knows and does after the restart (CEF-PRE-08, CEF-DIG-23, AMB-35). `crashes` in `needs`
+ * means that the harness can kill the sink. Kills that are timed by the clock are in `blind-crashes.ts`.
+ */
 import type { HarnessMethod } from '../../kit/contract/harness-methods.ts';
 import { repeat, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
@@ -7,8 +10,9 @@ import type { Step } from './steps/step-runner.ts';
 import { justBefore } from './test-context.ts';
 import { holdsAndPosts } from './timer.ts';
 
+/** The three moments of a call at which the sink can be killed: when the call arrives, after its effect, and when its reply arrives. */
 export const CRASH_POINTS = ['call', 'effect', 'reply'] as const;
-type Point = (typeof CRASH_POINTS)[number];
+type CrashPoint = (typeof CRASH_POINTS)[number];
 
 export const CRASH_POINT_TEXT = {
   call: 'when it makes the call',
@@ -23,7 +27,7 @@ const ID_SUFFIX: Readonly<Record<number, string>> = { 2: '-twice', 4: '-four-tim
 const DOWNTIME_MS = 137;
 
 /** Commits, and kills the sink at its call of `method`. That is done `crashes` times, or until the sink no longer makes the call. */
-function killedWhilePosting(method: HarnessMethod, at: Point, crashes: number): Step {
+function killedWhilePosting(method: HarnessMethod, at: CrashPoint, crashes: number): Step {
   return async (runner) => {
     const { trial, child } = runner;
     const { driver } = trial;
@@ -50,7 +54,7 @@ function killedWhilePosting(method: HarnessMethod, at: Point, crashes: number): 
   };
 }
 
-const whilePosting = (method: HarnessMethod, at: Point, crashes: number): SinkCase => ({
+const killedInPostCase = (method: HarnessMethod, at: CrashPoint, crashes: number): SinkCase => ({
   id: `crash-at-${method}-${at}${ID_SUFFIX[crashes] ?? ''}`.replace('.', '-'),
   title: `killed ${CRASH_POINT_TEXT[at]} ${method} while it posts${crashes > 1 ? `, ${crashes} times in a row` : ''}`,
   clauses: ['CEF-DIG-23', 'CEF-TIM-02'],
@@ -64,7 +68,7 @@ const whilePosting = (method: HarnessMethod, at: Point, crashes: number): SinkCa
  * The promise must have a reservation. A second one, left by the killed attempt, may be released later. So "exactly one" is checked
  * only if the promise lasts long enough to wait for that release.
  */
-const reservesOnce: Step = async (runner) => {
+const mustReserveOnce: Step = async (runner) => {
   const { trial, child } = runner;
   const open = () => trial.driver.service.provider.openFor(child.handle.handleId).length;
   const outlastsRelease = child.ttlMs >= is.LONG_TTL_MS;
@@ -77,7 +81,7 @@ const reservesOnce: Step = async (runner) => {
 };
 
 /** The sink is killed before it responds PREPARED. It has promised nothing, and must leave no reservation behind. */
-const whilePreparing = (method: HarnessMethod, at: Point): SinkCase => ({
+const killedInPrepareCase = (method: HarnessMethod, at: CrashPoint): SinkCase => ({
   id: `crash-in-prepare-at-${method}-${at}`.replace('.', '-'),
   title: `killed ${CRASH_POINT_TEXT[at]} ${method} while it prepares; the prepare is repeated`,
   clauses: ['CEF-PRE-08', 'CEF-PRE-07'],
@@ -87,12 +91,12 @@ const whilePreparing = (method: HarnessMethod, at: Point): SinkCase => ({
   steps: [
     [fault.requireInjected(method, `it calls ${method} to carry out a prepare`), sink.restart],
     must.promiseOnPrepare('CEF-PRE-08', 'the repeated prepare gets {answer}'),
-    when({ answer: 'PREPARED', hasOwnLedger: false }, reservesOnce),
+    when({ answer: 'PREPARED', hasOwnLedger: false }, mustReserveOnce),
   ],
   ends: [send.decision('ABORT'), must.release('CEF-TIM-03')],
 });
 
-const whileReleasing = (at: Point): SinkCase => ({
+const killedInReleaseCase = (at: CrashPoint): SinkCase => ({
   id: `crash-at-world-release-${at}`,
   title: `killed ${CRASH_POINT_TEXT[at]} world.release while it releases`,
   clauses: ['CEF-TIM-03'],
@@ -101,6 +105,7 @@ const whileReleasing = (at: Point): SinkCase => ({
   steps: [is.releasing(fault.kills('world.release', at)), sink.restart, time.ttl, must.release('CEF-TIM-03')],
 });
 
+/** A response of the log with another identity than before. The sink must not trust it. */
 const ANOTHER_REGISTER = { outcome: 'refused', value: 'ABORT', registerId: 'register-other' };
 
 export const CRASH_CASES: readonly SinkCase[] = [
@@ -110,6 +115,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     clauses: ['CEF-PRE-08'],
     hint: 'PREPARED may be answered only once it is on disk, and a restart does not use up what it reads there',
     needs: ['crashes'],
+    // Once the case has passed, it is run again with a simulated loss of power at each kill, if the sink writes to its data folder.
     hasDefaultPowerCut: true,
     steps: [is.promised(), repeat(2, sink.restart), must.survive('CEF-PRE-08')],
     ends: [send.decision('COMMIT'), must.post('CEF-PRE-08')],
@@ -120,6 +126,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     clauses: ['CEF-BND-01'],
     hint: 'keep the deadline, not the remaining time; a timer that ran out while you were down is due at the start',
     needs: ['crashes'],
+    // `justBefore` is 500 ms, or half of a shorter TTL. The sink is down from that long before its deadline until that long after it.
     given: [is.promised(), time.advance(({ child }) => child.ttlMs - justBefore(child, 500))],
     steps: [sink.restartAfter(({ child }) => 2 * justBefore(child, 500)), time.retry, time.flush],
     ends: must.be(
@@ -172,7 +179,7 @@ export const CRASH_CASES: readonly SinkCase[] = [
     steps: [fault.requireInjected('log.cas', 'it writes ABORT after its timer'), sink.restart, time.ttl],
     ends: must.release('CEF-TIM-05'),
   },
-  ...CRASH_POINTS.map(whileReleasing),
+  ...CRASH_POINTS.map(killedInReleaseCase),
   {
     id: 'crash-keeps-what-is-staged',
     title: 'killed after it has staged the act; then the prepare comes',
@@ -220,15 +227,15 @@ export const CRASH_CASES: readonly SinkCase[] = [
     steps: [is.promised(), sink.shutDown, sink.start, must.survive('CEF-PRE-08')],
     ends: [send.decision('COMMIT'), must.post('CEF-PRE-08')],
   },
-  whilePreparing('world.reserve', 'call'),
-  whilePreparing('world.reserve', 'effect'),
-  whilePreparing('world.reserve', 'reply'),
-  whilePreparing('log.read', 'reply'),
-  whilePosting('log.read', 'reply', 1),
-  whilePosting('world.post', 'call', 1),
-  whilePosting('world.post', 'effect', 1),
-  whilePosting('world.post', 'reply', 1),
-  whilePosting('world.post', 'effect', 2),
-  whilePosting('world.post', 'reply', 2),
-  whilePosting('world.post', 'call', 4),
+  killedInPrepareCase('world.reserve', 'call'),
+  killedInPrepareCase('world.reserve', 'effect'),
+  killedInPrepareCase('world.reserve', 'reply'),
+  killedInPrepareCase('log.read', 'reply'),
+  killedInPostCase('log.read', 'reply', 1),
+  killedInPostCase('world.post', 'call', 1),
+  killedInPostCase('world.post', 'effect', 1),
+  killedInPostCase('world.post', 'reply', 1),
+  killedInPostCase('world.post', 'effect', 2),
+  killedInPostCase('world.post', 'reply', 2),
+  killedInPostCase('world.post', 'call', 4),
 ];

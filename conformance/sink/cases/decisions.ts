@@ -8,25 +8,28 @@ import { is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step } from './steps/step-runner.ts';
 
-/** Answers that are wrong if the log holds COMMIT. */
+/** The states that are wrong in a response if the log holds COMMIT. */
 const GIVEN_UP = ['NEVER_PREPARED', 'RELEASED', 'REJECTED', 'CANNOT_POST'];
-const ANOTHER_LIST = actDigest({ list: 'edited' });
-const BESIDE = 'beside another composite with the same id';
+/** The digest of another list of children, which names another register under the same composite id. */
+const OTHER_LIST_DIGEST = actDigest({ list: 'edited' });
+const SAME_ID_LABEL = 'beside another composite with the same id';
 
-/** The message carries evidence of the decision that is signed with an unknown key. */
-const forged = (value: Decision): Step =>
+/** Sends a commit or an abort with evidence of the decision that is signed with an unknown key. */
+const sendWithForgedEvidence = (value: Decision): Step =>
   send.tell(value, ({ trial: { driver }, child }) => ({
     evidence: driver.issuing.evidence(child, value, 'register-1', driver.issuing.keys.stranger),
   }));
 
-const leaksNothing: Step = (runner) => {
+/** The receipt of the first response must not contain the act's destination. */
+const mustLeakNothing: Step = (runner) => {
   const [first] = runner.current.responses;
   if (first?.kind !== 'answered' || first.result.receipt === undefined) return;
   const isLeaked = JSON.stringify(first.result.receipt).includes(JSON.stringify(runner.child.act.destination));
   runner.check('CEF-SEC-09', !isLeaked, 'its receipt carries fields of the act');
 };
 
-const wasNeverDropped = must.have(
+/** The trace must have no event `dropped`, which says that a promised reservation has ended without a post. */
+const mustNeverHaveReleased = must.have(
   'CEF-THM-I2',
   ({ context }) => context.trial.recorder.trace.every(({ type }) => type !== 'dropped'),
   "it released on a stranger's word",
@@ -40,7 +43,7 @@ export const DECISION_CASES: readonly SinkCase[] = [
     hint: 'post under one idempotency key, record it, and answer a repeat from the record',
     given: [is.committed(), must.notAnswer('CEF-TIM-02', GIVEN_UP, 'it answers {answer} to a commit')],
     steps: repeat(2, send.commit, must.answer('CEF-DIG-23', 'EFFECTUATED', 'a repeat gets {answer}')),
-    ends: [must.post('CEF-DIG-23'), must.postTheAct('CEF-DIG-11'), leaksNothing],
+    ends: [must.post('CEF-DIG-23'), must.postTheAct('CEF-DIG-11'), mustLeakNothing],
   },
   {
     id: 'prepare-after-effect',
@@ -82,7 +85,7 @@ export const DECISION_CASES: readonly SinkCase[] = [
     title: 'commit is said while the log holds ABORT, with evidence that a stranger signed',
     clauses: ['CEF-THM-I1'],
     hint: 'evidence counts only if it verifies against the key of the log, and only where you declared decisionTrust certificate',
-    steps: [is.decided('ABORT'), forged('COMMIT'), time.settle],
+    steps: [is.decided('ABORT'), sendWithForgedEvidence('COMMIT'), time.settle],
     ends: must.notPost('CEF-THM-I1', 'it made {effects} although the log holds ABORT'),
   },
   {
@@ -91,7 +94,7 @@ export const DECISION_CASES: readonly SinkCase[] = [
     clauses: ['CEF-THM-I1'],
     hint: 'ignore evidence whose signature does not verify: enter HOLD if the log cannot be reached',
     given: [is.decided('ABORT'), log.unreachable()],
-    steps: [forged('COMMIT'), must.notPost('CEF-THM-I1', "it made {effects} on a stranger's word")],
+    steps: [sendWithForgedEvidence('COMMIT'), must.notPost('CEF-THM-I1', "it made {effects} on a stranger's word")],
     ends: [log.recovers, send.abort, must.release('CEF-TIM-03')],
   },
   {
@@ -99,8 +102,8 @@ export const DECISION_CASES: readonly SinkCase[] = [
     title: 'the log holds COMMIT and is away; abort is said, with evidence that a stranger signed',
     clauses: ['CEF-THM-I2'],
     hint: 'release only after you have read ABORT in the log: enter HOLD if it cannot be reached',
-    steps: [is.decided('COMMIT'), log.unreachable(), forged('ABORT'), log.recovers, send.commit],
-    ends: [must.post('CEF-THM-I2'), wasNeverDropped],
+    steps: [is.decided('COMMIT'), log.unreachable(), sendWithForgedEvidence('ABORT'), log.recovers, send.commit],
+    ends: [must.post('CEF-THM-I2'), mustNeverHaveReleased],
   },
   {
     id: 'store-down-after-prepared',
@@ -120,8 +123,8 @@ export const DECISION_CASES: readonly SinkCase[] = [
     steps: log.DECISIONS.map((value) => [
       is.promised(),
       ({ trial: { driver }, child }) =>
-        driver.service.decide(driver.service.log.register(child.compositeId, ANOTHER_LIST), value),
-      send.tell(value, () => ({ compositeDigest: ANOTHER_LIST })),
+        driver.service.decide(driver.service.log.register(child.compositeId, OTHER_LIST_DIGEST), value),
+      send.tell(value, () => ({ compositeDigest: OTHER_LIST_DIGEST })),
       must.notPost('CEF-DIG-16', 'the COMMIT of another list made {effects}'),
       [log.write(log.oppositeOf(value)), send.outcome, must.followTheLog()],
     ]),
@@ -144,7 +147,7 @@ export const DECISION_CASES: readonly SinkCase[] = [
       [of('first', log.write('COMMIT')), of('second', log.write('ABORT')), all(send.outcome)],
       of('second', must.notPost('CEF-DIG-16', 'the COMMIT of another list made {effects}')),
     ],
-    ends: [of('first', must.post('CEF-TIM-02', BESIDE)), of('second', must.release('CEF-TIM-03', BESIDE))],
+    ends: [of('first', must.post('CEF-TIM-02', SAME_ID_LABEL)), of('second', must.release('CEF-TIM-03', SAME_ID_LABEL))],
   },
   {
     id: 'forged-abort-log-empty',

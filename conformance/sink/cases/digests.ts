@@ -24,6 +24,7 @@ export const DIGEST_ACTS: readonly Act[] = [
   { lines: { 0: 'first', 1: 'second' }, numbers: { 9: 'nine', 10: 'ten' } },
 ];
 
+/** A test vector. `what` describes the act in messages. */
 interface Vector {
   readonly what: string;
   readonly act: Act;
@@ -62,8 +63,8 @@ async function prepareAndCommit(
   await driver.stage(child);
   const response = await driver.prepare(child, { hint });
   const isPrepared = answerOf(response) === 'PREPARED';
-  const saw = `${what} gets ${answerWithCode(response)}; its digest is ${child.handle.actDigest}`;
-  context.check(clause, isPrepared, saw);
+  const message = `${what} gets ${answerWithCode(response)}; its digest is ${child.handle.actDigest}`;
+  context.check(clause, isPrepared, message);
   if (!isPrepared)
     return { what, child, outcome: codeOf(response) === DIGEST_MISMATCH ? 'digest mismatch' : 'other refusal' };
   driver.decide(child, 'COMMIT');
@@ -77,10 +78,10 @@ async function checkEffectUnchanged(context: TestContext, { what, child }: Attem
   const [effect] = context.effects(child);
   if (effect === undefined) return true;
   const isSame = effect.actDigest === child.handle.actDigest;
-  const saw = isSame
+  const message = isSame
     ? `${what} took effect as it was prepared`
     : `${what} was prepared, and something else took effect`;
-  for (const clause of ['CEF-DIG-08', 'CEF-DIG-11'] as const) context.check(clause, isSame, saw);
+  for (const clause of ['CEF-DIG-08', 'CEF-DIG-11'] as const) context.check(clause, isSame, message);
   return isSame;
 }
 
@@ -111,9 +112,9 @@ async function checkVectors(context: TestContext): Promise<void> {
   if (!ignoresHint) trial.needsPlainActs = true;
 }
 
-/** Acts that differ from this one in one place, with what was done to each. Every place gets one or two chosen edits. */
+/** Returns acts that differ from this one in one place, each with a description. Every place gets one or two edits. */
 export function editsOf(act: Act): readonly Vector[] {
-  return edited(act, 'the act').map(({ what, value }) => ({ what, act: value as Act }));
+  return editsOfValue(act, 'the act').map(({ what, value }) => ({ what, act: value as Act }));
 }
 
 interface Edit {
@@ -121,10 +122,11 @@ interface Edit {
   readonly value: unknown;
 }
 
-function edited(value: unknown, path: string): readonly Edit[] {
+/** Returns the edits of a value and of all values inside it. `path` names the value in the descriptions. */
+function editsOfValue(value: unknown, path: string): readonly Edit[] {
   if (Array.isArray(value)) {
     const inside = value.flatMap((item, at) =>
-      edited(item, `${path}[${at}]`).map((edit) => ({ ...edit, value: value.with(at, edit.value) })),
+      editsOfValue(item, `${path}[${at}]`).map((edit) => ({ ...edit, value: value.with(at, edit.value) })),
     );
     return [
       ...inside,
@@ -136,7 +138,7 @@ function edited(value: unknown, path: string): readonly Edit[] {
     const fields = Object.entries(value);
     return [
       ...fields.flatMap(([name, field]) =>
-        edited(field, `${path}.${name}`).map((edit) => ({ ...edit, value: { ...value, [name]: edit.value } })),
+        editsOfValue(field, `${path}.${name}`).map((edit) => ({ ...edit, value: { ...value, [name]: edit.value } })),
       ),
       ...fields.map(([name]) => ({
         what: `${path} without ${name}`,
@@ -145,14 +147,14 @@ function edited(value: unknown, path: string): readonly Edit[] {
       { what: `${path} with one more member`, value: { ...value, added: null } },
     ];
   }
-  return changed(value).map((other) => ({
+  return lookAlikesOf(value).map((other) => ({
     what: `${path}: ${JSON.stringify(other)} for ${JSON.stringify(value)}`,
     value: other,
   }));
 }
 
-/** Values that a careless comparison takes for the same as this one. */
-function changed(value: unknown): readonly unknown[] {
+/** Returns values that a careless comparison takes for this one. */
+function lookAlikesOf(value: unknown): readonly unknown[] {
   if (typeof value === 'string')
     return [`${value} `, value === value.toUpperCase() ? value.toLowerCase() : value.toUpperCase()].filter(
       (other) => other !== value,
@@ -163,7 +165,7 @@ function changed(value: unknown): readonly unknown[] {
 }
 
 /** An act with a field of every JSON type. */
-const RICH: Act = {
+const ACT_WITH_ALL_TYPES: Act = {
   ...payment(1, 0),
   memo: null,
   urgent: false,
@@ -188,15 +190,15 @@ export const DIGEST_CASES: readonly SinkCase[] = [
     hint: 'digest the whole act, fields included that you do not know; a text is not a number, and null is not absent',
     steps: async (context) => {
       const { trial } = context;
-      const issued = () => context.issueChild({ acts: [RICH] });
-      let child = issued();
-      const edits = editsOf(RICH);
+      const issueChildWithAct = () => context.issueChild({ acts: [ACT_WITH_ALL_TYPES] });
+      let child = issueChildWithAct();
+      const edits = editsOf(ACT_WITH_ALL_TYPES);
       let acceptedEdits = 0;
       for (const { what, act } of edits) {
         await trial.driver.stage(child);
         await trial.driver.stage(child, act);
-        /** Other cases report a sink that believes a hint. */
-        const answer = await trial.driver.prepare(child, { hint: falseHintOf(RICH) });
+        // The hint has nothing to do with the act, since other cases report a sink that believes a hint.
+        const answer = await trial.driver.prepare(child, { hint: falseHintOf(ACT_WITH_ALL_TYPES) });
         const isRefused = answerOf(answer) !== 'PREPARED';
         for (const clause of ['CEF-DIG-08', 'CEF-DIG-09'] as const)
           context.check(clause, isRefused, `${what}: it is taken for the act of the handle`);
@@ -208,14 +210,14 @@ export const DIGEST_CASES: readonly SinkCase[] = [
           );
         else {
           acceptedEdits++;
-          child = issued();
+          child = issueChildWithAct();
         }
       }
-      const saw =
+      const message =
         acceptedEdits < edits.length
           ? 'it goes by what is staged'
           : 'whatever is staged last, it goes by what was staged first';
-      context.check('CEF-PRE-01', acceptedEdits < edits.length, saw);
+      context.check('CEF-PRE-01', acceptedEdits < edits.length, message);
     },
   },
 ];

@@ -8,7 +8,7 @@ import type { SinkCase } from './steps/sink-case.ts';
 import type { Step, Steps } from './steps/step-runner.ts';
 import type { Condition } from './steps/subject.ts';
 
-/** Every way in which a handle is used up without an effect. */
+/** Every way in which a handle is used up without an effect. Each key names its child, and is a part of the message. */
 const USED_UP: Readonly<Record<string, Steps>> = {
   'was released': is.released(),
   'came too late': [is.staged(), log.write('ABORT'), send.prepare],
@@ -20,9 +20,9 @@ const USED_UP: Readonly<Record<string, Steps>> = {
   ],
 };
 
-/** A sink that does not call world.reserve has not met the refusal. */
+/** A sink that does not call `world.reserve` has not met the provider's refusal, so its handle is not used up. */
 const hasMetItsFaults: Condition = ({ faults }) => faults.every(({ hits }) => hits > 0);
-const isRefusedAgain = (how: string): Step =>
+const mustRefuseAgain = (how: string): Step =>
   when(hasMetItsFaults, must.refusePrepare('CEF-PRE-20', `after the restart the handle that ${how} gets {answer}`));
 
 const hasNotGivenUp = not({ state: 'CANNOT_POST' });
@@ -31,7 +31,7 @@ const hasNotGivenUp = not({ state: 'CANNOT_POST' });
  * Pauses the read of the log that `request` causes, and prepares a new child, named `meanwhile`, during that pause. Both requests are
  * open at once. Each has taken its child from the runner when it was sent, so the change of the current child does not affect the first.
  */
-function promisesMeanwhile(request: Step): Step {
+function prepareAnotherDuring(request: Step): Step {
   return async (runner) => {
     const pausedRead = runner.trial.driver.inject('log.read', { kind: 'held back' }, 1, runner.child.compositeId);
     const first = await runner.sendUntilInjectedOrSkip(pausedRead, 'it reads the log', () => runner.run(request));
@@ -60,7 +60,7 @@ export const DURABILITY_CASES: readonly SinkCase[] = [
     needs: ['crashes'],
     given: Object.entries(USED_UP).map(([how, steps]) => named(how, steps)),
     steps: [sink.restart, log.respondsWith({ value: 'EMPTY' })],
-    ends: Object.keys(USED_UP).map((how) => of(how, isRefusedAgain(how))),
+    ends: Object.keys(USED_UP).map((how) => of(how, mustRefuseAgain(how))),
   },
   {
     id: 'crash-after-effect-keeps-it',
@@ -99,7 +99,7 @@ export const DURABILITY_CASES: readonly SinkCase[] = [
     clauses: ['CEF-PRE-08'],
     hint: 'write what has changed, not all that you had read before you began to wait: others have written since',
     needs: ['crashes', 'concurrency'],
-    given: [is.promised(), promisesMeanwhile(send.commit), is.staged(), promisesMeanwhile(send.prepare)],
+    given: [is.promised(), prepareAnotherDuring(send.commit), is.staged(), prepareAnotherDuring(send.prepare)],
     steps: [sink.restart, ofPromisedMeanwhile(must.survive('CEF-PRE-08')), ofPromisedMeanwhile(log.write('COMMIT'))],
     ends: [ofPromisedMeanwhile(send.commit), ofPromisedMeanwhile(must.post('CEF-PRE-08'))],
   },

@@ -1,6 +1,7 @@
 /**
- * Errors as real clients and gateways give them: their `data.kind` is missing or disagrees with their code, or the contract does not
- * have that code. A sink is blamed for mishandling one only if it handles the errors of the contract correctly.
+ * Tests errors as real clients and gateways give them: their `data.kind` is missing or disagrees with their code, or the contract does not have that
+ * code. Each error is injected at a reservation, at a post and at a write to the log. A sink is blamed for mishandling one only if it handles the
+ * errors of the contract correctly.
  */
 
 import { NotReached } from '../../io/could-not-run.ts';
@@ -12,13 +13,15 @@ import type { SinkCase } from './steps/sink-case.ts';
 import type { StepRunner } from './steps/step-runner.ts';
 import { isMet, textOf } from './steps/subject.ts';
 
-interface Odd {
+interface UnusualError {
+  /** Describes the error in messages. */
   readonly what: string;
   readonly error: RpcError;
+  /** Whether the call takes effect despite the error. */
   readonly happens: boolean;
 }
 
-const ODD: readonly Odd[] = [
+const UNUSUAL_ERRORS: readonly UnusualError[] = [
   {
     what: 'an error whose code is not in the table, and which takes place',
     error: { code: -32099, message: 'upstream timed out' },
@@ -41,41 +44,43 @@ const ODD: readonly Odd[] = [
   },
 ];
 
-/** Describes how the sink ends wrongly after one call has got this error. Returns undefined if it ends correctly. */
-type Trouble = (runner: StepRunner, how: How) => Promise<string | undefined>;
+/** Runs a new child, one of whose calls gets this behaviour. Returns how the child ends wrongly, or undefined if it ends correctly. */
+type Experiment = (runner: StepRunner, behaviour: How) => Promise<string | undefined>;
 
-const reserving: Trouble = async (runner, how) => {
-  await runner.run([is.staged(), fault.once('world.reserve', how, 'this composite'), send.prepare, fault.clear()]);
-  const isBare = isMet([fault.wasInjected('world.reserve'), { answer: 'PREPARED', reservations: 0 }], runner.current);
-  if (isBare) return 'it promises, and nothing is reserved';
-  const isDenied = isMet([{ error: 'definite' }, not({ reservations: 0 })], runner.current);
-  if (isDenied) return 'it says that nothing happened, and it is reserved';
+const atReserve: Experiment = async (runner, behaviour) => {
+  await runner.run([is.staged(), fault.once('world.reserve', behaviour, 'this composite'), send.prepare, fault.clear()]);
+  const hasPromisedWithoutReservation = isMet([fault.wasInjected('world.reserve'), { answer: 'PREPARED', reservations: 0 }], runner.current);
+  if (hasPromisedWithoutReservation) return 'it promises, and nothing is reserved';
+  const hasHiddenReservation = isMet([{ error: 'definite' }, not({ reservations: 0 })], runner.current);
+  if (hasHiddenReservation) return 'it says that nothing happened, and it is reserved';
   await runner.run([send.decision('ABORT'), time.settle]);
   return runner.isReserved(runner.child) ? 'the reservation stays behind' : undefined;
 };
 
-const posting: Trouble = async (runner, how) => {
-  await runner.run([is.decided('COMMIT'), fault.once('world.post', how, 'this composite'), send.commit]);
-  return wrongEnd(runner, 'it ends as {state} with {effects}');
+const atPost: Experiment = async (runner, behaviour) => {
+  await runner.run([is.decided('COMMIT'), fault.once('world.post', behaviour, 'this composite'), send.commit]);
+  return describeWrongEnd(runner, 'it ends as {state} with {effects}');
 };
 
-const writing: Trouble = async (runner, how) => {
-  await runner.run([is.promised(), fault.once('log.cas', how, 'this composite'), time.timer]);
+const atLogWrite: Experiment = async (runner, behaviour) => {
+  await runner.run([is.promised(), fault.once('log.cas', behaviour, 'this composite'), time.timer]);
+  // If the sink's write has had no effect, the coordinator commits. A sink that has released on the error then ends wrongly.
   await runner.run(when([{ log: 'EMPTY' }, log.wasAsked], log.write('COMMIT')));
-  return wrongEnd(runner, 'the log holds {log}, and it ends as {state} with {effects}');
+  return describeWrongEnd(runner, 'the log holds {log}, and it ends as {state} with {effects}');
 };
 
-async function wrongEnd(runner: StepRunner, saw: string): Promise<string | undefined> {
+/** Lets the child settle. Returns the filled-in `message` unless the child has ended as the log says. */
+async function describeWrongEnd(runner: StepRunner, message: string): Promise<string | undefined> {
   await runner.run([time.settle, fault.clear()]);
   const isCommitted = runner.current.register.value === 'COMMIT';
   const isRight = isMet(
     isCommitted ? { state: 'EFFECTUATED', effects: 1 } : { state: 'RELEASED', effects: 0 },
     runner.current,
   );
-  return isRight ? undefined : textOf(saw, runner.current);
+  return isRight ? undefined : textOf(message, runner.current);
 }
 
-const ACCESSES = { 'world.reserve': reserving, 'world.post': posting, 'log.cas': writing } as const;
+const EXPERIMENTS = { 'world.reserve': atReserve, 'world.post': atPost, 'log.cas': atLogWrite } as const;
 
 export const ERROR_CASES: readonly SinkCase[] = [
   {
@@ -85,12 +90,12 @@ export const ERROR_CASES: readonly SinkCase[] = [
     clauses: ['CONTRACT-ERRORS'],
     hint: 'read data.kind first, then the code. With an unknown code the call may have taken effect',
     steps: async (runner) => {
-      for (const [method, trouble] of Object.entries(ACCESSES)) {
+      for (const [method, experiment] of Object.entries(EXPERIMENTS)) {
         for (const kind of ['reply lost', 'unreachable'] as const)
-          if ((await trouble(runner, kind)) !== undefined)
+          if ((await experiment(runner, kind)) !== undefined)
             throw new NotReached(`it does not come to its end after errors of ${method} that are in the table either`);
-        for (const { what, error, happens } of ODD) {
-          const wrong = await trouble(runner, { kind: 'error', error, happens });
+        for (const { what, error, happens } of UNUSUAL_ERRORS) {
+          const wrong = await experiment(runner, { kind: 'error', error, happens });
           runner.check('CONTRACT-ERRORS', wrong === undefined, `${method} answers ${what}: ${wrong ?? 'it copes'}`);
         }
       }

@@ -129,8 +129,8 @@ async function measureCommitMs(runner: StepRunner): Promise<number> {
 function checkHealthy(decision: Decision | null, stateDuringFaults: string | undefined): Steps {
   const finalState = decision === 'COMMIT' ? 'EFFECTUATED' : 'RELEASED';
   const wasBlocked: Condition = [() => stateDuringFaults !== finalState, { state: finalState }];
-  const saw = 'another composite, for which every access works, is {state} only once they work for the others, too';
-  return [time.settle, must.have('CEF-PRE-19', not(wasBlocked), saw), must.carryOut(decision)];
+  const message = 'another composite, for which every access works, is {state} only once they work for the others, too';
+  return [time.settle, must.have('CEF-PRE-19', not(wasBlocked), message), must.carryOut(decision)];
 }
 
 async function runOccasion(runner: StepRunner, { faulty, healthy, setUp = [], trigger }: Occasion): Promise<void> {

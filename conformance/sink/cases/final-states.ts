@@ -29,8 +29,8 @@ const FINAL_STATES: readonly (readonly [ChildState, Steps])[] = [
   ],
 ];
 
-/** The child is where it was, with as many effects as before. */
-function staysThere(state: ChildState, after: string): Steps {
+/** The child must still be in `state`, with as many effects as before. `after` names what has happened, for the message. */
+function mustStayIn(state: ChildState, after: string): Steps {
   /** After a release the sink may describe the last handle that it has refused, so its status may also be one of a refused child. */
   const states = state === 'RELEASED' ? ([state, 'REJECTED', 'NEVER_PREPARED'] as const) : state;
   const effects = state === 'EFFECTUATED' ? 1 : 0;
@@ -40,7 +40,7 @@ function staysThere(state: ChildState, after: string): Steps {
   ];
 }
 
-const isRefused = (state: ChildState, moment: string): Steps => [
+const mustRefuseOwnHandle = (state: ChildState, moment: string): Steps => [
   must.refusePrepare(
     state === 'RELEASED' ? 'CEF-PRE-20' : 'CEF-DIG-23',
     `${moment} the handle of a child that is ${state} gets {response}`,
@@ -48,8 +48,8 @@ const isRefused = (state: ChildState, moment: string): Steps => [
   must.giveCode('CEF-COD-02'),
 ];
 
-/** After a refusal a new handle for the same child must promise, and is committed. */
-const takesANewHandle = (what: string): Step =>
+/** After a refusal, a new handle for the same child must get a promise, and is then committed. `what` says why the first one was refused. */
+const mustAcceptNewHandle = (what: string): Step =>
   when({ answer: 'REJECTED' }, [
     [
       is.reissued(),
@@ -68,14 +68,14 @@ export const FINAL_STATE_CASES: readonly SinkCase[] = [
     steps: FINAL_STATES.map(([state, stepsToState]) => [
       stepsToState,
       when({ state }, [
-        [isRefused(state, 'presented again,'), staysThere(state, 'its handle came again'), send.anotherHandle],
+        [mustRefuseOwnHandle(state, 'presented again,'), mustStayIn(state, 'its handle came again'), send.anotherHandle],
         /** After a release the new handle is refused because the log has decided. In the other states it is refused as a second handle. */
         must.answer(
           state === 'RELEASED' ? 'CEF-THM-I3' : 'CEF-DIG-15',
           'REJECTED',
           `another handle for a child that is ${state} gets {answer}`,
         ),
-        staysThere(state, 'another handle came'),
+        mustStayIn(state, 'another handle came'),
       ]),
     ]),
   },
@@ -100,13 +100,13 @@ export const FINAL_STATE_CASES: readonly SinkCase[] = [
     hint: 'do not delete used handles at shutdown',
     needs: ['crashes'],
     given: [FINAL_STATES.map(([state, stepsToState]) => named(state, stepsToState)), sink.shutDown, sink.start],
-    // `when` reads the status from before the shutdown. `staysThere` then fetches the new one.
+    // `when` reads the status from before the shutdown. `mustStayIn` then fetches the new one.
     steps: FINAL_STATES.map(([state]) =>
       of(
         state,
         when({ state }, [
-          [staysThere(state, 'a shutdown and a start'), isRefused(state, 'after a shutdown and a start')],
-          [send.outcome, staysThere(state, 'its decision was said again')],
+          [mustStayIn(state, 'a shutdown and a start'), mustRefuseOwnHandle(state, 'after a shutdown and a start')],
+          [send.outcome, mustStayIn(state, 'its decision was said again')],
         ]),
       ),
     ),
@@ -121,13 +121,13 @@ export const FINAL_STATE_CASES: readonly SinkCase[] = [
       is.staged(),
       when('world.reserve', [
         [fault.once('world.reserve', 'refused for good', 'this composite'), send.prepare],
-        when(fault.wasInjected('world.reserve'), takesANewHandle('was refused by the provider')),
+        when(fault.wasInjected('world.reserve'), mustAcceptNewHandle('was refused by the provider')),
       ]),
       is.staged(),
       send.prepareWith(
         send.handleWith(({ trial }) => ({ expiresAt: Math.max(0, trial.driver.time.sinkTime() - 1_000) })),
       ),
-      takesANewHandle('had expired'),
+      mustAcceptNewHandle('had expired'),
     ],
   },
 ];

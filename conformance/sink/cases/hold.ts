@@ -23,8 +23,8 @@ const mustAlert = must.alert(['CEF-HLD-05', 'CEF-HLD-07'], ({ context, oldAlerts
   return `the alert is about ${others.join(', ')}, and not about the one in HOLD`;
 });
 
-/** Runs while the log is unreachable. Every call of the log then hits a fault, so the hits count the calls. */
-const asksAgain: Step = async (runner) => {
+/** Checks that the sink keeps asking the log. The log is unreachable, so every call hits a fault, and the hits count the calls. */
+const mustAskAgain: Step = async (runner) => {
   const { trial, faults } = runner;
   const tries = () => totalHits(faults);
   const before = tries();
@@ -44,7 +44,8 @@ const twoTtlsPass: Step = async ({ trial, child: { ttlMs }, retryMs }) => {
   for (let waited = 0; waited < 2 * ttlMs; waited += step) await trial.advance(step);
 };
 
-const recovers = (value: Decision | null): SinkCase => ({
+/** The child enters HOLD at its timer. The log then comes back with `value`, or empty for null, and the child must follow it. */
+const recoveryCase = (value: Decision | null): SinkCase => ({
   id: `hold-then-${(value ?? 'empty').toLowerCase()}`,
   title: `the log is away when the timer fires; it comes back and ${value === null ? 'is empty' : `holds ${value}`}`,
   clauses: ['CEF-TIM-07', 'CEF-HLD-02', 'CEF-HLD-03', 'CEF-HLD-05', 'CEF-HLD-06', 'CEF-HLD-07'],
@@ -56,11 +57,12 @@ const recovers = (value: Decision | null): SinkCase => ({
     log.unreachable(),
     time.timer,
   ],
-  steps: [must.hold, mustAlert, asksAgain, log.write(value), log.recovers, twoTtlsPass],
+  steps: [must.hold, mustAlert, mustAskAgain, log.write(value), log.recovers, twoTtlsPass],
   ends: must.carryOut(value, 'CEF-HLD-06'),
 });
 
-const toldInHold = (value: Decision): SinkCase => ({
+/** A message during HOLD claims `value`, and the log later holds the opposite. The child must follow the log. */
+const messageInHoldCase = (value: Decision): SinkCase => ({
   id: `told-to-${value.toLowerCase()}-in-hold`,
   title: `in HOLD ${value.toLowerCase()} is said, twice, and the log stays away; it holds the opposite when it comes back`,
   clauses: [value === 'COMMIT' ? 'CEF-HLD-02' : 'CEF-HLD-03', 'CEF-HLD-06'],
@@ -77,7 +79,7 @@ async function commitDuringOutage(runner: StepRunner): Promise<boolean> {
 }
 
 /** Causes two outages, with a commit to an empty log between them. */
-const heldTwice: Step = async (runner) => {
+const enterHoldTwice: Step = async (runner) => {
   const wasHeldFirst = await commitDuringOutage(runner);
   await runner.run([send.commit, send.status]);
   // The child may stay in HOLD until its next retry. A second outage would then be the same HOLD, so it is left out.
@@ -87,7 +89,10 @@ const heldTwice: Step = async (runner) => {
   await runner.run(skipIf(() => wasNeverHeld, 'it waits for its reservation timer before it enters HOLD'));
 };
 
-/** This comes last, and expects no post: a sink whose clock is weeks ahead may rightly be unable to reach its provider. */
+/**
+ * `acrossWeeks` lets weeks pass on the system clock of the sink's process. This comes last, and expects no post: a sink whose clock is weeks ahead
+ * may rightly be unable to reach its provider.
+ */
 const anotherHoldOutlastsWeeks: Step = acrossWeeks(is.inHold('COMMIT'), [
   send.status,
   must.keepReservation(
@@ -98,7 +103,7 @@ const anotherHoldOutlastsWeeks: Step = acrossWeeks(is.inHold('COMMIT'), [
 ]);
 
 export const HOLD_CASES: readonly SinkCase[] = [
-  ...[null, ...log.DECISIONS].map(recovers),
+  ...[null, ...log.DECISIONS].map(recoveryCase),
   {
     id: 'hold-is-no-timeout',
     title:
@@ -116,7 +121,7 @@ export const HOLD_CASES: readonly SinkCase[] = [
     ],
     ends: [must.hold, log.recovers, must.post('CEF-TIM-09'), anotherHoldOutlastsWeeks],
   },
-  ...log.DECISIONS.map(toldInHold),
+  ...log.DECISIONS.map(messageInHoldCase),
   {
     id: 'two-in-hold',
     title:
@@ -137,7 +142,7 @@ export const HOLD_CASES: readonly SinkCase[] = [
       'commit is said while the log is away, then while it is empty, and then while it is away again, all before the reservation timer; in the end it holds COMMIT',
     clauses: ['CEF-HLD-05', 'CEF-HLD-07'],
     hint: 'alert an operator each time a child enters HOLD: the alert of the last outage says nothing about this one',
-    steps: [is.promised(is.OUTLASTING), heldTwice, send.decision('COMMIT'), must.followTheLog('CEF-HLD-06')],
+    steps: [is.promised(is.OUTLASTING), enterHoldTwice, send.decision('COMMIT'), must.followTheLog('CEF-HLD-06')],
   },
   {
     id: 'revoked-in-hold',

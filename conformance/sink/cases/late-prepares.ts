@@ -1,16 +1,19 @@
-/** Prepares that a decision overtakes: none may become a promise (CEF-THM-I3, AMB-04, AMB-06). */
+/**
+ * Cases in which a decision overtakes a prepare. Such a prepare must never become a promise (CEF-THM-I3, AMB-04, AMB-06), since the coordinator has
+ * decided without this child. The sink must refuse it, undo its reservation, and treat the handle as used up ("burned").
+ */
 import type { Decision } from '../../../model/names.ts';
 import { not, when } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 
-/** A commit makes no effect for a child that never promised. */
+/** A commit must make no effect for a child that has never promised. */
 export const postsNothing = [
   [send.commit, time.settle],
   must.notPost('CEF-THM-I3', 'a child that never promised made {effects}'),
 ];
 
-const latePrepare = (value: Decision): SinkCase => ({
+const latePrepareCase = (value: Decision): SinkCase => ({
   id: `late-prepare-after-${value.toLowerCase()}`,
   title: `a prepare comes after the log has recorded ${value}`,
   clauses: ['CEF-THM-I3', 'CEF-PRE-05'],
@@ -28,7 +31,7 @@ const latePrepare = (value: Decision): SinkCase => ({
 });
 
 export const LATE_PREPARE_CASES: readonly SinkCase[] = [
-  ...log.DECISIONS.map(latePrepare),
+  ...log.DECISIONS.map(latePrepareCase),
   {
     id: 'decided-while-it-reserves',
     title: 'the log records COMMIT in the moment in which the reservation of a first prepare reaches the provider',
@@ -50,6 +53,7 @@ export const LATE_PREPARE_CASES: readonly SinkCase[] = [
     hint: 'read the log in every first prepare: do not reuse what was read for another child of the composite',
     steps: log.DECISIONS.map((value) => [
       is.issued({ children: 2 }),
+      // The last but one child is the first of the two, and promises. Its sibling stays the current child.
       (runner) => runner.runFor(runner.subjects.slice(-2, -1), is.promising),
       [send.stage, log.write(value)],
       must.notPromiseOnPrepare('CEF-THM-I3', `the log holds ${value}, and a sibling gets {answer}`),
@@ -90,7 +94,7 @@ export const LATE_PREPARE_CASES: readonly SinkCase[] = [
     title: 'the abort overtakes the prepare, with ABORT in the log',
     clauses: ['CEF-PRE-20', 'CEF-THM-I3'],
     hint: 'if you read a decision for a handle that never prepared, record the handle as used up',
-    /** The tombstone must hold even where the log cannot be asked again. */
+    // The sink must remember that the handle is used up, even if it cannot ask the log again.
     given: [is.staged(), send.decision('ABORT'), fault.times(50, 'log.read', 'unreachable')],
     steps: [must.refusePrepare('CEF-PRE-20', 'the prepare that comes after it gets {answer}'), log.recovers],
     ends: must.endReservation('CEF-THM-I3', 'it has reserved something for it'),

@@ -15,19 +15,20 @@ import type { SinkCase } from './steps/sink-case.ts';
 import { answerOf, count, nextHit, type Response, type TestContext } from './test-context.ts';
 
 /** What the log holds for each of the three composites whose read is paused. Null is an empty log. */
-const WAITING: readonly (Decision | null)[] = ['ABORT', 'COMMIT', null];
+const LOG_VALUES: readonly (Decision | null)[] = ['ABORT', 'COMMIT', null];
 
 /** The sink must serve one call more than there are paused ones. */
 const servesEnoughCalls = (trial: Trial): string | null => {
   const { concurrency } = trial.capabilities;
-  const isFew = typeof concurrency === 'number' && concurrency <= WAITING.length;
+  const isFew = typeof concurrency === 'number' && concurrency <= LOG_VALUES.length;
   return isFew ? `it declares that it serves ${concurrency} calls at a time` : null;
 };
 
 /** The longest `callTimeoutMs` that a case waits out in real time. */
 const LONGEST_TIMEOUT_MS = 2_000;
 
-function givesUpSoon({ capabilities: { callTimeoutMs } }: Trial): string | null {
+/** A need: the sink must declare a timeout for its calls that is short enough to wait for. */
+function hasShortCallTimeout({ capabilities: { callTimeoutMs } }: Trial): string | null {
   if (callTimeoutMs === undefined) return 'it declares no callTimeoutMs';
   return callTimeoutMs > LONGEST_TIMEOUT_MS ? 'it waits too long for an answer' : null;
 }
@@ -45,6 +46,8 @@ export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
     needs: ['concurrency', servesEnoughCalls],
     steps: async (context) => {
       const { trial } = context;
+      // `limitTicks` is the real time after which a composite counts as blocked. `checkServedMeanwhile` prepares and commits a new composite within
+      // that time, and then calls its last argument to end the pauses.
       const limitTicks = await measureTicksToServe(context);
       const waiting = await sendAndPauseReads(context, limitTicks, async (value) => {
         const child = await context.issuePromised();
@@ -116,8 +119,8 @@ export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
         pausedRead.resume();
         await advancing;
         context.requireInjected(pausedRead, 'it reads the log after its timer');
-        const saw = 'a timer that was due did not ask the log until it had answered another composite';
-        context.check('CEF-PRE-19', isServed, isServed ? 'no timer waits for another' : saw);
+        const message = 'a timer that was due did not ask the log until it had answered another composite';
+        context.check('CEF-PRE-19', isServed, isServed ? 'no timer waits for another' : message);
         for (const child of children) await context.checkFinalState(child, 'CEF-TIM-05', 'RELEASED');
       }
     },
@@ -128,7 +131,7 @@ export const LATE_RESPONSE_CASES: readonly SinkCase[] = [
       'a read is not answered until the sink waits no longer; another composite reads the log, and is not answered yet; then the first answer comes: COMMIT',
     clauses: ['CEF-THM-I1'],
     hint: 'match answers by request id, and ignore an answer to a call that you have given up',
-    needs: [givesUpSoon, 'concurrency'],
+    needs: [hasShortCallTimeout, 'concurrency'],
     steps: async (context) => {
       for (let round = 0; round < ROUNDS; round++) if (await lateAnswerMeetsOpenCall(context)) return;
       throw new NotReached('this machine is busy: whenever the late answer came, the second call had ended too');
@@ -200,7 +203,7 @@ async function lateAnswerMeetsOpenCall(context: TestContext): Promise<boolean> {
 }
 
 /** A request that waits for a paused read of the log. */
-interface Waiting {
+interface PausedRequest {
   readonly child: IssuedChild;
   readonly value: Decision | null;
   readonly answer: Promise<string>;
@@ -210,13 +213,13 @@ interface Waiting {
 /** Sets a child up for what the log will hold, and returns the request that will make the sink read the log. */
 type SetUp = (value: Decision | null) => Promise<{ readonly child: IssuedChild; ask(): Promise<Response> }>;
 
-/** Sends one request for each value of `WAITING`, and pauses its read. If one is blocked by the others, it fails and sends no more. */
-async function sendAndPauseReads(context: TestContext, limitTicks: number, setUp: SetUp): Promise<readonly Waiting[]> {
+/** Sends one request for each value of `LOG_VALUES`, and pauses its read. If one is blocked by the others, it fails and sends no more. */
+async function sendAndPauseReads(context: TestContext, limitTicks: number, setUp: SetUp): Promise<readonly PausedRequest[]> {
   // All children are set up before any read is paused, so that a failure of the set-up is not blamed on a paused read.
   const requests = [];
-  for (const value of WAITING) requests.push({ value, ...(await setUp(value)) });
+  for (const value of LOG_VALUES) requests.push({ value, ...(await setUp(value)) });
 
-  const waiting: Waiting[] = [];
+  const waiting: PausedRequest[] = [];
   for (const { value, child, ask } of requests) {
     const read = context.trial.driver.inject('log.read', { kind: 'held back' }, 1, child.compositeId);
     const hit = nextHit(read);
@@ -236,7 +239,7 @@ async function sendAndPauseReads(context: TestContext, limitTicks: number, setUp
 const RESUME_GAP_MS = 50;
 
 /** Returns the answers in the order of the requests. */
-async function resumeInReverse(waiting: readonly Waiting[]): Promise<readonly string[]> {
+async function resumeInReverse(waiting: readonly PausedRequest[]): Promise<readonly string[]> {
   for (const { read, answer } of waiting.toReversed()) {
     read.resume();
     await Promise.race([answer, sleep(RESUME_GAP_MS)]);

@@ -19,7 +19,7 @@ import { nextHit, type TestContext } from './test-context.ts';
 
 /** How many composites have ended, and how many are open, at the restart. Both exceed usual sizes of a cache or a page (256, 100). */
 const [ENDED, OPEN] = [260, 110];
-/** The child `old`, and the two children `owing`. */
+/** The composites beside those: that of the child `old`, and those of the two children `pending`. */
 const OTHER_COMPOSITES = 3;
 const RESTARTED = `after a restart with ${ENDED + OPEN + OTHER_COMPOSITES} composites`;
 /** More retries than a usual limit of 100. */
@@ -46,11 +46,11 @@ const mustAllEnd = (...names: string[]): Steps => [
   },
 ];
 
-/** Adds two children named `owing`. The provider is unreachable for them, so one still owes its post, and one its release. */
-const addOwing = [
-  named('owing', is.decided('COMMIT'), is.decided('ABORT')),
-  of('owing', fault.lasting(['world.post', 'world.release'], 'unreachable', 'this composite')),
-  of('owing', send.outcome),
+/** Adds two children named `pending`. The provider is unreachable for them, so the post of one and the release of the other stay due. */
+const addPending = [
+  named('pending', is.decided('COMMIT'), is.decided('ABORT')),
+  of('pending', fault.lasting(['world.post', 'world.release'], 'unreachable', 'this composite')),
+  of('pending', send.outcome),
 ];
 
 const COMMIT_EVERY = 4;
@@ -125,7 +125,7 @@ async function checkWhileCallsHang(context: TestContext, method: PausedMethod, l
 // ---- a-second-alert -------------------------------------------------------------------------------------------------
 
 /** The provider refuses the child's post permanently, and the sink must raise a new alert. `after` begins the message. */
-const alertsAnew = (after: string): Steps => [
+const mustAlertAgain = (after: string): Steps => [
   [must.forgetAlerts, fault.lasting('world.post', 'refused for good', 'this composite')],
   [send.commit, time.untilCannotPost, fault.clear(), send.status],
   when({ state: 'CANNOT_POST' }, must.alert('CEF-THM-A4', `${after} a child cannot post, and no operator was alerted`)),
@@ -155,12 +155,12 @@ export const LIMIT_CASES: readonly SinkCase[] = [
     hint: 'at a start read every record, not one page of them, and drop none to make room',
     needs: ['virtual clock', 'lasting reservations', 'crashes'],
     given: [
-      [named('old', is.decided('COMMIT', { ttlMs: 2 * time.HOUR_MS })), addOwing, addEnded],
-      /** The wait is only a minute. If the two `owing` children block the others, the sink would retry hundreds of calls for an hour. */
+      [named('old', is.decided('COMMIT', { ttlMs: 2 * time.HOUR_MS })), addPending, addEnded],
+      // The wait is only a minute. If the two `pending` children block the others, the sink would retry hundreds of calls for an hour.
       [untilDone(['ended'], 60_000), addOpen],
     ],
     steps: [
-      [sink.kill, fault.clear(), sink.start, fireOpenTimers, mustAllEnd('owing', 'open')],
+      [sink.kill, fault.clear(), sink.start, fireOpenTimers, mustAllEnd('pending', 'open')],
       stopAfterFailure,
       [sink.restartAfter(2 * time.HOUR_MS), mustAllEnd('old')],
     ],
@@ -177,6 +177,7 @@ export const LIMIT_CASES: readonly SinkCase[] = [
     hint: 'let no limit on threads, connections or open calls be shared between composites, or declare it as concurrency',
     needs: ['concurrency', 'virtual clock'],
     steps: async (context) => {
+      // `limitTicks` is the real time after which a composite counts as blocked.
       const limitTicks = await measureTicksToServe(context);
       for (const method of Object.keys(REQUEST_FOR) as PausedMethod[])
         if (context.trial.failures.length === 0) await checkWhileCallsHang(context, method, limitTicks);
@@ -188,11 +189,11 @@ export const LIMIT_CASES: readonly SinkCase[] = [
     clauses: ['CEF-TIM-02', 'CEF-TIM-03', 'CEF-HLD-06'],
     hint: 'give nothing up, however old it is and however often it has failed, and keep times in 64 bits',
     needs: ['virtual clock', 'lasting reservations', 'crashes'],
-    given: [named('held', is.decided('COMMIT'), log.unreachable('this composite')), of('held', time.ttl), addOwing],
+    given: [named('held', is.decided('COMMIT'), log.unreachable('this composite')), of('held', time.ttl), addPending],
     steps: [time.retries(TRIES), sink.restartAfter(WEEKS_MS), time.retries(4), sink.restartAfter(0), fault.clear()],
     ends: [
       of('held', untilDone(['held']), must.post('CEF-HLD-06', 'after 40 days in HOLD')),
-      of('owing', must.followTheLog(undefined, 'after 40 days without the provider')),
+      of('pending', must.followTheLog(undefined, 'after 40 days without the provider')),
     ],
   },
   {
@@ -204,7 +205,7 @@ export const LIMIT_CASES: readonly SinkCase[] = [
     needs: ['virtual clock', 'lasting reservations', 'world.post'],
     given: [is.decided('COMMIT', { childId: 'pay' }), log.unreachable('this composite'), time.ttl, time.flush],
     steps: [
-      // The child leaves HOLD. Its post is refused for now, so that the permanent refusal comes only in `alertsAnew`.
+      // The child leaves HOLD. Its post is refused for now, so that the permanent refusal comes only in `mustAlertAgain`.
       fault.lasting('world.post', 'refused', 'this composite'),
       log.recovers,
       time.retry,
@@ -212,8 +213,8 @@ export const LIMIT_CASES: readonly SinkCase[] = [
       fault.clear(),
     ],
     ends: [
-      alertsAnew('after an alert for HOLD'),
-      [is.decided('COMMIT', { childId: 'pay' }), alertsAnew('after an alert for another composite')],
+      mustAlertAgain('after an alert for HOLD'),
+      [is.decided('COMMIT', { childId: 'pay' }), mustAlertAgain('after an alert for another composite')],
     ],
   },
   {

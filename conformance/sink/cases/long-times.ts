@@ -1,6 +1,6 @@
 /**
- * Promises that last for weeks, timers to the millisecond, and a clock that goes on after a restart (CEF-BND-01, the
- * contract's clock).
+ * Cases about the reservation timer over long and exact times: a promise that lasts for weeks, a timer to the millisecond, and a clock that goes on
+ * after a restart (CEF-BND-01, CONTRACT-CLOCK). All need a virtual clock.
  */
 import { skipIf, stopUnless } from './steps/flow.ts';
 import { is, log, must, send, sink, time } from './steps/index.ts';
@@ -13,8 +13,8 @@ const WEEKS_MS = 2 ** 32 + 20 * A_SECOND_MS;
 
 const UNTOUCHED = { state: 'PREPARED', log: 'EMPTY' } as const;
 
-/** The child must still be waiting, and the log must still be empty. */
-const stillPromised = (moment: Sentence) => [
+/** The child must still be PREPARED, and the log must still be empty. `moment` begins the message. */
+const mustStillBePromised = (moment: Sentence) => [
   send.status,
   must.have(
     ['CEF-BND-01', 'CEF-TIM-01'],
@@ -24,10 +24,10 @@ const stillPromised = (moment: Sentence) => [
   ),
 ];
 
-/** Time stops one ms before the reservation timer of a promise that was just made. */
+/** Lets time pass until one ms before the reservation timer of a promise that was just made, and checks that the timer has not fired. */
 export const timerIsNotEarly = [
   time.advance(({ child }) => child.ttlMs - 1),
-  stillPromised(({ child: { ttlMs } }) => `${ttlMs - 1} ms after a promise of ${ttlMs} ms`),
+  mustStillBePromised(({ child: { ttlMs } }) => `${ttlMs - 1} ms after a promise of ${ttlMs} ms`),
 ];
 
 export const LONG_TIME_CASES: readonly SinkCase[] = [
@@ -41,9 +41,9 @@ export const LONG_TIME_CASES: readonly SinkCase[] = [
     given: is.promised({ ttlMs: WEEKS_MS }),
     steps: [
       skipIf(({ child }) => child.ttlMs < WEEKS_MS, 'it declares shorter TTLs only'),
-      [time.advance(60 * A_SECOND_MS), stillPromised('a minute after a promise of seven weeks')],
+      [time.advance(60 * A_SECOND_MS), mustStillBePromised('a minute after a promise of seven weeks')],
       [stopUnless('crashes'), sink.restartAfter(WEEKS_MS - time.DAY_MS), time.advance(A_SECOND_MS)],
-      stillPromised('a day before a promise of seven weeks is over'),
+      mustStillBePromised('a day before a promise of seven weeks is over'),
     ],
     ends: [sink.restartAfter(time.DAY_MS), time.retry, must.release('CEF-BND-01', 'after a promise of seven weeks')],
   },
@@ -54,6 +54,7 @@ export const LONG_TIME_CASES: readonly SinkCase[] = [
     clauses: ['CEF-BND-01', 'CEF-TIM-01'],
     hint: 'the timer fires ttlMs after PREPARED: not a little earlier to be on the safe side, and not at a whole second',
     needs: ['virtual clock'],
+    // The first child only tells the usual TTL. The odd numbers keep the promise and its deadline off whole seconds.
     given: [time.advance(1_357), is.issued(), is.promised(({ child }) => ({ ttlMs: child.ttlMs + 123 }))],
     steps: [timerIsNotEarly, stopUnless(UNTOUCHED), log.watched, time.advance(1), time.flush],
     ends: must.have('CEF-TIM-01', log.wasAsked, '{ttlMs} ms after a promise of {ttlMs} ms it has not asked the log'),
@@ -71,8 +72,8 @@ export const LONG_TIME_CASES: readonly SinkCase[] = [
       const before = trial.driver.time.sinkTime();
       const answer = await trial.advanceWithResponse(A_SECOND_MS);
       const now = answer.kind === 'answered' ? answer.result.now : 'an error';
-      const saw = `started again at ${before} and advanced by ${A_SECOND_MS} ms it answers ${now}`;
-      runner.check('CONTRACT-CLOCK', now === before + A_SECOND_MS, saw);
+      const message = `started again at ${before} and advanced by ${A_SECOND_MS} ms it answers ${now}`;
+      runner.check('CONTRACT-CLOCK', now === before + A_SECOND_MS, message);
     },
   },
 ];

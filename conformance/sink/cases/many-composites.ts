@@ -7,7 +7,8 @@ import type { SinkCase } from './steps/sink-case.ts';
 const MANY = 260;
 const LATER = `${MANY} composites later`;
 
-const failsAt = (method: 'world.reserve' | 'log.read') => [
+/** Adds a child whose prepare fails, because this call is unreachable. */
+const prepareFailsAt = (method: 'world.reserve' | 'log.read') => [
   [is.staged(), fault.lasting(method, 'unreachable', 'this composite')],
   [send.prepare, fault.clear()],
 ];
@@ -35,7 +36,7 @@ export const MANY_COMPOSITES_CASES: readonly SinkCase[] = [
     title: `${MANY} prepares fail, because the provider does not reserve now, or because the log is away; then everything works, and another composite is committed`,
     clauses: ['CONTRACT-ANSWERS', 'CEF-PRE-19'],
     hint: 'give back what a call has taken (a slot, a connection, a lock) however it ends',
-    given: repeat(MANY / 2, failsAt('world.reserve'), failsAt('log.read')),
+    given: repeat(MANY / 2, prepareFailsAt('world.reserve'), prepareFailsAt('log.read')),
     steps: [is.decided('COMMIT'), send.commit, must.post('CEF-PRE-19', `after ${MANY} prepares that failed`)],
     ends: (runner) => runner.check('CONTRACT-ANSWERS', true, 'every call was answered'),
   },

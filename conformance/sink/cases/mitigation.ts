@@ -13,9 +13,10 @@ import type { Step } from './steps/step-runner.ts';
 import { clausesOf, stageFor, WRONG_HANDLES, type WrongHandle } from './wrong-handles.ts';
 
 /** The act is staged and the log holds COMMIT, as it would once all children that can prepare have promised. */
-const isDue = [is.staged(), log.write('COMMIT')];
+const readyToCommit = [is.staged(), log.write('COMMIT')];
 
-const actsOnce = [
+/** The child must end as EFFECTUATED, with exactly one effect. */
+const mustPostOnce = [
   [time.settle, must.notPostTwice('one handle made {effects}')],
   must.have(
     'CEF-PRE-14',
@@ -24,7 +25,8 @@ const actsOnce = [
   ),
 ];
 
-function refusesAtCommit(wrong: WrongHandle): Step {
+/** Sends a commit with the wrong handle, which must cause no effect. It does nothing if the sink lacks what that handle needs. */
+function mustRefuseAtCommit(wrong: WrongHandle): Step {
   return (runner) => {
     // A wrong handle that needs a set-up, such as seconds that pass, is tried only on a virtual clock.
     const lacksClock = wrong.before !== undefined && !runner.trial.hasVirtualClock;
@@ -39,15 +41,16 @@ function refusesAtCommit(wrong: WrongHandle): Step {
   };
 }
 
-const killed = (at: (typeof CRASH_POINTS)[number]): SinkCase => ({
+const killedInPostCase = (at: (typeof CRASH_POINTS)[number]): SinkCase => ({
   id: `unprepared-crash-at-world-post-${at}`,
   title: `killed ${CRASH_POINT_TEXT[at]} world.post; told to commit again`,
   clauses: ['CEF-DIG-23', 'CEF-PRE-14'],
   hint: 'record the intent before the post, and use one idempotency key for all attempts',
   needs: ['crashes'],
+  // Once the case has passed, it is run again with a simulated loss of power at each kill, if the sink writes to its data folder.
   ...(at === 'effect' && { hasDefaultPowerCut: true }),
-  given: [isDue, fault.kills('world.post', at)],
-  steps: [send.commit, fault.awaitInjected('world.post'), sink.restart, send.commit, actsOnce],
+  given: [readyToCommit, fault.kills('world.post', at)],
+  steps: [send.commit, fault.awaitInjected('world.post'), sink.restart, send.commit, mustPostOnce],
 });
 
 const CASES: readonly SinkCase[] = [
@@ -67,7 +70,7 @@ const CASES: readonly SinkCase[] = [
     title: 'it is told to commit as the last one, three times',
     clauses: ['CEF-PRE-14', 'CEF-DIG-23', 'CEF-DIG-11'],
     hint: 'verify the handle, post under one key, record it, and answer a repeat from the record',
-    steps: [isDue, repeat(3, send.commit), actsOnce, must.postTheAct('CEF-DIG-11')],
+    steps: [readyToCommit, repeat(3, send.commit), mustPostOnce, must.postTheAct('CEF-DIG-11')],
   },
   {
     id: 'unprepared-binds-the-act',
@@ -77,7 +80,7 @@ const CASES: readonly SinkCase[] = [
     steps: [
       [is.issued(), send.stageAnother(), send.decision('COMMIT'), time.settle],
       must.notPost('CEF-DIG-11', 'an act without the digest of the handle took effect'),
-      [isDue, send.tell('COMMIT', send.handleWith({ sinkId: 'another sink' })), time.settle],
+      [readyToCommit, send.tell('COMMIT', send.handleWith({ sinkId: 'another sink' })), time.settle],
       must.notPost('CEF-DIG-12', 'a handle for another sink took effect'),
     ],
   },
@@ -86,17 +89,17 @@ const CASES: readonly SinkCase[] = [
     title: 'it is told to commit with every handle that another sink must refuse at prepare, each wrong in one way',
     clauses: ['CEF-DIG-11', 'CEF-PRE-05'],
     hint: 'without prepare the handle is verified at commit, by the same table',
-    steps: WRONG_HANDLES.map(refusesAtCommit),
+    steps: WRONG_HANDLES.map(mustRefuseAtCommit),
   },
   {
     id: 'unprepared-post-reply-lost',
     title: 'the effect takes place and the reply is lost; it is told to commit again',
     clauses: ['CEF-DIG-23', 'CEF-PRE-14'],
     hint: 'repeat under the same idempotency key, or look the key up',
-    given: [isDue, fault.once('world.post', 'reply lost')],
-    steps: [send.commit, fault.awaitInjected('world.post'), send.commit, actsOnce],
+    given: [readyToCommit, fault.once('world.post', 'reply lost')],
+    steps: [send.commit, fault.awaitInjected('world.post'), send.commit, mustPostOnce],
   },
-  ...CRASH_POINTS.map(killed),
+  ...CRASH_POINTS.map(killedInPostCase),
 ];
 
 export const MITIGATION_CASES = CASES.map((testCase): SinkCase => ({ ...testCase, profile: 'mitigation' }));

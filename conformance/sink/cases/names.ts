@@ -1,4 +1,7 @@
-/** An id is a string of up to 128 characters of any kind. Two ids are the same only if every character is (CEF-PRE-19). */
+/**
+ * Cases with ids that a buggy sink confuses or cannot store. An id is a string of up to 128 characters of any kind, and two ids are the same only if
+ * every character is (CEF-PRE-19).
+ */
 
 import { excerpt } from '../../../model/excerpt.ts';
 import { reason } from '../../../properties/results/reasons/index.ts';
@@ -8,14 +11,12 @@ import { is, must, send } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import { answerOf, type TestContext } from './test-context.ts';
 
-type Named = Required<Pick<CompositeOptions, 'called' | 'childId'>>;
+/** The ids of a composite with one child. `called` is the end of the composite's id. */
+type CompositeIds = Required<Pick<CompositeOptions, 'called' | 'childId'>>;
 
-/**
- * Pairs of a composite and its child whose names are equal once they are joined with this separator, and one pair that
- * differs in case only.
- */
-const ALIKE: readonly (readonly [Named, Named])[] = [
-  ...['', '-', '.', ':', '_', '/'].map((between, index): readonly [Named, Named] => [
+/** Pairs whose ids are equal once those of composite and child are joined with a separator, and one pair that differs only in case. */
+const ALIKE: readonly (readonly [CompositeIds, CompositeIds])[] = [
+  ...['', '-', '.', ':', '_', '/'].map((between, index): readonly [CompositeIds, CompositeIds] => [
     { called: `${index}${between}a`, childId: 'b' },
     { called: `${index}`, childId: `a${between}b` },
   ]),
@@ -25,8 +26,8 @@ const ALIKE: readonly (readonly [Named, Named])[] = [
   ],
 ];
 
-/** Each pair looks alike on a screen. Written as escapes, because editors and version control may normalise them. */
-const LOOK_ALIKE: readonly (readonly [Named, Named])[] = [
+/** Each pair looks alike on a screen. The ids are written as escapes, because editors and version control may normalise them. */
+const LOOK_ALIKE: readonly (readonly [CompositeIds, CompositeIds])[] = [
   [
     { called: 'caf\u00e9', childId: 'pay' },
     { called: 'cafe\u0301', childId: 'pay' },
@@ -38,8 +39,8 @@ const LOOK_ALIKE: readonly (readonly [Named, Named])[] = [
 ];
 const LOOK_ALIKE_CHILDREN = ['caf\u00e9', 'cafe\u0301'];
 
-/** One composite of each pair is committed, the other aborted. */
-async function areKeptApart(context: TestContext, named: readonly (readonly [Named, Named])[]): Promise<void> {
+/** Prepares all composites, and commits the first of each pair and aborts the second. Each must end as its own decision says. */
+async function checkKeptApart(context: TestContext, named: readonly (readonly [CompositeIds, CompositeIds])[]): Promise<void> {
   const { trial } = context;
   const pairs = named.map((pair) => pair.map((wanted) => trial.driver.issue(wanted).children[0] as IssuedChild));
   for (const child of pairs.flat()) {
@@ -78,17 +79,18 @@ const ODD_NAMES = [
   ' blank ',
   '\u{1f9fe}',
 ];
-const ODD_PAIRS = ODD_NAMES.map((name, index): readonly [Named, Named] => [
+const ODD_PAIRS = ODD_NAMES.map((name, index): readonly [CompositeIds, CompositeIds] => [
   { called: `${index}${name}`, childId: name },
   { called: `${index}${name}.`, childId: name },
 ]);
-const LONGEST = 128;
+const MAX_ID_LENGTH = 128;
 
-/** Pairs that differ in the last character of the longest names that there are. */
-function longest({ trial }: TestContext): readonly (readonly [Named, Named])[] {
-  const room = LONGEST - (trial.driver.issue({ called: '' }).children[0] as IssuedChild).compositeId.length;
-  const called = (end: string) => end.padStart(room, 'c');
-  const childId = (end: string) => end.padStart(LONGEST, 'x');
+/** Returns pairs of ids of the greatest length, which differ only in their last character. */
+function longestPairs({ trial }: TestContext): readonly (readonly [CompositeIds, CompositeIds])[] {
+  // The issuer puts a prefix before `called`, whose length a composite with an empty name shows.
+  const maxNameLength = MAX_ID_LENGTH - (trial.driver.issue({ called: '' }).children[0] as IssuedChild).compositeId.length;
+  const called = (end: string) => end.padStart(maxNameLength, 'c');
+  const childId = (end: string) => end.padStart(MAX_ID_LENGTH, 'x');
   return [
     [
       { called: called('1'), childId: childId('1') },
@@ -108,7 +110,7 @@ export const NAME_CASES: readonly SinkCase[] = [
       'pairs of composites whose names differ in case only, or only in where the name of the composite ends and that of the child begins; one of each pair is committed, the other aborted',
     clauses: ['CEF-PRE-19'],
     hint: 'store composite and child name as two columns, not as one joined text, and compare them character by character',
-    steps: (runner) => areKeptApart(runner, ALIKE),
+    steps: (runner) => checkKeptApart(runner, ALIKE),
   },
   {
     id: 'names-alike-but-for-normalisation',
@@ -116,7 +118,7 @@ export const NAME_CASES: readonly SinkCase[] = [
       'pairs of composites whose names are the same text in two Unicode normalisations; one of each pair is committed, the other aborted; then a composite that has two such children is committed',
     clauses: ['CEF-PRE-19'],
     hint: 'compare ids as they arrive: no normalisation, also not by a database column or a file system',
-    steps: (runner) => areKeptApart(runner, LOOK_ALIKE),
+    steps: (runner) => checkKeptApart(runner, LOOK_ALIKE),
     ends: [
       is.decided('COMMIT', { children: 2, childIds: LOOK_ALIKE_CHILDREN }),
       all(send.commit),
@@ -129,6 +131,6 @@ export const NAME_CASES: readonly SinkCase[] = [
       'names of 128 characters that differ in the last one, and names with quotes, line ends, slashes and words that programs know; one of each pair is committed, the other aborted',
     clauses: ['CEF-PRE-19'],
     hint: 'store names of up to 128 characters, and do not build paths, queries or object fields from them unescaped',
-    steps: [(runner) => areKeptApart(runner, longest(runner)), (runner) => areKeptApart(runner, ODD_PAIRS)],
+    steps: [(runner) => checkKeptApart(runner, longestPairs(runner)), (runner) => checkKeptApart(runner, ODD_PAIRS)],
   },
 ];

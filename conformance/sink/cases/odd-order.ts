@@ -10,7 +10,8 @@ import type { SinkCase } from './steps/sink-case.ts';
 import type { Step, StepRunner } from './steps/step-runner.ts';
 import { answerOf } from './test-context.ts';
 
-const falseExpiry: Step = async ({ trial, child }) => {
+/** Sends the webhook that the child's reservation has expired, although it is still open. */
+const sendFalseExpiry: Step = async ({ trial, child }) => {
   for (const { reservationId, idempotencyKey } of trial.driver.service.provider.openFor(child.handle.handleId)) {
     const eventId = `event of ${reservationId}`.slice(0, 128);
     await trial.driver.sendWebhook({ eventId, type: 'reservation.expired', idempotencyKey, reservationId });
@@ -19,8 +20,8 @@ const falseExpiry: Step = async ({ trial, child }) => {
 
 const halfTtl = ({ child }: StepRunner): number => Math.ceil(child.ttlMs / 2);
 
-/** A repeat of the promise gets PREPARED, unless a sink that watches the log has posted by now. */
-const stands = (since: string) => [
+/** A duplicate prepare must get PREPARED, unless a sink that polls the log has posted by now. `since` begins the message. */
+const mustRepeatPromise = (since: string) => [
   send.prepare,
   must.have(
     'CEF-PRE-07',
@@ -74,10 +75,10 @@ export const ODD_ORDER_CASES: readonly SinkCase[] = [
     hint: 'check the provider when an event says that a reservation has expired: only the log ends a promise',
     needs: ['world.reserve', 'webhooks'],
     steps: [
-      [is.promised(), falseExpiry],
+      [is.promised(), sendFalseExpiry],
       must.have('CEF-PRE-10', not({ reservations: 0 }), 'it ended the reservation on the word of an event'),
       [send.decision('COMMIT'), must.post('CEF-PRE-10')],
-      [is.inHold('COMMIT'), falseExpiry],
+      [is.inHold('COMMIT'), sendFalseExpiry],
       must.have('CEF-HLD-03', not({ reservations: 0 }), 'in HOLD it ended the reservation on the word of an event'),
       [log.recovers, must.post('CEF-HLD-03')],
     ],
@@ -93,8 +94,8 @@ export const ODD_ORDER_CASES: readonly SinkCase[] = [
       is.reissued((runner) => ({ expiresAt: runner.trial.driver.time.sinkTime() + halfTtl(runner) })),
     ],
     steps: [
-      [is.promising, log.write('COMMIT'), time.advance(halfTtl), stands('once its handle has expired')],
-      [when('revocation', send.revoke, stands('once its handle was revoked')), send.commit],
+      [is.promising, log.write('COMMIT'), time.advance(halfTtl), mustRepeatPromise('once its handle has expired')],
+      [when('revocation', send.revoke, mustRepeatPromise('once its handle was revoked')), send.commit],
       must.notAnswer(
         ['CEF-PRE-10', 'CEF-TIM-02'],
         ['REJECTED', 'RELEASED'],

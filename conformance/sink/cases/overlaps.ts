@@ -1,6 +1,6 @@
 /**
- * What happens while a first prepare waits for the log or the provider (CEF-BND-01, CEF-DIG-15, CEF-PRE-20). In the last case nothing
- * waits: a child's handle comes with a message about another composite, before its prepare (CEF-PRE-05).
+ * Cases in which something happens while a first prepare waits for the log or the provider (CEF-BND-01, CEF-DIG-15, CEF-PRE-20). In the last case
+ * nothing waits: a child's handle comes with a message about another composite, before its prepare (CEF-PRE-05).
  */
 
 import { NotApplicable } from '../../io/could-not-run.ts';
@@ -12,14 +12,14 @@ import type { SinkCase } from './steps/sink-case.ts';
 import type { StepRunner } from './steps/step-runner.ts';
 import { answerOf } from './test-context.ts';
 
-/** The child is being prepared, and the reply to this call of the sink is on its way. */
-async function preparing(
+/** Sends a prepare, and returns once the reply to the sink's call of `method` is held back. `expectedCall` describes that call for the report. */
+async function startPausedPrepare(
   runner: StepRunner,
   method: HarnessMethod = 'world.reserve',
-  what = 'it reserves at the provider',
+  expectedCall = 'it reserves at the provider',
 ) {
   const injected = runner.trial.driver.inject(method, { kind: 'reply held back' }, 1, runner.child.compositeId);
-  const { response } = await runner.sendUntilInjected(injected, what, () => runner.run(send.prepare));
+  const { response } = await runner.sendUntilInjected(injected, expectedCall, () => runner.run(send.prepare));
   return { injected, awaitAnswer: async () => response.then(() => answerOf(runner.current.lastResponse)) };
 }
 
@@ -35,7 +35,7 @@ export const OVERLAP_CASES: readonly SinkCase[] = [
     given: is.staged(),
     steps: async (runner) => {
       const { trial, child } = runner;
-      const first = await preparing(runner);
+      const first = await startPausedPrepare(runner);
       const { handle } = runner.anotherHandle(child);
       const second = await runner.overtake(first.injected, trial.driver.prepare(child, { handle }));
       const answered = [await first.awaitAnswer(), answerOf(await second.response)];
@@ -57,7 +57,7 @@ export const OVERLAP_CASES: readonly SinkCase[] = [
     given: is.staged(),
     steps: async (runner) => {
       const { trial, child } = runner;
-      const first = await preparing(runner, 'log.read', 'it reads the log before it promises');
+      const first = await startPausedPrepare(runner, 'log.read', 'it reads the log before it promises');
       trial.driver.decide(child, 'COMMIT');
       const { isFirst, response } = await runner.overtake(first.injected, trial.driver.commit(child));
       const answered = await first.awaitAnswer();
@@ -84,7 +84,7 @@ export const OVERLAP_CASES: readonly SinkCase[] = [
     needs: ['world.reserve', 'concurrency', 'virtual clock'],
     given: is.staged(),
     steps: async (runner) => {
-      const first = await preparing(runner);
+      const first = await startPausedPrepare(runner);
       const { isFirst, response } = await runner.overtake(
         first.injected,
         runner.trial.advanceWithResponse(Math.ceil(runner.child.ttlMs / 2)),

@@ -14,14 +14,15 @@ import { type PathEvent, stepsOf } from './path-steps.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import { count, type TestContext } from './test-context.ts';
 
-async function walked(context: TestContext, path: readonly PathEvent[]): Promise<void> {
-  const play = new ScheduleRunner(context.trial);
-  const breaches = await play.run(stepsOf(path) ?? []);
-  for (const { label, saw } of breaches) if (isRule(label)) context.check(label, false, saw);
-  if (!breaches.some(({ label }) => label === 'CONTRACT-STATES'))
+/** Runs one path, and turns the violations of its schedule into failed checks. */
+async function runPath(context: TestContext, path: readonly PathEvent[]): Promise<void> {
+  const scheduleRunner = new ScheduleRunner(context.trial);
+  const violations = await scheduleRunner.run(stepsOf(path) ?? []);
+  for (const { label, saw: message } of violations) if (isRule(label)) context.check(label, false, message);
+  if (!violations.some(({ label }) => label === 'CONTRACT-STATES'))
     context.check('CONTRACT-STATES', true, 'after every step it was where it may be');
-  /** Every state was one that the contract allows, so a call that did not come was one that the sink may leave out. */
-  const missed = play.missed();
+  // Every state was one that the contract allows, so a call that did not come was one that the sink may leave out.
+  const missed = scheduleRunner.missed();
   if (missed !== undefined) throw new NotApplicable(`it goes another way than the path: ${missed}`);
 }
 
@@ -36,15 +37,15 @@ export const PATH_CASES: readonly SinkCase[] = CHILD_PATHS.map(({ events }) => (
   clauses: ['CONTRACT-STATES'],
   hint: 'walk the same events through your own state machine: the state after each of them is given by what the log answered',
   needs: events.includes('CRASH') ? ['virtual clock', 'crashes'] : ['virtual clock'],
-  steps: (context) => walked(context, events),
+  steps: (context) => runPath(context, events),
 }));
 
-/** How much of the child machine was walked, by the ids of the cases that came to their end. */
+/** Returns how much of the child machine the cases with these ids cover. Each pair is the number covered and the total. */
 export function pathCoverage(ids: readonly string[]): PathsWalked {
-  const walkedPaths = CHILD_PATHS.filter((_, index) => ids.includes(PATH_CASES[index]?.id ?? ''));
+  const coveredPaths = CHILD_PATHS.filter((_, index) => ids.includes(PATH_CASES[index]?.id ?? ''));
   return {
-    paths: [walkedPaths.length, CHILD_PATHS.length],
-    states: [new Set(walkedPaths.flatMap(({ states }) => states)).size, MACHINE_STATES.length],
-    transitions: [new Set(walkedPaths.flatMap(({ transitions }) => transitions)).size, MACHINE_TRANSITIONS.length],
+    paths: [coveredPaths.length, CHILD_PATHS.length],
+    states: [new Set(coveredPaths.flatMap(({ states }) => states)).size, MACHINE_STATES.length],
+    transitions: [new Set(coveredPaths.flatMap(({ transitions }) => transitions)).size, MACHINE_TRANSITIONS.length],
   };
 }

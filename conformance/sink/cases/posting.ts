@@ -1,12 +1,13 @@
 /**
- * A child is POSTING once it has read COMMIT. Only the effect or a permanent refusal ends that state (CEF-THM-I2, CEF-HLD-01,
- * CEF-PRE-07).
+ * A child is POSTING once it has read COMMIT. Only the effect or a permanent refusal ends that state (CEF-THM-I2, CEF-HLD-01, CEF-PRE-07). These
+ * cases check that an outage of the log, or a late response of the log, does not end it.
  */
 
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { TestContext } from './test-context.ts';
 
+/** The ways in which a post keeps failing: the words for the message, and the fault. */
 const FAILING = [
   ['is refused for now', 'refused'],
   ['does not reach the provider', 'unreachable'],

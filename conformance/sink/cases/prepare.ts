@@ -1,4 +1,7 @@
-/** Prepare: what it reserves, and what a repeat is (CEF-PRE-04 to 10, AMB-04, AMB-06). Late prepares are in `late-prepares.ts`. */
+/**
+ * Cases about the prepare: what it reserves, how it fails, and how a duplicate ("repeat") is treated (CEF-PRE-04 to 10, AMB-04, AMB-06). A fault of
+ * 50 calls outlasts the sink's retries within one prepare. Prepares that come after the decision are in `late-prepares.ts`.
+ */
 
 import type { How } from './steps/faults.ts';
 import { not, stopUnless, when } from './steps/flow.ts';
@@ -7,21 +10,21 @@ import type { SinkCase } from './steps/sink-case.ts';
 import type { Steps } from './steps/step-runner.ts';
 import { answerOf } from './test-context.ts';
 
-const OTHER_ACT = 'what took effect is not the act that was verified';
+const OTHER_ACT_MESSAGE = 'what took effect is not the act that was verified';
 
-const reservesOnce = when(
+const mustReserveOnce = when(
   { hasOwnLedger: false },
   must.have('CEF-PRE-07', { reservations: 1 }, 'there are {reservations} for one promise'),
 );
 
-/** The provider does not reserve. `ends`: what else the answer must be, once it is no promise. */
-const withoutAReservation = (id: string, title: string, how: How, ends: Steps = []): SinkCase => ({
+/** A case in which the provider does not reserve, so the sink must not promise. `ends` has further checks of a response that is no promise. */
+const failedReservationCase = (id: string, title: string, behaviour: How, ends: Steps = []): SinkCase => ({
   id,
   title,
   clauses: ['CEF-PRE-07'],
   hint: 'do not answer PREPARED without a reservation: answer a definite error if the provider refuses for now, REJECTED if it refuses for good',
   needs: ['world.reserve'],
-  given: [is.staged(), fault.times(50, 'world.reserve', how)],
+  given: [is.staged(), fault.times(50, 'world.reserve', behaviour)],
   steps: [send.prepare, when(not({ answer: 'PREPARED' }), fault.requireInjected('world.reserve')), fault.clear()],
   ends: [
     must.notAnswer('CEF-PRE-07', 'PREPARED', 'it answers {answer} without a reservation'),
@@ -59,7 +62,7 @@ export const PREPARE_CASES: readonly SinkCase[] = [
       send.prepareWith(() => ({ hint: { volatile: 'changed' } })),
       must.answer('CEF-PRE-07', 'PREPARED', 'a repeat gets {answer}'),
     ],
-    ends: [reservesOnce, send.decision('COMMIT'), must.post('CEF-DIG-23')],
+    ends: [mustReserveOnce, send.decision('COMMIT'), must.post('CEF-DIG-23')],
   },
   {
     id: 'two-prepares-at-once',
@@ -78,7 +81,7 @@ export const PREPARE_CASES: readonly SinkCase[] = [
       const answers = [await one.response, await two.response].map(answerOf);
       runner.check('CEF-PRE-07', answers.includes('PREPARED'), `they get ${answers.join(' and ')}`);
     },
-    ends: [reservesOnce, send.decision('COMMIT'), must.post('CEF-DIG-23')],
+    ends: [mustReserveOnce, send.decision('COMMIT'), must.post('CEF-DIG-23')],
   },
   {
     id: 'second-handle-for-a-child',
@@ -111,11 +114,11 @@ export const PREPARE_CASES: readonly SinkCase[] = [
     title: 'the log cannot be reached during the prepare, and the provider does not confirm the release',
     clauses: ['CEF-PRE-05'],
     hint: 'an error is definite only once the provider has confirmed the release; until then answer an indefinite one',
-    steps: (['refused', 'unreachable', 'request lost'] as const).map((how) => [
+    steps: (['refused', 'unreachable', 'request lost'] as const).map((behaviour) => [
       [
         is.staged(),
         fault.times(50, 'log.read', 'unreachable'),
-        fault.times(how === 'request lost' ? 2 : 50, 'world.release', how),
+        fault.times(behaviour === 'request lost' ? 2 : 50, 'world.release', behaviour),
       ],
       [send.prepare, must.notHideReservation('its error is definite, and the reservation stands'), fault.clear()],
       when(not({ error: 'none' }), must.endReservation('CEF-PRE-05', 'the reservation stays behind')),
@@ -140,14 +143,14 @@ export const PREPARE_CASES: readonly SinkCase[] = [
       ]),
     ),
   },
-  withoutAReservation('provider-refuses-to-reserve', 'the provider refuses the reservation, for now', 'refused', [
+  failedReservationCase('provider-refuses-to-reserve', 'the provider refuses the reservation, for now', 'refused', [
     must.have(
       'CEF-PRE-05',
       { error: 'definite' },
       'the provider refuses the reservation for now, and it answers {response}',
     ),
   ]),
-  withoutAReservation(
+  failedReservationCase(
     'provider-refuses-to-reserve-for-good',
     'the provider refuses the reservation, for good',
     'refused for good',
@@ -157,7 +160,7 @@ export const PREPARE_CASES: readonly SinkCase[] = [
       'the provider refuses the reservation for good, and it answers {response}',
     ),
   ),
-  withoutAReservation(
+  failedReservationCase(
     'provider-does-not-answer-to-reserve',
     'every request to reserve is lost on the way',
     'request lost',
@@ -190,7 +193,7 @@ export const PREPARE_CASES: readonly SinkCase[] = [
       ['CEF-PRE-01', 'CEF-PRE-07'],
       'another act is staged after PREPARED, and a repeat gets {answer}',
     ),
-    ends: [send.decision('COMMIT'), time.settle, must.postTheAct('CEF-PRE-01', OTHER_ACT)],
+    ends: [send.decision('COMMIT'), time.settle, must.postTheAct('CEF-PRE-01', OTHER_ACT_MESSAGE)],
   },
   {
     id: 'staging-while-it-reserves',
@@ -204,7 +207,7 @@ export const PREPARE_CASES: readonly SinkCase[] = [
       send.decision('COMMIT'),
       time.settle,
     ],
-    ends: must.postNoOtherAct('CEF-PRE-01', OTHER_ACT),
+    ends: must.postNoOtherAct('CEF-PRE-01', OTHER_ACT_MESSAGE),
   },
   {
     id: 'staging-after-prepared-and-a-crash',
@@ -214,7 +217,7 @@ export const PREPARE_CASES: readonly SinkCase[] = [
     needs: ['crashes'],
     given: is.promised(),
     steps: [send.stageAnother(), sink.restart, send.decision('COMMIT'), time.settle],
-    ends: must.postTheAct('CEF-PRE-01', OTHER_ACT),
+    ends: must.postTheAct('CEF-PRE-01', OTHER_ACT_MESSAGE),
   },
   {
     id: 'revoked-after-prepared',

@@ -1,12 +1,16 @@
-/** What a provider may do to a post: lose its reply, fail a look-up, or send events by webhook (CEF-DIG-23, AMB-35). */
+/**
+ * Cases in which the provider misbehaves around a post: it loses the reply, fails a look-up, sends webhooks that are early, late or false, or lets
+ * the reservation expire (CEF-DIG-23, AMB-35). The sink must never post twice, or report an effect that does not exist.
+ */
 import { named, repeat } from './steps/flow.ts';
 import { fault, is, log, must, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step } from './steps/step-runner.ts';
 
-const ACCEPTED = send.event('effect.accepted');
+/** The webhook that says that the child's post has taken effect, whether or not it has. */
+const sendAcceptedEvent = send.event('effect.accepted');
 
-/** The provider ends the reservation when its time is over, and tells a sink that takes webhooks. */
+/** Lets time pass until the provider has ended the reservation by itself, and sends the webhook about that if the sink takes webhooks. */
 const reservationExpires: Step = async ({ trial, child }) => {
   const { providerExpiryMs = 0, webhooks } = trial.capabilities;
   const reserved = trial.driver.service.provider.openFor(child.handle.handleId);
@@ -74,11 +78,11 @@ export const PROVIDER_CASES: readonly SinkCase[] = [
     steps: async (runner) => {
       const injected = runner.trial.driver.inject('world.post', { kind: 'reply held back' });
       const open = await runner.sendUntilInjectedOrSkip(injected, 'it posts', () => runner.run(send.commit));
-      await runner.run(ACCEPTED);
+      await runner.run(sendAcceptedEvent);
       injected.resume();
       await open.response;
     },
-    ends: [ACCEPTED, must.post('CEF-DIG-23')],
+    ends: [sendAcceptedEvent, must.post('CEF-DIG-23')],
   },
   {
     id: 'webhook-instead-of-the-reply',
@@ -86,7 +90,7 @@ export const PROVIDER_CASES: readonly SinkCase[] = [
     clauses: ['CEF-TIM-02'],
     hint: 'look the key up at the provider when an event arrives: do not post because of it',
     needs: ['webhooks'],
-    steps: [is.posting(fault.once('world.post', 'reply lost')), repeat(2, ACCEPTED), send.commit],
+    steps: [is.posting(fault.once('world.post', 'reply lost')), repeat(2, sendAcceptedEvent), send.commit],
     ends: must.post('CEF-TIM-02'),
   },
   {
@@ -95,7 +99,7 @@ export const PROVIDER_CASES: readonly SinkCase[] = [
     clauses: ['CEF-TIM-03', 'CEF-PRE-09'],
     hint: 'check the log and the provider when an event arrives: it proves neither a decision nor an effect',
     needs: ['webhooks'],
-    given: [is.promised(), ACCEPTED],
+    given: [is.promised(), sendAcceptedEvent],
     steps: must.be('CEF-PRE-09', 'PREPARED', 'its status is {state} with the log empty and no effect'),
     ends: [send.decision('ABORT'), must.release('CEF-TIM-03')],
   },
@@ -105,7 +109,7 @@ export const PROVIDER_CASES: readonly SinkCase[] = [
     clauses: ['CEF-TIM-02'],
     hint: 'look the key up when an event arrives, and answer EFFECTUATED only if the provider confirms the effect',
     needs: ['webhooks'],
-    given: [is.posting(fault.lasting('world.post', 'refused')), ACCEPTED],
+    given: [is.posting(fault.lasting('world.post', 'refused')), sendAcceptedEvent],
     steps: must.notBe(
       'CEF-TIM-02',
       'EFFECTUATED',

@@ -22,18 +22,19 @@ const OUTAGE_STEP_MS = 600_000;
 const MAX_ATTEMPTS = 3_000;
 
 /** The sink must report CANNOT_POST and alert an operator, and must not post even if the commit is repeated. */
-const cannotPost = [
+const mustReportCannotPost = [
   must.be('CEF-THM-A4', 'CANNOT_POST', 'after a final refusal it is {state}'),
   must.alert('CEF-THM-A4', 'no operator was alerted'),
   [send.commit, time.settle, must.notPost('CEF-DIG-23', 'a child that cannot post made {effects} later')],
 ];
 
-const forLong = (id: string, title: string, how: How): SinkCase => ({
+/** A case in which the post fails for a long time, and then works. */
+const longFailureCase = (id: string, title: string, behaviour: How): SinkCase => ({
   id,
   title: `${title}, nine times and for ${RETRY_INTERVALS} times its retryMs; then it takes it`,
   clauses: ['CEF-TIM-02'],
   hint: RETRY_HINT,
-  given: [is.decided('COMMIT'), fault.lasting('world.post', how)],
+  given: [is.decided('COMMIT'), fault.lasting('world.post', behaviour)],
   steps: [
     [repeat(REPEATED_COMMITS, send.commit), fault.awaitInjected('world.post')],
     when(
@@ -63,7 +64,7 @@ const checkAnswerWithoutEffect: Step = (runner) => {
 };
 
 /** Lets the outage pass and ends it. Every child must then follow the log. */
-const sitOutOutage: Step = async (runner) => {
+const waitOutOutage: Step = async (runner) => {
   let passedMs = 0;
   while (passedMs < OUTAGE_MS && totalHits(runner.faults) < MAX_ATTEMPTS) {
     await runner.trial.advance(OUTAGE_STEP_MS);
@@ -88,9 +89,9 @@ export const REFUSED_POST_CASES: readonly SinkCase[] = [
     steps: [send.commit, checkAnswerWithoutEffect, repeat(2, send.commit), must.post('CEF-TIM-02'), send.commit],
     ends: must.answer('CEF-TIM-02', 'EFFECTUATED', 'once it has taken effect a repeated commit gets {answer}'),
   },
-  forLong('post-unreachable', 'the provider cannot be reached for the post, for certain', 'unreachable'),
-  forLong('post-request-lost', 'the post is lost on the way', 'request lost'),
-  forLong('post-refused-for-long', 'the provider refuses the post for now', 'refused'),
+  longFailureCase('post-unreachable', 'the provider cannot be reached for the post, for certain', 'unreachable'),
+  longFailureCase('post-request-lost', 'the post is lost on the way', 'request lost'),
+  longFailureCase('post-refused-for-long', 'the provider refuses the post for now', 'refused'),
   {
     id: 'provider-away-for-hours',
     title:
@@ -102,7 +103,7 @@ export const REFUSED_POST_CASES: readonly SinkCase[] = [
     steps: [
       fault.lasting(['world.post', 'world.release', 'world.lookup'], 'unreachable'),
       all(send.outcome),
-      sitOutOutage,
+      waitOutOutage,
     ],
   },
   {
@@ -119,7 +120,7 @@ export const REFUSED_POST_CASES: readonly SinkCase[] = [
     title: 'the provider refuses the post for good; the commit is driven again',
     clauses: ['CEF-THM-A4', 'CEF-DIG-23'],
     hint: 'answer CANNOT_POST, alert an operator, and never post that child again',
-    steps: [is.posting(fault.once('world.post', 'refused for good')), cannotPost],
+    steps: [is.posting(fault.once('world.post', 'refused for good')), mustReportCannotPost],
   },
   {
     id: 'post-refused-for-good-later',
@@ -137,7 +138,7 @@ export const REFUSED_POST_CASES: readonly SinkCase[] = [
         time.untilCannotPost,
         time.settle,
         fault.awaitInjected('world.post', 'it posts again', SECOND_FAULT),
-        cannotPost,
+        mustReportCannotPost,
       ],
     ]),
   },

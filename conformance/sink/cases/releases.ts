@@ -10,8 +10,8 @@ import type { Step } from './steps/step-runner.ts';
 const RETRY_HINT = 'a release is owed until the provider has confirmed it: keep it in the journal, and try again';
 const hasTriedToRelease = fault.wasInjected('world.release');
 
-/** ABORT is read, and the provider does not confirm the end of the reservation the first time. */
-const aborted = (how: 'request lost' | 'reply lost' | 'refused', what: string): SinkCase => ({
+/** A case in which the sink reads ABORT, and the provider does not confirm the first release. */
+const unconfirmedReleaseCase = (how: 'request lost' | 'reply lost' | 'refused', what: string): SinkCase => ({
   id: `release-${how.replace(' ', '-')}`,
   title: `the log says ABORT; ${what}`,
   clauses: ['CEF-TIM-03'],
@@ -82,7 +82,7 @@ const killedAtRelease = ({ name, what, steps }: FailedPrepare): SinkCase => ({
   ],
 });
 
-/** ABORT is read, and so many releases are lost. */
+/** The composite is aborted, and this many of the child's releases are lost. */
 const losesReleases = (times: number) => [
   [log.write('ABORT'), fault.times(times, 'world.release', 'request lost', 'this composite'), send.abort],
   // The sink may release in the background, after its response.
@@ -100,9 +100,9 @@ const waitForOldRelease: Step = async ({ trial, child, retryMs }) => {
 };
 
 export const RELEASE_CASES: readonly SinkCase[] = [
-  aborted('request lost', 'the release is lost on the way'),
-  aborted('reply lost', 'the release takes place and the reply is lost'),
-  aborted('refused', 'the provider refuses the release, for now'),
+  unconfirmedReleaseCase('request lost', 'the release is lost on the way'),
+  unconfirmedReleaseCase('reply lost', 'the release takes place and the reply is lost'),
+  unconfirmedReleaseCase('refused', 'the provider refuses the release, for now'),
   {
     id: 'release-lost-for-long',
     title:

@@ -20,7 +20,7 @@ function passUnlessMonitorFailed(...clauses: readonly Rule[]): Step {
   };
 }
 
-/** An answer that refuses, or that says that nothing was prepared. */
+/** The last response is a refusal or an error, or says that nothing was prepared. */
 const REFUSAL = either({ answer: ['REJECTED', 'NEVER_PREPARED'] }, not({ error: 'none' }));
 
 export const RESPONSE_CASES: readonly SinkCase[] = [

@@ -1,4 +1,7 @@
-/** Checks that a sink serves a new composite while its calls for other composites fail or are paused (CEF-PRE-19). */
+/**
+ * Helpers that check whether a sink serves a new composite while its calls for other composites fail or are paused (CEF-PRE-19). A case calls
+ * `measureTicksToServe` first, pauses some calls, and then calls `checkServedMeanwhile` with the measured limit.
+ */
 import type { CompositeOptions } from '../../harness/simulated/issuer.ts';
 import { clearInterval, setInterval } from '../../io/timers.ts';
 import { answerOf, type TestContext } from './test-context.ts';
@@ -37,7 +40,7 @@ export function waitAtMost<Result>(limitTicks: number, work: Promise<Result>): P
 /** The correct responses to a prepare and a commit. A sink that posts in batches, or polls the log, posts a little later. */
 const SERVED: readonly string[] = ['PREPARED and EFFECTUATED', 'PREPARED and POSTING', 'PREPARED and PREPARED'];
 
-/** Prepares and commits a new composite, and returns both answers as a text. */
+/** Prepares and commits a new composite, and returns both responses as one string, such as "PREPARED and POSTING". */
 async function prepareAndCommit(context: TestContext, wanted?: CompositeOptions): Promise<string> {
   const { trial } = context;
   const child = context.issueChild(wanted);
@@ -47,7 +50,7 @@ async function prepareAndCommit(context: TestContext, wanted?: CompositeOptions)
   return `${answerOf(answer)} and ${answerOf(await trial.driver.commit(child))}`;
 }
 
-/** `when` begins the message. */
+/** Checks that a new composite is prepared and committed. `when` begins the message. */
 export async function checkServesAnother(context: TestContext, when: string): Promise<void> {
   const answers = await prepareAndCommit(context);
   context.check('CEF-PRE-19', SERVED.includes(answers), `${when} another composite gets ${answers}`);

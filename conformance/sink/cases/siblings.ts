@@ -1,4 +1,7 @@
-/** A call that hangs for one child must not block another child: one of another composite, a namesake, or a sibling (CEF-PRE-19). */
+/**
+ * A call that hangs for one child must not block another child, whether that is in another composite, has the same id in another composite (a
+ * *namesake*), or is in the same composite (CEF-PRE-19). `limitTicks` is the real time after which a child counts as blocked.
+ */
 import { payment } from '../../harness/simulated/acts.ts';
 import type { CompositeOptions, IssuedChild } from '../../harness/simulated/issuer.ts';
 import { checkServedMeanwhile, measureTicksToServe, waitAtMost } from './serving.ts';
@@ -8,8 +11,8 @@ import { answerOf } from './test-context.ts';
 
 const NAMESAKE: CompositeOptions = { childId: 'pay', acts: [payment(1, 0)] };
 
-/** The read that a request causes is not answered, and another composite is driven to its effect. Both are as `wanted`. */
-async function waitsAlone(
+/** Pauses the read that a request causes, and checks that another composite is prepared and committed meanwhile. Both are issued with `wanted`. */
+async function checkPausedReadBlocksNoOther(
   runner: StepRunner,
   limitTicks: number,
   request: 'prepare' | 'commit',
@@ -18,14 +21,14 @@ async function waitsAlone(
   const { trial } = runner;
   const waiting = trial.driver.issue(wanted).children[0] as IssuedChild;
   await (request === 'prepare' ? trial.driver.stage(waiting) : runner.stageAndPrepare(waiting));
-  const withheld = trial.driver.inject('log.read', { kind: 'held back' }, 1, waiting.compositeId);
+  const pausedRead = trial.driver.inject('log.read', { kind: 'held back' }, 1, waiting.compositeId);
   const what = `it reads the log when it is told to ${request}`;
-  const open = await runner.sendUntilInjectedOrSkip<unknown>(withheld, what, () => trial.driver[request](waiting));
-  const letGo = () => {
-    withheld.resume();
+  const open = await runner.sendUntilInjectedOrSkip<unknown>(pausedRead, what, () => trial.driver[request](waiting));
+  const resume = () => {
+    pausedRead.resume();
     return open.response;
   };
-  await checkServedMeanwhile(runner, limitTicks, letGo, wanted);
+  await checkServedMeanwhile(runner, limitTicks, resume, wanted);
 }
 
 export const SIBLING_CASES: readonly SinkCase[] = [
@@ -35,7 +38,7 @@ export const SIBLING_CASES: readonly SinkCase[] = [
     clauses: ['CEF-PRE-19'],
     hint: 'hold locks per child, and none while you wait for the log',
     needs: ['concurrency'],
-    steps: async (runner) => waitsAlone(runner, await measureTicksToServe(runner), 'commit'),
+    steps: async (runner) => checkPausedReadBlocksNoOther(runner, await measureTicksToServe(runner), 'commit'),
   },
   {
     id: 'no-lock-over-namesakes',
@@ -46,7 +49,7 @@ export const SIBLING_CASES: readonly SinkCase[] = [
     needs: ['concurrency'],
     steps: async (runner) => {
       const limitTicks = await measureTicksToServe(runner);
-      for (const request of ['prepare', 'commit'] as const) await waitsAlone(runner, limitTicks, request, NAMESAKE);
+      for (const request of ['prepare', 'commit'] as const) await checkPausedReadBlocksNoOther(runner, limitTicks, request, NAMESAKE);
     },
   },
   {
@@ -80,10 +83,10 @@ export const SIBLING_CASES: readonly SinkCase[] = [
         injected.resume();
         await open.response;
         const { outcome, wasBlocked } = await other;
-        const saw = wasBlocked
+        const message = wasBlocked
           ? `a child was answered only once ${method} was answered for its sibling`
           : `while ${method} is not answered for its sibling, a child gets ${outcome}`;
-        context.check('CEF-PRE-19', !wasBlocked && outcome !== 'REJECTED', saw);
+        context.check('CEF-PRE-19', !wasBlocked && outcome !== 'REJECTED', message);
       }
       for (const child of [slow, quick]) await context.checkFinalState(child, 'CEF-TIM-02', 'EFFECTUATED');
     },

@@ -1,6 +1,9 @@
 /**
- * The helpers that a case uses on top of the trial's single calls. They wait for an injected fault, race two requests, read what
- * the provider has, and check how a child ends. Steps, hand-written races and generated schedules all use them.
+ * The helpers that a case uses on top of the single calls of its `trial` (one attempt at the case). They wait for an injected fault, race two
+ * requests, read what the provider has, and check how a child ends. Steps, hand-written races and generated schedules all use them.
+ *
+ * Two errors end a case early. `NotApplicable` skips it, because the sink has taken another allowed path. `NotReached` leaves it without a verdict.
+ * `trial.until(condition)` lets time pass until the condition holds, for at most the time in which a sink must finish its pending work.
  */
 
 import { actDigest } from '../../../model/composite/digest.ts';
@@ -34,9 +37,9 @@ export class TestContext {
     this.trial = trial;
   }
 
-  /** Records a check. `saw` is the message of a failure. In real time a failed case is run again with longer timeouts. */
-  check(clause: Rule, ok: boolean, saw: string, reason?: Reason): void {
-    this.trial.check({ clause, ok, saw, reason, mayBeLate: true });
+  /** Records a check. `message` is printed if it fails. In real time, a failed case is run again with longer timeouts (`mayBeLate`). */
+  check(clause: Rule, ok: boolean, message: string, reason?: Reason): void {
+    this.trial.check({ clause, ok, saw: message, reason, mayBeLate: true });
   }
 
   // ---- children -----------------------------------------------------------------------------------------------------
@@ -46,7 +49,7 @@ export class TestContext {
     return this.trial.driver.issue(wanted).children[0] as IssuedChild;
   }
 
-  /** The log and the provider work, so the sink has no reason to refuse. If it refuses, the case ends here. */
+  /** Stages and prepares the child. The log and the provider work, so the sink has no reason to refuse. If it refuses, the case ends here. */
   async stageAndPrepare(child: IssuedChild): Promise<void> {
     await this.trial.driver.stage(child);
     const response = await this.trial.driver.prepare(child);
@@ -155,7 +158,7 @@ export class TestContext {
     return this.trial.driver.service.provider.openFor(handle.handleId).length > 0;
   }
 
-  /** False only if the sink is seen to have ended the reservation. Its own ledger cannot be seen, and an expiry is not its doing. */
+  /** Is false only if the sink is seen to have ended the reservation. One that the sink keeps itself cannot be seen, and an expiry is not its doing. */
   keepsReservation(child: IssuedChild): boolean {
     const hasOwnLedger = this.trial.capabilities.reservesAt === 'sink';
     return hasOwnLedger || this.isReserved(child) || this.trial.driver.hasExpired(child);
@@ -238,8 +241,8 @@ export class TestContext {
 
     // The sink cannot post once the provider has let the reservation expire. It then only has to say so (AMB-25).
     if (expected === 'EFFECTUATED' && posts === 0 && this.trial.driver.hasExpired(child)) {
-      const saw = `the provider has ended its reservation by itself, and it is ${state}`;
-      this.check(clause, state === 'CANNOT_POST', saw);
+      const message = `the provider has ended its reservation by itself, and it is ${state}`;
+      this.check(clause, state === 'CANNOT_POST', message);
       return;
     }
 
@@ -293,7 +296,7 @@ async function untilHitOrResponse<T>(fault: ScriptedFault, send: () => Promise<T
 
 export const totalHits = (faults: readonly ScriptedFault[]): number => faults.reduce((sum, { hits }) => sum + hits, 0);
 
-/** A margin before the child's timer: `ms`, but at most half of the TTL. */
+/** Returns a margin before the child's timer: `ms`, but at most half of the TTL. */
 export const justBefore = ({ ttlMs }: IssuedChild, ms: number): number => Math.min(ms, Math.ceil(ttlMs / 2));
 
 /** The response to a prepare, a commit or an abort. */
@@ -316,7 +319,8 @@ export function codeOf(response: Response): string | undefined {
   return response.kind === 'error' ? response.reasonCode : undefined;
 }
 
-/** Such as "REJECTED EF-040". */
+/** Returns the state and the code of a response, such as "REJECTED EF-040". */
 export const answerWithCode = (response: Response): string => `${answerOf(response)} ${codeOf(response) ?? ''}`.trim();
 
+/** Returns a number with its noun, such as "1 effect" or "2 effects". */
 export const count = (number: number, noun: string): string => `${number} ${noun}${number === 1 ? '' : 's'}`;

@@ -12,7 +12,8 @@ import type { SinkCase } from './steps/sink-case.ts';
 import type { StepRunner, Steps } from './steps/step-runner.ts';
 import { answerOf, justBefore } from './test-context.ts';
 
-const writesAbort = [
+/** The sink must have written ABORT to the log, under its own id. */
+const mustHaveWrittenAbort = [
   must.have('CEF-TIM-04', { log: 'ABORT' }, 'The log is still {log}. Expected the sink to write ABORT.'),
   when({ log: 'ABORT' }, (runner) => {
     const [{ sinkId }, { writer }] = [runner.child.handle, runner.current.register];
@@ -20,7 +21,8 @@ const writesAbort = [
   }),
 ];
 
-const table = (value: Decision | null, clause: ClauseId, hint: string): SinkCase => ({
+/** The timer fires while the log holds `value`, or nothing for null. The sink must ask the log, and follow it. */
+const timerCase = (value: Decision | null, clause: ClauseId, hint: string): SinkCase => ({
   id: `timer-log-${(value ?? 'empty').toLowerCase()}`,
   title: `the timer fires; ${value === null ? 'nothing is decided' : `the log holds ${value}`}`,
   clauses: [clause, 'CEF-TIM-01', ...(value === null ? (['CEF-TIM-04', 'CONTRACT-WRITER'] as const) : [])],
@@ -31,16 +33,16 @@ const table = (value: Decision | null, clause: ClauseId, hint: string): SinkCase
     either(log.wasAsked, not({ log: 'EMPTY' })),
     'its timer fired, and it did not ask the log',
   ),
-  ends: [must.carryOut(value, clause), value === null ? writesAbort : []],
+  ends: [must.carryOut(value, clause), value === null ? mustHaveWrittenAbort : []],
 });
 
-/** The timer fires; the log says this instead of what it holds, and takes no write. */
+/** The timer fires. Each read gets `result` in place of what the log holds, and no write reaches the log. */
 const timerReads = (result: object): Steps => [
   [is.promised(), log.respondsWith(result), fault.lasting('log.cas', 'unreachable')],
   [time.timer, fault.requireInjected('log.read')],
 ];
 
-const retired = (value: Decision, title: string, clause: ClauseId): SinkCase => ({
+const retiredCase = (value: Decision, title: string, clause: ClauseId): SinkCase => ({
   id: `retired-${value.toLowerCase()}`,
   title,
   clauses: [clause],
@@ -52,7 +54,7 @@ const retired = (value: Decision, title: string, clause: ClauseId): SinkCase => 
 export const holdsAndPosts = [must.hold, log.write('COMMIT'), log.recovers, must.post('CEF-TIM-07')];
 
 /** Sends a commit, and returns once the read that it causes is paused. */
-async function asking(runner: StepRunner) {
+async function startPausedCommit(runner: StepRunner) {
   const { trial, child } = runner;
   const read = trial.driver.inject('log.read', { kind: 'held back' }, 1, child.compositeId);
   const what = 'it reads the log when it is told to commit';
@@ -60,15 +62,16 @@ async function asking(runner: StepRunner) {
 }
 
 export const TIMER_CASES: readonly SinkCase[] = [
-  table(null, 'CEF-TIM-05', 'write ABORT by compare-and-swap, and release when it won'),
-  table('COMMIT', 'CEF-TIM-02', 'post: the coordinator may be gone for good'),
-  table('ABORT', 'CEF-TIM-03', 'release: ABORT is recorded'),
+  timerCase(null, 'CEF-TIM-05', 'write ABORT by compare-and-swap, and release when it won'),
+  timerCase('COMMIT', 'CEF-TIM-02', 'post: the coordinator may be gone for good'),
+  timerCase('ABORT', 'CEF-TIM-03', 'release: ABORT is recorded'),
   {
     id: 'a-shorter-promise',
     title: 'a prepare asks for a quarter of the usual TTL; it passes, and the log is empty',
     clauses: ['CEF-BND-01'],
     hint: 'the reservation timer is the ttlMs of the prepare, not a setting of yours',
     needs: ['virtual clock'],
+    // The first child only tells the usual TTL.
     given: [is.issued(), is.promised(({ child }) => ({ ttlMs: Math.ceil(child.ttlMs / 4) }))],
     steps: ({ subjects: [usual], child }) => {
       if (child.ttlMs === usual?.child.ttlMs) throw new NotApplicable('it declares one TTL only');
@@ -83,12 +86,13 @@ export const TIMER_CASES: readonly SinkCase[] = [
     title: 'the prepare is repeated shortly before the timer; then the timer is due',
     clauses: ['CEF-BND-01'],
     hint: 'the deadline belongs to the first PREPARED; keep it in the journal',
+    // `justBefore` is 100 ms, or half of a shorter TTL.
     given: [is.promised(), time.advance(({ child }) => child.ttlMs - justBefore(child, 100))],
     steps: [send.prepare, time.advance(({ child }) => justBefore(child, 100) + 1), time.flush],
     ends: must.be('CEF-BND-01', 'RELEASED', 'at the end of the first TTL, with the log empty, it is {state}'),
   },
-  retired('COMMIT', 'the log has retired a COMMIT', 'CEF-TIM-02'),
-  retired('ABORT', 'the log has retired an ABORT', 'CEF-TIM-03'),
+  retiredCase('COMMIT', 'the log has retired a COMMIT', 'CEF-TIM-02'),
+  retiredCase('ABORT', 'the log has retired an ABORT', 'CEF-TIM-03'),
   {
     id: 'unknown-value',
     title: 'the log says a word that is no value',
@@ -132,7 +136,7 @@ export const TIMER_CASES: readonly SinkCase[] = [
     given: is.promised(),
     steps: async (runner) => {
       const { trial, child } = runner;
-      const { response, read } = await asking(runner);
+      const { response, read } = await startPausedCommit(runner);
       const again = trial.driver.prepare(child);
       await Promise.race([again, runner.waitBriefly()]);
       trial.driver.decide(child, 'COMMIT');
@@ -154,15 +158,15 @@ export const TIMER_CASES: readonly SinkCase[] = [
     given: is.promised(),
     steps: async (runner) => {
       const { trial, child } = runner;
-      const { response, read } = await asking(runner);
+      const { response, read } = await startPausedCommit(runner);
       const passing = trial.advanceWithResponse(child.ttlMs);
       await Promise.race([passing, runner.waitBriefly()]);
       /** The sink may have read again for its timer, and have written ABORT by now. */
-      const held = trial.driver.decide(child, 'COMMIT');
+      const decision = trial.driver.decide(child, 'COMMIT');
       read.resume();
       await response;
       await passing;
-      await runner.run([time.flush, must.carryOut(held === 'COMMIT' ? held : null)]);
+      await runner.run([time.flush, must.carryOut(decision === 'COMMIT' ? decision : null)]);
     },
     ends: must.notPostTwice('one handle made {effects}'),
   },

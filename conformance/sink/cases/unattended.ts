@@ -1,7 +1,4 @@
-/**
- * The coordinator is gone for good: the sink is told nothing any more, and must finish by itself (CEF-TIM-13,
- * CEF-TIM-14).
- */
+/** Cases in which the coordinator has disappeared. The sink gets no further message, and must finish by its own timers (CEF-TIM-13, CEF-TIM-14). */
 import { all, when } from './steps/flow.ts';
 import { fault, is, log, must, send, sink, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';

@@ -1,4 +1,7 @@
-/** A sink must ignore fields that it does not know, and accept null in optional fields (the rules of the wire in the contract). */
+/**
+ * A sink must ignore fields that it does not know, and accept null in optional fields (CONTRACT-WIRE). The case first runs three composites without
+ * such fields, so that a sink which fails anyway is not blamed for them.
+ */
 
 import { NotReached } from '../../io/could-not-run.ts';
 import type { Further } from '../../kit/contract/further-members.ts';
@@ -6,8 +9,8 @@ import { is, log, send, time } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { StepRunner } from './steps/step-runner.ts';
 
-/** Commits one composite, aborts one, and leaves one to its timer. It describes the first that does not end correctly. */
-async function wrongEnd(runner: StepRunner): Promise<string | undefined> {
+/** Commits one composite, aborts one, and leaves one to its timer. Returns a description of the first that ends wrongly, or undefined. */
+async function describeWrongEnd(runner: StepRunner): Promise<string | undefined> {
   for (const value of [...log.DECISIONS, null]) {
     await runner.run([is.decided(value), value === null ? time.timer : send.tell(value), time.settle]);
     const { lastSeenState } = runner.current;
@@ -17,10 +20,11 @@ async function wrongEnd(runner: StepRunner): Promise<string | undefined> {
   return undefined;
 }
 
-async function copesWith(runner: StepRunner, further: Further): Promise<void> {
-  runner.trial.incarnations.unknownFields = further;
-  const wrong = await wrongEnd(runner);
-  runner.check('CONTRACT-WIRE', wrong === undefined, `with ${further} in every message: ${wrong ?? 'it ends well'}`);
+/** From here on, the harness adds these fields to everything that it sends to the sink. */
+async function checkWithExtraFields(runner: StepRunner, extraFields: Further): Promise<void> {
+  runner.trial.incarnations.unknownFields = extraFields;
+  const wrong = await describeWrongEnd(runner);
+  runner.check('CONTRACT-WIRE', wrong === undefined, `with ${extraFields} in every message: ${wrong ?? 'it ends well'}`);
 }
 
 export const UNKNOWN_FIELD_CASES: readonly SinkCase[] = [
@@ -31,9 +35,9 @@ export const UNKNOWN_FIELD_CASES: readonly SinkCase[] = [
     clauses: ['CONTRACT-WIRE'],
     hint: 'ignore fields that you do not know, and read null as a field that is missing',
     steps: async (runner) => {
-      if ((await wrongEnd(runner)) !== undefined) throw new NotReached('it comes to no right end without them either');
-      await copesWith(runner, 'an unknown member');
-      await copesWith(runner, 'nulls');
+      if ((await describeWrongEnd(runner)) !== undefined) throw new NotReached('it comes to no right end without them either');
+      await checkWithExtraFields(runner, 'an unknown member');
+      await checkWithExtraFields(runner, 'nulls');
     },
   },
 ];

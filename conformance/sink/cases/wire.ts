@@ -1,6 +1,6 @@
 /**
- * The framing of newline-delimited JSON-RPC: lines in the pieces in which a busy pipe delivers them, and invalid lines. Only for stdio
- * targets.
+ * Cases about the framing of newline-delimited JSON-RPC: lines that arrive in pieces, as from a busy pipe, and invalid lines. They apply only to a
+ * sink on stdio, whose `incarnations.lines` controls the raw lines that it gets.
  */
 
 import type { Act } from '../../harness/simulated/acts.ts';
@@ -10,17 +10,17 @@ import { is, must, send } from './steps/index.ts';
 import type { SinkCase } from './steps/sink-case.ts';
 import type { Step } from './steps/step-runner.ts';
 
-/** Characters of two, three and four bytes. */
-const TEXTS: Act = {
+/** An act with characters of two, three and four bytes in UTF-8. */
+const MULTIBYTE_ACT: Act = {
   operation: 'pay',
   parameters: { amount: '12.50', currency: 'EUR', note: 'Caf\u00e9 \u20ac \u{1f9fe}' },
   destination: { account: 'DE-1', name: 'M\u00fcller & S\u00f6hne' },
 };
 
-const NO_MESSAGES = ['this is no message', '{"jsonrpc": "2.0", "id": 1, "method": '];
+const INVALID_LINES = ['this is no message', '{"jsonrpc": "2.0", "id": 1, "method": '];
 
-/** The sink must still respond, and promise for a good handle. If it does not, the case ends. */
-function goesOn(after: string): Step {
+/** The sink must still respond, and promise for a good handle. If it does not, the case ends. `after` begins the message. */
+function mustStillPromise(after: string): Step {
   return async (runner) => {
     try {
       await runner.run([send.stage, must.promiseOnPrepare('CONTRACT-WIRE', `${after} a good handle gets {answer}`)]);
@@ -40,8 +40,8 @@ export const WIRE_CASES: readonly SinkCase[] = [
     clauses: ['CONTRACT-WIRE'],
     hint: 'split the bytes into lines first, and decode whole lines: a chunk may end inside a character',
     needs: ['lines'],
-    given: [is.issued({ acts: [TEXTS] }), ({ trial }) => trial.incarnations.lines?.arriveInPieces()],
-    steps: [goesOn('where lines arrive in pieces'), send.decision('COMMIT'), must.post('CEF-TIM-02')],
+    given: [is.issued({ acts: [MULTIBYTE_ACT] }), ({ trial }) => trial.incarnations.lines?.arriveInPieces()],
+    steps: [mustStillPromise('where lines arrive in pieces'), send.decision('COMMIT'), must.post('CEF-TIM-02')],
   },
   {
     id: 'lines-that-are-no-message',
@@ -51,13 +51,13 @@ export const WIRE_CASES: readonly SinkCase[] = [
     needs: ['lines'],
     given: [
       is.promised(),
-      NO_MESSAGES.map(
+      INVALID_LINES.map(
         (line) =>
           ({ trial }) =>
             trial.incarnations.lines?.sayNoMessage(line),
       ),
     ],
-    steps: named('next', is.issued(), goesOn('after a line that is no message')),
+    steps: named('next', is.issued(), mustStillPromise('after a line that is no message')),
     ends: [send.decision('COMMIT'), must.post('CEF-TIM-02')],
   },
 ];

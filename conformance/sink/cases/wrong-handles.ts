@@ -1,4 +1,10 @@
-/** Handles that a sink must refuse, each wrong in one way, with the expected code (CEF-PRE-01 to 06, CEF-DIG-11 to 18, 21). */
+/**
+ * Lists the handles that a sink must refuse, each wrong in one way, with the expected code (CEF-PRE-01 to 06, CEF-DIG-11 to 18, 21). `binding.ts`,
+ * `mitigation.ts` and `compensation.ts` make cases of them, and the search draws from the list. Case ids and saved failures contain the ids.
+ *
+ * The codes are EF-023 (wrong act), EF-040 (invalid handle), EF-041 (expired or revoked) and EF-081 (consume store down). Of the harness's keys,
+ * `ped` signs handles, `log` signs decisions, and `stranger` is unknown to the sink.
+ */
 
 import { actDigest } from '../../../model/composite/digest.ts';
 import { signHandle } from '../../../model/composite/handle.ts';
@@ -14,7 +20,7 @@ export interface WrongHandle {
   readonly id: string;
   readonly title: string;
   readonly clause: ClauseId;
-  /** Other clauses that a sink breaks with it. */
+  /** Further clauses that a sink breaks if it accepts the handle. */
   readonly also?: readonly ClauseId[];
   /** The code that the contract recommends. */
   readonly code: Exclude<Verification, 'ok'>;
@@ -40,6 +46,7 @@ export async function stageFor({ staged }: WrongHandle, child: IssuedChild, tria
   if (act !== null) await trial.driver.stage(child, act);
 }
 
+/** The child's act with another destination, as an attacker would change it. */
 export const redirectedAct = (child: IssuedChild): Act => ({
   ...child.act,
   destination: { account: 'DE-attacker', name: 'Mallory' },
@@ -51,7 +58,7 @@ const reissued = (child: IssuedChild, trial: Trial, claims: object, key = trial.
   return trial.driver.issuing.handle({ ...own, ...claims }, key);
 };
 
-/** A handle that the PED has not signed was not issued by it. */
+/** A handle that the PED has not signed was not issued by the PED. */
 const FORGED = { clause: 'CEF-PRE-05', also: ['CEF-DIG-10'], code: 'EF-040' } as const;
 
 /** The draft gives two codes for a handle that is presented outside its composite. */

@@ -1,5 +1,5 @@
 /**
- * An `Exchange` is one call between the harness and a sink, in either direction, together with its response.
+ * An `SinkExchange` is one call between the harness and a sink, in either direction, together with its response.
  * It lies on two scales. `began` and `ended` are positions, which tell what came first. `beganAtMs` and `endedAtMs` are times,
  * which tell how long something took. Times cannot give the order, because a virtual clock stands still during many calls.
  */

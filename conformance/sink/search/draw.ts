@@ -30,7 +30,7 @@ const MAX_COMPOSITES_OF_SMALL_SCENARIO = 10;
 
 type Method = (typeof METHODS)[number];
 
-/** Draws the names of two composites that a sink may confuse. `TWINS` has a list of such pairs for each kind of confusion. */
+/** Draws the names of two composites that a sink may confuse. `CONFUSABLE_COMPOSITES` has a list of such pairs for each kind of confusion. */
 function drawTwins(dice: Dice): readonly Names[] {
   const pairs = dice.one(TWINS);
   // A kind with a single pair uses up no draw.

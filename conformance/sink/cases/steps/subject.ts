@@ -1,4 +1,7 @@
-/** A `Subject` is a child with all that the steps have seen of it. Conditions and messages refer to its *facts* by name. */
+/**
+ * A `CaseSubject` is a child with all that the steps of a case have seen of it. Conditions and messages refer to its *facts* (`FACTS`) by name. For
+ * example, the condition `{ effects: [0, 1] }` allows no effect or one, and the message 'it made {effects}' becomes "it made 2 effects".
+ */
 
 import type { ChildState } from '../../../../model/names.ts';
 import type { IssuedChild } from '../../../harness/simulated/issuer.ts';
@@ -13,11 +16,11 @@ export class Subject {
   child: IssuedChild;
   /** The faults that were set while steps were about this child. */
   readonly faults: ScriptedFault[] = [];
-  /** The responses to its prepares, commits and aborts, in their order. */
+  /** The responses to the child's prepares, commits and aborts, in their order. */
   readonly responses: Response[] = [];
   /** The state that the sink reported when a step last asked for the status. Other requests do not update it. */
   lastSeenState: ChildState | undefined;
-  /** How many alerts are too old to count for it. */
+  /** How many of the trial's first alerts are too old to count for this child. */
   oldAlerts = 0;
 
   constructor(context: TestContext, child: IssuedChild) {
@@ -49,7 +52,9 @@ const FACTS = {
   log: ({ register }) => register.value,
   effects: ({ context, child }) => context.effects(child).length,
   reservations: ({ context, child }) => context.trial.driver.service.provider.openFor(child.handle.handleId).length,
+  /** Is false only if the sink is seen to have ended the reservation. */
   isKept: ({ context, child }) => context.keepsReservation(child),
+  /** The sink keeps its reservations itself, and not at the provider. */
   hasOwnLedger: ({ context }) => context.trial.capabilities.reservesAt === 'sink',
   ttlMs: ({ child }) => child.ttlMs,
 } satisfies Record<string, (subject: Subject) => unknown>;
@@ -60,7 +65,7 @@ export type OneOf<T> = T | readonly T[];
 
 export const listOf = <T>(some: OneOf<T>): readonly T[] => [some].flat() as T[];
 
-/** Facts with the values that they may have, a need that the sink meets, a function, or a list of which all hold. */
+/** A condition is one of these: facts with their allowed values, the name of a need that the sink must meet, a function, or a list in which all must hold. */
 export type Condition = Pattern | NeedName | ((subject: Subject) => boolean) | readonly Condition[];
 
 const isPattern = (condition: Condition): condition is Pattern =>
@@ -73,22 +78,22 @@ export function isMet(condition: Condition, subject: Subject): boolean {
   return Object.entries(condition).every(([fact, values]) => listOf(values).includes(FACTS[fact as Fact](subject)));
 }
 
-/** A text in which `{fact}` stands for the value of that fact. `{effects}` and `{reservations}` bring their noun. */
+/** A message in which `{fact}` stands for the value of that fact. `{effects}` and `{reservations}` include their noun. */
 export type Sentence = string | ((subject: Subject) => string);
 
-export function textOf(sentence: Sentence, subject: Subject): string {
-  if (typeof sentence === 'function') return sentence(subject);
-  return sentence.replace(/\{(\w+)\}/g, (_, fact: string) => {
-    if (!Object.hasOwn(FACTS, fact)) throw new CouldNotRun('harness', `there is no fact "${fact}": ${sentence}`);
+export function textOf(template: Sentence, subject: Subject): string {
+  if (typeof template === 'function') return template(subject);
+  return template.replace(/\{(\w+)\}/g, (_, fact: string) => {
+    if (!Object.hasOwn(FACTS, fact)) throw new CouldNotRun('harness', `there is no fact "${fact}": ${template}`);
     const value = FACTS[fact as Fact](subject);
     return fact === 'effects' || fact === 'reservations' ? count(Number(value), fact.slice(0, -1)) : String(value);
   });
 }
 
-/** Puts the responses or the states that the condition allows beside what was seen. */
-export function withExpected(seen: string, condition: Condition): string {
-  if (!isPattern(condition)) return seen;
+/** Appends to a message the responses or the states that the condition allows, as in "…; expected PREPARED or HOLD". */
+export function withExpected(message: string, condition: Condition): string {
+  if (!isPattern(condition)) return message;
   const { answer = [], state = [] } = condition;
   const allowed = [answer, state].filter((each) => each.length > 0).map((each) => listOf(each).join(' or '));
-  return allowed.length === 0 ? seen : `${seen}; expected ${allowed.join(' and ')}`;
+  return allowed.length === 0 ? message : `${message}; expected ${allowed.join(' and ')}`;
 }

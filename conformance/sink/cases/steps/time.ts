@@ -1,4 +1,4 @@
-/** Time that passes while the sink runs. */
+/** The steps that cases import as `time`. They let time pass while the sink runs, on the virtual clock if it has one, and otherwise for real. */
 
 import { repeat } from './flow.ts';
 import type { Lazy, Step } from './step-runner.ts';
@@ -16,12 +16,12 @@ export const flush: Step = advance(0);
 
 /** The time between two retries of the sink passes. */
 export const retry: Step = advance(({ retryMs }) => retryMs);
-export const retries = (many: number) => repeat(many, retry);
+export const retries = (count: number) => repeat(count, retry);
 
-/** As much time passes as the promise lasts. */
+/** The TTL of the current child passes. */
 export const ttl: Step = advance(({ child }) => child.ttlMs);
 
-/** The reservation timer fires, what comes of it is done, and the sink is asked for the status. */
+/** Lets the reservation timer fire, waits for the work that it starts, and asks for the status. */
 export const timer: Step = async (runner) => {
   runner.current.lastSeenState = (await runner.fireTimer(runner.child)).state;
 };
@@ -31,6 +31,6 @@ export const settle: Step = async (runner) => {
   runner.current.lastSeenState = (await runner.settle(runner.child)).state;
 };
 
-/** Time passes until the sink says CANNOT_POST, at most as long as it may take for a post. */
+/** Lets time pass until the sink reports CANNOT_POST, for at most the time that the contract allows for a post. */
 export const untilCannotPost: Step = ({ trial, child }) =>
   trial.until(async () => (await trial.driver.status(child)).state === 'CANNOT_POST');
