@@ -48,7 +48,7 @@ interface RecordedChild {
    */
   reservation: 'none' | 'observed' | 'assumed';
   isInHold: boolean;
-  /** The log has told the sink the decision in a call that may have been for a sibling. This stays true, as a decision is final. */
+  /** The log has given the sink the decision in a call that may have been for a sibling. This stays true, as a decision is final. */
   hasSharedDecision: boolean;
   /** The provider will never accept the child's post. */
   isPostRefused: boolean;

@@ -10,7 +10,7 @@
  * | Variables | Come from |
  * | --- | --- |
  * | those of this process: all of them, or only those in `inherits` | the environment |
- * | those of the test, such as DATABASE_URL and the clock's, and then FINALITY_PROVIDER_URL | the setting |
+ * | those of the test, such as DATABASE_URL and the clock's, and then FINALITY_PROVIDER_URL | the launch context |
  * | `env`, and then the variable of each provider | the environment |
  * | PORT, or `portVariable` | the port of this start |
  */

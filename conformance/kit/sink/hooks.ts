@@ -88,7 +88,7 @@ export interface Hooks {
   readonly reserve?: Hook<'done' | 'refused' | 'not now' | 'unknown'>;
   /**
    * - `done`: the effect exists, once, however often this key was posted.
-   * - `refused`: no attempt with this key has had an effect, and none ever will. An operator is told.
+   * - `refused`: no attempt with this key has had an effect, and none ever will. An operator is alerted.
    * - `not now`, `unknown`: the kit calls `lookup`, and posts again if that says `absent`.
    */
   readonly post: Hook<'done' | 'refused' | 'not now' | 'unknown'>;

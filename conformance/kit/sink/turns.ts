@@ -5,7 +5,7 @@ import { Part } from './part.ts';
 
 /**
  * Resolves after all promise callbacks that are ready. So the response of one turn leaves before the next turn acts.
- * Otherwise the response would tell of a state that is over.
+ * Otherwise the response would report a state that is over.
  */
 const afterResponse = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve));
 

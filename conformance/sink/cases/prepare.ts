@@ -1,6 +1,6 @@
 /**
  * Cases about the prepare: what it reserves, how it fails, and how a duplicate ("repeat") is treated (CEF-PRE-04 to 10, AMB-04, AMB-06). A fault of
- * 50 calls outlasts the sink's retries within one prepare. Prepares that come after the decision are in `late-prepares.ts`.
+ * 50 calls should outlast the sink's retries within one prepare. Prepares that come after the decision are in `late-prepares.ts`.
  */
 
 import type { How } from './steps/faults.ts';

@@ -121,7 +121,7 @@ export const RELEASE_CASES: readonly SinkCase[] = [
     title: 'the log says ABORT for two children of one composite; the first release of each is lost on the way',
     clauses: ['CEF-TIM-03'],
     hint: 'record open releases per reservation, not per composite',
-    /** Both are told before either is waited for: a sink that releases in batches sends both together. */
+    /** Both children get their abort before either is waited for: a sink that releases in batches sends both together. */
     steps: [is.promised({ children: 2 }), all(losesReleases(1)), all(fault.awaitInjected('world.release'))],
     ends: all(must.release('CEF-TIM-03')),
   },

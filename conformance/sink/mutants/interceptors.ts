@@ -93,7 +93,7 @@ export function currentMessage(sink: Sink): (child: Child) => Message | undefine
     handle(method, method === 'sink.commit' && isObject(params) ? { ...params, claimed: 'COMMIT' } : params),
   );
   wrap(sink.messages, 'receive', (receive, marked) => {
-    const { claimed = 'ABORT', ...message } = marked as Presented & Partial<Pick<Message, 'said'>>;
+    const { claimed = 'ABORT', ...message } = marked as Presented & Partial<Pick<Message, 'claimed'>>;
     current.set(sink.journal.keyOf(message), { ...message, claimed });
     return receive(message).finally(() => current.delete(sink.journal.keyOf(message)));
   });
@@ -107,7 +107,7 @@ export function whenTold(sink: Sink, react: (entry: Entry, message: Message) => 
 }
 
 /** Acts on a message that claims the decision `claimed`, after the read of the log has given `logValue`. */
-export function whenHeard(sink: Sink, claimed: Message['said'], logValue: LogValue, react: (entry: Entry) => Instead): void {
+export function whenHeard(sink: Sink, claimed: Message['claimed'], logValue: LogValue, react: (entry: Entry) => Instead): void {
   const messageOf = currentMessage(sink);
   wrap(sink.decisions, 'obey', (obey, entry, value) => {
     return (value === logValue && messageOf(entry)?.claimed === claimed && react(entry)) || obey(entry, value);

@@ -25,7 +25,7 @@ import type { LogValue } from '../../kit/sink/log-client.ts';
 import { newEntry, type PrepareRequest } from '../../kit/sink/prepare.ts';
 import { fieldsOf, isPreparing, isSilence, RESERVED, type Sink, type SinkMutants } from './interceptors.ts';
 
-const isLogUnreachable = (error: unknown): error result Refusal =>
+const isLogUnreachable = (error: unknown): error is Refusal =>
   error instanceof Refusal && error.data?.reasonCode === 'LOG_UNREACHABLE';
 
 /** Runs `act` just before the sink refuses a handle that has failed its verification. */

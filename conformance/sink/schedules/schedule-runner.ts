@@ -191,7 +191,7 @@ export class ScheduleRunner {
     }
   }
 
-  /** Ends all faults, lets the timers fire, tells each child the decision, and checks the final states. */
+  /** Ends all faults, lets the timers fire, sends each child the decision, and checks the final states. */
   private async finish(): Promise<void> {
     const { trial, context } = this;
     for (const scripted of [...context.faults, ...this.logOutage.faults]) scripted.end();

@@ -22,7 +22,7 @@ export class ChildRecord {
   state: ChildState = 'NEVER_PREPARED';
   /** How many alerts the trial had when the child was last seen outside HOLD. */
   alertsBeforeHold = 0;
-  /** The sink may write ABORT before its timer once it was told to abort, or a call of the log for the composite has met a fault. */
+  /** The sink may write ABORT before its timer once it has got an abort, or a call of the log for the composite has met a fault. */
   mayAbortEarly = false;
   /** When a call of the log for the child's composite last met a fault. */
   logFaultAt: number | undefined;

@@ -157,7 +157,7 @@ function drawDecisionMessages(dice: Dice, lifecycle: Lifecycle): ScenarioStep[] 
   });
 }
 
-/** The decision and its messages come before the prepare, and the log may be away by then. */
+/** The decision and its messages come before the prepare, and the log may be unreachable by then. */
 function drawLatePrepare(
   dice: Dice,
   { first, value }: Lifecycle,

@@ -378,7 +378,7 @@ export class ScenarioRunner extends FaultInjectingRunner {
     return this.children.filter((child) => states.includes(this.monitor.of(child).state));
   }
 
-  /** Lets the timers of the waiting children fire. Only if a timer is too far away does the coordinator decide, and tell the child. */
+  /** Lets the timers of the waiting children fire. Only if a timer is too far away does the coordinator decide, and send the decision. */
   private async bringAboutDecisions(): Promise<void> {
     const { trial, monitor } = this;
     let lastDueAt = trial.now();

@@ -48,7 +48,7 @@ export const promising: Step = (runner) => runner.stageAndPrepare(runner.child);
 export const staged = (options?: IssueOptions): Step => issued(options, send.stage);
 export const promised = (options?: IssueOptions): Step => issued(options, promising);
 
-/** The child has promised and the log holds `value`, but the sink has not been told. Null leaves the log empty. */
+/** The child has promised and the log holds `value`, but the sink has got no message yet. Null leaves the log empty. */
 export const decided = (value: Decision | null, options?: IssueOptions): Steps => [promised(options), log.write(value)];
 
 /** The child's timer has fired while the log is unreachable. */
